@@ -1,7 +1,7 @@
 """The term of an acting leader, which plans for a partition of the team without an elected leader.
 
 An acting leader (:mod:`agents.team.direction`) plans as an elected leader does. But it decides on no tree of links, and
-has no routers dropped, because the whole team has to agree on those decisions.
+tells no robot to drop a router, because the whole team has to agree on those decisions.
 """
 
 from __future__ import annotations

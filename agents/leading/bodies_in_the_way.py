@@ -28,7 +28,8 @@ def find_by_ground(
 ) -> InTheWay:
     """The areas to avoid in a team that drives only under an elected leader.
 
-    A silent robot blocks all of its reserved area, because it may stand anywhere in that area.
+    Each robot has a *reserved area*, in which only that robot may drive. A silent robot blocks all of its reserved
+    area, because it may stand anywhere in that area.
     """
     held = [one for one in holdings if one.robot not in available and one.robot not in standing]
     lost = {one.robot: np.reshape(one.within[:4], (2, 2)) for one in held}
@@ -41,8 +42,9 @@ def find_by_sight(
 ) -> InTheWay:
     """The areas to avoid in a team whose partitions may drive without an elected leader.
 
-    An unheard robot may have driven on, so it blocks only the position where a scanner has seen it. The robots in
-    ``counted`` are not lost unless they are seen: they still take part, or an operator has excused them.
+    An unheard robot may have driven on, so it blocks only the position where a scanner has seen it. ``counted`` names
+    the robots that still take part, or that an operator has excused. Such a robot counts as lost only if a scanner has
+    seen it.
     """
     robots = {name: one for name, one in unheard.items() if name in team.robots}
     seen = {name: one.sighting.position for name, one in robots.items() if one.sighting and one.sighting.position}

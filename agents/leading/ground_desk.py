@@ -1,4 +1,4 @@
-"""Lets the leader grant *ground*: the reserved areas in each of which only one robot may drive.
+"""Lets the leader grant *ground*: reserved areas. Only one robot may drive in each area.
 
 Every voter runs this component, which is idle while another peer leads.
 """
@@ -32,7 +32,7 @@ class GroundDesk:
         team: has the voters, and the robots' traits.
         rates: has the rate of the control loop.
         allegiance: tells whether this peer leads.
-        orders: has the tasks, whose order is the right of way.
+        orders: has the tasks, sorted by right of way.
         held: is given this peer's own grants, which the peer does not receive from the network.
         own_report: returns this peer's own last report; None before the first.
         building: the storeys and stairs; None on a single floor.
@@ -64,7 +64,8 @@ class GroundDesk:
         self._granted_s = -math.inf
         self._own: GroundReport | None = None
         self._unbounded: list[str] = []
-        """The silent robots for which the log has already warned that no robot may drive."""
+        """The silent robots whose reserved areas are unknown, so that no robot may drive. The log has warned of
+        them."""
 
     @property
     def next_s(self) -> float:

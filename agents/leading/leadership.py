@@ -5,9 +5,9 @@ Every voter runs this component, which is idle while another peer leads. Each te
 in an ended term is ignored. The next leader starts from the reports that it has received itself
 (:mod:`agents.team.latest_reports`).
 
-Every peer prepares its planner beside its control loop as soon as it starts. If a peer is elected before its planner is
-ready, the team holds until it is ready. That takes only a moment if the map has been compiled before. So the election
-need not know whether a planner is ready.
+Every peer prepares its planner in a background job as soon as the peer starts. If a peer is elected before its planner
+is ready, the robots stand until the planner is ready. That takes only a moment if the map has been compiled before. So
+the election need not know whether a planner is ready.
 """
 
 from __future__ import annotations
@@ -39,10 +39,10 @@ from agents.team.topology import TeamTree
 from protocol.messages import Mayday, Point, Term
 
 PREPARING: Final = "preparing to plan"
-"""Name of the job that prepares the planner beside the control loop."""
+"""Name of the background job that prepares the planner."""
 
 PLANNING: Final = "planning"
-"""Name of the job that makes a plan beside the control loop."""
+"""Name of the background job that makes a plan."""
 
 GRACE_S: Final = 1.5
 """How long the first plan waits for robots that have not been heard, counted from when this peer started."""
@@ -72,7 +72,7 @@ class Auctions(Protocol):
         """Open an auction for a request."""
 
     def take(self) -> Bids | None:
-        """The outcome of the auction that has just closed, which is returned only once; otherwise None."""
+        """The outcome of the auction that has just closed; None if there is none. Each outcome is returned once."""
 
 
 class Steering(NamedTuple):
@@ -160,7 +160,7 @@ class Leadership:
 
     @property
     def left_out(self) -> Mapping[str, Point]:
-        """The robots that stand where the map has no room for them, and their positions. Only a leader has any."""
+        """The positions of the robots that stand where the map has no room for them; empty unless this peer leads."""
         return {} if self._leading is None else self._leading.left_out
 
     @property

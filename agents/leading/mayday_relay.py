@@ -1,4 +1,4 @@
-"""Lets the base station announce a person's call for help. In a crew, the caller then gets the first priority."""
+"""Lets the base station announce a person's call for help. Among several persons, the caller then comes first."""
 
 from __future__ import annotations
 

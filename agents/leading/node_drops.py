@@ -1,11 +1,12 @@
 """Keeps the leader's list of dropped routers (*nodes*), and decides when a robot drops one.
 
-A router can replace a standing relay. So when the plan has no robot left to follow the person, the relay next to the
-base station or to a router drops a router, and the next plan sends that robot on. A relay also drops a router if it has
-a new goal, but would have to wait for another robot to take over its post.
+A router can replace a standing relay. This helps when the plan has no robot left to follow the person. Then the relay
+next to the base station, or next to a router, drops a router. The next plan sends that robot on. A relay also drops a
+router if it has a new goal, but would have to wait for another robot to take over its *post* (its position in the
+chain).
 
-Plans count on a router once its carrier has reported that it is down. Each order lists all dropped routers, so the next
-leader knows them.
+Plans count on a router once its carrier has reported the drop. Each order lists all dropped routers, so the next leader
+knows them.
 """
 
 from __future__ import annotations
@@ -36,11 +37,12 @@ APART_M: Final = 2.0
 """Least distance of a dropped router from the base station and from any other router."""
 
 STRETCHED_DB: Final = AMPLE_DB + 8.0
-"""Greatest link margin at which a relay drops a router, unless that is urgent. With more margin the relay can still
+"""Greatest link margin at which a relay drops a router, unless the drop is urgent. With more margin the relay can still
 move on, so the router would be wasted."""
 
 RELIEF_S: Final = 3.0
-"""Longest time for which a relay waits for the robot that is to take over its post, instead of dropping a router."""
+"""Longest time for which a relay waits for another robot to take over its post. If the wait would be longer, the relay
+drops a router."""
 
 DROP_TIMEOUT_S = 3.0
 """Time within which a robot has to report a drop. After that, the order to drop is withdrawn."""
@@ -49,7 +51,8 @@ RETRY_S = 30.0
 """Least time between two orders to drop the same router."""
 
 CONFIRMATION_S: Final = 20.0
-"""A person who confirms a router within this time after the request began is taken not to have walked on."""
+"""A person is asked to put a router down, and then confirms the drop. If the confirmation comes within this time of the
+request, the person is assumed to have stayed where they were asked."""
 
 LEAST_ERROR_M = 0.3
 """Least error that is assumed for the position of a router that a person has put down."""
@@ -121,7 +124,7 @@ class NodeDrops:
         if position is not None:
             return Router(name=name, position=position)
 
-        # A person reports no position, so the estimate of their position has to do.
+        # A person reports no position, so the estimate of their position is used.
         person = self._requests.tracker.latest(carrier, now_s) if carrier in self._team.persons else None
         if person is None or (guess := person.best_guess) is None:
             return None
@@ -134,7 +137,7 @@ class NodeDrops:
         is_sure = bool(person.announced_path) or (len(person.ranged_by) >= 2 and error_m <= 2.0 * LEAST_ERROR_M)
         error_m = error_m if is_sure else math.hypot(error_m, WALKS_M)
         if not is_sure and (asked := self._carried.asked.get(name)) and down_s < asked.time_s + CONFIRMATION_S:
-            # Without good ranges the track walks on while the person stops, so the estimate at the request is better.
+            # Without good ranges, the estimate moves on while the person stands. So use the estimate at the request.
             spots = choose_spots(self._requests.world.likely, np.array([asked.position]), asked.trail)
             x, y = spots.positions[0].tolist()
             error_m = math.hypot(asked.error_m, WALKS_M)
@@ -144,7 +147,7 @@ class NodeDrops:
         return Router(name=name, position=(round(x, 2), round(y, 2)), error_m=round(max(error_m, LEAST_ERROR_M), 1))
 
     def _place_by_steps(self, name: str, track: ParticleTrack, walked_m: float) -> Router | None:
-        """A router that a person has put down whose steps are tracked; None if its position is too uncertain.
+        """A router that a person has put down, located by the person's steps; None if its position is too uncertain.
 
         The steps show the person's path to the wall. The person may have walked ``walked_m`` since the drop.
         """
@@ -194,7 +197,7 @@ class NodeDrops:
                 yield task.robot
 
     def _is_replaceable(self, robot: str, request: PlanRequest, *, is_urgent: bool) -> bool:
-        """Whether a router would do a relay's work where that relay is, and leave room to pass."""
+        """Whether a router at a relay's position could replace that relay, and would leave room for robots to pass."""
         team = self._team
         position = request.onset.places[robot]
         fixed = [team.base_position, *request.links.working_routers.values()]

@@ -23,7 +23,7 @@ MET_M: Final = 2.0
 """A person within this distance of the meeting place has arrived."""
 
 FRESH_S: Final = 1.0
-"""The arrival counts only if the person has been ranged within this time."""
+"""A person's arrival counts only if a radio has measured a range to the person within this time."""
 
 
 class OperatorDesk:
@@ -85,7 +85,11 @@ class OperatorDesk:
                 self._book.give(Instruction(what=what, agent=person), now_s)
 
     def note_return(self, robots: Collection[str]) -> None:
-        """End the order ``free`` for robots that report again, so that a later silence keeps their areas reserved."""
+        """End the order ``free`` for robots that report again.
+
+        That order releases the reserved area of a silent robot. If the robot falls silent once more, its area has to
+        stay reserved.
+        """
         for order, entry in self._book.ledger.standing:
             if order.what == "free" and order.robot in robots:
                 self._book.finish([entry])

@@ -15,7 +15,7 @@ UnorderedLinks = set[frozenset[object]]
 
 
 def first_order(leader: str) -> DeploymentOrder:
-    """The order before the first plan, by which all robots hold."""
+    """The order before the first plan. It tells all robots to stand."""
     return DeploymentOrder(
         authority=Authority(epoch=0, leader=leader, sequence=0),
         warrant=Warrant(lease_s=0.0, marks=()),

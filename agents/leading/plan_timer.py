@@ -1,7 +1,8 @@
 """Decides when the leader plans: in every period in which something has changed, and less often on a slow host.
 
 The plan of a *steady* policy, such as the default, depends only on where the persons and the robots are. So the leader
-skips a period if the persons have hardly moved and are ranged by the same peers. Other policies are asked every period.
+skips a period if the persons have hardly moved and the same peers measure ranges to them. Other policies are asked
+every period.
 """
 
 from __future__ import annotations
@@ -14,22 +15,24 @@ from agents.rhythm import EARLY_S, Rhythm
 from agents.tracking.target import Glance
 
 MOVED_M: Final = 0.4
-"""Distance that a person has to move to need a new plan. A change of their estimate is ignored until they can have
-walked this distance."""
+"""Distance that a person has to move to need a new plan. A jump of the person's estimated position is ignored until the
+person has had time to walk this distance."""
 
 DRIVING_S: Final = 1.0
 """Longest time between two plans while a robot drives. A move lasts about twice as long."""
 
 STANDING_S: Final = 2.0
-"""Longest time between two plans while all robots stand. The particle filter, which advances with each plan, drops an
-older track."""
+"""Longest time between two plans while all robots stand. The particle filter advances only with each plan, and would
+drop a person's track after a longer pause."""
 
 
 QUICK_S: Final = 0.1
-"""Longest planning time that needs no allowance (:func:`allow_for_s`)."""
+"""Longest planning time that needs no *allowance*. The allowance is extra motion that the robots may drive while a slow
+leader plans (:func:`allow_for_s`)."""
 
 SLOWEST_S: Final = 0.6
-"""Greatest allowance for slow planning. One long search does not mean that the next plan is slow too."""
+"""Greatest allowance for slow planning. It is limited because one slow plan does not mean that the next plan is slow
+too."""
 
 OVERRUNS = 3
 """Number of the recent plans that have to overrun the period before the host counts as too slow. A single plan, such as
@@ -62,7 +65,7 @@ class PlanTimer:
         self._period_s = period_s
         self._person_m_s = person_m_s
         self._skips = skips
-        # Plan at multiples of the period, when the person's feasible set is computed for the reports anyway.
+        # Plan at multiples of the period. The person's feasible set (where they can be) is computed then anyway.
         self._rhythm = Rhythm(period_s, period_s * math.floor(now_s / period_s))
         self._planned_s = -math.inf
         self._glance: Glance | None = None

@@ -1,8 +1,9 @@
 """Lets the leader choose the radios that a person's tag ranges, if the tag ranges only a few radios at a time.
 
-Robots that may be near the person come first, because they need their own ranges to drive. The other slots are filled
-greedily with the radio that adds the most information, which is the radio that maximises det(Σ w u uᵀ). Here u is the
-unit vector from a chosen radio to the person, and w is the weight of that radio's ranges::
+To *range* a radio is to measure the distance to it. Robots that may be near the person come first, because they need
+their own ranges to drive. The other slots are filled greedily with the radio that adds the most information. That radio
+maximises det(Σ w u uᵀ). Here u is the unit vector from a chosen radio to the person, and w is the weight of that
+radio's ranges::
 
     w = (1 in line of sight, else HIDDEN_WEIGHT) / (1 + (distance_m / HALF_WEIGHT_M)²)
 
@@ -30,7 +31,8 @@ CHOICE_PERIOD_S: Final = 0.5
 """Time between two choices. Each choice is valid for three times this period."""
 
 NEAR_M: Final = 2.5
-"""A robot within this distance of the person's feasible set has to slow down for the person, so it needs ranges."""
+"""A robot within this distance of the person's *feasible set* (all positions where the person can be) has to slow down
+for the person. So that robot needs ranges."""
 
 HIDDEN_WEIGHT = 0.2
 """Weight of a radio behind a wall, relative to a radio in line of sight."""
@@ -48,7 +50,7 @@ RESTS_S = 4.0
 """Time for which a silent radio comes last in the choice."""
 
 _PRIOR_INFORMATION: Final = 0.01 * np.eye(2)
-"""The information matrix before any range. Without it, the first radio would add nothing to the determinant."""
+"""The information matrix before any range. Without this prior, the determinant would be 0 for any first radio."""
 
 
 def choose_radios(

@@ -35,7 +35,7 @@ from planning.radio.radio_map import RadioMap
 from protocol.messages import CoverageReport, LinkReport, Point
 
 LEARNING: Final = "learning the radio"
-"""Name of the job beside the control loop."""
+"""Name of the background job that learns the radio map."""
 
 PERIOD_S: Final = 2.0
 """Time between two runs of the learning job."""
@@ -55,7 +55,7 @@ SURPRISE_DB = 12.0
 """Least unexpected loss for which the log reports a link that plans now avoid."""
 
 SAME_PLACE_M = 4.0
-"""A link is not logged if both of its ends are within this distance of those of a link that was logged before."""
+"""Two links count as the same if their ends are within this distance of each other. A link is logged only once."""
 
 
 class Surveyed(NamedTuple):
@@ -133,7 +133,7 @@ class RadioSurvey:
         return ()
 
     def _disown_odd(self) -> Iterator[Effect]:
-        """Warn of each radio whose signal strengths have just proved false, and empty the book, which may hold them."""
+        """Warn of each radio whose signal strengths have just proved false. Empty the book, as it may hold them too."""
         for peer in sorted(self._book.signals.odd - self._told_odd):
             self._told_odd.add(peer)
             self._book.begin_anew()
@@ -237,8 +237,8 @@ def survey(
     assert links.radio is not None
     known = links.radio.known
     boxes = [layer.bounds for layer in floor.layers]
-    # A peer may claim to be anywhere, and the work grows with the length of a link.
 
+    # Drop the readings with an end outside the map. A peer may report any position, and a long link takes much work.
     readings = [
         reading
         for reading in readings
@@ -266,7 +266,10 @@ def _find_surprises(links: LinkModel, known: RadioMap, readings: Sequence[Readin
 
 
 def _differ(links: RadioLinks, floor: Environment, learned: RadioMap, readings: Sequence[Reading]) -> bool:
-    """Whether the learned radio map changes the cautious loss of any measured link by :data:`CHANGED_DB` or more."""
+    """Whether the learned radio map changes the loss of any measured link by :data:`CHANGED_DB` or more.
+
+    The compared loss is the expected loss plus a margin for its uncertainty.
+    """
     ends = np.array([one.p for one in readings]), np.array([one.q for one in readings])
     old_db, new_db = (
         expected_loss_db(links.radio, floor, one, *ends) + links.caution.deviations * one.doubt_db(1)

@@ -25,19 +25,19 @@ from planning.radio.radio_model import RadioModel
 from protocol.messages import MeasuredLink, Point
 
 SILENT_REPORTS: Final = 2
-"""Number of reports in a row without any delivery, from each end, after which a link counts as failed. A peer that has
-died or restarted sends no such reports."""
+"""A link counts as failed when each of its ends has reported no delivery this many times in a row. A peer that has died
+or restarted sends no such reports, so its silence is not mistaken for a failed link."""
 
 UNHEARD_DB: Final = 15.0
-"""A reported signal that is this far below the receiver's sensitivity is ignored: no packet could have arrived with
-it."""
+"""A reported signal is ignored if it is this far below the receiver's sensitivity. No packet could have arrived with
+such a weak signal."""
 
 AVERAGED_REPORTS: Final = 4
 """Approximate number of reports over which a loss is averaged, to even out fading."""
 
 JUMP_DB: Final = 12.0
-"""Rise of a link's loss that suggests that a door has shut somewhere along the link. Older readings of that link, and
-of links that pass near it, would contradict the door, so they are discarded."""
+"""If a link's loss rises by more than this, a door has probably shut somewhere along the link. The older readings of
+that link and of nearby links were made with the door open, so they are discarded."""
 
 
 class ReadingBook:
@@ -66,7 +66,7 @@ class ReadingBook:
         self._entries = {}
 
     def follow_map(self, before: Environment, now: Environment) -> None:
-        """Forget the links that cross another number of walls on a new map, as their readings may be outdated."""
+        """Forget each link for which a new map changes the number of crossed walls. Its reading may be outdated."""
         if self._entries:
             ends = [one.p for one in self.readings], [one.q for one in self.readings]
             self._keep(walls_crossed(before, *ends) == walls_crossed(now, *ends))
@@ -102,8 +102,8 @@ class ReadingBook:
     def _bound_db(self, peer: str, link: MeasuredLink, *, is_direct: bool) -> tuple[float, float] | None:
         """The least and the greatest loss of a link in dB; None if the report tells nothing about the loss.
 
-        Unless ``is_direct``, packets may have come over routers. Their delivery then shows only that the direct link is
-        no better.
+        Unless ``is_direct``, packets may have come over routers. The measured delivery is then only an upper bound for
+        the direct link.
         """
         radio = self._radio
         silences = self._silences

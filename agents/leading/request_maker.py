@@ -33,7 +33,7 @@ class RequestMaker:
         radio: gives the links that plans rely on.
         world: returns the floor as the team believes it to be at present.
         tracker: estimates the persons' positions.
-        link_watch: knows which links and routers were measured to carry nothing.
+        link_watch: knows which links and routers deliver no messages.
         margins: returns what is measured of the links at present.
         carried: knows which routers have been put down; None if no router is carried.
     """
@@ -84,7 +84,7 @@ class RequestMaker:
 
     @property
     def rooms(self) -> Sequence[Room]:
-        """The rooms of the map in force, which know the storeys of a building."""
+        """The rooms of the present map. In a building, they also name the storeys."""
         return self._world().free.rooms
 
     def explain(self, links: LinkModel) -> Iterator[Effect]:

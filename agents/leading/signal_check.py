@@ -11,7 +11,7 @@ ODD_DB: Final = 10.0
 """Two ends disagree if their signals differ by more than this on average."""
 
 LEAST_PAIRS = 3
-"""Least number of pairs of readings, one from each end, by which a link is judged."""
+"""Least number of pairs of readings that are needed to judge a link. A pair has one reading from each end."""
 
 MOST_PAIRS = 10
 """Approximate number of pairs of readings over which the difference is averaged."""
@@ -25,8 +25,8 @@ class SignalCheck:
         """The peers that disagree with at least two others."""
         self._unpaired_dbm: dict[tuple[str, str], float] = {}
         self._differences: dict[tuple[str, str], tuple[float, int]] = {}
-        """The ends of a link, sorted by name → the mean excess of the first end's signal in dB, and the number of
-        pairs."""
+        """The ends of a link, sorted by name → the mean of (first end's signal - second end's signal) in dB, and the
+        number of pairs."""
 
     def note(self, peer: str, other: str, signal_dbm: float) -> None:
         """Note the signal strength with which ``peer`` receives ``other``."""

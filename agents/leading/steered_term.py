@@ -1,8 +1,10 @@
 """One leader's term in a team whose robots steer themselves: plan, give tasks, and have each new tree confirmed.
 
 The tasks of a plan take effect at once, so no robot waits for the leader or for a teammate. The plan's tree of links
-becomes a *decision* only when the ends of the links have confirmed them (:mod:`agents.team.topology`). Until then, the
-leader's order names the previous tree.
+becomes a *decision* only when the peers at both ends of each link have confirmed that link
+(:mod:`agents.team.topology`). Until then, the leader's order names the previous tree.
+
+A *gap* is a break in the chain that cuts some robots off. A *closer* is a robot that drives to close a gap.
 """
 
 from __future__ import annotations
@@ -104,7 +106,7 @@ class SteeredTerm(TermOfOffice):
             self._give_order(now_s)
 
     def inherit(self, before: SteeredTerm) -> None:
-        """Take over the state of this voter's previous term, which has just ended, for example with its lease."""
+        """Take over the state of this voter's previous term. That term has just ended, perhaps as its lease expired."""
         self._latest = before._latest
         self._memory = before._memory
         self._planned_on = before._planned_on
@@ -139,7 +141,7 @@ class SteeredTerm(TermOfOffice):
                     del self._stuck_s[name]
 
     def _list_closers(self, available: Collection[str], now_s: float) -> Iterator[Assignment]:
-        """Tasks for robots that have come into contact while driving to a goal that another partition gave them."""
+        """Tasks for robots that are heard again, and are still driving to a goal from another partition's leader."""
         tasked = {one.robot for one in self._tasks}
         for name in (one for one in available if one not in tasked and self._direction.drives_in_parts):
             state = self._states[name]
@@ -168,7 +170,11 @@ class SteeredTerm(TermOfOffice):
     draft = ask
 
     def _has_changed(self, now_s: float) -> bool:
-        """Whether a new plan is needed: a tree, a gap or the ladder is unsettled, or the timer sees a change."""
+        """Whether a new plan is needed.
+
+        A plan is needed while a tree is unconfirmed, a gap is open, or robots are being led back to the base station
+        (:mod:`agents.leading.planner.ladder`). Otherwise the timer decides whether enough has changed.
+        """
         driving = any(state.mode != "arrived" for state in self._states.values())
         is_open = self._latest is not self._plan or self._gap is not None or self._memory.rung is not None
         return is_open or self._timer.has_changed(self._requests.tracker.glance(now_s), now_s, driving=driving)
@@ -211,7 +217,7 @@ class SteeredTerm(TermOfOffice):
         )
 
     def take(self, done: JobDone, now_s: float) -> None:
-        """Give the tasks of a finished planning job. Decide on its tree if that is in force, or else propose it."""
+        """Give the tasks of a finished planning job. Decide on its tree if the tree is in force; else propose it."""
         if (result := self._read(done, now_s)) is None:
             return
         changes = describe_changes(result.tasks, self._tasks, now_s)
@@ -228,7 +234,7 @@ class SteeredTerm(TermOfOffice):
     def _adopt(self, plan: Plan, planning_s: float, now_s: float) -> None:
         if self._tree.is_in_force(plan.edges):
             self._decide(plan, planning_s)
-        # The ends of the new links judge them by these tasks, so the order comes first.
+        # The peers need these tasks to judge their new links, so the order is sent before the proposal.
         self._give_order(now_s)
         if self._plan is not plan and self._pending is None and self._tree.may_propose(now_s, urgent=True):
             self._propose(plan, None, planning_s, now_s)
@@ -236,7 +242,7 @@ class SteeredTerm(TermOfOffice):
     def _settle(self, now_s: float) -> None:
         """Decide on the pending plan once its tree is in force. Forget the plan if the negotiation has failed.
 
-        The proposal is withdrawn if it needs the answer of the base station, which can no longer answer.
+        The proposal is withdrawn if the base station has to answer it, but can no longer do so.
         """
         pending = self._pending
         if pending is None:
@@ -253,7 +259,7 @@ class SteeredTerm(TermOfOffice):
     def _tasks_to_give(self, now_s: float) -> tuple[RobotTask, ...]:
         """The tasks for the next order, without those of stuck robots and robots that an operator has stopped.
 
-        A robot that has fallen silent keeps its task until the next plan, and needs it if it is heard again.
+        A robot that has fallen silent keeps its task until the next plan. It needs that task if it is heard again.
         """
         held = {*self._desk.excused, *(name for name, until_s in self._stuck_s.items() if now_s <= until_s)}
         tasks = () if HOLD in self._instructions else self._tasks

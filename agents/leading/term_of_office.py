@@ -2,8 +2,8 @@
 
 A *decision* is a choice of links and relay positions. The leader repeats its order while a decision is in force, each
 time with a higher sequence number. The number of the decision rises only when links or relay positions change, or a
-search begins or ends. It continues from the number of the previous leader. A plan with another tree of links is no
-decision yet: first the peers negotiate its tree (:mod:`agents.team.topology`).
+search begins or ends. A new leader continues from the previous leader's number. A plan with another tree of links is
+not yet a decision: first the peers negotiate its tree (:mod:`agents.team.topology`).
 """
 
 from __future__ import annotations
@@ -59,7 +59,7 @@ class TermOfOffice(ABC):
     Args:
         briefing: has the team, the rates, and the choices for planning.
         term: epoch and leader.
-        allegiance: gives the warrants for orders.
+        allegiance: gives the *warrant* for each order, which proves that this peer leads.
         tree: negotiates the team's tree.
         orders: has the last order of any leader, from which the term starts, and is given this leader's orders.
         reports: has the latest reports of the other peers.
@@ -207,7 +207,7 @@ class TermOfOffice(ABC):
         before = self._plan
         self._plan = plan
         if plan.serves != (before is None or before.serves):
-            # A search that gives up no relay costs nothing, and the person's silence has an alarm of its own.
+            # A search needs no warning unless it takes relays away. The person's silence has its own alarm.
             only_searches = plan.why is not None and plan.why.searches and (before is None or not before.relays)
             is_routine = plan.serves or is_on_its_way(plan) or only_searches
             self._log(

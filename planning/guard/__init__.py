@@ -13,7 +13,7 @@ one pure function, :func:`planning.guard.verdict.judge`. Read the files in this 
 ``verdict``   for each command, the fastest speed that keeps all rules
 ============  ==============================================================================
 
-The guard does not depend on pilots, planners, elections or storeys. It guarantees that the robot is at rest whenever a
-person or a passer-by touches its front. This is the *passive safety* of S. Bouraine, T. Fraichard and H. Salhi
-(Autonomous Robots 32, 2012).
+The guard does not depend on pilots, planners, elections or storeys. The guard guarantees that the robot is at rest
+whenever a person or a passer-by touches its front. This is the *passive safety* of S. Bouraine, T. Fraichard and H.
+Salhi (Autonomous Robots 32, 2012).
 """

@@ -23,7 +23,7 @@ class Dynamics(NamedTuple):
     gain_m_s2: float
     """Greatest acceleration."""
     brake_m_s2: float
-    """Deceleration that the body reaches at least when it brakes."""
+    """Guaranteed deceleration when the body brakes."""
     turning_rad_s: float
     """Greatest turning rate."""
     turn_gain_rad_s2: float
@@ -63,17 +63,21 @@ class Body:
     extended_s: float = 0.0
     """The part of ``lasts_s`` that was added because the control loop runs late."""
     timeout_s: float = 0.0
-    """Time for which the mobile base keeps a command if the process or the computer that gave it dies."""
+    """Time for which the mobile base keeps its last command after the robot's process or computer has died."""
     radius_m: float
     pose_error_m: float
     wall_m: float
-    """Distance that the stopping track keeps from walls. It includes the errors of pose and tracking."""
+    """Least distance between walls and the *stopping track*, which is the robot's path if it obeys one command and then
+    brakes. The distance includes the errors of pose and tracking."""
     ground_m: float
-    """Radius of the reserved area that the robot needs around each point of its stopping track, errors included."""
+    """Radius of the disc that the robot needs around each point of its stopping track, errors included. The disc has to
+    lie within the area that the leader has reserved for the robot."""
     outline: Box | None = None
-    """The box around the footprint. None if the body is judged as a disc, as all are that take no velocities."""
+    """The box around the footprint. None if the guard treats the body as a disc. A body that takes paths or steps is
+    always treated as a disc."""
     backs_m_s: float = 0.0
-    """Speed at which a robot that is blind behind may back out; 0 if it sees behind, or cannot reverse."""
+    """Speed at which the robot may back out blindly, without a view to the rear. It is 0 if the robot has that view, or
+    cannot reverse."""
 
     @property
     def most_reverse_m_s(self) -> float:
@@ -99,7 +103,7 @@ class Body:
     def obeys_s(self) -> float:
         """Longest time for which the body obeys one command.
 
-        A path follower commands the mobile base until the command runs out, so the base's timeout comes on top.
+        A path follower commands the mobile base until the command runs out, so the base's timeout is added.
         """
         return self.lasts_s + self.timeout_s if self.takes == "paths" else max(self.lasts_s, self.timeout_s)
 
@@ -114,7 +118,7 @@ class Body:
         return self.unaware_s + self.top_m_s / self.dynamics.brake_m_s2
 
     def stopping_m(self, speed_m_s: float) -> float:
-        """The stopping distance: how far the body gets at most on one command of this speed."""
+        """The stopping distance: the farthest that the body moves if it obeys one command of this speed, and brakes."""
         return speed_m_s * (self.unaware_s + 0.5 * speed_m_s / self.dynamics.brake_m_s2)
 
 

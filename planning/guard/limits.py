@@ -1,8 +1,8 @@
 """The rules, called *limits*, that the guard (a robot's collision monitor) applies to each command.
 
 Each limit is a function of one scene, and judges *stopping tracks*: where the robot goes if it obeys one command and
-then brakes. The limit that allows the lowest speed wins, and the robot's ``state`` names it. To add a limit, list it in
-:data:`LIMITS`, and put its text for operators into :mod:`agents.hold_ups`.
+then brakes. The limit that allows the lowest speed wins, and the robot's ``state`` message names that limit. To add a
+limit, list it in :data:`LIMITS`, and put its text for operators into :mod:`agents.hold_ups`.
 
 The box of a robot with a footprint turns along its stopping track, with 2° of error in its heading. Such a robot turns
 on the spot only where its corners keep their margin. The turn also has to end before any known person or passer-by can
@@ -25,32 +25,34 @@ from planning.guard.stopping import StoppingTracks
 from planning.guard.tracks import give_way, keep_clear, stay_within, swing_clear
 
 CRAWL_M_S: Final = 0.4
-"""The speed of a *crawl*, as in the narrowest door. Up to it, a robot on wheels keeps within 0.05 m of its path."""
+"""The speed of a *crawl*, which is used in the narrowest doors. Up to this speed, a robot on wheels keeps within 0.05 m
+of its path."""
 
 UNSEEN_M_S: Final = 0.3
-"""Greatest speed over unseen floor, unless half of the robot's top speed is less."""
+"""Greatest speed over floor that the scans have not shown free. It is capped at half of the robot's top speed."""
 
 BACKS_M = 1.0
-"""Greatest distance by which a robot that is blind behind backs out."""
+"""Greatest distance that a robot backs out *blindly*, which means without a view to the rear."""
 
 ON_TRACK_M = 0.1
 """A robot that backs out blindly stays within this distance of the path on which it came."""
 
 ASTRAY_M: Final = 0.02
-"""Distance by which a crawling body may end beside its stopping track, if it turns sooner or later than expected."""
+"""Greatest sideways error of a crawling body from its stopping track. The error arises because the body may turn sooner
+or later than expected."""
 
 MEETS_M: Final = 3.0
-"""A robot backs out blindly only for a person or a passer-by who may be within this distance."""
+"""A robot backs out blindly only if a person or a passer-by may be within this distance."""
 
 SILENT_S: Final = 0.6
 """A scan that is older than this is no longer valid."""
 
 BEFORE_STEPS_M: Final = 0.1
-"""Distance that a robot's front keeps from the first step of a flight of stairs that it may not enter."""
+"""If a robot may not enter a flight of stairs, its front keeps this distance from the first step."""
 
 ON_STEPS_M: Final = 1.0
-"""Least length for which a flight runs straight. A point farther in that direction may be on another part of the
-floor."""
+"""Every flight of stairs runs straight for at least this length. Only this part is checked, because a point farther in
+that direction may be on another part of the floor."""
 
 
 class Permit(NamedTuple):
@@ -63,7 +65,7 @@ class Permit(NamedTuple):
 
 
 def lease(scene: Scene, _: StoppingTracks) -> Iterator[Permit]:
-    """A robot drives only while its leader's lease lasts, or while it retreats because it has no leader."""
+    """A robot drives only during its leader's *lease* (time of authority), or while it retreats without a leader."""
     if not scene.lease_s > 0.0:
         yield Permit(None)
 
@@ -75,18 +77,18 @@ def operator(scene: Scene, _: StoppingTracks) -> Iterator[Permit]:
 
 
 def odometry(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot whose poses do not show the commanded motion stands, or crawls to try again."""
+    """If a robot's poses do not show the commanded motion, the robot stands, or crawls to try again."""
     if (trusted_m_s := scene.motion.trusted_m_s) < math.inf:
         yield Permit(np.abs(tracks.told_m_s) <= trusted_m_s if trusted_m_s > 0.0 else None)
 
 
 def walls(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot keeps its margin from the walls of the map. In a narrow door, it may come nearer as it slows."""
+    """A robot keeps its margin from the walls of the map. In a narrow door, a slower robot may come nearer."""
     yield Permit(keep_clear(tracks, scene.body.box, scene.walls, _in_door(scene, scene.body.wall_m)))
 
 
 def scan(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot stops for all that its scanner sees, gives way to all that moves, and stands without fresh scans."""
+    """A robot stops before scanned obstacles, and gives way to moving obstacles. It stands if its scan is too old."""
     if (seen := scene.scan) is None:
         return
     if not seen.age_s <= max(SILENT_S, 2.0 * (scene.body.lasts_s - scene.body.extended_s)):
@@ -124,12 +126,12 @@ def unseen(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
         if len(places):
             discs = np.column_stack([places, places, np.zeros(len(places))])
             is_clear = keep_clear(tracks, scene.body.box, discs, Margin(float(scene.body.radius_m)))
-            backs_out = (tracks.told_m_s < 0.0) & (scene.body.backs_m_s > 0.0)  # the next limit judges that
+            backs_out = (tracks.told_m_s < 0.0) & (scene.body.backs_m_s > 0.0)  # backing() judges reversing
             yield Permit(is_clear | (np.abs(tracks.told_m_s) <= crawl_m_s) | backs_out)
 
 
 def backing(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot that is blind behind reverses only along the path that it has just driven, and only to make room."""
+    """A robot without a view to the rear reverses only along the path that it has just driven, to make room."""
     if not scene.body.backs_m_s or (permitted := tracks.told_m_s >= 0.0).all():
         return
 
@@ -144,13 +146,13 @@ def backing(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
 
 
 def person(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot stands before a person can touch its front, in whichever direction the person walks."""
+    """A robot has stopped by the time a person can touch its front, in whichever direction the person walks."""
     for hazard in scene.persons:
         yield _spare(hazard, scene, tracks)
 
 
 def stairs(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot keeps its speed limit on stairs, and enters no flight on whose first steps a person may be."""
+    """A robot keeps its speed limit on stairs, and does not enter a flight if a person may be on its first steps."""
     if scene.pace_m_s < math.inf:
         yield Permit(np.abs(tracks.told_m_s) <= scene.pace_m_s + 1e-9)
 
@@ -163,7 +165,7 @@ def stairs(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
         is_in_line = (np.abs(arms @ (-v, u)) <= 0.5 * flight.width_m) & (inside_m <= ON_STEPS_M)
 
         if flight.barred_by is None:
-            unsure_m = body.pose_error_m + flight.pace_m_s * body.late_s  # of where the body changes its speed
+            unsure_m = body.pose_error_m + flight.pace_m_s * body.late_s  # the error of the braking point
             breaks = (inside_m > -unsure_m) & (tracks.speeds_m_s > flight.pace_m_s + 1e-9)
         else:
             breaks = inside_m > np.maximum(inside_m[..., :1], -front_m - BEFORE_STEPS_M) + 1e-9
@@ -193,7 +195,8 @@ LIMITS: Final[tuple[Callable[[Scene, StoppingTracks], Iterator[Permit]], ...]] =
 def door_margin(body: Body, full_m: float, slack_m: float) -> Margin:
     """A body's margin in a door, which is smaller by ``slack_m`` at a crawl.
 
-    Above a crawl, only a body that takes velocities keeps a part of that slack.
+    For a body that takes velocities, the margin grows linearly from a crawl to the top speed. Any other body needs the
+    full margin above a crawl.
     """
     top_m_s = float(body.top_m_s) if body.takes == "velocities" else CRAWL_M_S
     return Margin(float(full_m), float(slack_m), CRAWL_M_S, top_m_s)
@@ -223,7 +226,7 @@ def _spare(hazard: Hazard, scene: Scene, tracks: StoppingTracks) -> Permit:
 
 
 def yield_to(hazard: Hazard, tracks: StoppingTracks) -> Bools:
-    """On which tracks (n, SPEEDS) the robot stands before a person who starts at the hazard can touch its front."""
+    """On which tracks (n, SPEEDS) the robot has stopped by the time the hazard's person can touch its front."""
     return give_way(
         tracks.places,
         tracks.times_s,

@@ -1,8 +1,9 @@
 """Measures the clearance between a robot's outline and an obstacle, and says how much clearance the robot needs.
 
 All margins are stated from the centre of a disc. The *room* of a round robot is the distance from its centre to the
-obstacle. A robot with a footprint has the room of a disc whose edge is as far from the obstacle as the robot's box is
-(:class:`planning.footprint.Box`).
+obstacle. A robot with a footprint is judged by its box (:class:`planning.footprint.Box`). Its room is the distance from
+the box to the obstacle, plus the radius of the disc around the box. A little is subtracted for the error of the
+heading.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ from planning.kernel import borrowing, kernel
 from planning.segments import distance_to_segment
 
 HEADING_ERROR_RAD: Final = 0.035
-"""Greatest error of a heading. Because of it, a corner may be nearer to an obstacle than it seems."""
+"""Greatest error of a heading. Because of this error, a corner may be nearer to an obstacle than it seems."""
 
 
 class Margin(NamedTuple):
@@ -50,7 +51,7 @@ def speed_within(margin: Margin, room_m: float) -> float:
 @borrowing
 @kernel
 def room_of_box(box: Box, u: float, v: float, ax: float, ay: float, bx: float, by: float) -> float:
-    """The room of a box at the origin that heads along the unit vector (u, v), beside the segment from a to b."""
+    """The room of a box beside the segment from a to b. The box is at the origin, and (u, v) is its unit heading."""
     centre_m = distance_to_segment(0.0, 0.0, ax, ay, bx, by)
 
     # Move the segment into the frame of the box, whose origin is the middle of the rectangle.

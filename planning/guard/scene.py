@@ -1,8 +1,11 @@
 """The input of the guard (a robot's collision monitor) in one control period: the scene, and the commands to judge.
 
 Positions are true metres in one plane around the robot. Whatever lies beyond the stairs of a building has been unfolded
-into that plane. Obstacles and reserved areas are capsules (:mod:`planning.segments`). A field of a scene that is left
-at its default either forbids all motion, or means that the robot has no such sensor or no stairs nearby.
+into that plane. Obstacles are capsules (:mod:`planning.segments`), and so is the area that the leader has reserved for
+the robot.
+
+The default of a scene's field either forbids all motion, or means that the robot has no such sensor or no stairs
+nearby.
 """
 
 from __future__ import annotations
@@ -23,7 +26,7 @@ NOWHERE: Final[Floats] = np.empty((0, 2))
 
 
 class Motion(NamedTuple):
-    """How the body moves: as its poses show, or as fast as its last commands allow if that is faster."""
+    """How the body moves, as its poses show. If its last commands allow a higher speed, that speed is assumed."""
 
     state: BodyState
     """The state at the time when a new command takes effect. For a body on a path, only the speed counts."""
@@ -32,7 +35,8 @@ class Motion(NamedTuple):
     sideways_m_s: float = 0.0
     """How fast the body slides to the left of its heading."""
     astray_m: float = 0.0
-    """How far the body may stray from a track beyond its margins, because it turns sooner or later than usual."""
+    """Extra distance by which the body may leave its predicted path, because it turns sooner or later than usual. This
+    distance is added to the margins."""
     trusted_m_s: float = math.inf
     """Speed limit for a body whose poses have not confirmed its commands. At 0, the body may not even turn."""
 
@@ -45,8 +49,8 @@ class Hazard(NamedTuple):
     places: Floats
     """(n, 2): the positions."""
     touch_m: Floats
-    """(n,): distance from each position at which the robot's centre touches the person; negative if the person is still
-    far behind that position."""
+    """(n,): the robot touches the person when its centre is this near to the position. The distance is negative if the
+    person is still far behind that position."""
     away_m_s: Floats
     """(n,): how fast the person was walking away from the robot; ``-top_m_s`` if that is not known."""
     age_s: float
@@ -56,7 +60,8 @@ class Hazard(NamedTuple):
     creep_m_s: float = 0.0
     """A command up to this speed may ignore the hazard."""
     overtakes: bool = False
-    """Whether the person may come round the robot from behind. If not, the robot may always drive away from them."""
+    """Whether the person may come round the robot from behind. If not, the robot may always drive away from the
+    person."""
 
 
 class ScanScene(NamedTuple):
@@ -76,11 +81,12 @@ class ScanScene(NamedTuple):
     is_overdue: bool = False
     """Whether the next scan should have come by now."""
     fringes: Floats = NO_CAPSULES
-    """(f, 5): wider discs around unmapped obstacles, which allow for a jump of the pose. The robot crawls in them."""
+    """(f, 5): discs around unmapped obstacles, widened in case the pose jumps. The robot crawls inside these discs."""
     sighted_m_s: float = math.inf
     """The greatest speed that the scanner's range allows."""
     frames: Floats = NO_CAPSULES
-    """(n, 5): discs around hits on door leaves and on what stands out from walls. A door's slack applies to them."""
+    """(n, 5): discs around hits on door leaves, and on objects that protrude from walls. In a narrow door, the robot
+    may come nearer to these discs by :attr:`Scene.door_slack_m`."""
 
 
 class FlightEntry(NamedTuple):
@@ -98,7 +104,10 @@ class FlightEntry(NamedTuple):
 
 @dataclass(frozen=True, eq=False, slots=True, kw_only=True)
 class Scene:
-    """One robot and its surroundings, as far as its stopping distance plus the distance that others can cover."""
+    """One robot and its surroundings.
+
+    The scene reaches as far as the robot's stopping distance, plus the distance that others can move meanwhile.
+    """
 
     body: Body
     motion: Motion
@@ -107,7 +116,8 @@ class Scene:
     is_held: bool = True
     """Whether the robot has no task, or an operator has stopped it."""
     walls: Floats = field(default_factory=lambda: NO_CAPSULES)
-    """(w, 5): all on the map that stops wheels, which includes drops, closed areas and routers on the floor."""
+    """(w, 5): all obstacles of the map. They include edges where the floor drops, closed areas, and routers on the
+    floor."""
     door_slack_m: float = 0.0
     """By how much the robot may come nearer to walls at a crawl, because its scanner shows it a narrow door."""
     scan: ScanScene | None = None

@@ -1,4 +1,4 @@
-"""Computes *stopping tracks*: where a robot goes if it obeys one command until that runs out, and then brakes.
+"""Computes *stopping tracks*: where a robot goes if it obeys one command until it expires, and then brakes.
 
 A command is safe if its stopping track is safe, because the robot then stops in time even if its process or its links
 fail. Each of n commands is tried at several speeds, from the requested speed down. The index of a tried speed is called
@@ -27,12 +27,14 @@ OBEYED: Final = 3
 """Index of the point of its track at which a body on wheels stops obeying, and begins to brake."""
 
 STANDS_M_S: Final = 0.03
-"""A body below this speed counts as standing. No command is slower, or the robot would slowly creep past any limit."""
+"""A body below this speed counts as standing. A slower command is replaced by 0. Otherwise the robot could move while
+it counts as standing, and so creep past the guard's limits."""
 
 NO_HEADINGS: Final[Floats] = np.empty((0, SPEEDS, POINTS))
 
 ENDINGS_APART_M: Final = 0.5
-"""Greatest spacing of the positions at which a command's tracks begin to brake, if it may end at different times."""
+"""Greatest distance between two braking points of one command. A command that may end at different times gets several
+tracks, each with its own braking point."""
 
 
 class StoppingTracks(NamedTuple):
@@ -55,7 +57,10 @@ class StoppingTracks(NamedTuple):
 
 
 def track_velocities(body: Body, motion: Motion, wished_m_s: Floats, turnings_rad_s: Floats) -> StoppingTracks:
-    """The tracks of a body that obeys speeds (n,) and turning rates (n,), and then brakes straight ahead."""
+    """The tracks of a body that obeys speeds (n,) and turning rates (n,), and then brakes.
+
+    While the body brakes, its turning rate falls to 0 at the greatest angular acceleration.
+    """
     state = motion.state
     dynamics = body.dynamics
     told_m_s = list_speeds(state.speed_m_s, wished_m_s, dynamics.gain_m_s2 * body.lasts_s)
@@ -75,8 +80,8 @@ def track_velocities(body: Body, motion: Motion, wished_m_s: Floats, turnings_ra
 def _list_endings(body: Body) -> Floats:
     """The times (e,) for which a velocity may be obeyed, the longest first.
 
-    A mobile base with a timeout stays on its curve if the robot's process dies. It leaves the curve much sooner if that
-    process tells it to brake.
+    If the robot's process dies, the mobile base stays on its curve until its own timeout. If the process tells the base
+    to brake, the base leaves the curve much sooner. So both cases are checked, and times between them.
     """
     longest_s = body.unaware_s - body.usual_s
     if body.obeys_s == body.lasts_s:
@@ -104,7 +109,8 @@ def list_speeds(speed_m_s: float, wished_m_s: Floats, change_m_s: float) -> Floa
         least_m_s = min(max(sign * speed_m_s - change_m_s, 0.0), most_m_s)
         for k in range(SPEEDS):
             tried_m_s = most_m_s - (most_m_s - least_m_s) * k / SPEEDS
-            speeds_m_s[i, k] = sign * tried_m_s if tried_m_s > STANDS_M_S + 1e-6 else 0.0  # not by rounding alone
+            # The 1e-6 keeps a rounding error from lifting a speed above the threshold.
+            speeds_m_s[i, k] = sign * tried_m_s if tried_m_s > STANDS_M_S + 1e-6 else 0.0
     return speeds_m_s
 
 
@@ -181,8 +187,9 @@ def stop_along(
 ) -> tuple[Floats, Floats, Floats]:
     """The positions, times and speeds of the stopping tracks of a body that follows a path.
 
-    The driver may accelerate at once, or may drive more slowly than it is told. So the body may be at any of the
-    positions until the time at which it has to stand.
+    The driver may accelerate at once, or may drive more slowly than it is told. So the time at which a body with
+    inertia passes a point is unknown. Each point therefore gets the latest possible time: the time at which the body
+    stands.
 
     Args:
         paths: (n, m, 2), m ≥ 2, from the body's position on.
@@ -201,7 +208,7 @@ def stop_along(
 
     for i in range(len(told_m_s)):
         for k in range(SPEEDS):
-            # The body slows down to the told speed, keeps that, and brakes. Either of the first two may take no time.
+            # Three phases: slow down to the commanded speed, keep that speed, and brake. The first two may be empty.
             told = told_m_s[i, k]
             piece = 0
             passed_m = 0.0

@@ -19,11 +19,12 @@ from planning.kernel import borrowing, callee, kernel
 from planning.segments import distance_to_capsules, distance_to_segment, gap_between
 
 ONTO_M: Final = 0.02
-"""A robot may drive onto a reserved area that its disc overhangs by up to this distance. No wider area fits round a
-robot between two others, and every robot holds at least this much more than it needs."""
+"""Greatest distance by which a robot's disc may stick out of its *reserved area* (the floor that only this robot may
+use) when it starts to drive. This tolerance is needed because no wider area may fit around a robot between two others.
+It is safe because every robot reserves at least this much more than it needs."""
 
 PERSON_M_S2: Final = 6.0
-"""Greatest acceleration of a person: twice what walkers need, who take most of a second to turn round."""
+"""Greatest acceleration of a person. A walker takes most of a second to turn round, which needs half of this value."""
 
 SWEPT_RAD: Final = 0.06
 """Greatest angle between two headings at which a turning box is checked."""
@@ -32,12 +33,13 @@ EDGES_RAD_S: Final = 0.5
 """The greatest rate of a turn on the spot within the margin of a door."""
 
 AWAY: Final = -0.3
-"""A robot drives away from a position if the cosine between its motion and the direction to it is below this."""
+"""A robot drives away from a position if cos(a) is below this value. Here a is the angle between the robot's velocity
+and the direction to the position."""
 
 
 @kernel
 def stay_within(places: Floats, ground: Floats, radius_m: float) -> Bools:
-    """On which tracks a disc stays within the capsules ``ground`` (g, 5), or gets onto them from just beside."""
+    """On which tracks a disc stays within the capsules ``ground`` (g, 5), or enters them from just outside."""
     permitted = np.ones(places.shape[:2], np.bool_)
     beside_m = min(max(distance_to_capsules(places[0, 0, 0, 0], places[0, 0, 0, 1], ground) + radius_m, 0.0), ONTO_M)
 
@@ -119,7 +121,7 @@ def keep_clear(tracks: StoppingTracks, box: Box, obstacles: Floats, margin: Marg
 def _sweep(
     box: Box, dx: float, dy: float, turn_rad: tuple[float, float], ax: float, ay: float, bx: float, by: float
 ) -> tuple[float, float]:
-    """The room of a box beside the segment from a to b: before a step (dx, dy) from the origin, and the least on it."""
+    """The room of a box beside the segment from a to b: at the origin, and the least during a step (dx, dy)."""
     parts = 1 + int(max(abs(turn_rad[1] - turn_rad[0]) / SWEPT_RAD, (abs(dx) + abs(dy)) / box.side_m))
     before_m = 0.0
     least_m = math.inf
@@ -160,7 +162,7 @@ def give_way(
     creep_m_s: float,
     overtakes: bool,
 ) -> Bools:
-    """On which tracks a robot stands before a person can touch its front.
+    """On which tracks a robot has stopped by the time a person can touch its front.
 
     The arguments from ``sources`` on are those of a :class:`planning.guard.scene.Hazard`.
     """
@@ -209,8 +211,9 @@ def swing_clear(
 ) -> Bools:
     """On which tracks with headings a robot ends each turn before a person can step into its disc.
 
-    A turn counts if it can swing a corner towards a person from whom the robot drives away. The arguments from
-    ``sources`` on are those of a :class:`planning.guard.scene.Hazard`.
+    Even while the robot drives away from a person, a fast turn can swing a corner towards that person. Only turns that
+    are fast enough for this are checked. The arguments from ``sources`` on are those of a
+    :class:`planning.guard.scene.Hazard`.
     """
     places = tracks.places
     times_s = tracks.times_s

@@ -27,7 +27,7 @@ from planning.kernel import kernel
 from planning.segments import distance_to_capsules
 
 SAMPLE_M: Final = 0.05
-"""Spacing of the points at which a path is checked against the robot's reserved area."""
+"""Spacing of the points at which a path is checked against the area that the leader has reserved for the robot."""
 
 
 class Verdict(NamedTuple):
@@ -120,9 +120,10 @@ def judge(scene: Scene, commands: Commands) -> Verdict:
 
 
 def turning_s(scene: Scene) -> float:
-    """For how long a robot without a pose may turn on the spot; 0 unless it stands, and a turn would be permitted.
+    """For how long a robot without a pose may turn on the spot; 0 if it moves, or if a limit forbids turning.
 
-    A robot with corners needs room for its disc wherever it may have stopped, since its scanner may not see behind it.
+    A robot with corners also needs room for its whole disc, at every position where it may have stopped. The reason is
+    that its scanner may not see to the rear.
     """
     x, y, *_ = scene.motion.state
     body = scene.body
@@ -179,7 +180,7 @@ def bound_commands(
 def find_fastest(permitted: Bools, told_m_s: Floats, speeds_m_s: Floats, may_turn: bool) -> tuple[Ints, Floats]:
     """For each of n commands, the index of its first permitted speed, and that speed; ``SPEEDS`` and 0 if it has none.
 
-    With ``may_turn``, every track is permitted on which the body stands all the time.
+    With ``may_turn``, a track is also permitted if the body stays on the spot for the whole track.
     """
     levels = np.full(len(permitted), SPEEDS)
     allowed_m_s = np.zeros(len(permitted))

@@ -1,9 +1,10 @@
 """Counts the votes for one term and derives the leader's lease from them.
 
-A candidate requests votes in *rounds*. Each round has an identifier, its *correlation*, which the votes repeat. A vote
-counts from the moment *before* its round was sent. The lease starts at the m-th latest of the voters' last votes, where
-m is the size of a majority: since then a majority has voted. Votes of different rounds add up, so a lost message costs
-little.
+A *term* is one peer's period as the leader, and its *lease* is the time for which it may still lead. A candidate
+requests votes in *rounds*. Each round has an identifier, its *correlation*, which the votes repeat. A vote counts from
+the moment *before* its round was sent. The lease starts at the latest time since which a majority has voted. With a
+majority of m voters, that is the time of the m-th latest vote, where only each voter's last vote counts. Votes of
+different rounds add up, so a lost message costs little.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ after it heard the request. The lease ends first as long as d <= (1 - CAUTION) /
 """
 
 CLOCK_DRIFT: Final = 0.05
-"""Greatest relative drift of a clock that :data:`CAUTION` allows for. Ordinary clocks drift by 0.01 %."""
+"""Greatest relative drift of a clock that :data:`CAUTION` covers. Ordinary clocks drift by 0.01 %."""
 
 
 class Ballot:

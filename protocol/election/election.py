@@ -7,16 +7,17 @@ A voter promises its vote for one lease (:mod:`protocol.election.voter`). A cand
 tests/protocol/election/election_exploration.py searches every history of three voters for a counterexample.
 
 A *term* names a leader's process and an *epoch*, a number that rises with each candidacy. *Canvassing* is a pre-vote,
-which binds no voter. A *warrant* is the fencing token in a leader's order.
+which binds no voter. A *warrant* is the fencing token in a leader's order: it proves that the leader holds the lease.
+An *incarnation* numbers the processes that have run under one peer's name.
 
 Sources: leases after C. Gray and D. Cheriton, "Leases", SOSP 1989, doi:10.1145/74850.74870, and for a majority of
 voters without a common clock M. Trencseni et al., "PaxosLease", 2012, arXiv:1209.4187; epochs, and promises written to
 disk before they are sent, after L. Lamport, "The part-time parliament", 1998, doi:10.1145/279227.279229.
 
 The caller passes in votes and requests as :class:`~protocol.core.PeerSaid`, and also :class:`~protocol.core.Written`
-and :class:`~protocol.core.Tick`. It carries out the effects. It adds :meth:`Election.warrant` to every order that it
-gives, and gives no order if the warrant is None. It passes every order that it receives to :meth:`Obedience.take
-<protocol.election.obedience.Obedience.take>`.
+and :class:`~protocol.core.Tick`. The caller then carries out the effects. It adds :meth:`Election.warrant` to every
+order that it gives, and gives no order if the warrant is None. It passes every order that it receives to
+:meth:`Obedience.take <protocol.election.obedience.Obedience.take>`.
 
 A candidate may release the voters from their promises early, because it has never led in that epoch and never will. A
 leader never releases them.
@@ -51,8 +52,8 @@ from protocol.election.voter import Voter
 from protocol.messages import LastHeard, Term, Vote, VoteRequest, Warrant
 
 LARGEST_LEAP: Final = 1 << 32
-"""Greatest credible increase of the epoch. A message with a greater increase is taken as corrupt, because it could use
-up all epochs at once."""
+"""Greatest credible increase of the epoch. A message with a greater increase is treated as corrupt, because it could
+use up all epochs at once."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,7 +100,7 @@ class Election:
         self.lease_until_s = -math.inf
         """When this peer's lease ends; minus infinity while it holds no lease."""
         self.load: float | None = None
-        """The share of the time in which this peer is busy, if known. A busier voter waits longer to be a candidate."""
+        """The share of the time in which this peer is busy, if known. A busier voter becomes a candidate later."""
 
         self._roster = roster
         self._team = team
@@ -111,7 +112,8 @@ class Election:
         self._canvass: Ballot | None = None
         self._highest_epoch = promise.epoch if promise else 0
         self._marks: dict[str, tuple[str, float]] = {}
-        """Peer → its latest mark (:mod:`protocol.election.obedience`), and when that mark arrived."""
+        """Peer → its latest *mark*, and when that mark arrived. A mark is a unique string that the peer sends with its
+        vote (:mod:`protocol.election.obedience`)."""
 
         self._rounds = self._token = 0
         self._reply_to: tuple[str, str] = ("", "")
@@ -128,7 +130,8 @@ class Election:
         self._slower = 1
         """Back-off factor for the times between attempts. It exceeds 1 only in a large team whose attempts fail."""
         self._candidacy_s = CANDIDACY_S
-        """Time limit of a candidacy. It doubles whenever it runs out, so that slow peers can collect their votes."""
+        """Time limit of a candidacy. The limit doubles after each candidacy that times out, so that slow peers can
+        collect their votes."""
 
         self._effects: list[ElectionEffect] = []
 
@@ -212,9 +215,10 @@ class Election:
             self.obedience.heed(term, request.warrant, now_s)
 
     def _make_way(self, peer: str, leads: bool, now_s: float) -> None:
-        """End this peer's pre-vote if ``peer`` leads, and its candidacy if ``peer`` leads or is listed earlier.
+        """End this peer's pre-vote or candidacy in favour of ``peer``.
 
-        A candidate goes on while it writes its own vote, which completes the majority.
+        Both end if ``peer`` leads. A candidacy also ends if the roster lists ``peer`` before this peer. But a candidate
+        that is writing its own vote goes on, because that vote completes the majority.
         """
         if self.standing is Standing.CANVASSING and leads:
             self._go(ElectionOccurrence.OUTRANKED, now_s)
@@ -344,7 +348,7 @@ class Election:
         self._use_canvass(now_s)
 
     def _use_canvass(self, now_s: float) -> None:
-        """Become a candidate if enough voters would promise their votes and this peer's own is still free."""
+        """Become a candidate if enough voters would promise their votes, and this peer's own vote is still free."""
         if self._canvass is not None and self._canvass.wants_only(self._name, now_s) and self._voter.is_free(now_s):
             lasts_s = self._candidacy_s * self._slower * (1.0 + (self.load or 0.0))
             self._candidate_until_s = now_s + min(lasts_s, LONGEST_CANDIDACY_S)
@@ -455,5 +459,5 @@ class Election:
 
 
 def _cut(time_s: float) -> float:
-    """A time rounded down to 0.1 ms, which keeps a warrant short and never extends its order."""
+    """A time rounded down to 0.1 ms. Fewer digits keep a warrant small, and rounding down never extends an order."""
     return math.floor(1e4 * time_s) / 1e4 if math.isfinite(time_s) else time_s

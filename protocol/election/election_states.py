@@ -1,8 +1,8 @@
 """The states of a peer in the election, and the complete table of transitions between them.
 
-:mod:`protocol.election.election` derives *occurrences* from the time, the votes and the disk. It changes the state
-through :data:`TRANSITIONS` only; an occurrence that the table does not list for a state cannot happen in it. The
-diagram in ``docs/design/election.md`` is made from this table.
+:mod:`protocol.election.election` derives *occurrences* from the time, the votes and the disk. It changes the state only
+through :data:`TRANSITIONS`. In each state, only the listed occurrences can happen. The diagram in
+``docs/design/election.md`` is made from this table.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ class Standing(Enum):
     FOLLOWING = "following"
     """The peer has voted for another peer. That vote is on disk and has not expired."""
     CANDIDATE = "candidate"
-    """The peer requests votes. It writes its own vote to disk last, when that completes the majority."""
+    """The peer requests votes. It writes its own vote to disk last, when only this vote is missing for a majority."""
     LEADING = "leading"
     """The peer holds the lease."""
 

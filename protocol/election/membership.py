@@ -1,8 +1,8 @@
 """Tracks which peers of the roster are present, by their liveliness tokens *and* their messages.
 
-Neither sign suffices alone. A process that hangs still holds its token. A cut link hides the token of a peer whose
-messages may still arrive. When a process ends, its token vanishes within milliseconds, but its silence takes a while
-to notice.
+The *roster* is the list of the team's peers. A *liveliness token* shows that a peer is connected. Neither tokens nor
+messages suffice alone. A process that hangs still holds its token. A cut link hides the token of a peer whose messages
+may still arrive. When a process ends, its token vanishes within milliseconds, but its silence takes a while to notice.
 
 ============  ===============  ======================  ====================================================
 state         token            recent message          meaning
@@ -13,8 +13,9 @@ state         token            recent message          meaning
 ``gone``      lost             no                      has ended, or is cut off
 ============  ===============  ======================  ====================================================
 
-A peer that is restarted or replaced keeps its name and has a later incarnation. From then on, messages of earlier
-incarnations are ignored, however late they arrive. Events of peers that are not on the roster are only counted.
+A peer that is restarted or replaced keeps its name and has a later *incarnation* (the number of its process). From then
+on, messages of earlier incarnations are ignored, however late they arrive. Events of peers that are not on the roster
+are only counted.
 """
 
 from __future__ import annotations
@@ -29,8 +30,8 @@ from protocol.core import Note, PeerSaid, Tick, TickAt
 from protocol.election.roster import Roster
 
 SILENT_AFTER: Final = 3.5
-"""A peer that holds its token counts as silent after this many heartbeat periods without a message. That allows for
-three lost heartbeats and a late one."""
+"""A peer that holds its token counts as silent after this many heartbeat periods without a message. So the third
+heartbeat may still arrive late after two have been lost."""
 
 GONE_AFTER: Final = 1.5
 """A peer that has lost its token counts as gone after this many heartbeat periods without a message."""
@@ -99,7 +100,8 @@ class Membership:
         self._name = name
         self._heartbeat_s = heartbeat_s
         self.due_s = math.inf
-        """When to send the next :class:`~protocol.core.Tick`; infinite: only after the next event. Read only."""
+        """When to send the next :class:`~protocol.core.Tick`; infinite if none is needed before the next event. Read
+        only."""
         self._known = {peer: _Known() for peer in roster.names if peer != name}
 
     def handle(self, event: MembershipEvent, now_s: float) -> list[MembershipEffect]:
@@ -127,7 +129,8 @@ class Membership:
     def refresh(self, peer: str, incarnation: int, now_s: float) -> bool:
         """Fast path for a message of a peer that is present already. If False, pass the event to :meth:`handle`.
 
-        The result equals that of :meth:`handle` wherever that method would only change :attr:`due_s`. Usually O(1).
+        This method covers the cases in which :meth:`handle` would only move the timeouts, and has the same result. It
+        usually takes O(1).
         """
         known = self._known.get(peer)
         if (

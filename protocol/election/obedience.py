@@ -1,14 +1,15 @@
 """Decides whom a peer obeys, and until when by its own clock, so that it refuses orders that arrive too late.
 
 Clocks of different machines share no origin, so a time stamp does not tell the age of an order. Instead, every peer
-sends a unique string, its *mark*, with each vote, and remembers when it sent that mark. A leader's
-:class:`~protocol.messages.Warrant` returns the latest mark of each peer, the *age* of the mark since the leader
-received it, and the *rest* of the leader's lease. The lease ends exactly age + rest after the leader *received* the
-mark. The peer obeys until age + rest after it *sent* the mark, which is earlier.
+sends a unique string, its *mark*, with each vote, and remembers when it sent that mark. A leader's order carries a
+:class:`~protocol.messages.Warrant`, which repeats the latest mark of each peer. The warrant also has two times. The
+*age* is the time since the leader received the mark. The *rest* is the time that is left of the leader's lease. The
+lease ends exactly age + rest after the leader *received* the mark. The peer obeys until age + rest after it *sent* the
+mark, which is earlier.
 
 Two different clocks measure age + rest. :data:`~protocol.election.ballot.CAUTION` covers their difference, up to
-:data:`protocol.election.ballot.CLOCK_DRIFT`. So no peer obeys an order after the end of the lease in which it was
-given, however long the order was in transit. Hence at any moment, all peers that obey a leader obey the same leader.
+:data:`protocol.election.ballot.CLOCK_DRIFT`. So a peer obeys an order only until the leader's lease ends, however long
+the order was in transit. Hence at any moment, all peers that obey a leader obey the same leader.
 """
 
 from __future__ import annotations
@@ -133,7 +134,10 @@ class Obedience:
         return ""
 
     def given_after_s(self, warrant: Warrant) -> float:
-        """When this peer sent its mark in a warrant; -inf if that is forgotten. The order was given after this time."""
+        """When this peer sent the mark that a warrant repeats; -inf if the peer has forgotten that mark.
+
+        The order with this warrant was given after this time.
+        """
         marks = (heard.mark for heard in warrant.marks if heard.peer == self._name)
         return max((self._said_s.get(mark, -math.inf) for mark in marks), default=-math.inf)
 

@@ -19,18 +19,19 @@ from typing import Final
 from protocol.election.times import WAITING_S
 
 IDLE: Final = 0.03
-"""Least load that counts, as a share of the time. Above it, each doubling of the load adds the same time to the
+"""Least load that counts, as a share of the time. Above this load, each doubling of the load adds the same time to the
 timeout."""
 
 OVERLOADED = 0.8
 """Load above which a robot counts as overloaded, as a share of the time."""
 
 OVERLOADED_S = 0.5
-"""Extra timeout of a robot at full load. An overloaded robot's loop is late by more than the usual timeouts differ."""
+"""Extra timeout of a robot at full load. The usual timeouts differ too little to hold such a robot back, because the
+delays of its control loop are longer than those differences."""
 
 CHANCE_PER_VOTER: Final = 0.03
-"""Share of the timeout that is random, for each voter of the team. So in a large team, few voters with equal loads
-become candidates at once."""
+"""The random share of the timeout is this number times the number of voters, and at most 1. So in a large team, few
+voters with equal loads become candidates at once."""
 
 
 def patience_s(chance: float, load: float | None, voters: int, *, is_first: bool) -> float:

@@ -1,6 +1,6 @@
 """Encodes the file in which a voter keeps its last promise and the operators' orders across restarts.
 
-The file has two lines of text::
+A *promise* is a vote for one leader in one epoch. The file has two lines of text::
 
     {"schema":1,"team":"demo","voter":"robot1","incarnation":2,"promise":{"epoch":3,"leader":"base","incarnation":0}}
     crc32 5d3ab1f0
@@ -8,9 +8,9 @@ The file has two lines of text::
 Schema 1 stores the orders as the leader's instructions, in ``instructed``. Schema 2 stores the entries of the ledger of
 orders, in ``ledger``, and has no promise if the voter has never voted. A voter writes schema 2 once it has a ledger.
 
-The first line is JSON, the second its checksum. This module only encodes and decodes the bytes; they are written as
-:class:`protocol.core.Persist` demands, so that a file is never half written. If a file is damaged nevertheless, by the
-disk or by people, its peer stays out of the election rather than vote twice.
+The first line is JSON, the second its checksum. This module only encodes and decodes the bytes. The caller writes them
+as :class:`protocol.core.Persist` demands, so that a file is never half written. If a file is damaged nevertheless, by
+the disk or by people, its peer stays out of the election, because it might otherwise vote twice.
 """
 
 from __future__ import annotations

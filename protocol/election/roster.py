@@ -18,8 +18,8 @@ class RosterFault(ValueError):
 class Roster:
     """The peers of a team, as the scenario lists them: the same in every process, for the whole mission.
 
-    A replacement takes over the name of the robot that it replaces, with a later incarnation. So the number of votes
-    never changes.
+    A replacement takes over the name of the robot that it replaces, with a later incarnation (process number). So the
+    number of votes never changes.
 
     Raises:
         RosterFault: a name is invalid or listed twice, or nobody has a vote.
@@ -30,8 +30,9 @@ class Roster:
     others: tuple[str, ...] = ()
     """Peers without a vote, such as the person."""
     breaks_ties: bool = False
-    """Whether exactly half of the voters count as a majority, if the first voter is not among them. Any two such halves
-    share a voter, and each half shares a voter with every true majority."""
+    """Whether exactly half of the voters count as a majority, if the first voter is not among them. This is safe,
+    because any two such halves have a voter in common. Each such half also has a voter in common with every true
+    majority."""
     routers: tuple[str, ...] = ()
     """Peers that only pass messages on. Election and membership ignore them."""
 
@@ -70,7 +71,8 @@ class Roster:
     def reached_by_majority(self, numbers: Mapping[str, float]) -> float:
         """The greatest number that all voters of some majority have reached.
 
-        ``numbers`` maps voters to a time or a sequence number. The result is minus infinity if it holds no majority.
+        ``numbers`` maps voters to a time or a sequence number. The result is minus infinity if those voters are no
+        majority.
         """
         ignored = self._ignored
         counted = sorted((number for voter, number in numbers.items() if voter != ignored), reverse=True)

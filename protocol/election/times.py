@@ -28,13 +28,13 @@ LONGEST_CANDIDACY_S: Final = 2.0 * LEASE_S
 """Longest candidacy. Candidacies grow to this time when elections fail, because peers or disks may be slow."""
 
 WAITING_S: Final = ((0.02 * LEASE_S, 0.04 * LEASE_S), (0.05 * LEASE_S, 0.25 * LEASE_S))
-"""Least and greatest election timeout, for the voter that is listed first, and for the other voters. The timeout is
-partly random, so that few voters become candidates at once."""
+"""Least and greatest election timeout, as two pairs. The first pair is for the first voter on the roster, and the
+second is for all other voters. The timeout is partly random, so that few voters become candidates at once."""
 
 SMALL_TEAM: Final = 5
-"""Greatest number of voters that hold pre-votes without a back-off. In a larger team, answering would take all of the
-peers' time. There the time between attempts doubles with each failure, until each voter gets no more requests than in a
-team of this size."""
+"""Greatest number of voters for which pre-votes are repeated without a back-off. In a larger team, the peers would
+spend all their time on answers. So a larger team doubles the time between attempts after each failure. The doubling
+ends when each voter gets no more requests than in a team of this size."""
 
 REST_AFTER_FAILURE_S: Final = 5.0 * LEASE_S
 """Time for which a voter does not vote after it has failed to write a promise to disk."""

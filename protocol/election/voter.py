@@ -1,7 +1,8 @@
 """What one voter may promise: the rules that keep two leaders from holding a lease at once.
 
-A *promise* names a term: an epoch, a leader and its incarnation. It *runs* for one lease, by the voter's own clock,
-from each vote that the voter sends for it. While it runs, the voter promises nothing to any other process.
+A *promise* names a term: an epoch (the number of a candidacy), a leader, and the leader's incarnation (the number of
+its process). Each vote for that term makes the promise *run* for one lease, by the voter's own clock. While the promise
+runs, the voter promises nothing to any other process.
 
 The voter follows three rules:
 
@@ -33,7 +34,8 @@ class Voter:
         self.promise = promise
         """The last promise; it is on disk."""
         self.runs_until_s = -math.inf
-        """Until when the last promise binds; after a start, :attr:`rests_until_s` takes its place."""
+        """Until when the last promise binds the voter. A restart loses this time, so the voter then waits until
+        :attr:`rests_until_s`."""
         self.rests_until_s = now_s if first else now_s + lease_s
         """The voter neither makes nor renews promises before this time."""
         self.writing: Term | None = None

@@ -58,7 +58,7 @@ class BatteryWatch:
 
 
 def _report(battery: Battery, own: RobotTraits) -> BatteryReport:
-    """The driver's reading of the battery, completed by the scenario's figures if the scenario gives ``battery_s``."""
+    """The driver's reading of the battery. If the scenario gives ``battery_s``, missing times are computed from it."""
     endurance_s = battery.endurance_s
     full_in_s = None
     if own.battery_s is not None:

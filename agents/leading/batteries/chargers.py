@@ -1,6 +1,6 @@
 """Chooses where robots stand to charge, and measures their paths to the base station.
 
-These functions run as a job beside the control loop.
+These functions run in a background job.
 """
 
 from __future__ import annotations
@@ -18,13 +18,14 @@ from planning.paths.polyline import length, walk
 from protocol.messages import Point
 
 NEAR_M: Final = CHARGES_WITHIN_M - 1.0
-"""Greatest distance of a charging position from the base station. A robot that stops a little off still charges."""
+"""Greatest distance of a charging position from the base station. A robot that stops a little beside its position is
+then still near enough to charge."""
 
 PITCH_M: Final = 0.25
 """Spacing of the grid of candidate positions, and of the points at which a path is sampled."""
 
 MOST_PATHS: Final = 40
-"""Number of paths from the base station that represent the traffic."""
+"""Greatest number of sample paths from the base station into the building. Charging positions keep away from them."""
 
 
 class HomeSurvey(NamedTuple):
@@ -38,7 +39,7 @@ class HomeSurvey(NamedTuple):
     most_relays: int
     """The greatest number of relays that one person can need on this map."""
     stranded: frozenset[str] = frozenset()
-    """The robots that cannot leave a storey other than that of the base station."""
+    """The robots that are on another storey than the base station, and cannot leave that storey."""
 
 
 def survey(roadmap: Roadmap, robots: Mapping[str, Point]) -> HomeSurvey:
@@ -67,7 +68,7 @@ def _survey_map(roadmap: Roadmap) -> tuple[tuple[Point, ...], int]:
 
 
 def charging_positions(roadmap: Roadmap) -> tuple[Point, ...]:
-    """Positions near the base station that have a link to it, sorted so that the first is least in the robots' way.
+    """Positions near the base station that have a link to it. The first position obstructs other robots least.
 
     Robots have room to stand at all positions at once. There is one position for each robot, if the floor has room. The
     cost of a position is the sum of ``exp(-d / roadmap.apart_m)`` over sample paths from the base station into the

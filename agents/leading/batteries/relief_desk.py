@@ -1,8 +1,8 @@
 """Lets the leader decide once a second which robots are to charge, and publishes each robot's duty.
 
 A *roll* is a snapshot of the robots and their batteries. The *rota* (:mod:`agents.leading.batteries.rota`) turns a roll
-into *duties*, such as "in use" or "going home". *Home* is where a robot charges, near the base station. Every voter
-receives the duties, so a new leader continues with them.
+into *duties*, such as "in use" or "going home". *Home* is where a robot charges, near the base station. A *post* is the
+position of a relay. Every voter receives the duties, so a new leader continues with them.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ from planning.environment.named_rooms import Room
 from protocol.messages import Duty, Point, ReliefReport, RobotDuty, Term
 
 SURVEYING: Final = "surveying the path home"
-"""Name of the job beside the control loop."""
+"""Name of the background job that measures the paths home."""
 
 ROLL_S: Final = 1.0
 """Time between two rolls."""
@@ -42,7 +42,8 @@ RECENT_ROLLS: Final = 30
 again."""
 
 ASSUMED_S: Final = 600.0
-"""Driving time on a full charge that is assumed if a robot reports no endurance. The forecast then stays unknown."""
+"""Driving time on a full charge that is assumed if a robot reports no ``endurance_s``. Such a robot reports no
+``full_in_s`` either. The forecast needs ``full_in_s``, so it never rests on this assumed time."""
 
 AT_CHARGER_M: Final = 0.8
 """A robot within this distance of its charging position has arrived."""
@@ -105,7 +106,7 @@ class ReliefDesk:
         self._were: dict[str, Point] = {}
         """Where the robots were at the last roll."""
         self._risen: dict[str, tuple[float, float]] = {}
-        """Robot at home → its charge when that last rose, and the mission time then."""
+        """Robot at home → its charge after the last rise, and the mission time of that rise."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Remember another leader's duties, or begin or end a roll."""
@@ -135,9 +136,11 @@ class ReliefDesk:
         """The plan request, with the robots that are to charge added.
 
         These robots are listed in ``homeward``, so that the policy can weigh their drive home against the chain. If the
-        policy cannot do that, or during a search, they are also listed in ``sent``, like robots that an operator has
-        sent. They still wait until the new relays are at their posts. An overdue robot is only in ``sent``, so it
-        drives home even if links break.
+        policy cannot do that, or during a search, the robots are also listed in ``sent``, like robots that an operator
+        has sent. A robot that is in both lists waits until the new relays are at their posts.
+
+        An *overdue* robot has just enough charge left to drive home. It is listed in ``sent`` and ``recalled``, but not
+        in ``homeward``. So it drives home even if links break.
         """
         if not any(one.place for one in self._duties.values()):
             return request
@@ -276,8 +279,9 @@ class ReliefDesk:
     def _report(self, roll: Roll, untold: Iterable[str]) -> ReliefReport:
         """The ``relief`` message, with the duties and the forecast of how long the batteries last.
 
-        ``untold`` names the robots that report no battery. Such a robot is taken to drive for ever if it is a built-in
-        robot. If it has a driver, the forecast is unknown.
+        ``untold`` names the robots that report no battery. If such a robot is simulated by Sightline itself, it is
+        assumed never to run empty. If a user's driver moves it, the forecast is unknown. The forecast is also unknown
+        if a robot in the roll reports no ``full_in_s``.
         """
         reports = [self._heard[name].report for name in roll.reserves]
         outlook: Literal["for_good", "limited", "unknown"] = "unknown"

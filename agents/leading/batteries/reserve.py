@@ -1,6 +1,7 @@
 """Computes when a robot has to be relieved, and when it has to drive home to charge.
 
-All times are in seconds, and assume that the robot drives without a pause. A *post* is the position of a relay.
+All times are in seconds, and assume that the robot drives without a pause. A *post* is the position of a relay. In a
+*relief*, another robot comes and takes over the post.
 """
 
 from __future__ import annotations
@@ -9,8 +10,8 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 DETOUR: Final = 1.5
-"""Greatest ratio of a robot's driving time to that on its shortest path. It turns, waits for others, and keeps
-links."""
+"""Greatest ratio of a robot's real driving time to the time for its shortest path. The robot loses time because it
+turns, waits for others, and keeps its links."""
 
 RESERVE_S: Final = 10.0
 """Driving time that a robot has left when it arrives home."""
@@ -76,6 +77,9 @@ class Reserve:
 
 
 def least_battery_s(post_s: float) -> float:
-    """The ``battery_s`` with which a full robot is due just as it reaches a post ``post_s`` seconds from home."""
+    """The least ``battery_s`` for a post ``post_s`` seconds from home.
+
+    With this battery, a robot that sets off fully charged is due just as it reaches the post.
+    """
     without_battery = Reserve(endurance_s=-post_s, battery_s=0.0, charge_s=0.0, home_s=post_s)
     return -without_battery.due_in_s / (1.0 - RESERVE_SHARE)

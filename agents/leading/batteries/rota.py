@@ -1,7 +1,8 @@
 """Decides which robots charge, and when. The decision uses only times and counts, and no map.
 
-A *post* is the position of a relay. A robot is *due* when its relief has to begin, so that it gets home in time
-(:mod:`agents.leading.batteries.reserve`). A robot goes through these duties::
+A *post* is the position of a relay. In a *relief*, another robot comes and takes over a post. A robot is *due* when its
+relief has to begin, so that it gets home in time (:mod:`agents.leading.batteries.reserve`). A robot goes through these
+duties::
 
     in_use → being_relieved → going_home → charging → ready → in_use
 
@@ -10,9 +11,10 @@ The rules, the strongest first:
 1. A robot that has just enough charge left to drive home leaves, whether relieved or not. It is *overdue*.
 2. A robot that is due is relieved, if the others suffice for the posts.
 3. If robots are lacking, a charging robot returns before it is full.
-4. While the team can spare a robot, the standing robot that is due first leaves early if waiting would make another
-   robot late (:mod:`agents.leading.batteries.turns`). This staggers robots that have started full together. A standing
-   robot without a post also leaves once it is half empty, since that disturbs no chain.
+4. While the team can spare a robot, one robot leaves early if waiting would make another robot late
+   (:mod:`agents.leading.batteries.turns`). Of the standing robots, the robot that is due first leaves. This staggers
+   robots that have started together with full batteries. A standing robot without a post also leaves once its battery
+   is half empty, since that disturbs no chain.
 """
 
 from __future__ import annotations
@@ -26,7 +28,7 @@ from agents.leading.batteries.turns import WORTH_CHARGING, can_wait, first_gap_s
 from protocol.messages import Duty
 
 FULL: Final = 0.95
-"""Share of a full charge at which charging ends. Real batteries charge slowly above it."""
+"""Share of a full charge at which charging ends. Real batteries charge slowly above this share."""
 
 IDLE_ROBOT_CHARGE: Final = 0.5
 """Share of a full charge below which a robot without a post goes to charge."""
@@ -54,8 +56,8 @@ class Roll:
     posts: int = 0
     """The fewest relays that the persons need now."""
     recent_posts: int = 0
-    """The most relays that the persons have needed lately. A robot that left in a short lull would be recalled at
-    once."""
+    """The most relays that the persons have needed lately. A robot leaves early only if this many robots remain in use.
+    Otherwise a robot would leave during a short drop in the need, and be recalled at once."""
     most_posts: int = 0
     """The most relays that the persons can need on this map."""
 
@@ -176,7 +178,7 @@ class Rota:
             self._send(idle[0], roll)
 
     def _has_plenty(self, roll: Roll) -> bool:
-        """Whether the team can keep a spare in use while another robot charges."""
+        """Whether the team has enough robots for all posts, for one spare, and for one robot that charges."""
         return self._count(roll) >= roll.posts + 2
 
     def _count(self, roll: Roll) -> int:

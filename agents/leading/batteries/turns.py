@@ -1,8 +1,9 @@
 """Simulates the turns in which robots charge, to predict whether a relay will have to leave without relief.
 
-A robot is *due* when its relief has to begin. The robot that is due first takes the next free turn. This is the
-earliest due date rule, which minimises the greatest lateness on one machine (Jackson 1955), and is a heuristic for
-several machines. Times are seconds from now.
+A *post* is the position of a relay. In a *relief*, another robot comes and takes over a post. A robot is *due* when its
+relief has to begin. The robot that is due first takes the next free turn. This is the earliest due date rule, which
+minimises the greatest lateness on one machine (Jackson 1955), and is a heuristic for several machines. Times are
+seconds from now.
 """
 
 from __future__ import annotations
@@ -19,11 +20,12 @@ WORTH_CHARGING: Final = 0.8
 """A robot with more than this share of a full charge is not sent home before it is due."""
 
 ROUNDS: Final = 8
-"""Number of reliefs of each post that are simulated. A team that manages them all is taken to manage for ever."""
+"""Number of reliefs of each post that are simulated. If all of these reliefs succeed, the team is assumed to hold its
+posts for ever."""
 
 
 def can_wait(working: Sequence[Reserve], away: Sequence[Reserve], free_turns: int) -> bool:
-    """Whether each robot still gets its turn in time if none begins now, and no two begin together.
+    """Whether each robot can still charge in time if no robot leaves now. Turns begin one after another.
 
     Args:
         working: the robots in use.
@@ -63,7 +65,7 @@ def first_gap_s(relays: Sequence[Reserve], spares: Sequence[Reserve]) -> float:
         if not pool or pool[0][0] > max(due_s, 0.0):
             return max(since_s + leaving.leaves_in_s, 0.0)
 
-        # The relief begins when a spare is ready, and the relay is due or has used enough charge.
+        # The relief needs a spare that is ready. Also, the relay has to be due, or low enough to be worth charging.
         worth_s = since_s + leaving.endurance_s - WORTH_CHARGING * leaving.battery_s
         begins_s = max(pool[0][0], min(worth_s, due_s))
         coming = replace(pool[0][2], home_s=leaving.home_s)

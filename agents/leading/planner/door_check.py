@@ -1,9 +1,9 @@
 """Sends a spare to see whether a shut door has opened, if the door would shorten a person's chain or path.
 
-A *spare* is a robot that the chain does not need. It only drives to a position from which its scanner faces the door.
-If the door is open, its scans revise the map as any other scans do. Each plan checks again whether the robot can be
-spared, and the leash (:mod:`agents.leading.planner.leash`) may still hold it back. :mod:`agents.policies.robot_modes`
-has the timers. Positions are metres in the map frame.
+A *spare* is a robot that the chain does not need. The spare only drives to a position from which its scanner faces the
+door. If the door is open, the spare's scans revise the map as any other scans do. Each plan checks again whether the
+robot can be spared, and the robot is still held back before it would lose a link (:mod:`agents.leading.planner.leash`).
+:mod:`agents.policies.robot_modes` has the timers. Positions are metres in the map frame.
 """
 
 from __future__ import annotations
@@ -37,10 +37,10 @@ from planning.world.world import World
 from protocol.messages import Plan, Point
 
 SHORTER_M: Final = 5.0
-"""Least distance that an open door has to save a person for the door to be checked."""
+"""A door is worth a check if opening it would shorten a person's path by more than this distance."""
 
 SAME_DOOR_M: Final = 1.0
-"""Greatest distance by which a revision of the map may move the middle of a door that still counts as the same door."""
+"""A revision of the map may move the middle of a door. Within this distance, it still counts as the same door."""
 
 PASSES_PERSON_M: Final = 1.5
 """Least distance between a spare's path and a person. Nearer than that, the spare would wait, and obstruct the
@@ -142,7 +142,7 @@ class DoorCheck:
         return spares if spares and sum(map(self._count_relays_soon, targets)) < len(able) else []
 
     def _count_relays_soon(self, target: Target) -> int:
-        """The most relays that a person needs on their announced route, or else wherever they can soon be."""
+        """The most relays that a person needs on their announced route. Without a route: anywhere they can soon be."""
         if target.is_foretold:
             spots = _sample(np.array(target.announced_path))
         else:
@@ -203,7 +203,7 @@ class DoorCheck:
         return paths.length(paths.nearest(start), paths.nearest(end))
 
     def _count_links(self, world: World, person: Point, request: PlanRequest) -> float:
-        """The fewest links of a chain to a person over the roadmap's placements; inf if ``world`` has no chain."""
+        """The fewest links of a chain to a person, over the roadmap's relay positions; inf if there is no chain."""
         links = replace(request.links, sight=world.sight(self._roadmap.briefing.radio.margin_m))
         last = np.array([self._team.base_position])
         left = self._roadmap.graph.positions
@@ -220,7 +220,7 @@ class DoorCheck:
 
 
 def _find_forwarders(request: PlanRequest) -> set[str]:
-    """The peers over which a measured route leads to another peer."""
+    """The peers that forward messages on a measured route to another peer."""
     return {name for route in request.margins.fewest_hops.values() for name in route[:-1]}
 
 

@@ -1,7 +1,8 @@
 """Finds the quickest chain that closes a gap, among candidate positions called *stops*.
 
-The stops are the positions of the team's members, and the placements of the roadmap. A *post* is a stop that is
-assigned to a robot, and a *closer* is a robot that drives to a post. Costs are in square seconds::
+The stops are the positions of the team's members, and the *placements*, which are the roadmap's candidate relay
+positions. A *post* is a stop that is assigned to a robot, and a *closer* is a robot that drives to a post. Costs are in
+square seconds::
 
     cost of a post  = drive_s² + RELAY_S2 + (DOOR_S2 if the robot has to move to a post in a door)
     cost of a chain = Σ cost of its posts + (DOUBT_S_DB * doubt_db)² + LACKING_S2 * lacking + SHORT_S2_M * end_m
@@ -39,7 +40,7 @@ SETS_OFF_S: Final = 0.8
 """Time that a robot needs to set off, which is added to each drive."""
 
 HELD_UP_S: Final = 10.0
-"""Time that is added to each drive of a robot that makes no progress, so that another robot takes its post."""
+"""If a robot makes no progress, this time is added to each of its drives. Another robot then takes its post."""
 
 RELAY_S2 = 1.0
 """Cost of each robot in a chain, in square seconds."""
@@ -48,14 +49,17 @@ DOOR_S2 = 9.0
 """Extra cost of a post in a wide door, in square seconds."""
 
 NO_PERSON_LINK_S2: Final = 25.0
-"""Extra cost of a lone closer's post that has no link to the person, who then has to walk back; square seconds."""
+"""Extra cost of a post without a link to the person, in square seconds. It applies to a robot that closes a gap alone.
+With such a post, the person has to walk back."""
 
 DOUBT_S_DB: Final = 1.0
 """Driving time that counts as much as one decibel of doubt about the link across the gap. A closer stops as soon as its
-route is good, so a surer post in the same direction costs nothing, while a link that fails costs a second drive."""
+route is good. So a surer post farther in the same direction costs no extra time. But a link that fails costs a second
+drive."""
 
 BESIDE_S: Final = SETS_OFF_S + 1.0
-"""A stop lies beyond the point where a link breaks if a detour over that point takes at most this much extra time."""
+"""Tolerance for deciding whether a robot's drive to a stop passes the point where a link breaks. The drive passes that
+point if ``time via the point <= direct time + BESIDE_S``."""
 
 AT_POST_M: Final = 0.3
 """A robot within this distance of its post has arrived."""
@@ -72,7 +76,7 @@ SHORT_S2_M = 1e3
 _GRID_OFFSETS_M: Final = np.array(
     [(0.35 * x, 0.35 * y) for x in range(-6, 7) for y in range(-6, 7) if 1 < x * x + y * y <= 36]
 )
-"""Offsets (n, 2) of the extra stops around a missed robot."""
+"""Offsets (n, 2) of the extra stops around a *missed* robot: a robot that should be heard, but is not."""
 
 
 class GapChain(NamedTuple):
@@ -121,7 +125,7 @@ class GapStops:
 
         direct = np.empty((len(stops), len(stops)), np.bool_)
         direct[count:, count:] = links.restrict(graph.visible, graph.positions, graph.positions)
-        # A closer learns only at its post whether its link holds, so it keeps the whole reserve.
+        # A closer learns only at its post whether its link holds, so the predicted link needs an ample margin.
         believed = request.belief.between(own[:known], stops)
         direct[:known], direct[known:count] = believed.sure_db >= AMPLE_DB, links.between(own[known:], stops)
         direct[:, :known], direct[count:, known:count] = direct[:known].T, direct[known:count, count:].T
@@ -202,7 +206,7 @@ class GapStops:
     def _keep_links(
         self, robots: Mapping[str, Point], costs: Floats, search: Callable[[], QuickChain | None]
     ) -> QuickChain | None:
-        """The quickest chain that the leash would permit. If a few searches find none, the quickest chain of all.
+        """The quickest chain whose drives break no link. If a few searches find none, the quickest chain of all.
 
         If a robot's drive would break a link, the stops beyond that break get an infinite cost in the robot's row of
         ``costs`` (k, n), and ``search`` runs again.
@@ -245,7 +249,7 @@ class GapStops:
         within_m: float,
         persons: Sequence[Point] = (),
     ) -> Point | None:
-        """The stop with a link to any of ``ends`` that a robot reaches first; None if there is no such stop.
+        """Of the stops with a link to any of ``ends``, the stop that a robot reaches first; None if there is none.
 
         The stop keeps clear of the positions ``taken``, and its link is shorter than ``within_m``. The robot drives a
         little farther for a stop that also has a link to one of the ``persons``.

@@ -2,8 +2,9 @@
 
 A *route* is the measured chain of links from the base station to a robot or a person (an *agent*). Both sides of a
 break go back by their own belief, so they restore the link without exchanging messages. Going back is of no use if a
-relay has died, so it is done only if driving explains the failure. The robots of a person's route then wait there,
-while the person's device tells the person to go back.
+relay has died, so robots go back only if their driving explains the failure. A robot's *last good position* is where it
+was when the route was last good. The robots of a person's route wait at these positions, while the person's device
+tells the person to go back.
 """
 
 from __future__ import annotations
@@ -32,12 +33,12 @@ RETURNS_M: Final = 4.0
 """The robots of a failed route get the time to drive this distance, in addition to ``RETURNS_S``."""
 
 BEYOND_M: Final = 1.0
-"""A robot does not return to a position that is more than this distance farther from the base station than it is now,
-unless it has a link to a person who has lost contact."""
+"""Going back may lengthen a robot's path to the base station by at most this distance. If the path would grow more, the
+robot does not go back. The limit does not apply if the robot has a link to a person who has lost contact."""
 
 FADES_M: Final = 1.0
-"""A robot that has lost its radio route within this distance of its last good position returns beyond that position, by
-the same distance towards the base station."""
+"""A robot may lose its radio route within this distance of its last good position. Returning there would change little.
+So the robot's goal is moved from that position towards the base station, by this distance."""
 
 
 def send_back(robot: str, why: Transition, goal: Point, lost: str, naming: Naming = PERSONS) -> Assignment:
@@ -67,7 +68,10 @@ def find_good_place(roadmap: Roadmap, request: PlanRequest, robot: str) -> Point
 
 
 def has_driven_out(request: PlanRequest, member: str) -> bool:
-    """Whether driving explains why a member's route has failed. An ample link that stays in sight is no explanation."""
+    """Whether driving explains why a member's route has failed.
+
+    Driving cannot have broken a link that had an ample margin, and whose ends are still in line of sight.
+    """
     places = {**request.onset.places, **{name: one.position for name, one in request.unheard.items()}}
     if (route := request.margins.good_routes.get(member)) is None:  # nothing is known of its links
         return math.dist(places[member], request.margins.good_places.get(member, places[member])) > MOVED_M
@@ -151,9 +155,10 @@ def _is_robot_awaited(roadmap: Roadmap, request: PlanRequest, robot: str) -> boo
 
 
 def _is_left(roadmap: Roadmap, request: PlanRequest, agent: Target) -> bool:
-    """Whether the robots go back for a person who has lost contact because one of them has driven away.
+    """Whether the robots go back for a person who has lost contact because a robot has driven away.
 
-    A robot that has followed or moved up does not explain the break, and is of more use where it is going.
+    A robot that has driven after the person, or forward along the chain, does not explain the break. Such a robot is of
+    more use at its goal.
     """
     if not is_awaited(roadmap, request, agent):
         return False
@@ -166,5 +171,8 @@ def _is_left(roadmap: Roadmap, request: PlanRequest, agent: Target) -> bool:
 
 
 def _is_returning(request: PlanRequest, member: str) -> bool:
-    """Whether a robot of a member's route has been sent back. Once it has arrived, its position shows no movement."""
+    """Whether a robot of a member's route has been sent back.
+
+    The robot's mode tells this. Its position does not, because a robot that is back seems never to have moved.
+    """
     return any(one.robot in request.margins.good_routes[member].robots for one in request.in_mode(Mode.RETURNING))

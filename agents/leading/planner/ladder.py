@@ -1,7 +1,8 @@
 """Leads robots that have lost the base station back to it, in escalating steps: the *rungs* of a *ladder*.
 
 The ladder works with every policy, and needs no radio model. A robot's *last good position* is where it last had a good
-route to the base station. *Home* is the base station.
+route to the base station. *Home* is the base station. The *mender* is the planner that closes a gap in the chain. It
+sends robots to *posts*, which are relay positions. An *escort* is a robot that follows a person.
 
 ============  ===================================================================  ==================================
 rung          what the robots do                                                   the next rung follows when
@@ -15,10 +16,12 @@ base failed   they return to the person, and the policy plans again
 A robot that is late on its way home is replaced by the next robot. The ladder ends when the route has been good for
 some seconds.
 
-Robots begin with returning if they have driven out of a link, and either links are by radio or the robots are too slow
-to follow the person. Robots without a path to the base station keep mending. Mending ends after 5 s without progress,
-or after 15 s with links by sight and more than four robots. If a mending robot is held up for 3 s and no other robot
-replaces it, the person is told to go back. An escort that the ladder does not need stays with the person.
+The first rung is usually mending. Robots that have driven out of a link begin with returning instead, in two cases: if
+links are by radio, or if the robots are too slow to follow the person.
+
+Robots without a path to the base station keep mending. For other robots, mending ends after 5 s without progress. This
+time is 15 s if links are by sight and the team has more than four robots. If a mending robot is held up for 3 s and no
+other robot replaces it, the person is told to go back. An escort that the ladder does not need stays with the person.
 """
 
 from __future__ import annotations
@@ -41,8 +44,8 @@ from agents.policies.robot_modes import LISTENS_S, OUTAGE_S, STALLED_BY_SIGHT_S,
 from protocol.messages import Gap, Point
 
 FEW_ROBOTS: Final = 4
-"""A team with at most this many robots has no spare to wait for, so it gives up mending early even with links by
-sight."""
+"""A team with at most this many robots has no spare robot that could still come and close the gap. So it gives up
+mending early, even with links by sight."""
 
 MENDING_LIMIT_S: Final = 20.0
 """Fixed part of the time limit for mending, counted from the last message of the base station."""
@@ -51,7 +54,7 @@ MENDING_LIMIT_M: Final = 30.0
 """The time limit for mending also includes the time in which the slowest robot drives this distance."""
 
 WINDING: Final = 2.0
-"""A returning robot is late after this multiple of the time for its shortest path, plus :data:`SPARE_S`."""
+"""Factor for detours. A returning robot is late after ``WINDING * time for its shortest path + SPARE_S``."""
 
 SPARE_S: Final = 5.0
 """Extra time that a returning robot gets before it is late."""
@@ -102,7 +105,7 @@ class _Ladder:
         self._stalled_s = STALLED_BY_SIGHT_S if is_patient else STALLED_S
 
     def begin(self) -> Rung:
-        """The first rung. Robots that drove out of a link return at once if it was by radio, or if they are slow."""
+        """The first rung. Robots that drove out of a link return at once if links are by radio or robots are slow."""
         has_moved = has_driven_out(self._request, self._by_nearness()[0])
         if has_moved and (self._request.links.radio is not None or self._team.is_outpaced):
             return self._send_back()
@@ -168,7 +171,7 @@ class _Ladder:
             first = assign(rung.robot, Transition.RETURN_FAILED, rung.goal, insists=True)
         else:
             first = send_back(rung.robot, Transition.MENDING_STALLED, rung.goal, rung.robot)
-        # The predicted links have failed. To keep them, the robot would stop where it last sees the person.
+        # Ignore the predicted links, which have failed. Otherwise the robot would stop where it last sees the person.
         tasks = [structs.replace(first, ignores_links=True)]
 
         ahead = rung.robot

@@ -29,15 +29,15 @@ LOST_COVER: Final = 0.25
 def hold_on_leash(
     roadmap: Roadmap, request: PlanRequest, tasks: Sequence[Assignment], relays: Collection[str], *persons: Floats
 ) -> tuple[Assignment, ...]:
-    """The tasks, in which a robot that would lose a link has as its goal the position where it must wait.
+    """The tasks with new goals: a robot that would lose a link drives only to the position where it must wait.
 
     Args:
         roadmap: has the robots' paths.
         request: has the belief about links.
         tasks: sorted by falling right of way. The tasks of robots that are sent somewhere, or go back, stay as they
             are.
-        relays: the planned relays. These, the present relays and the first escorts keep an extra link margin for the
-            uncertainty of the belief.
+        relays: the planned relays. They keep an extra link margin, because the belief is uncertain. So do the present
+            relays, and each person's first *escort* (the robot that follows directly behind the person).
         persons: groups of positions (g, 2) that must stay covered; metres, map frame.
     """
     links = KeptLinks(roadmap, request, relays)
@@ -87,7 +87,7 @@ def _find_goal(request: PlanRequest, task: Assignment) -> Point:
 
 
 def _look_ahead(roadmap: Roadmap, request: PlanRequest, task: Assignment) -> Floats:
-    """The steps (n, 2) of a robot's path that are judged, from its position on. A door is judged whole."""
+    """The steps (n, 2) of a robot's path that are judged, from its position on. They do not end inside a door."""
     kind = roadmap.fleet[task.robot]
     start = request.onset.places[task.robot]
     path = find_path(kind, start, _find_goal(request, task), request.blocked)
@@ -100,6 +100,6 @@ def _look_ahead(roadmap: Roadmap, request: PlanRequest, task: Assignment) -> Flo
 
 
 def _find_wait(roadmap: Roadmap, robot: str, permitted: Floats) -> Point:
-    """The last of the steps ``permitted`` (n, 2) that blocks no door, or else the nearest position outside the door."""
+    """The last of the steps ``permitted`` (n, 2) that blocks no door. If all do, the nearest position outside."""
     x, y = permitted[np.flatnonzero(~roadmap.mouths.contain(permitted)).max(initial=0)].tolist()
     return roadmap.park(robot, (x, y))

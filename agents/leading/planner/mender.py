@@ -1,15 +1,15 @@
 """The *mender*: plans for a partition of the team that a gap has cut off from the base station or from a person.
 
-No policy is asked while the mender plans. The robots beyond the gap are assumed to stand at their posts, unless they
-are *missed*: they should be heard there, but are not (:mod:`agents.team.silences`). The partition makes the quickest
-chain to any of the assumed robots. If that robot does not answer, it is missed too, and so the next plan reaches
-farther. A robot that drives to a post of this chain is a *closer*. A robot that is not needed follows the person, or
-waits.
+A *post* is the position of a relay, and an *escort* is a robot that follows a person. No policy is asked while the
+mender plans. The robots beyond the gap are assumed to stand at their posts, unless they are *missed*: they should be
+heard there, but are not (:mod:`agents.team.silences`). The partition makes the quickest chain to any of the assumed
+robots. If that robot does not answer, it is missed too, and so the next plan reaches farther. A robot that drives to a
+post of this chain is a *closer*. A robot that is not needed follows the person, or waits.
 
 The two sides of a gap cannot agree on a plan. If both moved, each might drive to where the other no longer is. So each
-side also computes the other's plan, and the base station's side stands unless it is much quicker, or the other side is
-overdue. A relay leaves its post as late as it can. If these plans fail, :mod:`agents.leading.planner.ladder` takes
-over.
+side also computes the other's plan, and usually the base station's side stands. That side moves only if it is quick, or
+if the other side is overdue. A relay leaves its post as late as it can. If these plans fail,
+:mod:`agents.leading.planner.ladder` takes over.
 
 ==============================  ===========================================================================
 the partition has               its chain leads
@@ -21,8 +21,8 @@ too few robots                  as far as it can, once the other side has had it
 ==============================  ===========================================================================
 
 With radio links, a link that is measured or in sight is preferred to a nearer link through walls. A robot that is cut
-off alone drives a little beyond the nearest link if it then also reaches the person. If the robot may lose the person,
-the person is told to follow.
+off alone drives to the nearest position with a link. It drives a little farther if it then also has a link to the
+person. If the robot may lose the person, the person is told to follow.
 """
 
 from __future__ import annotations
@@ -46,10 +46,11 @@ from agents.tracking.target import Target
 from protocol.messages import Gap, Point, SilentRobot
 
 TOGETHER_S: Final = 1.5
-"""A robot that fell silent within this time of a person's last range was on that person's side of the gap."""
+"""A robot counts as on a person's side of the gap if both fell silent within this time of each other. For the person,
+the time of the last range measurement counts."""
 
 PURSUED_S: Final = 8.0
-"""Time after a person's last range for which the partition that escorts them still counts them as on its side."""
+"""A partition that escorts a person still counts the person as on its side for this time after the last range."""
 
 GRACE_S: Final = 6.0
 """Time by which the other side may exceed its expected driving time before it counts as overdue."""
@@ -61,20 +62,21 @@ QUICK_SHARE: Final = 0.6
 """The base station's side also moves if it needs no more than this share of the other side's time."""
 
 EARLY_S: Final = 2.5
-"""Time by which a relay leaves its post earlier than it has to."""
+"""Safety margin: a relay leaves its post this long before the latest possible moment."""
 
 RESUMES_S: Final = 3.0
-"""Robots finish a chain that they have begun if a new chain, which also reaches the person, takes this much longer."""
+"""Robots finish a chain that they have begun if ``time to finish it + RESUMES_S < time for a new chain``. The new chain
+would also reach the person's present position."""
 
 SETS_OFF_S: Final = 3.0
-"""Time after a gap has opened in which a robot that is held up may still be reporting on its earlier task."""
+"""For this time after a gap has opened, a report that a robot is held up may still refer to its earlier task."""
 
 NEAR_M: Final = 6.0
 """A robot within this distance of a person counts as being with that person."""
 
 AT_BASE_M: Final = 3.0
-"""A base station that is missed from within this distance has failed. From farther away, a door may have cut the
-link."""
+"""The base station counts as failed if a robot within this distance does not hear it. At a greater distance, a door may
+block the signal."""
 
 
 class Mending(NamedTuple):
@@ -84,7 +86,7 @@ class Mending(NamedTuple):
     gap: Gap
     closing: Mapping[str, tuple[Mapping[str, Point], Point]]
     """Person → the posts of the chain that closes their gap, and the end of that chain. The next request remembers
-    it."""
+    these chains."""
 
 
 class _Side(NamedTuple):
@@ -223,7 +225,7 @@ class _Mender:
         return self._finish(found[0], [name for one in found for name in one.agents])
 
     def _find_seed(self, person: Target) -> str | None:
-        """The unheard robot that was last with a person; None if the person was not lost with any."""
+        """The unheard robot that was last with a person; None if no such robot was with the person."""
         lost_s = None if person.region is None else person.region.newest_s
         position = person.likely_position
         assert position is not None
@@ -331,7 +333,7 @@ class _Mender:
         """The partition's chain. A chain that is begun is finished, even if the person has walked out of its reach."""
         is_cut_off_by_radio = self._base is not None and self._request.links.radio is not None
         if is_cut_off_by_radio and len(self._robots) == len(self._free) == 1:
-            # A lone robot first regains the base station. The advice brings the person along meanwhile.
+            # A lone robot first regains the base station. Meanwhile the person is advised to follow.
             ((name, position),) = self._free.items()
             post = stops.nearest_link(name, position, other.ends, (), other.within_m, begins)
             if post and (quickest := stops.resume({name: post}, stops.nearest(post, other.ends), self._free)):
@@ -384,7 +386,7 @@ class _Mender:
     def _finish(self, gap: Gap, agents: Sequence[str]) -> Mending:
         """Make the tasks from the assigned posts and escorts. Spares keep following their person, or stand by.
 
-        Only a robot that may drive without its leader is told to reach its post even if links break.
+        A robot is told to reach its post even if links break, but only if it may drive without its leader.
         """
         insists = self._roadmap.briefing.drives_in_parts
         posts = [close_gap(name, post, insists=insists) for name, post in self._posts.items()]

@@ -22,7 +22,7 @@ from protocol.messages import Plan, Point
 
 ComingClear: TypeAlias = Callable[[Onset, Mapping[str, Floats]], tuple[Onset, dict[str, Point]]]
 """A function that moves touching robots apart. It takes the onset and the possible positions of lost robots. It returns
-an onset at which no robot touches anything, and the robots that have no room to come clear."""
+an onset at which no robot touches anything, and the robots that have no room to move apart."""
 
 
 class PlausibleRequest(NamedTuple):
@@ -32,7 +32,7 @@ class PlausibleRequest(NamedTuple):
     left_out: dict[str, Point]
     """The robots that claim to be where no robot can be."""
     hemmed_in: dict[str, Point]
-    """The robots that touch something and have no room to come clear."""
+    """The robots that touch something and have no room to move away."""
 
 
 def nearest_free(graph: PlacementGraph, position: Point) -> Point | None:
@@ -44,7 +44,7 @@ def nearest_free(graph: PlacementGraph, position: Point) -> Point | None:
 def make_plausible(request: PlanRequest, roadmap: Roadmap, clear: ComingClear | None = None) -> PlausibleRequest:
     """The request without robots, goals and routers in walls.
 
-    ``clear`` is given for robots that drive in stages. It adds the moves that bring touching robots clear.
+    ``clear`` is given for robots that drive in stages. It adds the moves that separate touching robots.
     """
     graph = roadmap.graph
     fleet = roadmap.fleet
@@ -88,7 +88,10 @@ def make_plausible(request: PlanRequest, roadmap: Roadmap, clear: ComingClear | 
 
 
 def _plausible_plan(plan: Plan, graph: PlacementGraph, is_revised: bool) -> Plan | None:
-    """The plan without spares in walls; None if a relay is in one. Goals follow walls that a revision has moved."""
+    """The plan without the spare robots whose goals are inside walls; None if a relay's goal is inside a wall.
+
+    After a revision of the map, each goal is first moved to the nearest free position.
+    """
     if is_revised:
         moved = (
             structs.replace(one, position=nearest_free(graph, one.position) or one.position) for one in plan.placements

@@ -27,7 +27,7 @@ class PlannedMotion:
     """A motion in stages that can be ordered."""
 
     motion: OrderedMotion
-    """The motion from its start state on. It follows the released stages of the motion that is under way."""
+    """The new motion. It begins after those stages of the present motion that the robots may already drive."""
     option: Option
     """The goals to which the motion leads."""
     arrives: bool
@@ -50,10 +50,10 @@ class PlanResult:
     left_out: Mapping[str, Point] = field(default_factory=dict)
     """The robots that report a position where no robot can be, and those positions."""
     hemmed_in: Mapping[str, Point] = field(default_factory=dict)
-    """The robots that touch a body or a wall and have no room to come clear, and their positions."""
+    """The robots that touch a body or a wall and have no room to move away, and their positions."""
     short_moves: bool = False
-    """Whether the plan covers only the next seconds, so that it cannot wait for the pause between changes of the
-    tree."""
+    """Whether the plan covers only the next seconds. Such a plan cannot wait for the usual pause between two changes of
+    the tree of links."""
     costs: Mapping[str, Mapping[str, float]] = field(default_factory=dict)
     """Robot → name of each cost term → its cost of the chosen move; empty if the policy names no costs."""
     in_sight_s: float = 0.0
@@ -66,8 +66,8 @@ class PlanResult:
     paths: Mapping[str, tuple[Point, ...]] = field(default_factory=dict)
     """Robot with a task → its shortest path to its goal."""
     gap: Gap | None = None
-    """The gap that the tasks are to close, if any. With a gap, no policy was asked, and ``plan`` is the previous
-    plan."""
+    """The gap in the chain that the tasks are to close, if any. With a gap, no policy was asked, and ``plan`` is the
+    previous plan."""
 
 
 def with_sent_robots(plan: Plan, sent: Mapping[str, Point]) -> Plan:

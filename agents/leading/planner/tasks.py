@@ -1,10 +1,11 @@
 """Makes the tasks of robots that steer themselves from the goals of any policy.
 
-Each person gets an *escort*: the nearest robot follows them, unless the policy needs it elsewhere or it cannot keep up.
-Further robots that the policy leaves near the person follow in single *file*. All other robots drive to their goals.
+Each person gets an *escort*: a robot that follows the person. The escort is the nearest robot that can keep up, and
+that the policy does not need elsewhere. Further robots that the policy leaves near the person follow in single *file*.
+All other robots drive to their goals.
 
-A person who announces routes needs no escort while they stand, and none at all where links are by radio. A person
-beside whom the policy posts robots itself needs no escort either.
+A person who announces routes needs an escort only while walking, and only if links are by sight. No escort is needed
+either if the policy itself places robots beside the person.
 """
 
 from __future__ import annotations
@@ -28,7 +29,8 @@ from agents.wording import AS_SPARE
 from protocol.messages import Plan, Point, RobotTask
 
 NEAR_M: Final = 4.0
-"""A spare follows a person if its goal is within this distance of the person, along its path."""
+"""A *spare*, a robot that is not a relay, follows a person if the path from its goal to the person is shorter than this
+distance."""
 
 FILE_M: Final = 2.0
 """Distance that is added to :data:`NEAR_M` for each escort ahead of the spare."""
@@ -90,7 +92,7 @@ def make_tasks(
 
     places = request.onset.places
     if any(one.robot not in escorts and math.dist(places[one.robot], one.position) > AT_POST_M for one in plan.relays):
-        # The policy has planned without the robots that are to charge, so they keep their posts until it has a chain.
+        # The policy has planned without the robots that are to charge, so they stay until the new chain stands.
         goals |= {name: places[name] for name in sent if name in request.homeward}
 
     others = (
@@ -121,7 +123,7 @@ def follow(robot: str, goal: Point, person: str | None, behind: int, naming: Nam
 
 
 def close_files(tasks: Sequence[Assignment], naming: Naming = PERSONS) -> tuple[Assignment, ...]:
-    """The tasks, with the escorts renumbered so that they fill the ranks of robots that have left their files."""
+    """The tasks, with the escorts of each file renumbered. So a robot that has left the file leaves no empty rank."""
     return tuple(
         follow(task.robot, task.goal, task.escorts, sum(other.escorts == task.escorts for other in tasks[:row]), naming)
         if task.escorts
@@ -203,7 +205,7 @@ def _line_up(
 ) -> list[Assignment]:
     """The tasks of the robots that escort a person, the nearest first.
 
-    The nearest of ``robots`` always escorts. Each further robot does so if it is no relay, and its goal is near the
+    The nearest of ``robots`` always escorts. Each further robot escorts if it is not a relay, and its goal is near the
     person.
     """
     person = locate(target)

@@ -1,8 +1,12 @@
 """The leader's planning job: where every robot should stand, and how it gets there.
 
-The job runs beside the control loop, and goes through the list :data:`STEPS`. The first *planner* in that list that has
-goals gives them to all robots. Each *pass* after the planners then changes these goals or the tasks. A scenario can
-switch off the steps that overrule the policy (:mod:`agents.optional_planners`).
+The job runs in the background, and goes through the list :data:`STEPS`. The first *planner* in that list that has goals
+gives them to all robots. Each *pass* after the planners then changes these goals or the tasks. A scenario can switch
+off the steps that overrule the policy (:mod:`agents.optional_planners`).
+
+A *post* is the position of a relay. An *escort* is a robot that follows a person, and a *spare* is a robot that the
+chain does not need. The *mender* closes gaps in the chain. The *ladder* leads robots that are cut off back to the base
+station.
 
 The first paragraph of each step's docstring is published in the manual (:mod:`agents.leading.planner.mode_reference`).
 """
@@ -55,10 +59,10 @@ from planning.paths.reach_in_sight import time_in_sight
 from protocol.messages import Plan, Point, RobotTask
 
 LONGEST_SIGHT_S: Final = 60.0
-"""Longest time in sight that the leader reports."""
+"""Upper limit of the reported time for which the last relay is sure to keep seeing the person."""
 
 NO_PLAN: Final = Plan(placements=(), edges=(), cost=0.0, relays_needed=0)
-"""The empty plan, which stands in until a planner has given goals."""
+"""The empty plan. It is a placeholder until a planner has given goals."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -331,7 +335,7 @@ class TeamPlanner:
     def _look(self, request: PlanRequest) -> PlanRequest:
         """The request with updated search maps, and with the time of each person's last contact.
 
-        A search map holds where a person can be, given that the peers do not range them.
+        A search map holds the positions where a person can be while no peer measures a range to the person.
         """
         heard = {one.name: request.time_s for one in request.targets if one.name in request.margins.routes_db}
         memory = replace(request.memory, contact_s={**request.memory.contact_s, **heard})
@@ -437,7 +441,7 @@ def _time_in_sight(roadmap: Roadmap, plan: Plan, request: PlanRequest, target: T
 
 
 def _without_last_link(plan: Plan, request: PlanRequest) -> Plan:
-    """The plan without the link to a person whose chain is made to a meeting place that they have yet to reach."""
+    """The plan without its links to persons who have yet to reach their meeting place, where their chain ends."""
     expected = {target.name for target in request.targets if target.is_meeting_place}
     if not expected or plan.why is None:
         return plan

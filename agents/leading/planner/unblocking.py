@@ -1,6 +1,7 @@
 """Swaps goals between robots, so that each robot can reach its goal, and no two have to pass in a narrow passage.
 
-The *heir* of a robot is the robot that takes over its goal.
+The *heir* of a robot is the robot that takes over its goal. A *post* is a robot's goal in the plan. A *spare* is a
+robot that the chain does not need.
 """
 
 from __future__ import annotations
@@ -24,7 +25,7 @@ from planning.paths.polyline import length, walk
 from protocol.messages import Plan, Point, RobotTask
 
 UNREACHABLE_M: Final = 1e4
-"""Path length that stands in for an unreachable goal, because the assignment needs finite costs."""
+"""Path length that is used for an unreachable goal, because the assignment needs finite costs."""
 
 SPARE_WEIGHT: Final = 0.01
 """Weight of a spare's goal in the assignment, where a relay's goal has the weight 1."""
@@ -36,7 +37,8 @@ ACROSS_M = 0.05
 """Spacing of the sample points across a path, which measure the width of a passage."""
 
 NARROW_POINTS: Final = 6
-"""Number of narrow sample points in a row that make a passage. A door is shorter, and one robot can wait there."""
+"""Number of narrow sample points in a row that make a passage. A door has fewer such points. It needs no swap, because
+one robot can wait in front of it."""
 
 GAIN_M: Final = 0.2
 """Least distance that a swap has to save, so that the noise of poses does not undo the swap."""
@@ -73,7 +75,7 @@ def hand_over_posts(plan: Plan, request: PlanRequest, fleet: Fleet) -> Plan:
 
 
 def swap_posts(plan: Plan, request: PlanRequest, fleet: Fleet) -> Plan:
-    """The plan in which robots that would have to pass each other in too narrow a passage have swapped their posts.
+    """The plan with swapped posts wherever two robots would have to pass each other in a passage that is too narrow.
 
     A parked relay then moves on, and the robot behind it takes its place. A robot on its way to charge keeps its goal.
     """
@@ -95,8 +97,8 @@ def find_task_swaps(tasks: Sequence[RobotTask], request: PlanRequest, fleet: Fle
 def _find_heirs(goals: Mapping[str, Point], request: PlanRequest, fleet: Fleet) -> dict[str, str]:
     """Each robot that gives its goal away → the robot that takes it.
 
-    Two robots swap if they would meet in a narrow passage, each fits at the other's goal, and the swap lowers the root
-    of the sum of their squared path lengths by more than :data:`GAIN_M`.
+    Two robots swap if three conditions hold. They would meet in a narrow passage. Each robot fits at the other's goal.
+    And the swap lowers √(a² + b²) by more than :data:`GAIN_M`, where a and b are the lengths of their paths.
     """
     places = request.onset.places
     owners = {name: name for name in goals if name not in request.homeward}
@@ -129,7 +131,7 @@ def _sample_path(kind: RobotKind, start: Point, goal: Point, blocked: Blocked) -
 
 
 def _meet_in_passage(kind: RobotKind, path: Floats, other: Floats, apart_m: float) -> bool:
-    """Whether a path (n, 2) runs along another (m, 2) where two robots' centres cannot be ``apart_m`` apart."""
+    """Whether two paths, (n, 2) and (m, 2), share a passage too narrow for robots' centres ``apart_m`` apart."""
     if len(path) <= NARROW_POINTS:
         return False
     is_narrow = cdist(path[1:], other).min(axis=1) < math.hypot(apart_m, 0.5 * NARROW_POINTS * ALONG_M)

@@ -1,7 +1,8 @@
 """Decides when the mender, the search or the step ``posts`` plans in place of the policy.
 
-The mender closes gaps in the chain. The step ``posts`` places a team that cannot spare an escort.
-:mod:`agents.leading.planner.team_planner` has the order of these planners.
+The mender closes gaps in the chain. The step ``posts`` gives each robot a *post*, a position to stand at. It is used if
+the team cannot spare an *escort*, a robot that follows the person. :mod:`agents.leading.planner.team_planner` has the
+order of these planners.
 """
 
 from __future__ import annotations
@@ -23,7 +24,11 @@ SMALL_TEAM: Final = 3
 
 
 def is_mending_due(roadmap: Roadmap, request: PlanRequest) -> bool:
-    """Whether the mender is to plan. If the base station is unheard, the ladder asks the mender, unless it is off."""
+    """Whether the mender is to plan.
+
+    If the base station is unheard, the step ``ladder`` calls the mender itself. The mender is then due only if the
+    ladder is switched off.
+    """
     team = roadmap.team
     if team.base in request.unheard:
         return not roadmap.runs("ladder")
@@ -37,7 +42,7 @@ def is_mending_due(roadmap: Roadmap, request: PlanRequest) -> bool:
 
 
 def is_search_due(roadmap: Roadmap, request: PlanRequest) -> bool:
-    """Whether all robots search. For a crew, the policy shares the robots between chains and search."""
+    """Whether all robots search. With several persons, the policy divides the robots between chains and search."""
     return len(roadmap.team.persons) == 1 and _is_anybody_sought(roadmap, request)
 
 
@@ -69,7 +74,10 @@ def is_sought(roadmap: Roadmap, view: PlanRequest) -> bool:
 
 
 def is_long_missed(roadmap: Roadmap, view: PlanRequest) -> bool:
-    """Whether the person has been lost for long enough that relays may search too, unless they carry the contact."""
+    """Whether the person has been lost for long enough that relays may search too.
+
+    Relays that still carry the person's messages stay nevertheless; the caller checks that.
+    """
     patience_s = SEARCH.leave_s if view.target.track is None else roadmap.abilities.pursues_s
     return roadmap.briefing.planning.leave_chain_to_find and view.lost_for_s >= patience_s
 
@@ -99,7 +107,7 @@ def note_need_of_posts(covering: Covering, request: PlanRequest, robots: Collect
 
 
 def _is_escort_held(request: PlanRequest) -> bool:
-    """Whether the leash has left a person without an escort, and without any robot near."""
+    """Whether a person has no escort and no robot near, because a robot is held back to keep its link."""
     has_no_escort = bool(request.in_mode(Mode.HELD)) and not any(one.escorts for one in request.tasks)
     return has_no_escort and any(is_left_behind(request, one) for one in request.targets)
 
