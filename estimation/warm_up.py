@@ -23,7 +23,7 @@ def follow_exactly() -> None:
 
 
 def predict_ranges() -> None:
-    """Run the kernel that predicts how much of a set a range would leave."""
+    """Run the kernel that predicts which share of a set would remain after a range."""
     from estimation.exact_sets.predicted_shares import predict_shares
 
     predict_shares(np.zeros((2, 2)), np.zeros((2, 3, 2)), 0.1, worst=False)
@@ -64,7 +64,7 @@ def follow_by_ellipsoids() -> None:
 
 
 def _tight_set() -> TightSet:
-    """A tight set that has taken more ranges than it remembers, none of them redundant."""
+    """A tight set that has taken more ranges than it can remember. None of these ranges is redundant."""
     from estimation.exact_sets.tight_set import TightSet
 
     tight = TightSet()
@@ -86,4 +86,7 @@ PARTS: Final = {
     # Kernels that only studies use.
     "others": (measure_exactly,),
 }
-"""The warm-up functions of each group of kernels. They share few kernels, because processes run them in parallel."""
+"""The warm-up functions of each group of kernels.
+
+Separate processes run the groups in parallel, so the groups are chosen to have few kernels in common.
+"""

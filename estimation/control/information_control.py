@@ -13,8 +13,9 @@ motion planner finds the path past walls and other robots.
 Symbols, as in the thesis: a the robot's position, u its next move, x̂ the estimate, b = a + u − x̂ the robot as seen
 from the estimate, C the covariance of the set.
 
-Judge a path by the spread of the tight set, not by det E as the thesis does: det E (E is the ellipsoid's inverse shape
-matrix) mostly rewards being near, so a straight line through the target scores as high as a law that finds it.
+Judge a path by the spread of the nearly exact set (:class:`estimation.exact_sets.tight_set.TightSet`). The thesis
+judges by det E, where E is the ellipsoid's inverse shape matrix. But det E mostly rewards being near the target. So a
+straight line through the target scores as high as a law that locates the target.
 
 *Degenerate cases* are decided here once, for all laws, so that replays and peers agree:
 
@@ -46,10 +47,10 @@ if TYPE_CHECKING:
 
 
 EMPTY_GRADIENT = 1e-3
-"""A gradient's component across the line of sight counts as zero below this share of the greatest possible gradient."""
+"""A gradient's component across the line of sight counts as zero if it is below this share of its upper bound."""
 
 AT_THE_ESTIMATE = 1e-3
-"""The robot counts as standing at the estimate within this share of the set's size."""
+"""The robot counts as standing at the estimate if its distance is at most this share of the set's size, √(tr C)."""
 
 
 class NotAnEstimate(ValueError):
@@ -63,9 +64,8 @@ class Limits:
     Attributes:
         step_m: how far it can drive from one range to the next, metres; 0 if it stands. Gradients only need to know
             whether it can move at all.
-        bound_m: ε, half-width of the interval that one of its ranges stands for, metres. It does not affect the
-            direction of a gradient.
-        headings: number of first headings that looking ahead tries, evenly spread.
+        bound_m: ε, the error bound of the robot's ranges, metres. It does not affect the direction of a gradient.
+        headings: number of first headings that the look-ahead law tries, evenly spread.
 
     Raises:
         NotAnEstimate: the step is negative, another number not positive, or one is not finite.
@@ -112,7 +112,7 @@ def information_gradient(shared: EmbeddedSet, position: ArrayLike, limits: Limit
     its half-width, R = (2rε)⁻². And the predicted range is r = |a + u − x̂|, not the last measured one: with r constant,
     Ĩ is a convex quadratic with no gradient at all after the first range, and the robot sticks to the mirror line and
     then runs away. H E⁻¹ Hᵀ is the variance of |x − a − u|², so only differences count: with P = E⁻¹ in the frame whose
-    origin is x̂, Ĩ = (4 bᵀP_xx b − 4 bᵀP_xs + P_ss) / (8 ε²|b|²), and ε does not bear on the direction.
+    origin is x̂, Ĩ = (4 bᵀP_xx b − 4 bᵀP_xs + P_ss) / (8 ε²|b|²), and ε does not affect the direction.
 
     Args:
         shared: the set that the team shares.
@@ -148,7 +148,8 @@ def information_gradient(shared: EmbeddedSet, position: ArrayLike, limits: Limit
     gradient = (4 * Pxx @ b - 2 * Pxs) * distance_m2 - variance * b
     greatest = 4 * float(np.trace(Pxx)) * distance_m2**1.5 + variance * distance_m2**0.5
 
-    # The component along the line of sight is never zero, and keeps the robot on a mirror line. So test the other one.
+    # The component along the line of sight is never zero, but it cannot lead the robot off a mirror line. So test the
+    # component across the line of sight.
     aside = gradient - b * float(gradient @ b) / distance_m2
     if float(np.linalg.norm(aside)) < EMPTY_GRADIENT * greatest:
         return _circle(b)
@@ -156,10 +157,11 @@ def information_gradient(shared: EmbeddedSet, position: ArrayLike, limits: Limit
 
 
 def covariance_direction(shared: PlaneSet | None, position: ArrayLike, limits: Limits) -> Floats:
-    """Direction −(I − uuᵀ) C u, u the line of sight to the estimate: the robot turns about it towards its long axis.
+    """Direction −(I − uuᵀ) C u, which leads the robot around the estimate towards the long axis of the set.
 
-    This is the gradient of the predicted range's variance uᵀCu, and the thesis' law without its pull towards the
-    target. A range tells only about the direction of sight, so the robot looks along the axis that is known least.
+    Here u is the unit vector from the robot to the estimate. The direction is the gradient of the predicted range's
+    variance uᵀCu. It equals the thesis' law without its pull towards the target. A range tells only about the direction
+    of sight, so the robot should look along the most uncertain axis.
 
     Args:
         shared: the set that the team shares; None while nothing is known.

@@ -1,7 +1,7 @@
 """The Gaussian baseline: an information filter of ranges, and the control law that goes with it (thesis §2.4.1).
 
-The information filter keeps Y = P⁻¹ and y = P⁻¹ x̂ instead of a mean and covariance (eq. 11, 12), so that ranges add.
-For a range z from the anchor a, with h(x) = |x − a| and the variance R:
+The information filter keeps Y = P⁻¹ and y = P⁻¹ x̂ instead of a mean and covariance (eq. 11, 12), so that each range
+only adds a term. For a range z from the anchor a, with h(x) = |x − a| and the variance R:
 
     H = (x̂ − a)ᵀ / |x̂ − a|,  y ← y + Hᵀ R⁻¹ [(z − h(x̂)) + H x̂],  Y ← Y + Hᵀ R⁻¹ H
 
@@ -80,7 +80,7 @@ class InformationFilter:
 
         Args:
             process_covariance: (2, 2) float, m²: Q.
-            transition: (2, 2) float: F; the target stands if not given.
+            transition: (2, 2) float: F; the default is a target that does not move.
 
         Raises:
             NotInformative: Q is no covariance, or F is not (2, 2) and finite.
@@ -153,7 +153,7 @@ class InformationFilter:
 
 
 def _is_covariance(P: Floats) -> bool:
-    """Whether P is (2, 2), finite, and symmetric but for rounding."""
+    """Whether P is (2, 2), finite, and symmetric up to rounding errors."""
     return P.shape == (2, 2) and bool(np.isfinite(P).all()) and bool(np.abs(P - P.T).max() <= 1e-9 * np.abs(P).max())
 
 

@@ -1,8 +1,8 @@
-"""A control law that predicts the target's set along a fan of paths, and picks the path that leaves least of it.
+"""A control law that predicts the target's set along a fan of paths, and picks the path with the smallest set.
 
 The set holds all positions that agree with the ranges. The gradient laws only look at the variance of the next range.
-This law predicts how much of the set will be left (:mod:`estimation.exact_sets.predicted_shares`), and so allows for
-what no gradient shows: mirror images, two far regions, and paths that pay off only at their end.
+This law predicts how much of the set will be left (:mod:`estimation.exact_sets.predicted_shares`), and so takes into
+account what no gradient shows: mirror images, two far regions, and paths that pay off only at their end.
 """
 
 from __future__ import annotations
@@ -41,18 +41,18 @@ def look_ahead(
     steps: int = 1,
     judge: Literal["expected", "worst"] = "expected",
 ) -> Floats:
-    """First heading of the path after which least of the set is left.
+    """First heading of the path after which the set is smallest.
 
-    Paths are straight, or turn by the same angle at each step, once to either side, so that ``steps`` of them make up a
-    third of a circle. The fan therefore holds paths that drive on past a target and paths that circle it.
+    Each first heading has three paths: one is straight, one turns left, and one turns right. A turning path turns by
+    120° / ``steps`` at each step. The fan therefore holds paths that drive on past a target and paths that circle it.
 
     Args:
         shared: the set that the team shares; :data:`POINTS` points spread evenly stand for it.
         position: (2,) float, metres, map frame: the robot.
         limits: the robot's limits.
         steps: number of ranges to predict, at least 1; with 1 all paths are one straight step.
-        judge: "expected" compares the expected share that is left; "worst" compares an upper bound of the share for the
-            target and the noise that leave most.
+        judge: how paths are compared. "expected" uses the expected share of the set that remains. "worst" uses an upper
+            bound of that share, over all positions of the target and all noise.
 
     Returns:
         (2,) float: a unit vector; zero when there is no estimate yet, when the robot cannot move, and when the set is

@@ -6,13 +6,14 @@ conditions,
 
     r × (x − a) ≥ 0  and  (x − a) × l ≥ 0,
 
-linear in x: the state needs no coordinates beside the positions. If the sensor's own position is unknown, they are
-linear in the difference of both. Written as one equation, z* = H x + w, the noise w grows with the distance. So no
-*strip* bounds a wedge until the distance is bounded: half-planes cut sets that are bounded already, and
-:meth:`BearingEmbedding.strips_within` starts a set from a greatest distance.
+linear in x: the state needs no coordinates beside the positions. If the sensor's own position is unknown, the
+conditions are linear in the difference of both positions. Written as one equation, z* = H x + w, the noise w grows with
+the distance. So no *strip* (the set between two parallel hyperplanes) contains a wedge until the distance is bounded.
+Half-planes can only cut a set that is bounded already. :meth:`BearingEmbedding.strips_within` starts such a set from a
+greatest distance.
 
-Angles are in the map frame, counter-clockwise from its x-axis: add the sensor's heading first, and the bound of the
-heading to ε.
+Angles are in the map frame, counter-clockwise from its x-axis: first add the sensor's heading to β, and the error bound
+of that heading to ε.
 """
 
 from __future__ import annotations
@@ -88,7 +89,7 @@ class BearingEmbedding:
     def strips_within(
         self, node: int, sensor: ArrayLike, bearing_rad: float, bound_rad: float, reach_m: float
     ) -> tuple[Strip, Strip]:
-        """Two crossing strips around the part of the wedge within a distance, to start a set from nothing.
+        """Two crossing strips that contain the wedge up to a greatest distance. A new set can start from them.
 
         With d the unit vector along the bearing and e across it, a node at distance ρ ≤ reach has |e·(x − a)| ≤ ρ sin ε
         and 0 ≤ d·(x − a) ≤ ρ. See :meth:`wedge_from_sensor` for the arguments.

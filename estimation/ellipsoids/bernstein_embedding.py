@@ -4,12 +4,14 @@ The state is a point of the box with all its monomials up to a degree n per axis
 
     x* = [x₁, …, x_d,  t^α for the other α ∈ {0, …, n}^d],  t = (x − lower) / (upper − lower) ∈ [0, 1]^d,
 
-so that a polynomial p is linear in x*, and a measurement z = f(x) with f ≈ p is a strip, widened by what f − p can be.
+so that a polynomial p is linear in x*, and a measurement z = f(x) with f ≈ p is a strip (the set between two parallel
+hyperplanes). The strip is widened by the bounds of f − p.
 
 *Why in Bernstein form.* p is written in the basis b_ν(t) = Π C(n, νᵢ) tᵢ^νᵢ (1 − tᵢ)^(n − νᵢ), which is positive and
-sums to 1, so that a polynomial lies between its least and greatest coefficient. That bounds its derivatives (their
-coefficients are n and n(n − 1) times first and second differences), and it bounds the lifted box: the vector of all
-b_ν lies in a simplex, around which the smallest ellipsoid is known. So a set starts bounded, and no guess is needed.
+sums to 1. So a polynomial lies between its least and greatest coefficient. That bounds its derivatives, whose
+coefficients are n and n(n − 1) times the first and second differences. It also bounds the *lifted box*, the states of
+all points of the box. The vector of all b_ν lies in a simplex, and the smallest ellipsoid around a simplex is known. So
+a set starts bounded, and no guess is needed.
 
 *Which polynomial.* Bernstein's own polynomial, with the coefficients f(ν / n), converges like 1/n and does not even
 reproduce quadratics. Here p is the interpolation at Chebyshev nodes in the same basis: it reproduces every polynomial
@@ -170,7 +172,7 @@ class BernsteinEmbedding:
         """A bounded ellipsoid that contains the lifted box: a set begins with it before any measurement.
 
         The basis vectors of the box lie in a standard simplex, whose smallest ellipsoid is a ball. This ball is mapped
-        into the state, and cut by 0 ≤ b_ν ≤ max b_ν, which is well below 1 inside.
+        into the state, and cut by 0 ≤ b_ν ≤ max b_ν. For the inner indices ν, that maximum is well below 1.
         """
         d = len(self.lower)
         n = self.degree

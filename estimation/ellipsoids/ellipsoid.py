@@ -1,9 +1,10 @@
 """Ellipsoids in n dimensions, with semi-axes of any length from zero to infinity (thesis §2.1.2).
 
 The thesis writes an ellipsoid as ε(c, E) = {x : (x − c)ᵀ E (x − c) ≤ 1} (eq. 4). E is the *inverse* shape matrix: the
-semi-axis along an eigenvector is λ^(−1/2), and a zero eigenvalue leaves its direction free (the thesis calls the
-eigenvalues lengths; corrected). E = 0 is the whole space. The other form, {c + L v : |v| ≤ 1}, has a factor L with L Lᵀ
-= E⁻¹. It describes bounded sets only, flat ones included, and loses half as many digits.
+semi-axis along an eigenvector is λ^(−1/2), and a zero eigenvalue makes its direction *free*, that is, unbounded. (The
+thesis calls the eigenvalues lengths; corrected.) A direction with a semi-axis of zero is *flat*. E = 0 is the whole
+space. The other form, {c + L v : |v| ≤ 1}, has a factor L with L Lᵀ = E⁻¹. That form describes bounded sets only, flat
+ones included, and loses half as many digits to rounding as E does.
 
 The class keeps neither form, but the centre c, an orthonormal matrix V of axes and the semi-axes a ∈ [0, ∞]ⁿ, with E =
 V diag(a⁻²) Vᵀ and L = V diag(a). The constructors decide once which directions are free or flat, so that no operation
@@ -39,7 +40,7 @@ class FlatEllipsoid(ValueError):
 
 @dataclass(frozen=True)
 class EmptyIntersection:
-    """Proof that two sets have no point in common, in place of the ellipsoid that would bound their intersection.
+    """Proof that two sets have no point in common. It replaces the ellipsoid that would bound their intersection.
 
     It is returned and not raised, so that a filter can report it. It is no ellipsoid, so that nobody continues with it
     by mistake.
@@ -141,7 +142,7 @@ class Ellipsoid:
 
     @classmethod
     def from_strip(cls, strip: Strip) -> Ellipsoid:
-        """A strip as an ellipsoid of rank 1; a half-space lies in no ellipsoid but the whole space."""
+        """A strip as an ellipsoid of rank 1. For a half-space, only the whole space is large enough."""
         h = strip.direction
         if not np.isfinite(strip.half_width):
             return cls.whole_space(len(h))
@@ -162,8 +163,8 @@ class Ellipsoid:
             center: (n,) float, c.
             bounded: (n, r) float, B.
             free: (n, k) float, F.
-            scales: size of the numbers from which B and F were computed. Entries within the rounding of that size count
-                as 0. The size of B and F themselves if not given.
+            scales: size of the numbers from which B and F were computed. Entries below the rounding error of such
+                numbers count as 0. The default is the size of B and F themselves.
         """
         n = len(center)
         sizes = scales or (float(np.linalg.norm(bounded)), float(np.linalg.norm(free)))
@@ -184,14 +185,15 @@ class Ellipsoid:
     def from_least_squares(cls, matrix: Floats, values: Floats) -> Ellipsoid | EmptyIntersection:
         """{x : |M x − y| ≤ 1}; M (r, n), y (r,). Centre M⁺ y, k = 1 − |M M⁺ y − y|², E = MᵀM / k (eq. 5, 6).
 
-        Where |k| is below the rounding of its own computation the sets touch, and k counts as that much above 0.
+        If |k| is below its own rounding error, the sets touch. Then k is set to that rounding error.
         """
         n = matrix.shape[1]
         left, sigma, right = np.linalg.svd(matrix)
         rank = int((sigma > 4 * max(matrix.shape) * EPSILON * sigma.max(initial=0.0)).sum())
         center = right[:rank].T @ ((left[:, :rank].T @ values) / sigma[:rank])
 
-        # The part of y that M cannot reach, taken from the basis: a difference of large numbers would lose it.
+        # The part of y outside the range of M. It is computed from the basis, because y − M M⁺ y would lose it to
+        # rounding.
         missed = left[:, rank:].T @ values
         rounding = 1e-12 + 64 * EPSILON * float(values @ values)
         k = 1.0 - float(missed @ missed)
@@ -241,7 +243,10 @@ class Ellipsoid:
 
     @property
     def log_volume(self) -> float:
-        """Natural logarithm of the volume; -inf where flat, else inf where unbounded. −2 log_volume ~ log det E."""
+        """Natural logarithm of the volume; -inf if the set is flat, otherwise inf if it is unbounded.
+
+        Up to a constant, it is −½ log det E.
+        """
         if self.semi_axes.min(initial=np.inf) <= 0:
             return -math.inf
         n = self.dimension
@@ -249,7 +254,7 @@ class Ellipsoid:
 
     @property
     def volume(self) -> float:
-        """Volume in n dimensions; 0 where flat, else inf where unbounded."""
+        """Volume in n dimensions; 0 if the set is flat, otherwise inf if it is unbounded."""
         return math.exp(self.log_volume) if self.log_volume < 709 else math.inf
 
     def contains(self, points: ArrayLike, tolerance: float = 1e-9) -> NDArray[np.bool_]:
@@ -257,8 +262,8 @@ class Ellipsoid:
 
         Args:
             points: (..., n) float.
-            tolerance: the ellipsoid is first enlarged about its centre by this share. A flat semi-axis gets this share
-                of the numbers that decide there, the points' and the longest bounded semi-axis.
+            tolerance: the ellipsoid is first enlarged about its centre by this share. A semi-axis of length 0 becomes
+                tolerance · (longest bounded semi-axis + max |point| + max |centre|).
 
         Returns:
             (...) bool.
@@ -276,7 +281,7 @@ class Ellipsoid:
     def support(self, directions: ArrayLike) -> Floats:
         """Largest h·x over the set, for h in directions (..., n) float. Returns (...) float.
 
-        It is inf unless h is perpendicular to all free directions, up to a part of 1e-12.
+        It is inf unless h is perpendicular to all free directions, up to a relative error of 1e-12.
         """
         h = np.asarray(directions, dtype=np.float64)
         along = h @ self.axes

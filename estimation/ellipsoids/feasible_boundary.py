@@ -1,7 +1,8 @@
 """Traces the boundary of a feasible set (ellipsoid ∩ paraboloid, on the map), as loops with the right topology.
 
-In coordinates w of the ellipsoid, x = c + L V w with |w| ≤ 1 and V the eigenvectors of L_xyᵀ L_xy (`estimation.
-range_cut`), the paraboloid is a graph w₃ = H(w₁, w₂), H of second degree without a mixed term. So the feasible set is
+In coordinates w of the ellipsoid, x = c + L V w with |w| ≤ 1 and V the eigenvectors of L_xyᵀ L_xy
+(`estimation.ellipsoids.range_cut`), the paraboloid is a graph w₃ = H(w₁, w₂), H of second degree without a mixed term.
+So the feasible set is
 
     F(w₁, w₂) = H² + w₁² + w₂² − 1 ≤ 0,
 
@@ -12,8 +13,8 @@ Lines w₂ = y sweep the set. On each line, F is a quartic and the set is at mos
 in y, and appear and vanish in neighbouring pairs. Bisection finds these *events*. The band between two events is a
 *panel*, in which the number of roots is constant. Its lines (*nodes*) crowd towards its ends like the zeros of a
 cosine, because roots change like square roots there. The first lines include those through the critical points of F,
-which are roots of one polynomial of degree five. Every region holds a minimum of F and every hole a maximum, so the
-sweep misses neither, however small.
+which are roots of one polynomial of degree five. Every region contains a minimum of F, and every hole a maximum. So the
+sweep finds even the smallest region or hole.
 """
 
 from __future__ import annotations
@@ -32,7 +33,7 @@ FIRST_LINES = 65
 """Number of evenly spaced first lines of the sweep."""
 
 RESOLUTION = 1e-11
-"""Least distance of two lines, in units of the ellipsoid; below it rounding makes roots appear and vanish at random."""
+"""Least distance between two lines, in units of w. Between closer lines, rounding makes roots appear and vanish."""
 
 NARROWEST = 1e-9
 """Events closer together than this count as one."""
@@ -78,10 +79,11 @@ def roots_on_lines(h: Floats, lines: Floats) -> tuple[Ints, Floats]:
 
 @kernel
 def find_events(h: Floats, lines: Floats) -> Floats:
-    """Events (k, 2) between lines (m,), ascending: the last line before each and the first after it, nearly equal.
+    """The events (k, 2) between the lines (m,), ascending.
 
-    It is also an event if the number of intervals stays the same but they do not overlap: one ends before the other
-    begins.
+    Each event is given as two nearly equal lines: the last line before it and the first line after it.
+
+    There is also an event if two lines have the same number of intervals, but these intervals do not overlap.
     """
     most = 64
     events = np.empty((most, 2))
@@ -153,7 +155,8 @@ def critical_lines(form: NormalForm) -> Floats:
     """w₂ of the critical points of F (k,), those in the unit disc.
 
     They are the critical points of |w|² on the graph: w_i = −ν h_i / (1 + 2ν a_i) and w₃ = ν for a multiplier ν, where
-    H(w₁, w₂) = ν: the roots of a quintic. Where an h_i is zero, ν = −1 / (2 a_i) is another case; they are listed too.
+    H(w₁, w₂) = ν: the roots of a quintic. Where an h_i is zero, ν = −1 / (2 a_i) gives further critical points, which
+    are listed too.
     """
     h1, h2 = form.linear.tolist()
     a1, a2 = form.square.tolist()
@@ -227,7 +230,7 @@ def sweep(form: NormalForm, nodes: int, lines: Floats) -> tuple[list[Panel], Flo
 @borrowing
 @kernel
 def extents(lines: Floats, roots: Floats, M: Floats) -> tuple[float, float]:
-    """The length of a panel's boundary, and the greatest distance of a node from the chord that skips it; metres.
+    """The length of a panel's boundary, and the greatest distance of a node from its neighbours' chord; metres.
 
     M (2, 2) maps w to the map frame.
     """
@@ -251,7 +254,11 @@ def extents(lines: Floats, roots: Floats, M: Floats) -> tuple[float, float]:
 def _join(
     before: list[float], after: list[float]
 ) -> tuple[list[tuple[int, int]], list[tuple[int, int]], list[tuple[int, int]]]:
-    """Which roots pass an event (old, new), which end there in pairs (old, old), and which begin there (new, new)."""
+    """Match the roots before an event with the roots after it.
+
+    Returns three lists of index pairs: roots that continue (old, new), roots that end together (old, old), and roots
+    that begin together (new, new).
+    """
     n = len(before)
     m = len(after)
     if n == m and all(max(before[i], after[i]) <= min(before[i + 1], after[i + 1]) for i in range(0, n, 2)):

@@ -1,9 +1,10 @@
 """The feasible set: where the target can be on the map, ellipsoid ∩ paraboloid exactly (Thesis §2.2.3, eq. 10).
 
 The filter's ellipsoid lies in (x, y, s), and real positions lie on the paraboloid s = x² + y². The set's boundary is a
-quartic curve. The set is one region, two regions (the mirror images that ranges from one line leave) or an annulus
-(after one range). The module also has the thesis' approximations: base projection, which contains the set, and tangent
-slice, which need not; and its metrics, determinant and trace of the ellipsoid's inverse shape matrix E.
+quartic curve. The set is one region, two regions, or an annulus (after one range). Two regions are mirror images, which
+remain if all ranges are measured from one line. The module also has the thesis' two approximations. The base projection
+contains the set, and the tangent slice need not. The thesis' metrics are the determinant and the trace of the
+ellipsoid's inverse shape matrix E.
 """
 
 from __future__ import annotations
@@ -21,7 +22,10 @@ from estimation.ellipsoids.ellipsoid import Ellipsoid, EmptyIntersection
 from estimation.ellipsoids.feasible_boundary import NormalForm, Panel, extents, first_lines, moments, sweep, trace
 
 MOST_NODES = 1024
-"""Most lines in a panel; only annuli thousands of times wider than thick need more."""
+"""Most lines that sample one band of the set (a *panel* of :mod:`estimation.ellipsoids.feasible_boundary`).
+
+Only an annulus whose diameter is thousands of times its thickness would need more.
+"""
 
 
 class EmptyFeasibleSet(ValueError):
@@ -39,7 +43,7 @@ class Region:
 
 
 class FeasibleSet:
-    """The positions at which a target may be, by a filter's ellipsoid. The set may have holes, and several regions.
+    """The positions of the target that agree with a filter's ellipsoid. The set may have holes, and several regions.
 
     A position (x, y) is in the set if (x, y, x² + y²) is in the ellipsoid. Each property is computed on first use.
     """
@@ -91,7 +95,7 @@ class FeasibleSet:
             nodes = min(MOST_NODES, nodes * max(2, steps))
 
     def _accuracy(self, panels: list[Panel]) -> tuple[float, float]:
-        """How near the polygons should come to the true boundary, and how near they do, metres."""
+        """The wanted and the actual greatest distance between the polygons and the true boundary, metres."""
         area = sum(moments(*panel)[0] for panel in panels) * abs(np.linalg.det(self._to_map))
         measured = [extents(*panel, self._to_map) for panel in panels]
         length = sum(length for length, _ in measured)
@@ -103,7 +107,8 @@ class FeasibleSet:
     def tolerance_m(self) -> float:
         """How far the polygons of `regions` stay from the true boundary, at most, metres (estimated).
 
-        At most 0.2 % of the square root of the area and 2 % of the mean width. Their vertices are on the boundary.
+        This is at most 0.2 % of the square root of the area, and at most 2 % of the mean width. The vertices of the
+        polygons are on the boundary.
         """
         return self._accuracy(self._panels)[1] if self._panels else 0.0
 
@@ -155,7 +160,7 @@ class FeasibleSet:
             (outers if area > 0.0 else holes).append((area, base + points))
 
         outers.sort(key=lambda pair: -pair[0])
-        # A hole of any size only occurs in an annulus, which is the only region there is.
+        # Only an annulus has a hole of notable size, and the set then has no other region.
         return tuple(
             Region(ring, tuple(hole for _, hole in holes) if i == 0 else ()) for i, (_, ring) in enumerate(outers)
         )
@@ -192,9 +197,10 @@ class FeasibleSet:
     def tangent_slice(self) -> Ellipsoid | EmptyIntersection:
         """The slice by the plane that touches the paraboloid above or below the centre (Thesis §2.2.3, fig. 9).
 
-        In (x, y), metres, map frame. It is no bound. Empty where that plane misses the ellipsoid. The thesis takes the
-        point of the paraboloid that is closest to the centre (corrected): which one that is depends on the unit and the
-        frame, as x and y are metres and s is square metres. The point above or below the centre depends on neither.
+        In (x, y), metres, map frame. The slice need not contain the set. It is empty if that plane misses the
+        ellipsoid. The thesis takes the point of the paraboloid that is closest to the centre (corrected). That point
+        depends on the unit and the frame, as x and y are metres and s is square metres. The point above or below the
+        centre depends on neither.
         """
         x, y = self._center[:2]
         raised = np.array([[1.0, 0.0], [0.0, 1.0], [2.0 * x, 2.0 * y]])

@@ -8,12 +8,13 @@ ellipsoidal calculus based on propagation and fusion", IEEE Trans. SMC B 32(4), 
 by the minimax theorem is min over x of max(q₁, q₂). So the two sets have no common point if, and only if, some k(λ) <
 0. The search therefore looks for the least k first, and then answers with an EmptyIntersection, never with a matrix E.
 
-*Unbounded sets.* With common free directions (E₁ + E₂ singular; fewer than n independent strips) the volume is infinite
-for every λ, and the thesis' choice is undefined. This module counts the volume without the directions that are free in
-both, in the r dimensions that are left: it minimises (r/2) log k − ½ log det of X there. This is the thesis' choice in
-the quotient by the common free directions, does not depend on coordinates, and is continuous with the regular case (r =
-n). It gives what one expects: the whole space fused with a set is that set, two crossing strips get λ = ½, and r
-crossing strips fused with one more get λ = r / (r + 1) and k = 1.
+*Unbounded sets.* A direction is *free* if a set is unbounded along it. With common free directions (E₁ + E₂ singular;
+fewer than n independent strips) the volume is infinite for every λ, and the thesis' choice of λ is undefined. This
+module counts the volume without the directions that are free in both, in the r dimensions that are left: it minimises
+(r/2) log k − ½ log det of X there. This is the thesis' choice in the quotient by the common free directions, does not
+depend on coordinates, and is continuous with the regular case (r = n). It gives what one expects: the whole space fused
+with a set is that set, two crossing strips get λ = ½, and r crossing strips fused with one more get λ = r / (r + 1) and
+k = 1.
 
 The family does not contain the smallest ellipsoid around an intersection; for a strip,
 :func:`estimation.ellipsoids.strip_cut.cut` finds it.
@@ -33,7 +34,7 @@ from estimation.kernel import borrowing, callee, kernel
 Size: TypeAlias = Literal["volume", "trace"]
 
 PADDING = 1e-10
-"""Bounding operations enlarge their result by this share, against rounding."""
+"""Bounding operations enlarge their result by this share, so that rounding errors lose no point."""
 
 
 def fuse(
@@ -50,7 +51,7 @@ def fuse(
 
     Returns:
         The ellipsoid, enlarged by :data:`PADDING`; or EmptyIntersection with the λ and k < 0 that prove that the two
-        sets have no common point. With a given λ, k ≥ 0 proves nothing: an empty intersection may come out as a set.
+        sets have no common point. If λ is given, an ellipsoid may be returned even though the intersection is empty.
 
     Raises:
         FlatEllipsoid: one of them has a semi-axis of length 0.
@@ -78,7 +79,8 @@ def choose_weight(first: Ellipsoid, second: Ellipsoid, *, size: Size = "volume")
     """The λ of eq. 5 that gives the smallest ellipsoid, or the proof that two ellipsoids have no common point.
 
     In the coordinates that make E₁ + E₂ the identity and E₁ diagonal, X is diagonal for all λ, and one evaluation costs
-    O(n); about 170 of them, by golden sections over log(λ / (1 − λ)). See :func:`fuse` for arguments and errors.
+    O(n). A golden-section search over log(λ / (1 − λ)) takes about 170 evaluations. See :func:`fuse` for arguments and
+    errors.
     """
     _check_dimensions(first, second)
     G1 = first.information
@@ -141,7 +143,7 @@ def _golden(
 ) -> tuple[float, float]:
     """Least k (column 0) or size (column 1) by golden sections over θ = log(λ / (1 − λ)): θ and the value there.
 
-    k is convex in λ, and the volume has one minimum (Ros et al., theorem 3), so that both have one in θ as well.
+    k is convex in λ, and the volume has one minimum (Ros et al., theorem 3), so each has a single minimum in θ as well.
     """
     ratio = 0.5 * (math.sqrt(5.0) - 1.0)
     low = -36.0
@@ -176,7 +178,7 @@ def _golden(
 @borrowing
 @kernel
 def _search_weight(first: Floats, second: Floats, squares: Floats, spreads: Floats, trace: bool) -> tuple[float, float]:
-    """λ of the smallest ellipsoid and its k; or, where the least k is negative, that λ and k."""
+    """The λ and k of the smallest ellipsoid. If k can be negative, the result is the λ and k at which k is least."""
     middle, least = _golden(first, second, squares, spreads, trace, 0)
     if least < -1e-12:
         return 1.0 / (1.0 + math.exp(-middle)), least

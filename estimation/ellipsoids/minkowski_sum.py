@@ -1,8 +1,8 @@
-"""Kernels that bound the Minkowski sum of two ellipsoids in three dimensions, given as factors, with least volume.
+"""Kernels that bound the Minkowski sum of two ellipsoids in three dimensions by an ellipsoid of least volume.
 
-The sum of {L v} and {D v}, |v| ≤ 1, is bounded by (1 + 1/p) L Lᵀ + (1 + p) D Dᵀ for every p > 0. Its volume is least
-where 3/(p(p + 1)) = Σ λᵢ/(1 + pλᵢ), λᵢ the eigenvalues of A Aᵀ with A = L⁻¹ D. (Kurzhanskiy and Varaiya, "Ellipsoidal
-Toolbox", section 2.2.)
+The ellipsoids are given by their *factors* L and D. The sum of {L v} and {D v}, |v| ≤ 1, is bounded by (1 + 1/p) L Lᵀ +
+(1 + p) D Dᵀ for every p > 0. The volume of that bound is least where 3/(p(p + 1)) = Σ λᵢ/(1 + pλᵢ), λᵢ the eigenvalues
+of A Aᵀ with A = L⁻¹ D. (Kurzhanskiy and Varaiya, "Ellipsoidal Toolbox", section 2.2.)
 """
 
 from __future__ import annotations
@@ -18,7 +18,10 @@ from estimation.kernel import borrowing, callee, kernel
 
 @callee
 def enlarge(L: Floats, D: Floats) -> None:
-    """Replace L (3, 3), regular, in place by a lower triangular factor of the bound for a diagonal D (3,) > 0."""
+    """Replace the factor L in place by a lower triangular factor of the bound.
+
+    L (3, 3) must be regular. D (3,) holds the diagonal of the other factor, and must be positive.
+    """
     p = summing_parameter(L, D)
     stacked = np.zeros((6, 3))
     for i in range(3):
@@ -36,9 +39,10 @@ def enlarge(L: Floats, D: Floats) -> None:
 def summing_parameter(L: Floats, D: Floats) -> float:
     """The p of least volume; λᵢ are the eigenvalues of A Aᵀ, A = L⁻¹ D with a diagonal D (3,).
 
-    With the symmetric functions E₁, E₂, E₃ of λ, sums of squared minors of A, the condition reads
-    3E₃p⁴ + 2E₂p³ + (E₁ − E₂)p² − 2E₁p − 3 = 0: one change of sign, so one positive root. The minors of A are those of
-    L⁻¹ times entries of D: cofactors of L for one row and column, entries of L for two.
+    Let E₁, E₂, E₃ be the elementary symmetric functions of λ. They are sums of squared minors of A. The condition then
+    reads 3E₃p⁴ + 2E₂p³ + (E₁ − E₂)p² − 2E₁p − 3 = 0. Its coefficients change their sign once, so it has one positive
+    root. The minors of A are those of L⁻¹ times entries of D: cofactors of L for one row and column, entries of L for
+    two.
     """
     determinant = 0.0
     E1 = 0.0

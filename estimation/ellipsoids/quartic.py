@@ -1,7 +1,8 @@
 """Kernels that find the intervals on which a polynomial of degree up to four is negative.
 
 They use no closed forms. The roots of a polynomial's derivative bracket the polynomial's own roots, and Newton's steps
-are kept inside each bracket. That finds every root that survives rounding, whatever the sizes of the coefficients.
+are kept inside each bracket. That finds every root that rounding errors do not hide, whatever the sizes of the
+coefficients.
 """
 
 from __future__ import annotations
@@ -27,7 +28,7 @@ def value(c: Floats, degree: int, x: float) -> float:
 @borrowing
 @callee
 def root_between(c: Floats, degree: int, low: float, high: float, rising: bool) -> float:
-    """The root of a polynomial that changes its sign once between two points, from below to above zero if rising."""
+    """The root of a polynomial that changes its sign once between two points. ``rising`` means from − to +."""
     x = 0.5 * (low + high)
     for _ in range(80):
         total = c[degree]
@@ -78,7 +79,7 @@ def negative_intervals(c: Floats, low: float, high: float, ends: Floats) -> int:
     Args:
         c: (5,) float, the coefficients in ascending order.
         low: the lower end of the search.
-        high: the upper end of the search. A value at either end that is negative by rounding counts as zero.
+        high: the upper end of the search. If rounding makes the value at either end negative, it counts as zero.
         ends: (4,) float, receives the ends in ascending order, in pairs.
 
     Returns:
@@ -87,7 +88,7 @@ def negative_intervals(c: Floats, low: float, high: float, ends: Floats) -> int:
     c1 = np.array([c[1], 2.0 * c[2], 3.0 * c[3], 4.0 * c[4]])
     c2 = np.array([c1[1], 2.0 * c1[2], 3.0 * c1[3]])
 
-    # The roots of the second derivative, a parabola, in the form that does not cancel.
+    # The roots of the second derivative, a parabola, in the form that avoids numerical cancellation.
     bends = np.empty(2)
     turns = np.empty(3)
     n = 0

@@ -1,9 +1,9 @@
 """Kernels of the range filter: an ellipsoid in (x, y, s = x² + y²), kept as a factor in a frame that follows it.
 
 A state is one array of 14 numbers: the origin o (2) of its frame on the map, the centre c (3) and the rows of the
-factor L (3 × 3) of {c + L v : |v| ≤ 1}, all in metres and square metres relative to o. As a matrix E in a fixed frame
-the same filter loses a target that is 5 km away, by rounding. As a factor in a frame that moves with the set, it keeps
-the target.
+factor L (3 × 3) of {c + L v : |v| ≤ 1}, all in metres and square metres relative to o. If the filter stored a matrix E
+in a fixed frame, rounding errors would make it lose a target that is 5 km away. With a factor in a frame that moves
+with the set, the filter keeps the target.
 
 A range between r₀ and r₁ from a is the strip r₀² ≤ s − 2a·x + |a|² ≤ r₁² (Thesis §2.3). The strip only cuts the
 ellipsoid. The *manifold multiplier* μ uses the fact that the target lies on the paraboloid s = |x|². Adding μ(|x|² − s)
@@ -44,11 +44,11 @@ def volume(state: Floats) -> float:
 
 @kernel
 def begin(ax: float, ay: float, r0: float, r1: float, state: Floats) -> None:
-    """Fill the state with the smallest ellipsoid around the part of the paraboloid that a first range leaves.
+    """Fill the state with the smallest ellipsoid around the paraboloid's points that agree with a first range.
 
-    With τ = r², m̄ and w̄ the middle and half-width of [τ₀, τ₁] and e = 2w̄² / (m̄ + √(m̄² + 8w̄²)) it has the
-    semi-axes t/√(2e) twice and t, t² = w̄² + e² + 2em̄, and its centre m̄ + e above the anchor. No semi-axis is zero or
-    infinite.
+    Let m̄ and w̄ be the middle and half-width of [r₀², r₁²], e = 2w̄² / (m̄ + √(m̄² + 8w̄²)), and t² = w̄² + e² + 2em̄.
+    The semi-axes are then t/√(2e), t/√(2e) and t. The centre lies m̄ + e above the anchor (ax, ay), the position of the
+    radio. No semi-axis is zero or infinite.
     """
     ox = math.floor(ax / GRID_M + 0.5) * GRID_M
     oy = math.floor(ay / GRID_M + 0.5) * GRID_M
@@ -72,7 +72,10 @@ def begin(ax: float, ay: float, r0: float, r1: float, state: Floats) -> None:
 @borrowing
 @kernel
 def move_origin(state: Floats, dx: float, dy: float) -> None:
-    """Move the frame's origin by Δ = (dx, dy); the set stays where it is on the map. Δ enters s = |x|² twice."""
+    """Move the frame's origin by Δ = (dx, dy); the set stays where it is on the map.
+
+    The coordinate s becomes s − 2Δ·x + |Δ|².
+    """
     for j in range(3):
         state[11 + j] -= 2.0 * (dx * state[5 + j] + dy * state[8 + j])
     state[4] += dx * (dx - 2.0 * state[2]) + dy * (dy - 2.0 * state[3])
@@ -94,7 +97,7 @@ def recentre(state: Floats) -> None:
 
 @kernel
 def squared_distances(state: Floats, ax: float, ay: float) -> tuple[float, float]:
-    """Least and greatest s − 2a·x + |a|² on the ellipsoid: on the paraboloid, the squared distance from a, m²."""
+    """Least and greatest s − 2a·x + |a|² on the ellipsoid, m². For a real position, this equals |x − a|²."""
     px = ax - state[0]
     py = ay - state[1]
     middle = state[4] - 2.0 * (px * state[2] + py * state[3]) + px * px + py * py
@@ -107,7 +110,7 @@ def squared_distances(state: Floats, ax: float, ay: float) -> tuple[float, float
 
 @kernel
 def cut(state: Floats, ax: float, ay: float, low: float, high: float) -> tuple[int, float, float]:
-    """Cut the ellipsoid with low ≤ s − 2a·x + |a|² ≤ high (m²), and use the paraboloid.
+    """Cut the ellipsoid with low ≤ s − 2a·x + |a|² ≤ high (m²), and then :func:`tighten` the result.
 
     Returns: outcome (CUT, REDUNDANT or EMPTY of `estimation.ellipsoids.strip_cut`); λ of the thesis' family (1: the
     range changed nothing, near 0: the old set hardly matters across it); μ in 1/m². If the outcome is EMPTY, the state
@@ -169,13 +172,14 @@ def _slope(t: float, e_max: float, e1: float, e2: float, g: Floats, gamma: float
 
 @kernel
 def tighten(state: Floats) -> tuple[bool, float]:
-    """Re-centre, and replace the ellipsoid by the smallest one with the same points of the paraboloid, over all μ.
+    """Re-centre the frame, and choose the μ of the smallest ellipsoid. The points on the paraboloid stay the same.
 
     With e, V from L_xyᵀ L_xy, g = Vᵀ(L_xyᵀ c_xy − ½ L_sᵀ), γ = |c_xy|² − c_s: k(μ) = 1 − μγ + μ² Σ gᵢ²/(1 + μeᵢ), and
     3/2 log k − ½ Σ log(1 + μeᵢ) has one minimum over μ > −1/e_max.
 
     Returns:
-        Whether some k < 0 proves that no point of the paraboloid is left (beyond what rounding could do to k), and μ.
+        Whether no point of the paraboloid is left, and μ. The proof of an empty set is a k that is below 0 by more than
+        its rounding error.
     """
     recentre(state)
     L = state[5:].reshape(3, 3)
@@ -228,7 +232,8 @@ def tighten(state: Floats) -> tuple[bool, float]:
 def spectrum(L: Floats) -> tuple[Floats, Floats]:
     """Eigenvalues (descending; the third is 0) and orthonormal eigenvectors of L_xyᵀ L_xy, from the rows x and y of L.
 
-    By one Jacobi rotation of the two rows: it makes them orthogonal without squaring a small one away.
+    One Jacobi rotation makes the two rows orthogonal. Forming the product L_xyᵀ L_xy would lose a small eigenvalue to
+    rounding.
     """
     xx = L[0, 0] ** 2 + L[0, 1] ** 2 + L[0, 2] ** 2
     yy = L[1, 0] ** 2 + L[1, 1] ** 2 + L[1, 2] ** 2
@@ -268,8 +273,9 @@ def grow(state: Floats, distance: float) -> None:
     """Replace the state by an outer bound of the set after the target has moved at most δ = distance > 0.
 
     On the set |x| ≤ ρ = min(|c_xy| + σ_max(L_xy), √(c_s + |L_s|)), so s changes by e ∈ [−(2ρ − t)t, (2ρ + δ)δ] with
-    t = min(δ, ρ), and (x, y) by at most δ: a cylinder, which the ellipsoid D = diag(√1.5 δ, √1.5 δ, √3 η) bounds. The
-    Minkowski sum is bounded by (1 + 1/p) L Lᵀ + (1 + p) D Dᵀ, of least volume where 3/(p(p + 1)) = Σ λᵢ/(1 + pλᵢ).
+    t = min(δ, ρ), and (x, y) by at most δ. These changes fill a cylinder of half-height η. The ellipsoid
+    D = diag(√1.5 δ, √1.5 δ, √3 η) contains that cylinder. The Minkowski sum is bounded by
+    (1 + 1/p) L Lᵀ + (1 + p) D Dᵀ, of least volume where 3/(p(p + 1)) = Σ λᵢ/(1 + pλᵢ).
     """
     recentre(state)
     L = state[5:].reshape(3, 3)

@@ -27,7 +27,7 @@ from estimation.ellipsoids.strip import Strip
 
 
 class NotAMeasurement(ValueError):
-    """A measurement is not valid: it names a node that does not exist, or its bounds leave no distance."""
+    """A measurement is not valid: it names a node that does not exist, or no distance lies within its bounds."""
 
 
 def range_bounds(range_m: float, below_m: float, above_m: float) -> tuple[float, float]:
@@ -117,10 +117,10 @@ class RangeEmbedding:
         return index
 
     def lift(self, positions: ArrayLike) -> Floats:
-        """States on the manifold, g(x) of eq. 9.
+        """The states x* of given positions, g(x) of eq. 9.
 
         Args:
-            positions: (..., n, d) float, metres; the axis of the nodes is there for one node too.
+            positions: (..., n, d) float, metres; the axis of length n is needed even if n is 1.
 
         Returns:
             (..., size) float; metres, then square metres.

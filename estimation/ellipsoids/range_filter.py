@@ -1,10 +1,11 @@
 """The range filter: an ellipsoid that always contains the target, from ranges alone.
 
 It is the filter of thesis §2.2–2.3, and keeps that filter's guarantee: the target is inside while every error is within
-its bound. The ellipsoid lies in (x, y, s = x² + y²), where a range is a strip between two parallel planes. The strip of
-a range cuts the ellipsoid in closed form instead of by a search over λ, a multiplier makes use of the paraboloid on
-which real positions lie, and the state is a factor in a frame that follows it (formulas:
-`estimation.ellipsoids.range_cut`). The filter begins with the first range and needs no guess.
+its bound. The ellipsoid lies in (x, y, s = x² + y²), where a range is a strip between two parallel planes. The filter
+differs from the thesis in three ways. A strip cuts the ellipsoid in closed form, without a search over λ. A multiplier
+makes use of the paraboloid on which real positions lie. And the ellipsoid is stored as a matrix factor, in a frame that
+moves with the ellipsoid (formulas: `estimation.ellipsoids.range_cut`). The filter begins with the first range and needs
+no guess.
 
     f = RangeFilter()
     f.measure((0.0, 0.0), 20.3, 0.5)     # anchor, range, bound: metres
@@ -45,9 +46,9 @@ class FilterReport(MeasurementReport):
     volume_after: float
     """The ellipsoid's volume after the range, m⁴."""
     weight: float
-    """The λ of the thesis' fusion (eq. 5) for this cut: 1 if the range changed nothing, 0 if it alone decides."""
+    """The λ of the thesis' fusion (eq. 5) for this cut: 1 if the range changed nothing, 0 if only the range counts."""
     multiplier: float
-    """The μ of the paraboloid, 1/m²; 0 if none made the ellipsoid smaller."""
+    """The multiplier μ of the paraboloid, 1/m²; 0 if no μ made the ellipsoid smaller."""
 
     @property
     def volume(self) -> float:
@@ -192,8 +193,8 @@ class RangeFilter:
     def ellipsoid(self) -> Ellipsoid:
         """The ellipsoid in (x, y, s = x² + y²), metres, map frame. Raises NothingMeasured before the first range.
 
-        Far from the map's origin s is large and the ellipsoid thin, and double precision does not hold both. Use it for
-        pictures and for the thesis' metrics, not for further computation.
+        Far from the map's origin, s is large and the ellipsoid is thin, so double precision has too few digits. Use the
+        result for pictures and for the thesis' metrics, not for further computation.
         """
         state = self._state.copy()
         range_cut.move_origin(state, -state[0], -state[1])

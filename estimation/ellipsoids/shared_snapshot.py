@@ -1,8 +1,9 @@
 """Predicts and fuses ellipsoids that peers send as messages: 14 numbers and a time stand for all earlier ranges.
 
-Peers that cannot keep or send ranges can exchange sets. Fusion of two ellipsoids does not commute, and fusing what has
-been fused before gains little, so such peers do not end with the same ellipsoid. But each fusion contains the
-intersection, so each peer's set holds the target. On the same runs the area is 2.3 times that of a log of ranges.
+Peers that cannot keep or send ranges can exchange sets. The result of several fusions depends on their order, and
+fusing the same sets again gains little. So such peers do not end with the same ellipsoid. But each fusion contains the
+intersection, so each peer's set contains the target. On the same runs, the area is 2.3 times that of peers which
+exchange their ranges.
 """
 
 from __future__ import annotations
@@ -67,7 +68,8 @@ def fuse_snapshots(
 ) -> TimedSnapshot | EmptyIntersection:
     """A set around the intersection of two sets, at the time of ``own``, which is on the receiver's clock.
 
-    Both are brought into the frame of the first, fused by the thesis' family (§2.1.2), and tightened on the paraboloid.
+    Both sets are brought into the frame of ``own``, and fused as in the thesis (§2.1.2). The result is then made
+    smaller by :func:`estimation.ellipsoids.range_cut.tighten`.
 
     Returns:
         The set; EmptyIntersection when they have no common point, which proves that one of them does not hold the

@@ -1,7 +1,8 @@
-"""A strip: the points between two parallel hyperplanes, which a linear measurement with bounds leaves.
+"""A strip: the points between two parallel hyperplanes, which agree with a linear measurement of bounded error.
 
 Thesis §2.1.2: a measurement z = H x with |error| ≤ ε has as pre-image the degenerate ellipsoid of rank 1 between two
-hyperplanes. In the form (h, low, high) a strip may also be open to one side, which no ellipsoid can be: a half-space.
+hyperplanes. In the form (h, low, high) a strip may also be open to one side. It is then a half-space, which no
+ellipsoid can describe.
 """
 
 from __future__ import annotations

@@ -34,7 +34,7 @@ EMPTY = 2
 """Outcome of a cut: no point of the ellipsoid lies in the strip."""
 
 THINNEST = 1e-9
-"""Least half-width of a slab of the unit ball.
+"""Least half-width of a slab, the part of the unit ball that lies in a strip.
 
 Thinner slabs are widened to this, because rounding would lose them when they are rotated.
 """
@@ -47,10 +47,13 @@ class StripCut:
     Attributes:
         outcome: "cut"; "redundant": no smaller ellipsoid contains the part in the strip; "empty": no point of the
             ellipsoid lies in the strip.
-        ellipsoid: bounds all that is left; the ellipsoid as it was if redundant, None if empty.
-        volume_ratio: volume after ÷ before, without directions that are free in both; 1 if redundant, 0 if empty or if
-            a free direction became bounded.
-        low: where the strip begins in units of the ellipsoid's reach along h: −1 and 1 are its ends; -inf if free.
+        ellipsoid: contains the intersection. It is the old ellipsoid if the outcome is "redundant", and None if it is
+            "empty".
+        volume_ratio: volume after ÷ volume before, without the directions that are free (unbounded) both before and
+            after. It is 1 if the strip is redundant. It is 0 if the intersection is empty, or if a free direction
+            became bounded.
+        low: where the strip begins along its direction h, on a scale on which the ellipsoid reaches from −1 to 1; -inf
+            if the ellipsoid is unbounded along h.
         high: where the strip ends, in the same units.
     """
 
@@ -64,10 +67,11 @@ class StripCut:
 def cut(ellipsoid: Ellipsoid, strip: Strip) -> StripCut:
     """The smallest ellipsoid around the part of an ellipsoid that lies in a strip or half-space.
 
-    Free directions along the strip stay free, and the cut is the closed form across them. A free direction that crosses
-    the strip becomes bounded: the part is then a sheared product of an ellipsoid of r dimensions and an interval, whose
-    smallest ellipsoid is the member λ = r / (r + 1) of the thesis' family. A half-space changes nothing there, since no
-    smaller ellipsoid contains what it leaves. O(n³).
+    A direction is *free* if the ellipsoid is unbounded along it. Free directions that are parallel to the strip stay
+    free, and the closed form applies to the other directions. A free direction that crosses the strip becomes bounded.
+    The intersection is then a sheared product of an interval and an ellipsoid of r dimensions. The smallest ellipsoid
+    around it is the thesis' fusion with λ = r / (r + 1). A half-space changes nothing in that case, since no smaller
+    ellipsoid contains the intersection. O(n³).
 
     Args:
         ellipsoid: in n dimensions, unbounded or flat ones included.
@@ -118,7 +122,8 @@ def cut_factor(
 
     Returns:
         outcome (:data:`CUT`, :data:`REDUNDANT` or :data:`EMPTY`), volume ratio, lo and hi before clipping, centre (n,)
-        and factor (n, r); the last two are the old ones unless cut, and otherwise enlarged by the fusion's padding.
+        and factor (n, r). If the outcome is :data:`CUT`, the new ellipsoid is enlarged by :data:`PADDING`. Otherwise
+        centre and factor are the old ones.
     """
     n = factor.shape[1]
     u = factor.T @ direction

@@ -12,12 +12,13 @@ r the rank of E, everything within its range. The volume is stationary (Ros et a
 + 1) and k = 1: the rule of :mod:`estimation.ellipsoids.fusion` for what the thesis leaves undefined.
 
 *What is kept, faults included.* Where the strip misses the set, k < 0 and E = X / k is negative definite, then
-indefinite: no set at all. The thesis fuses on (figs. 12, 13), and so does this filter. With no minimum of the volume to
-look for, λ is the stationary point with the greatest |det E|, and 1 where there is none; for a true set that is the
-minimum of the volume. The filter shows what the thesis reports: |E| below zero, small λ that throw the bad estimate
-away, and a determinant that comes back without reaching its old height. The sign of the determinant shows only an odd
-number of negative eigenvalues: ``definite`` tells all. In a fixed frame E also loses its digits with the square of the
-distance to the origin: some kilometres away the target falls out of the set by rounding alone.
+indefinite: no set at all. The thesis continues to fuse (figs. 12, 13), and so does this filter. The volume then has no
+minimum. So λ is the stationary point with the greatest |det E|, or an end of [0, 1] if no stationary point exists. For
+a real ellipsoid, this rule gives the least volume. The filter shows what the thesis reports: |E| below zero, small λ
+that throw the bad estimate away, and a determinant that recovers but does not reach its old value. The determinant is
+negative only for an odd number of negative eigenvalues, but ``definite`` detects any number. In a fixed frame E also
+loses its digits with the square of the distance to the origin: some kilometres away the target falls out of the set
+because of rounding errors.
 
 Corrected: the lower end of the range interval, max(0, z − ε).
 """
@@ -143,7 +144,7 @@ class ThesisRangeFilter:
 
 
 def _stationary_weight(g: float, nu: float, rank: int) -> float:
-    """λ in (0, 1) where det E is stationary and its size greatest; an end of [0, 1] where it is stationary nowhere."""
+    """The stationary point λ of det E in (0, 1) with the greatest |det E|. Without one, λ is 0 or 1."""
     # Coefficients by rising powers of λ: β = g + bλ, N = g + cλ + ν²λ².
     b = 1 - g
     square = nu * nu

@@ -1,9 +1,9 @@
-"""Kernels that cut one convex piece by an annulus into a few convex pieces, which bound the rest from outside.
+"""Kernels that intersect one convex piece with an annulus. A few convex pieces bound the result from outside.
 
 A *piece* is a convex polygon (`estimation.exact_sets.convex_polygon`), and the *anchor* is the centre of the annulus.
 An annulus is not convex. Tangents bound its outer disc. For the inner disc, rays from the anchor split the piece into
-wedges, and each wedge loses what lies before the chord between its rays. That part is certainly inside the disc, and
-what is left of the disc is thinner than the tolerance.
+wedges, and a chord of the inner circle joins the two rays of each wedge. The part between the anchor and the chord is
+removed, as it is certainly inside the disc. The part of the disc that remains is thinner than the tolerance.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ MOST_TANGENTS = 12
 """Most tangents that cut one piece."""
 
 ON_CIRCLE = 1e-9
-"""A circle still meets an edge if it passes its ends by no more than this share of the edge's length."""
+"""A circle counts as crossing an edge if it misses an end of the edge by at most this share of the edge's length."""
 
 
 @callee
@@ -89,7 +89,7 @@ def cut_piece(
                 if enter <= 1.0 + ON_CIRCLE and leave >= -ON_CIRCLE:
                     _widen(span, P, n, i, max(enter, 0.0), ax, ay, facing)
                     _widen(span, P, n, i, min(leave, 1.0), ax, ay, facing)
-            # A disc that just touches may come out with no chord: then it cuts nothing off.
+            # If the disc only touches the piece, no chord may be found. The disc then cuts nothing off.
             wanted = max(1, math.ceil((span[1] - span[0]) / widest)) if span[1] > span[0] else 0
             wedges = min(wanted, most)
             enough = wedges == wanted
@@ -157,7 +157,7 @@ def _chord(P: Floats, n: int, i: int, ax: float, ay: float, r: float) -> tuple[f
     square = half * half - a * c
     if a == 0.0 or square <= 0.0:
         return np.inf, -np.inf
-    # Roots of at² + 2·half·t + c in the form that does not cancel.
+    # Roots of at² + 2·half·t + c in the form that avoids numerical cancellation.
     q = -(half + math.copysign(math.sqrt(square), half))
     first = q / a
     second = c / q

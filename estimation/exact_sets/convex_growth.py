@@ -1,7 +1,7 @@
 """Kernels that grow a union of convex polygons (*pieces*) by a distance, and separate the pieces that then overlap.
 
-Areas are sums over the pieces (`estimation.exact_sets.convex_pieces`), so overlaps would count twice, more with every
-step.
+Areas are sums over the pieces (`estimation.exact_sets.convex_pieces`), so overlaps would count twice. That error would
+grow with every step.
 """
 
 from __future__ import annotations
@@ -139,10 +139,11 @@ def grow(pieces: Floats, counts: Ints, distance: float, out: Floats, kept: Ints,
     Return the number of pieces.
 
     The three arrays receive the pieces, their numbers of vertices and their checked widths. Growing blurs the fine
-    cuts, so the pieces count as checked at their new width (`estimation.exact_sets.convex_pieces`).
+    cuts, so cutting again would gain nothing. The checked width, from which `estimation.exact_sets.convex_pieces`
+    decides when to cut a piece again, is therefore set to the new width.
 
-    All pieces grow by the same polygon, and then overlap. The boundaries of two convex sets that were apart and grew by
-    the same convex set cross at no more than two points, so a line can separate them again.
+    All pieces grow by the same polygon, and then overlap. Take two convex sets that are apart, and grow both by the
+    same convex set. Their boundaries then cross at no more than two points, so a line can separate the sets again.
     """
     m = len(counts)
     grown = np.empty((m, SCRATCH, 2))

@@ -2,11 +2,12 @@
 
 A set is pieces (m, MOST_VERTICES, 2) float, the numbers of their vertices (m,) int (see
 `estimation.exact_sets.convex_polygon`) and their *checked* widths (m,) float. The checked width of a piece is the width
-that it had when all remembered annuli last cut it, with the tolerance for that width.
+that it had when the annuli of all remembered ranges last cut it. To *check* a piece is to cut it by all these annuli,
+with the tolerance for its present width.
 
-The width of a piece is 2 · area / perimeter. A cut that stays t away from a circle costs no more area than t times the
-perimeter, so tolerances in proportion to the width bound the share of excess area, for round pieces and slivers alike.
-When a piece has become thinner, its old cuts are too coarse, and the annuli cut it again.
+The width of a piece is 2 · area / perimeter. A cut that stays t away from a circle adds an area of at most t ·
+perimeter. So a tolerance in proportion to the width bounds the share of excess area, for round pieces and slivers
+alike. When a piece has become thinner, its old cuts are too coarse, and the annuli cut it again.
 
 Pieces hardly overlap; `estimation.exact_sets.convex_growth`, which makes them overlap, also separates them.
 """
@@ -40,19 +41,23 @@ THINNER = 0.7
 """A piece is checked again when its width has fallen to this share of its checked width."""
 
 COARSE = -1.0
-"""Marks the checked width of a piece that was cut too coarsely for lack of free rows. It is checked again later."""
+"""A special value of the checked width: the piece was cut too coarsely, because the output array was too full.
+
+Such a piece is checked again later.
+"""
 
 FINEST_M = 1e-9
-"""Least tolerance of a cut. Below it, rounding decides."""
+"""Least tolerance of a cut. A smaller tolerance would be lost in rounding errors."""
 
 
 @kernel
 def cut(
     pieces: Floats, counts: Ints, checked: Floats, annuli: Floats, out: Floats, kept: Ints, passed: Floats
 ) -> tuple[int, bool, bool]:
-    """Write an outer bound of what the last of some annuli leaves of a set into out, kept and passed.
+    """Intersect a set with the last of the annuli, and write an outer bound of the result into out, kept and passed.
 
-    The last annulus cuts all pieces first. Then all annuli cut the pieces that have become thin, until none is.
+    The last annulus cuts all pieces first. Then all annuli cut the pieces that have become much thinner than their
+    checked width, until no such piece is left.
 
     Args:
         pieces: the set.
@@ -70,7 +75,8 @@ def cut(
     scratch = np.empty((2, SCRATCH, 2))
     P = np.empty((SCRATCH, 2))
     last = len(annuli) - 1
-    # Pieces still to be cut wait at the end of out: at the annulus `stage`, with tolerances for the width `basis`.
+    # Pieces that are still to be cut wait at the end of `out`. For each, `stage` is the next annulus, and `basis` is
+    # the width that sets the tolerance.
     stage = np.empty(MOST_PIECES, dtype=np.int64)
     basis = np.empty(MOST_PIECES)
     m = 0
@@ -86,7 +92,8 @@ def cut(
 
     for sweep in range(SWEEPS):
         if sweep:
-            # Check all pieces once. Repeat only if rows ran out and the area has halved, so that they may now suffice.
+            # Check all pieces once. Repeat only if `out` had too few rows and the area has halved. The rows may then
+            # suffice.
             size = total_area(out, kept[:m])
             if m == 0 or not (changed if sweep == 1 else coarse and size < 0.5 * before):
                 break

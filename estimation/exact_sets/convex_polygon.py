@@ -1,7 +1,7 @@
 """Kernels on one convex polygon: the first n rows of an array (K, 2), counter-clockwise, metres.
 
-Every simplification enlarges the polygon: a result contains the exact result up to rounding, which is far below the
-padding of a range (`estimation.measurements.range_measurement`).
+Every simplification enlarges the polygon: a result contains the exact result up to rounding errors. These are far
+smaller than the margin that is added to every range (`estimation.measurements.range_measurement`).
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from estimation.arrays import Floats
 from estimation.kernel import borrowing, callee, kernel
 
 ROUNDING_M = 1e-10
-"""Half-planes are moved outwards by this distance, and vertices that are nearer to each other count as one."""
+"""Half-planes are moved outwards by this distance, and vertices that are closer together than this count as one."""
 
 SHORT_M = 1e-8
 """Edges no longer than this have no reliable direction."""
@@ -110,9 +110,9 @@ def distances(P: Floats, n: int, x: float, y: float) -> tuple[float, float, bool
 def simplify(P: Floats, n: int, most: int) -> int:
     """Drop double vertices, then edges until at most ``most`` (≥ 4) are left, in place. Return the number of vertices.
 
-    Each round removes the edge whose neighbours, extended until they meet, add the least area. A polygon that is no
-    wider than rounding errors vanishes: the polygon that it was cut from, or the padding of the ranges, covers its
-    points.
+    Each round removes one edge, and extends its two neighbours until they meet. It chooses the edge for which this adds
+    the least area. A polygon that is no wider than rounding errors vanishes. Its points are covered by the polygon that
+    it was cut from, or by the margin of the ranges.
     """
     m = 0
     for i in range(n):
@@ -183,13 +183,14 @@ def simplify(P: Floats, n: int, most: int) -> int:
 def grow(P: Floats, n: int, distance: float, out: Floats) -> int:
     """Write the Minkowski sum with a polygon around a disc into out; at most 2 n + DISC_SIDES vertices.
 
-    The polygon around the disc is always the same, so that sides of equal direction add up from step to step and do not
-    multiply. It overshoots by 1.9 % at its corners.
+    The polygon around the disc is always the same, so repeated growth makes the sides longer and adds no new ones. The
+    corners of that polygon lie 1.9 % outside the disc.
     """
     step = 2.0 * math.pi / DISC_SIDES
     corner = (distance + 2.0 * SHORT_M) / math.cos(0.5 * step)
 
-    # Drop edges that are too short to have a direction. The disc above is larger by what that can lose.
+    # Drop edges that are too short to have a direction. The radius above includes 2 · SHORT_M, which covers the points
+    # that this loses.
     V = np.empty((n, 2))
     count = 0
     for i in range(n):
@@ -199,8 +200,9 @@ def grow(P: Floats, n: int, distance: float, out: Floats) -> int:
     while count > 1 and _near(V[count - 1], V[0], SHORT_M):
         count -= 1
 
-    # A vertex adds those corners of the disc whose normals lie between those of the edges before and after it. Normals
-    # turn one way only, and once around, in spite of rounding. Else neighbours would disagree about a corner.
+    # A vertex adds those corners of the disc whose normals lie between those of the edges before and after it. The
+    # normals are forced to turn one way only, and once around, in spite of rounding. Otherwise neighbouring vertices
+    # would disagree about a corner.
     around = 2.0 * math.pi
     begin = _normal(V, count, count - 1) if count > 1 else 0.0
     normal = begin

@@ -1,13 +1,14 @@
 """Keeps one tight set for each slice of the interval in which the common error lies.
 
-The *common error* is the error that all ranges share (:mod:`estimation.measurements.common_error`). If it is known to
-0.5 m, each range may be off by that much, but all ranges are off alike. A single set whose bound is 0.5 m wider does
-not use that. So the interval of the common error is cut into slices. Each slice has its own set, whose bound is wider
-by only half a slice, and the target is in one of these sets. A slice that the ranges contradict is dropped. Until then
-the set of a wrong slice may drift away, so the single set is still needed, too.
+The *common error* is the error that all ranges share (:mod:`estimation.measurements.common_error`). Suppose that it is
+known to ±0.5 m. Then each range may be off by 0.5 m, but all ranges are off by the same amount. A single set of
+possible positions with a bound that is 0.5 m wider does not use this fact. So the interval of the common error is cut
+into slices. Each slice has its own set, whose bound is wider by only half a slice, and the target is in one of these
+sets. A slice that the ranges contradict is dropped. Until then the set of a wrong slice may drift away, so the single
+set is still needed, too.
 
-Let the common error of a range lie within ±``uncertain``, and the rest of its error within ±``own``. Slice i of n then
-allows for the errors
+Let the common error of a range lie within ±``uncertain``, and the rest of its error within ±``own``. The set of slice i
+of n then assumes errors within
 
     uncertain · (2i + 1 − n) / n ± (uncertain / n + own),  clipped to the bound of the single set.
 """
@@ -24,7 +25,7 @@ from estimation.exact_sets.tight_set import TightSet
 from estimation.measurements.common_error import CERTAIN_SIGMAS, CommonError
 
 SLICES: Final = 3
-"""Number of slices. The time grows in proportion, and more slices make the sets hardly smaller."""
+"""Number of slices. The computing time grows in proportion, and more slices make the sets hardly smaller."""
 
 USUAL_MEAN_RANGES: Final = 10.0
 """The usual length of a range is a running mean over about this many ranges."""
@@ -67,10 +68,11 @@ class ErrorSlices:
             anchor_xy: (2,) float, metres, the position of the radio.
             range_m: the range, corrected for the estimated common error.
             bound_m: the bound of its whole error, the uncertainty of the common error included.
-            least_m: the least bound of its error besides the common error.
+            least_m: a lower limit for the bound of the range's own error, which excludes the common error.
         """
         uncertain_m = min(self._uncertain_m(range_m), self._most_m)
-        # The scale is uncertain, so the common error of a range differs more the farther it is from the usual length.
+        # Part of the common error grows with the range (the scale). So widen the bound by the uncertainty of the scale,
+        # times the difference between this range and the usual length.
         own_m = max(bound_m - self._most_m, least_m) + CERTAIN_SIGMAS * math.sqrt(self._scale) * abs(
             range_m - self._usual_m
         )

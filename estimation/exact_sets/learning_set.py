@@ -1,5 +1,6 @@
 """A tight set for radios that nobody has calibrated: it learns their error bound from the ranges.
 
+A *tight set* is a union of convex polygons (*pieces*) that contains the target.
 :mod:`estimation.measurements.learned_bounds` describes the learning, and a running team does the same with its shared
 log. The *common error* is the error that all ranges share; a Kalman filter estimates it
 (:mod:`estimation.measurements.common_error`).
@@ -38,11 +39,11 @@ def middle_of(held: TightSet) -> Middle | None:
 def middle_to_begin(held: TightSet, known: LearnedBounds) -> Middle | None:
     """The centroid and covariance at which the filter of the common error can start.
 
-    None if it must wait, or has started.
+    None if the filter must wait, or has already started.
 
     Ranges from positions on one line never tell the target from its mirror image. Both have the same ranges, so the
-    filter learns the same error whichever it follows, and starts in the larger part. But after only a few ranges,
-    separate parts of the set need not be mirror images, so the filter waits.
+    filter learns the same error whichever it follows. The filter therefore starts in the largest part of the set. But
+    after only a few ranges, separate parts of the set need not be mirror images, so the filter waits.
     """
     if known.common is not None or not held.started:
         return None
@@ -53,10 +54,11 @@ def middle_to_begin(held: TightSet, known: LearnedBounds) -> Middle | None:
 
 
 def freed(held: TightSet, known: LearnedBounds) -> LearnedBounds:
-    """The learned bounds, less the common error's filter if that is caught between the target and its mirror image.
+    """The learned bounds, with the filter of the common error removed if that filter is stuck.
 
-    Ranges there say nothing about the direction in which the two lie. So the filter does not get away, and takes its
-    distance from them for a common error.
+    The filter can get stuck midway between the target and its mirror image. At that position, ranges carry no
+    information about the direction towards the target. So the filter stays there, and mistakes its position error for a
+    common error.
     """
     common = known.common
     if common is None or not common.is_vague or not held.started or held.contains(common.mean[:2]):
@@ -107,7 +109,10 @@ class LearningSet:
         self._held = TightSet()
         self._slices: ErrorSlices | None = None
         self._first: TightSet | None = TightSet()
-        """A set with a wider bound, which allows for a usual offset. None once the radios have been judged."""
+        """A set for the first ranges, whose bound is widened by a typical offset of uncalibrated radios.
+
+        None once the size of the radios' errors has been estimated, or after ``KEPT_RANGES`` ranges.
+        """
         self._heard = 0
 
     @property
@@ -117,7 +122,7 @@ class LearningSet:
 
     @property
     def parts(self) -> tuple[TightSet, ...]:
-        """Overlapping sets that narrow :attr:`held`: the target is in it, and in at least one of them. Read only."""
+        """Overlapping sets, at least one of which contains the target; read only. The target is in :attr:`held` too."""
         if self._first is None and self._slices is not None and self._slices.sets:
             return self._slices.sets
         return (self.held,)
@@ -148,7 +153,8 @@ class LearningSet:
         self._learn(self.known.checked(radio, checks))
         x, y = np.asarray(anchor_xy, dtype=np.float64).tolist()
         placed = AnchoredRange(time_s, x, y, range_m)
-        # A range that the filter doubts does not narrow the set. After two rejections, the set itself may be wrong.
+        # A range that is far from the filter's prediction does not narrow the set. This rule is skipped after two
+        # rejections, because the set itself may then be wrong.
         settled = self._held.started and self._held.rejections < 2
         before = deepcopy(self._held) if settled and self.known.doubts(radio, placed) else None
         report = self._cut(anchor_xy, range_m, radio)
@@ -176,7 +182,7 @@ class LearningSet:
         return report
 
     def _begin(self, anchor_xy: ArrayLike, range_m: float, radio: str, moved_m: float, judged: bool) -> None:
-        """Apply a range to the wider first set, or drop that set once the radios have been judged.
+        """Apply a range to the wider first set, or drop that set once the radios' errors have been estimated.
 
         At first nothing is known about the radios, and the stated bound is often wrong. This phase is limited by a
         number of ranges and not by a time, because a log can pause after its first range.

@@ -1,9 +1,9 @@
-"""Predicts the share of a set that future ranges will leave, from the positions at which they are taken.
+"""Predicts which share of a set will remain after future ranges, from the positions at which they are measured.
 
-Take a target at the point x_i of the set and noise that is uniform in ±ε. A range from the position p then leaves
-another point x_j in the set with probability max(0, 1 − | |x_j − p| − |x_i − p| | / 2ε), independently at every step.
-The mean over i of the sum over j of that probability, divided by the number of points, is the expected share of the set
-that is left. The only approximation is that points stand for the set.
+Take a target at the point x_i of the set and noise that is uniform in ±ε. After a range from the position p, another
+point x_j then remains in the set with probability max(0, 1 − | |x_j − p| − |x_i − p| | / 2ε), independently at every
+step. The mean over i of the sum over j of that probability, divided by the number of points, is the expected share of
+the set that is left. The only approximation is that points stand for the set.
 """
 
 from __future__ import annotations
@@ -18,14 +18,14 @@ from estimation.kernel import kernel
 
 @kernel
 def predict_shares(points: Floats, paths: Floats, bound_m: float, worst: bool) -> Floats:
-    """Share of a set that ranges along each path are expected to leave, or will leave at worst.
+    """For each path, the share of a set that remains after the ranges along it: on average, or at worst.
 
     Args:
         points: (k, 2) float, metres: the set.
         paths: (m, n, 2) float, metres: where the n ranges are taken, for each path.
         bound_m: ε, metres.
-        worst: instead of the mean over targets and noise, the most over both (an upper bound: noise at each step is
-            taken to favour each other point).
+        worst: whether to return an upper bound instead of the mean. The bound takes the worst position of the target,
+            and counts every point that can remain for some noise.
 
     Returns:
         (m,) float in (0, 1].

@@ -1,23 +1,24 @@
 """The tight set: where the target can be, as a union of convex polygons, within a few per cent of the truth.
 
-A range with an error bound leaves an annulus of possible positions. An ellipsoid is loose: after many ranges its
+The positions that agree with a range and its error bound form an annulus. An ellipsoid is loose: after many ranges its
 feasible set is tens of times the intersection of the annuli. The tight set follows the intersection itself, in the
-plane, at about the same cost, and never loses the target either. The team plans its deployments with it. It begins with
-the first range, which leaves a ring of thin wedges. Each polygon is called a *piece*.
+plane, at about the same cost, and never loses the target either. The team plans its deployments with it. The set begins
+with the first range, as a ring of thin wedges. Each polygon is called a *piece*.
 
-Every approximation enlarges the set. Tangents and chords stand for circles, a polygon for the disc of a move, polygons
-with fewer vertices for those with too many, and hulls for pieces when there are too many. The width of a piece decides
-how near a cut comes to its circle. As a piece becomes thinner, cuts that were fine enough become coarse, so the set
-remembers the last ranges that still bound it and cuts by them again (`estimation.exact_sets.convex_pieces`). A move of
-the target widens the bounds of the remembered ranges.
+Every approximation enlarges the set. Tangents and chords replace circles. A polygon replaces the disc of positions that
+a moving target can reach. A piece with too many vertices is simplified. If there are too many pieces, convex hulls
+replace some of them. The width of a piece decides how near a cut comes to its circle. As a piece becomes thinner, its
+earlier cuts become too coarse for its width. So the set remembers the last ranges that still bound it and cuts by them
+again (`estimation.exact_sets.convex_pieces`). A move of the target widens the bounds of the remembered ranges.
 
-*How tight.* A target that stands: at most 1.1 times the true area after 5 to 40 ranges, 1.01 in the median, mirror
-images, slivers and far anchors included (tests). Two kinds of sets are looser: rings more than some 5000 times wider
-than thick, which the bounded number of pieces cannot follow round, and sets no wider than some micrometres, where the
-padding of the ranges decides. A target that moves: 1.02 times what exact growing and cutting would leave in the median,
-as every step bounds the disc of the move by a polygon and may fuse neighbours; 1.08 in 99 of 100 sets, and 1.26 in the
-worst of 4800 (160 runs). The worst case is mostly due to overlapping pieces that no line separates: their area counts
-twice.
+*How tight.* For a standing target, the set has at most 1.1 times the true area after 5 to 40 ranges, and 1.01 times in
+the median. The tests include mirror images, slivers and far anchors. Two kinds of sets are looser. A ring that is more
+than about 5000 times wider than thick would need too many pieces. In a set that is only some micrometres wide, the
+padding of the ranges against rounding errors dominates.
+
+For a moving target, every step bounds the disc of the move by a polygon, and may merge neighbours. The area is then
+1.02 times the exact area in the median. It is at most 1.08 times in 99 of 100 sets, and 1.26 times in the worst of 4800
+(160 runs). The worst case is mostly due to overlapping pieces that no line separates: their area counts twice.
 """
 
 from __future__ import annotations
@@ -60,18 +61,21 @@ Such a set is still a ring or much of a ring, and takes the longest to grow.
 MERGE_SHARE_JOINED = 0.1
 """The share of area that merging may add when two sets are joined.
 
-Any two pieces may merge then, because they are slivers of one region, in no order. In missions this adds 1 % of area,
-and ranges take a third less time where many positions are hidden.
+Any two pieces may merge then, not only neighbours, because the pieces are slivers of one region in no order. In
+missions this adds 1 % of area. In return, processing a range takes a third less time where many positions are hidden.
 """
 
 WIDE_PIECES = 16
 """A moving set with more pieces than this counts as wide."""
 
 MOST_RELAXED = 64
-"""Most pieces of a relaxed or joined set. A relaxed set is looser anyway, and several times as costly."""
+"""Most pieces of a set that is joined from two sets, or that is *relaxed* (tolerates some corrupt ranges).
+
+A relaxed set is looser anyway, and takes several times as long to update.
+"""
 
 REMEMBERED_RANGES = 24
-"""Number of ranges that a set remembers, to cut by them again where it has become thinner."""
+"""Number of ranges that a set remembers. They cut a piece again when that piece has become thinner."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,7 +153,8 @@ class _Polygons:
         parts = [] if inside is None else [inside]
 
         fallback = replace(fallback, checked=np.zeros(len(fallback.counts)), annuli=_NO_ANNULI)
-        # Pad inwards here, so that the part outside the annulus includes all that a correct range excludes.
+        # Shrink the annulus by the padding here. The part outside it then includes every point that violates the
+        # unpadded range.
         hole = annulus.inner + 2.0 * PADDING_M
         rim = annulus.outer - 2.0 * PADDING_M
         for x, y, low, high in ((annulus.x, annulus.y, 0.0, hole), (annulus.x, annulus.y, rim, math.inf)):
@@ -177,7 +182,7 @@ class _Polygons:
     def grow(self, held: _Union, distance_m: float) -> _Union:
         m = convex_growth.grow(held.pieces, held.counts, distance_m, self._out, self._kept, self._passed)
         annuli = held.annuli.copy()
-        # An inner radius below 0 bounds nothing, as it should.
+        # The inner radius may fall below 0. It then excludes no point, which is correct.
         annuli[:, 2:] += -distance_m, distance_m
         return self._take(m, annuli, MERGE_SHARE_MOVING if m <= WIDE_PIECES else MERGE_SHARE_WIDE)
 
@@ -202,8 +207,8 @@ class TightSet:
     def __deepcopy__(self, memo: object) -> TightSet:
         twin = TightSet.__new__(TightSet)  # in a third of the time that `copy` takes
         twin.__dict__.update(self.__dict__)
-        # A rule replaces its set and never changes it, so a shallow copy will do. Copies share the buffers that
-        # kernels write to, so they must stay in one thread.
+        # A rule replaces its set and never changes it, so a shallow copy will do. Copies share the buffers that kernels
+        # write to, so all copies must stay in one thread.
         twin._rule = type(self._rule).__new__(type(self._rule))
         twin._rule.__dict__.update(self._rule.__dict__)
         return twin
@@ -356,7 +361,7 @@ class TightSet:
 
     @property
     def area_m2(self) -> float:
-        """Area, m²; overlaps that no line separates count twice. Raises NothingMeasured before the first range."""
+        """Area, m²; overlaps between pieces count twice. Raises NothingMeasured before the first range."""
         return self._union.area
 
     @property

@@ -1,4 +1,9 @@
-"""The state of a tight set as plain numbers, from which another peer can continue with exactly the same set."""
+"""The state of a tight set as plain numbers, from which another peer can continue with exactly the same set.
+
+A tight set is a union of convex polygons (*pieces*) that contains the target. It remembers the annuli of its latest
+ranges. The *checked width* of a piece is the width that it had when all these annuli last cut it. A piece that has
+become much thinner since then is cut again.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +12,10 @@ from dataclasses import dataclass
 Corner = tuple[float, float]
 
 UNCHECKED_M = 1e7
-"""Stands for the infinite checked width of an unchecked piece, because JSON has no infinity. No piece is as wide."""
+"""The number that a snapshot stores in place of an infinite checked width, because JSON has no infinity.
+
+The checked width is infinite if a piece still has to be cut by all annuli. No real piece is this wide.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -16,7 +24,7 @@ class TightPiece:
 
     Attributes:
         corners: counter-clockwise, metres, from the origin of the set.
-        checked_m: its width when all remembered annuli last cut it.
+        checked_m: its checked width, metres; at most :data:`UNCHECKED_M`.
     """
 
     corners: tuple[Corner, ...]

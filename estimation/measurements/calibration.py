@@ -1,16 +1,17 @@
 """Calibration: finds the correction and the error bound of a radio, from ranges between known positions.
 
 A range z is read as r = scale · z + offset, and the bound ε is such that |r − distance| ≤ ε. The set filters contain
-the target only if ε holds. A large ε makes their sets large. With too small an ε a set can lose the target, and the
-slack of an ellipsoid hides that (see :mod:`estimation.measurements.containment_monitor`). So ε is measured, not
-guessed.
+the target only if ε holds. A large ε makes their sets large. With too small an ε a set can lose the target, and an
+ellipsoid is so loose that it hides the problem (see :mod:`estimation.measurements.containment_monitor`). So ε is
+measured, not guessed.
 
 There are two lines for two purposes:
 
 - ``"unbiased"``: least squares. Its errors average to zero, which suits the centre of a set and least-squares
-  positions. On Plaza 1, calibrated on the other beacons, its positions are 0.04 m off, those of the other line 0.09 m.
-- ``"narrowest"``: the line with the least ε there is, which suits areas. It solves a linear programme in (scale,
-  offset, ε): minimise ε subject to |scale · zᵢ + offset − dᵢ| ≤ ε. Three extreme ranges decide it.
+  positions. On the data set Plaza 1, with each beacon calibrated on the other beacons, this line gives a position error
+  of 0.04 m, and the other 0.09 m.
+- ``"narrowest"``: the line with the least possible ε, which gives the smallest sets. It solves a linear programme in
+  (scale, offset, ε): minimise ε subject to |scale · zᵢ + offset − dᵢ| ≤ ε. Three extreme ranges decide it.
 
 Both resist outliers in the same way. With ``coverage`` below 1, ε bounds that share of the ranges and the rest may be
 outliers: fit, keep the share that fits best, fit again, until the same ranges are kept (concentration steps, P.
@@ -41,7 +42,10 @@ _MOST_MEDIANS = 400
 """Most ranges that the repeated median uses, because it looks at all pairs. More ranges are sampled evenly."""
 
 OUTLIER_MEDIANS = 8.0
-"""An error above this multiple of the median error is an outlier: 5.4 σ of normal errors, 4 bounds of uniform ones."""
+"""An error above this multiple of the median error is an outlier.
+
+For normal errors, the threshold is 5.4 σ. For errors that are uniform in ±ε, it is 4 ε.
+"""
 
 _LEAST_MEDIAN_M = 0.02
 """Least value of the median error. Ranges rounded to centimetres can have a median error of zero."""
@@ -82,9 +86,9 @@ class Calibration:
     def risk(self) -> float:
         """Chance that the next range, drawn like the others, is outside ε.
 
-        Each of n + 1 exchangeable ranges is equally likely to be the one that is furthest off: 1/(n + 1), whatever
-        their distribution. Every range left out adds as much. Successive ranges are not exchangeable, so this is an
-        order of magnitude.
+        Each of n + 1 exchangeable ranges is equally likely to have the greatest error. So the chance is 1/(n + 1),
+        whatever the distribution. Every range that was left out adds another 1/(n + 1). Successive ranges are not
+        exchangeable, so this is an order of magnitude.
         """
         return (self.left_out + 1) / (self.kept + self.left_out + 1)
 
@@ -107,8 +111,8 @@ def calibrate(
         coverage: share of the ranges that ε is to bound, in (0.5, 1]; None: all but the outliers that the data show.
 
     Raises:
-        NotCalibrated: fewer than 3 ranges, different numbers of them, a number that is not finite, a coverage that is
-            no such share, an unknown line, or a scale asked of ranges that are all alike.
+        NotCalibrated: fewer than 3 ranges, different numbers of them, a number that is not finite, a coverage outside
+            (0.5, 1], an unknown line, or no given scale while all ranges are equal.
 
     Complexity: O(n) per step; the narrowest line O(n log n) or so (HiGHS).
     """
@@ -177,7 +181,7 @@ def _fit_least_squares(d: Floats, z: Floats, scale: float | None) -> tuple[float
 
 
 def _fit_narrowest(d: Floats, z: Floats, scale: float | None) -> tuple[float, float]:
-    """Scale and offset of the line with the least greatest error. A given scale is kept."""
+    """Scale and offset of the line that minimises the greatest error. A given scale is kept."""
     if scale is not None:
         off = d - scale * z
         return scale, float(0.5 * (off.min() + off.max()))

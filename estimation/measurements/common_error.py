@@ -1,10 +1,10 @@
 """Estimates the *common error*: the error that all ranges to a target share, such as that of the target's own radio.
 
-If all ranges read 0.35 m too long, no single range shows it. But radios on different sides of the target then put it at
-different positions. As everybody moves, only the true error makes these positions agree with the target's speed. So an
-extended Kalman filter estimates the target's position and velocity, and with them two constants: an ``offset`` in
-metres, and a ``scale``, the error as a share of the distance. The filter starts at the centroid of the *feasible set*,
-the positions that agree with all ranges. With a single radio, it learns nothing about the offset.
+If all ranges read 0.35 m too long, no single range shows it. But radios on different sides of the target then place the
+target at different positions. As everybody moves, only the true error makes these positions agree with the target's
+speed. So an extended Kalman filter estimates the target's position and velocity, and with them two constants: an
+``offset`` in metres, and a ``scale``, the error as a share of the distance. The filter starts at the centroid of the
+*feasible set*, the positions that agree with all ranges. With a single radio, it learns nothing about the offset.
 
 Radios are *checked* if they have also measured ranges to known positions
 (:mod:`estimation.measurements.learned_bounds`). Such checks do not involve the target's radio.
@@ -57,7 +57,10 @@ CHECKED_SCALE_DEVIATION: Final = 0.005
 """Standard deviation of the scale before any range, for checked radios. Checks would show a wrong scale."""
 
 START_M: Final = 1.0
-"""The filter starts when the set's standard deviation is at most this. Its start position may be off by as much."""
+"""The filter starts when the feasible set's standard deviation is at most this.
+
+The filter also assumes a start position that may be off by this distance.
+"""
 
 LEAST_SCATTER_M: Final = 0.03
 """Least standard deviation of a range's error, however well ranges agree.
@@ -66,9 +69,10 @@ It also serves as the least distance that the filter divides by.
 """
 
 LASTING_M: Final = 0.1
-"""Size of an error that lasts for a while, and depends on the direction of an antenna or on its surroundings.
+"""Size of a *lasting* error, which stays for many ranges. An antenna's direction or surroundings cause it.
 
-Such an error looks like motion, so the scatter does not show it. Only ranges from many sides tell it from an offset.
+Such an error looks like motion, so the scatter does not show it. Only ranges from many sides distinguish it from an
+offset.
 """
 
 LASTING_RANGES: Final = 20.0
@@ -96,43 +100,49 @@ LEAST_RANGES: Final = 16
 """Number of ranges that are needed to choose a correction, or to tell that nobody moves."""
 
 BREAKING_RANGES: Final = 3
-"""A bound counts as broken if this many ranges exceed it, outliers aside."""
+"""A bound counts as broken if this many ranges exceed it, not counting outliers."""
 
 BREAKING_SIGMAS: Final = 0.25
-"""A range of a checked radio breaks its bound if it exceeds it by this many standard deviations of the common error.
+"""Margin by which the error of a checked radio must exceed its bound, in standard deviations of the common error.
 
-For other radios, any excess counts. A greater value leaves the target outside its set for longer when all radios are on
-one side of it. A smaller value doubles the sets of radios that keep their bound.
+Only then does the range count as breaking the bound. For unchecked radios, any excess counts. With a greater value, the
+target stays outside the feasible set for longer when all radios are on one side of the target. With a smaller value,
+the set doubles in size even though the radios keep their bound.
 """
 
 RELEASING_SIGMAS: Final = 1.5
-"""A correction ends when ranges would keep their bound even with this many standard deviations more error."""
+"""A correction ends when ranges keep their bound by a margin of this many standard deviations of the common error."""
 
 NO_OFFSET_ODDS: Final = 4.0
 """A correction of checked radios also ends when the ranges have made a zero offset this many times more likely.
 
-Outliers can feign an offset that is as uncertain as it is large, and no other test disproves such an offset.
+Outliers can cause a false offset whose uncertainty is as large as the offset itself. No other test disproves such an
+offset.
 """
 
 MOST_BEND_M: Final = 0.3
-"""Greatest bend at which the filter uses a range of a checked radio. Chosen: about the bound of usual radios.
+"""The filter ignores a range of a checked radio if its ``bend`` exceeds this, about the bound of usual radios.
 
-The filter takes the circle of a range for a straight line. Without this limit, ranges from one nearby robot would make
-it sure of a position on the wrong side. It would then take the later ranges of other radios for a common error.
+The filter approximates the circle of a range by a straight line, and the bend is the error of that approximation.
+Without this limit, ranges from one nearby robot would make the filter sure of a position on the wrong side. The filter
+would then mistake the later ranges of other radios for a common error.
 """
 
 LEAST_OBSERVED_SHARE: Final = 0.5
-"""While nobody moves, a range of a checked radio updates the common error only if it observes this share of it.
+"""Least share of the common error that a range must observe to update it, for checked radios while nobody moves.
 
-Two radios cannot tell an offset from another position of a standing target. But the estimated position wavers with each
-range. The filter would take that for new directions, and become sure of an offset that does not exist.
+The share is |Cov(predicted range, common error)| / Var(common error).
+
+Two radios cannot tell an offset from another position of a standing target. But the estimated position jitters with
+each range. The filter would mistake that jitter for ranges from new directions, and become sure of an offset that does
+not exist.
 """
 
 AT_REST_M: Final = 0.2
-"""The estimated distances to a standing target waver by less than this, on average."""
+"""The target counts as standing if its estimated distances from the radios vary by less than this, on average."""
 
 CERTAIN_SIGMAS: Final = 3.0
-"""An estimate of the filter is taken to be off by at most this many standard deviations."""
+"""An estimate of the filter is assumed to be off by at most this many standard deviations."""
 
 WIDTH_QUANTILE: Final = 0.99
 """The width of the remaining errors is this quantile of their absolute values."""
@@ -141,7 +151,7 @@ NARROWER_SHARE: Final = 0.8
 """A new correction replaces the present one if its ``wider_m`` is at most this share of the present one's."""
 
 LEAST_CHANGE_M: Final = 0.02
-"""A new correction also replaces the present one if it allows for errors that lie more than this beyond it."""
+"""A new correction also replaces the present one if its interval of errors reaches farther by more than this."""
 
 
 class Middle(NamedTuple):
@@ -168,13 +178,13 @@ class Correction(NamedTuple):
         return (self.offset_m + self.scale * range_m) / (1.0 + self.scale)
 
     def includes(self, other: Correction, ranges_m: tuple[float, float]) -> bool:
-        """Whether this correction allows for all errors that the other does, at both the shortest and longest range."""
+        """Whether this correction's interval of errors contains the other's, at the shortest and the longest range."""
         apart_m = max(abs(self.error_m(range_m) - other.error_m(range_m)) for range_m in ranges_m)
         return apart_m <= self.wider_m - other.wider_m + LEAST_CHANGE_M
 
 
 class Remainder(NamedTuple):
-    """The residual of a range: its error besides the common error, and besides the target's motion while measuring."""
+    """The residual of a range: its error without the common error and without the target's motion while measuring."""
 
     distance_m: float
     error_m: float
@@ -224,7 +234,7 @@ class CommonError:
             speed_m_s: greatest speed of the target.
             checked: whether the radios' scales are known.
             lost: the previous filter, if any. Most lost filters have followed the target's mirror image, which has the
-                same ranges. So its common error is kept, with twice the standard deviation.
+                same ranges. So that filter's common error is kept, with twice the standard deviation.
         """
         x, y, xx, xy, yy = middle
         if xx + yy > START_M**2:
@@ -264,7 +274,7 @@ class CommonError:
             range_m: the range, corrected for the known error of its radio.
             speed_m_s: greatest speed of the target.
             late_m: by how much a wall may have lengthened the range. If above 0, the range does not change the common
-                error, and changes the position only if that is less certain than this.
+                error, and changes the position only if its standard deviation along the range exceeds ``late_m``.
             moved_m: how far the target may have moved during the measurement.
             checked: whether the radios that measure have been checked.
             learns: whether the range may change the common error, too.
@@ -382,15 +392,15 @@ class CommonError:
         checked: bool = False,
         width_m: float | None = None,
     ) -> Correction:
-        """The correction for the next ranges. It is the default, which changes nothing, while they keep their bound.
+        """The correction for the next ranges. While ranges keep their bound, it changes nothing.
 
         Args:
             allowed: the least and the greatest error that the radios' bounds allow, metres.
-            margin: factor on the width of the remaining errors.
+            margin: safety factor for the width of the remaining errors.
             most_outliers: greatest share of ranges that are left out because they are far off.
-            before: the present correction. It stays while it allows for the errors seen, and not for much more.
+            before: the present correction. It stays while it covers the errors seen, and is not much wider than needed.
             checked: whether the radios that measure have been checked.
-            width_m: how far a range may be off besides the common error. If None, the filter's residuals give it.
+            width_m: the bound of a range's error without the common error. If None, the filter's residuals give it.
         """
         if len(self.remainders) < LEAST_RANGES:
             return before
@@ -407,8 +417,8 @@ class CommonError:
         errors = common + (residuals * share)[kept]
         excess_m = np.maximum(errors - allowed[1], allowed[0] - errors)
         if not checked and len(residuals) >= SCATTER_MEAN_RANGES:
-            # A wrong range pulls the filter towards it, so the residuals underestimate the errors. The scatter does
-            # not: uniform errors reach √3 standard deviations.
+            # A wrong range pulls the filter towards it, so the residuals underestimate the errors. So use the scatter,
+            # too, which has no such bias. Uniform errors reach √3 standard deviations.
             reach = np.abs(common - 0.5 * (allowed[0] + allowed[1])) + math.sqrt(3.0 * self.scatter_m2)
             excess_m = np.maximum(excess_m, reach - 0.5 * (allowed[1] - allowed[0]) - BREAKING_SIGMAS * deviations)
 
@@ -419,7 +429,8 @@ class CommonError:
         # known to be small. The same holds once there is a correction.
         needs_proof = before == Correction() and width_m is None
         threshold_sigmas = BREAKING_SIGMAS * checked if needs_proof else -RELEASING_SIGMAS
-        # Ranges that are far off narrow no set, so they call for no correction. An existing one allows for them, too.
+        # Ranges that are far off narrow no set, so they are no reason for a correction. But if there is a correction,
+        # its width below covers these ranges, too.
         is_inlier = np.abs(residuals[kept]) <= FAR_OFF_SIGMAS * math.sqrt(self.scatter_m2)
         if (is_inlier & (excess_m > threshold_sigmas * deviations)).sum() < BREAKING_RANGES:
             return Correction()

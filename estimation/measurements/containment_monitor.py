@@ -6,9 +6,10 @@ agree with no point of the set. With a right ε, only corrupt ranges do that. Th
 window of ranges. If the stated share of corrupt ranges does not explain them, it reports that ε is too small, and
 suggests a larger ε.
 
-Use the monitor with the *tight* set (:mod:`estimation.exact_sets.tight_set`), because the slack of an ellipsoid hides
-ranges that are well outside their bounds. The monitor works best while the target stands. With a generous speed bound,
-the set grows between ranges and hides errors. So the absence of an alarm does not prove that ε is right.
+Use the monitor with the *tight* set (:mod:`estimation.exact_sets.tight_set`), because an ellipsoid is so loose that it
+agrees even with ranges that are well outside their bounds. The monitor works best while the target stands. With a
+generous speed bound, the set grows between ranges and hides errors. So the absence of an alarm does not prove that ε is
+right.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from collections import deque
 from dataclasses import dataclass
 
 FALSE_ALARM = 1e-6
-"""Chance of an alarm at any one range while ε is right. Windows overlap: over 10⁴ ranges, 1e-2 at most."""
+"""Chance of an alarm at any one range while ε is right. Over 10⁴ ranges, the chance is at most 1e-2."""
 
 
 class NotMonitored(ValueError):
@@ -34,8 +35,8 @@ class Verdict:
         contradictions: ranges in the window that agreed with no point of the set.
         ranges: ranges in the window.
         chance: probability of at least this many contradictions if ε and the share of corrupt ranges are right.
-        suggested_bound_m: an ε with which the ranges of the window would have agreed with the sets they met, metres. It
-            is a lower bound, because a wrong set also displaces the sets after it. If all ranges agreed, it is the
+        suggested_bound_m: an ε with which each range of the window would have agreed with the set of its time, metres.
+            It is a lower bound, because a wrong set also displaces the sets after it. If all ranges agreed, it is the
             largest ε in use.
     """
 

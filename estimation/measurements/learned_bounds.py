@@ -1,25 +1,25 @@
 """Learns the error bounds of radios: notices that they break the stated bound, and finds a bound that holds.
 
 *Checks.* A check is a range to a known position. It shows the radio's error: the range minus the true distance. These
-checks travel with the ranges to the target (:class:`estimation.measurements.range_log.TimedRange`). As long as they
-keep the stated bound, nothing changes. If they break it, the errors of that radio are taken to lie in an interval (a
-*span*) around the errors seen, at least as wide as the stated one. So a radio that reads 0.35 m long is corrected, and
-one that scatters gets a wider bound.
+checks travel with the ranges to the target (:class:`estimation.measurements.range_log.TimedRange`). As long as their
+errors are within the stated bound, nothing changes. If the errors break the bound, that radio gets a *span*: an
+interval around the errors seen. Its errors are then assumed to lie in the span, which is at least as wide as the stated
+interval. So a radio that reads 0.35 m long is corrected, and one that scatters gets a wider bound.
 
 *Walls.* A radio can also be right in the open and wrong behind walls. It is not known beforehand whether its signal
 passes walls at all. So a range counts as in sight only if its radio sees all positions where the target can be. Any
-other range may be :data:`LATE_M` too long, because waves that pass a wall or go around it arrive late. That allowance
-ends when enough checks through walls have shown the real errors, which then hold for all radios. If no such check is
-answered, walls are taken to stop ranges.
+other range may be :data:`LATE_M` too long, because waves that pass a wall or go around it arrive late. That extra
+margin ends when enough checks through walls have shown the real errors. These errors are then assumed for all radios.
+If no such check is answered, walls are assumed to block the signal.
 
 *The target's own radio* takes part in no check. Its error is in all ranges (the *common error*), and a Kalman filter
 estimates it (:mod:`estimation.measurements.common_error`). As soon as that error is likely to make ranges break their
-bound, they are corrected. Their bound widens by the uncertainty of the correction, and narrows as more is known.
+bound, the ranges are corrected. Their bound widens by the uncertainty of the correction, and narrows as more is known.
 Without checks, the same filter also gives the scatter of ranges; :mod:`estimation.measurements.own_errors` estimates it
 more exactly.
 
 *Contradictions* are ranges that agree with no point of the set of the target's possible positions. If there are more
-than outliers explain, an answer is no longer taken to prove sight.
+contradictions than outliers explain, an answer from the target no longer counts as proof of a line of sight.
 
 The state is immutable. It follows from the ranges alone, in the order of the shared log, so that peers with equal logs
 correct ranges alike.
@@ -40,31 +40,38 @@ from estimation.measurements.common_error import CommonError, Correction, Middle
 from estimation.measurements.containment_monitor import binomial_tail
 
 KEPT_CHECKS: Final = 32
-"""Number of the latest checks that are kept: for each radio in sight, and for all radios together through walls."""
+"""Number of the latest checks that are kept in each list.
+
+Each radio has a list of its checks in line of sight. All radios share one list of checks through walls.
+"""
 
 ENOUGH: Final = 8
 """Number of checks that are needed to judge a radio, or the effect of walls."""
 
 BREAKING_CHECKS: Final = 3
-"""A bound is broken if this many checks exceed it, outliers aside.
+"""A bound is broken if this many checks exceed it, not counting outliers.
 
 The same number of answered checks through walls shows that ranges pass walls.
 """
 
 WIDTH_FACTOR: Final = 1.5
-"""Factor on the width of the errors seen, because later ones may be larger."""
+"""Safety factor for the width of the errors seen, because later errors may be larger."""
 
 UNCHECKED_WIDTH_FACTOR: Final = 3.2
-"""Factor on the width of the errors seen, if no radio was checked.
+"""Safety factor for the width of the errors seen, if no radio was checked.
 
-It is larger because errors are normal rather than uniform, and because lasting errors look like motion.
+It is larger than :data:`WIDTH_FACTOR` because errors are normal rather than uniform, and because lasting errors look
+like motion.
 """
 
 WIDTH_QUANTILE: Final = 0.99
-"""The width of the errors seen reaches from the quantile 1 − this to this quantile."""
+"""The width of the errors seen is the distance between their quantiles 1 − q and q, where q is this value."""
 
 LATE_M: Final = 0.5
-"""Ranges through walls may exceed the bound by this much, until checks show how much. Chosen: two thick walls."""
+"""A range through walls may be too long by this much more than its bound, until checks show the real errors.
+
+The value is chosen for two thick walls.
+"""
 
 LEAST_GROWTH_M: Final = 0.02
 """A span that would grow by less than this stays as it is."""
@@ -73,10 +80,10 @@ WINDOW: Final = 48
 """Number of the latest ranges among which contradictions are counted."""
 
 FALSE_ALARM: Final = 1e-4
-"""If outliers explain the number of contradictions with less than this probability, the ranges are distrusted."""
+"""Ranges count as ``distrusted`` if outliers alone would cause this many contradictions with a lower probability."""
 
 PAUSE_S: Final = 0.5
-"""Time between two judgements of the common error."""
+"""Time between two decisions on how to correct ranges for the common error."""
 
 
 class Check(NamedTuple):
@@ -117,7 +124,7 @@ class LearnedBounds:
         speed_m_s: greatest speed of the target.
         outliers: share of ranges that may be wrong by any amount.
         pose_error_m: greatest error of the radios' positions. Ranges may seem to be off by as much.
-        told_of_walls: whether it is stated that radios are heard through walls, and ε bounds these ranges, too.
+        told_of_walls: whether the user states that the signal passes walls, and ε bounds these ranges, too.
         errors: (radio, errors of its latest checks in sight), the oldest error first.
         hidden: errors of the last checks through walls.
         silences: number of checks through walls without an answer; no more than :data:`ENOUGH` are counted.
@@ -129,9 +136,9 @@ class LearnedBounds:
         distrusted: whether there have been more contradictions than outliers explain.
         common: the filter of the common error; None until it has started.
         correction: how ranges are corrected for the common error.
-        misread: how often a new correction has allowed for errors that the previous one did not.
-        next_s: the time at which the correction is next judged.
-        longer_m: by how much more than ε a range in sight is stated to be too long.
+        misread: how often a new correction has covered errors that the previous correction did not cover.
+        next_s: the time of the next decision on the correction.
+        longer_m: a stated extra margin: a range in line of sight may be too long by ε + ``longer_m``.
     """
 
     bound_m: float
@@ -176,7 +183,7 @@ class LearnedBounds:
         return self.told_of_walls or shown
 
     def _span(self, own: Span, in_sight: bool | None) -> Span:
-        """The span of a range's error, besides the common error. ``own`` is the span of its radio in sight."""
+        """The span of a range's error, without the common error. ``own`` is its radio's span in line of sight."""
         if in_sight or (in_sight is None and not self._passes_walls):
             return own
         walls = self.wall_span or own
@@ -186,8 +193,9 @@ class LearnedBounds:
     def _usual_m(self, radio: str) -> float:
         """The bias of a radio by its latest checks, in metres; 0 while it keeps its bound.
 
-        The middle of the radio's span is less exact, because a span begins with few checks and then only grows. If all
-        radios are on one side of the target, some centimetres between them cause some decimetres of common error.
+        The middle of the radio's span is less exact, because a span begins with few checks and then only grows.
+        Accuracy matters if all radios are on one side of the target. Biases that differ by some centimetres then look
+        like a common error of some decimetres.
         """
         span = dict(self.spans).get(radio)
         if span is None:
@@ -203,7 +211,7 @@ class LearnedBounds:
     ) -> tuple[float, tuple[float, float]]:
         """The corrected range and bound (below, above), in metres. They are unchanged while the stated bound holds.
 
-        What the bound allows beyond ε, for motion or poses, is allowed beyond the learned span, too.
+        ``bound_m`` may exceed ε by a margin for motion or pose errors. The same margin is added to the learned span.
 
         Args:
             radio: the name of the radio that measured the range.
@@ -219,8 +227,9 @@ class LearnedBounds:
         error_m = self.correction.error_m(range_m)
         wider_m = self.correction.wider_m
         if self.errors and abs(error_m) > wider_m:
-            # A filter on the target's mirror image is sure of an error that does not exist. The set must contain the
-            # target if radios keep their bounds, so the corrected bound still allows for a common error of zero.
+            # A filter that follows the target's mirror image is sure of an error that does not exist. The set must
+            # contain the target if radios keep their bounds. So the corrected bound still includes a common error of
+            # zero.
             wider_m = 0.5 * (abs(error_m) + wider_m)
             error_m = math.copysign(wider_m, error_m)
 
@@ -257,7 +266,7 @@ class LearnedBounds:
             span = _joined(spans.get(radio), self._broken(own, slack_m, ENOUGH))
             if span is not None:
                 if radio not in spans:
-                    # The filter has taken this radio's uncorrected error for a displacement and a common error.
+                    # The filter has mistaken this radio's uncorrected error for a displacement and a common error.
                     after = replace(after, common=None, correction=_NO_CORRECTION)
                 spans[radio] = span
             after = replace(after, errors=tuple(sorted(errors.items())), spans=tuple(sorted(spans.items())))
@@ -304,7 +313,7 @@ class LearnedBounds:
                 that filter has lost the target.
             in_sight: whether it is certain that no wall is between the radio and the position that ``common``
                 estimates; None without a map. A range that may have passed a wall does not change the common error.
-            width_m: how far a range may be off besides the common error, if known
+            width_m: the bound of a range's error without the common error, if known
                 (:mod:`estimation.measurements.own_errors`).
             located: whether the set is so narrow that ``common`` cannot be following a mirror image of the target.
                 Moving radios make that image move faster than a target can, which would look like a common error.
@@ -382,7 +391,7 @@ class LearnedBounds:
     def _judged(
         self, common: CommonError, time_s: float, in_sight: bool | None, width_m: float | None
     ) -> LearnedBounds:
-        """The state with a new correction, by whether the common error breaks the bounds of the radios."""
+        """The state with a new correction. Ranges are corrected if the common error breaks the bounds of the radios."""
         half = max([self.bound_m, *(0.5 * (span.high - span.low) for _, span in self.spans)]) + self.pose_error_m
         checked = bool(self.errors)
         most_outliers = max(self.outliers, MOST_REJECTED)
@@ -402,9 +411,9 @@ class LearnedBounds:
         return replace(after, misread=self.misread + 1, contradictions=0, counted=0)
 
     def changes(self, after: LearnedBounds) -> bool:
-        """Whether the state ``after`` allows for errors that this state does not allow for.
+        """Whether the state ``after`` permits range errors that this state excludes.
 
-        Then a set that was made from those ranges may have lost the target, and has to restart.
+        Then a set that was made with this state's bounds may have lost the target, and has to restart.
         """
         if after.misread > self.misread or (after.through_walls and not self.through_walls):
             return True
@@ -427,7 +436,7 @@ def _middle(span: Span) -> float:
 
 
 def _joined(before: Span | None, now: Span | None) -> Span | None:
-    """The span that contains both spans. It is the object ``before`` if that would hardly grow."""
+    """The span that contains both spans. If it is hardly wider than ``before``, ``before`` is returned."""
     if now is None or before is None:
         return before or now
     if now.low > before.low - LEAST_GROWTH_M and now.high < before.high + LEAST_GROWTH_M:

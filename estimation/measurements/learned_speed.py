@@ -19,16 +19,16 @@ from typing import Final
 from estimation.measurements.common_error import CommonError
 
 WALK_M_S: Final = 2.0
-"""The greatest speed until a higher one is seen. Chosen: people walk at up to 1.5 m/s, and faster for a step."""
+"""The assumed greatest speed, until a higher one is seen. People walk at up to 1.5 m/s, and briefly faster."""
 
 MEAN_OVER_S: Final = 2.0
 """Speeds are means over this time. Over a shorter time, errors of the position look like speed."""
 
 SURE_SIGMAS: Final = 2.0
-"""This many standard deviations of its two ends are subtracted from a distance moved."""
+"""The distance between two estimated positions is reduced by this many standard deviations of their difference."""
 
 SPEED_FACTOR: Final = 1.25
-"""Factor on the speed seen, because the target was faster at moments, and can be faster later."""
+"""Safety factor for the speed seen. That speed is only a mean, and the target can be faster later."""
 
 
 class LearnedSpeed:

@@ -34,12 +34,12 @@ class Digest:
 
 @dataclass(frozen=True)
 class LogBase(Generic[HeldT]):
-    """The set that all folded ranges leave, for a peer that has missed them. Copy the state before changing it.
+    """The set after all folded ranges, for a peer that has missed these ranges. Copy the state before changing it.
 
     Attributes:
         key: position of the last folded range in the canonical order.
         state: the set at that range's time.
-        heard: ranges that nobody need send any more: those folded, and all earlier ones of their peers.
+        heard: the ranges that no longer have to be sent: the folded ranges, and all earlier ranges of the same peers.
         fingerprint: a hash of all folded ranges.
     """
 
@@ -50,7 +50,10 @@ class LogBase(Generic[HeldT]):
 
 
 def misses(heard: Mapping[str, KnownRanges], others: Mapping[str, KnownRanges]) -> bool:
-    """Whether the log with the summary ``heard`` lacks a range whose number is below the counts in ``others``."""
+    """Whether the summary ``heard`` lacks a range of the summary ``others``.
+
+    Numbers in ``beyond`` of ``others`` are ignored.
+    """
     return any(
         have.below > (mine := heard.get(peer, KnownRanges())).below
         and any(number not in mine for number in range(mine.below, have.below))
@@ -59,5 +62,5 @@ def misses(heard: Mapping[str, KnownRanges], others: Mapping[str, KnownRanges]) 
 
 
 def rank(base: LogBase[HeldT]) -> tuple[int, RangeKey]:
-    """The sort key of a base: more ranges rank higher, and then a later last range."""
+    """The sort key of a base: a base with more ranges ranks higher. In a tie, the base that ends later does."""
     return sum(heard.below for heard in base.heard.values()), base.key

@@ -1,12 +1,12 @@
 """How a set of possible positions handles ranges that contradict it; the rules serve ellipsoids and polygons alike.
 
 *Reject*: a range is corrupt if no point of the set is at such a distance. The rule leaves that range out. After three
-rejections in a row, the set itself is taken to be wrong, because of a corrupt range that went unnoticed. The set then
-restarts from the last range. (Thesis §2.5 goes on fusing through k < 0, which leaves no set at all: corrected.)
+rejections in a row, the set itself is assumed to be wrong, because of a corrupt range that went unnoticed. The set then
+restarts from the last range. (Thesis §2.5 fuses such a range anyway, which gives k < 0 and no set at all: corrected.)
 
-*Relaxed*: the rule takes at most q ranges in every block to be corrupt, and keeps the points that violate at most q of
-them. With S₀ ⊆ S₁ ⊆ … ⊆ S_q, S_k the points that have violated at most k ranges so far, and A the annulus of the next
-range,
+*Relaxed*: the rule divides the ranges into blocks, and assumes that at most q ranges of a block are corrupt. It keeps
+the points that violate at most q ranges. The *level* S_k holds the points that have violated at most k ranges so far,
+so S₀ ⊆ S₁ ⊆ … ⊆ S_q. With A the annulus of the next range,
 
     S_k ← (S_k ∩ A) ∪ (S_{k−1} ∖ A),
 
@@ -22,7 +22,7 @@ from typing import Generic, Literal, Protocol, TypeVar
 from estimation.measurements.range_measurement import Annulus, MeasurementReport
 
 REJECTIONS_BEFORE_RESTART = 3
-"""After this many contradictions in a row, the set is taken to be wrong, and not the ranges."""
+"""After this many contradictions in a row, the set is assumed to be wrong, and not the ranges."""
 
 SetT = TypeVar("SetT")
 
@@ -120,7 +120,7 @@ class RelaxedRule(Generic[SetT]):
 
     def reset(self, held: SetT | None = None) -> None:
         """Continue from a given set. With None, nothing is known."""
-        # Levels beyond the number of ranges since the beginning are the whole plane and are not in the list.
+        # After n ranges, each level S_k with k ≥ n is still the whole plane. Such levels are not in the list.
         self._levels: list[SetT | None] = [] if held is None else [held] * (self._relaxation.tolerated + 1)
         self._in_block = 0
 

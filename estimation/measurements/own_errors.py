@@ -1,12 +1,13 @@
 """Estimates how large the errors of single ranges are, by comparing each radio with all other radios.
 
-A filter that takes all ranges also follows their lasting errors, so its residuals underestimate them. Here each radio
-has an extended Kalman filter that takes only the ranges of the *other* radios. That filter predicts the radio's range.
-The difference from the measured range is the radio's *own error*, whether it lasts or not.
+A filter that takes all ranges also follows their *lasting* errors, which stay the same for many ranges. So its
+residuals underestimate these errors. Here each radio has an extended Kalman filter that takes only the ranges of the
+*other* radios. That filter predicts the radio's range. The difference from the measured range is the radio's *own
+error*, whether it lasts or not.
 
 All filters use the ``offset`` and ``scale`` of the *common error*, the error that all ranges to the target share
 (:mod:`estimation.measurements.common_error`). Errors that displace the target alike for all radios cannot be seen, so
-the result allows ``LASTING_M`` for them.
+``LASTING_M`` is added to the result for them.
 
 *Filter.* The state x is the target's position and velocity, with the covariance P. Between ranges, x ← F x and P ← F P
 Fᵀ + Q (:mod:`estimation.measurements.target_motion`). A range z then updates the filter of every other radio. Let d be
@@ -23,8 +24,9 @@ direction, ``across`` its normal, H = [alongᵀ 0 0], and R the variance of a ra
     P ← (I − gain H) P (I − gain H)ᵀ + (R + variance · (inflation − 1)) gain gainᵀ
 
 *Own error.* The innovation of the measuring radio's filter also contains that filter's position error. Lasting errors
-of the other radios displace that position, too. So the lasting part and the rest are each scaled to the share that
-belongs to this radio, if all radios are equally good. The rows of U are the last ``along`` of the other radios:
+of the other radios displace that position, too. So only a share of the innovation belongs to this radio. The lasting
+part and the rest each have their own share, which assumes that all radios are equally good. The rows of U are the last
+``along`` of the other radios:
 
     lasting ← lasting + (innovation − lasting) / LASTING_MEAN_RANGES
     share         = R / variance
@@ -63,7 +65,10 @@ from estimation.measurements.common_error import (
 from estimation.measurements.target_motion import motion
 
 LEAST_ERROR_SHARE: Final = 0.5
-"""An error is kept only if it explains more than this share of the innovation's standard deviation."""
+"""An own error is recorded only if both √share and √lasting_share exceed this (see the equations above).
+
+Otherwise the innovation mostly shows the error of the filter's position.
+"""
 
 LASTING_MEAN_RANGES: Final = 3.0
 """The lasting error of a radio is a running mean over about this many of its ranges."""
@@ -72,7 +77,7 @@ LEAST_ERRORS: Final = 64
 """Number of errors that are needed to estimate their width."""
 
 WIDTH_FACTOR: Final = 1.25
-"""Factor on the errors seen, because later ones may be larger."""
+"""Safety factor for the errors seen, because later errors may be larger."""
 
 
 class OwnErrors:
@@ -180,7 +185,7 @@ class OwnErrors:
             self._means[row], self._covariances[row] = _start(common)
 
     def width_m(self) -> float | None:
-        """How far a range may be off, besides the common error, in metres. None while too few errors are known."""
+        """The bound of a range's error without the common error, in metres. None while too few errors are known."""
         if len(self._errors) < LEAST_ERRORS:
             return None
         errors = np.sort(np.abs(np.array(self._errors)))

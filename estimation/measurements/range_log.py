@@ -112,7 +112,7 @@ class KnownRanges:
         return self if number in self else _compact(self.below, self.beyond | {number})
 
     def is_surely_in(self, other: KnownRanges) -> bool:
-        """Whether the other summary has all numbers of this one. The test is quick, and may err towards False."""
+        """Whether the other summary has all numbers of this one. The test is quick, but can give a false "no"."""
         return self.below <= other.below and (not self.beyond or all(number in other for number in self.beyond))
 
     def merged(self, other: KnownRanges) -> KnownRanges:
@@ -173,7 +173,7 @@ class RangeLog:
         return True
 
     def skip(self, record: TimedRange) -> None:
-        """Count a range as received without holding it, so that nobody sends it again."""
+        """Count a range as received without storing it, so that nobody sends it again."""
         self._heard[record.peer] = self._heard.get(record.peer, _NOTHING).and_number(record.number)
 
     def skip_below(self, peer: str, number: int) -> None:
@@ -181,7 +181,7 @@ class RangeLog:
         self._heard[peer] = self._heard.get(peer, _NOTHING).merged(KnownRanges(number))
 
     def missing_in(self, heard: Mapping[str, KnownRanges]) -> list[TimedRange]:
-        """The ranges held here that a log with this summary lacks, in canonical order: a delta."""
+        """The ranges of this log that are missing from the summary ``heard`` of another log, in canonical order."""
         known = {peer: heard.get(peer, _NOTHING) for peer in self._heard}
         lacking = {peer for peer, have in self._heard.items() if not have.is_surely_in(known[peer])}
         if not lacking:  # as nearly always

@@ -2,8 +2,8 @@
 
 A range z with the bound ε says that the target is at a distance r₀ ≤ r ≤ r₁ from the *anchor*, the position of the
 measuring radio, with r₀ = max(0, z − ε) and r₁ = z + ε (Thesis §2.3; the lower end is corrected: for z < ε the printed
-(z − ε)² excludes true ranges). Both ends are padded by :data:`PADDING_M`. Noise that touches its bounds again and again
-leaves a set as thin as rounding errors; without the padding, rounding alone would prove it empty.
+(z − ε)² excludes true ranges). Both ends are padded by :data:`PADDING_M`. If the noise often reaches its bounds, the
+set becomes as thin as rounding errors. Without the padding, these errors could then make the set empty.
 """
 
 from __future__ import annotations

@@ -3,27 +3,28 @@
 *Containment.* The set holds all positions that agree with the ranges. A peer's set contains the target whichever true
 ranges the peer has and in whatever order they came, because a range removes only positions that the target cannot have.
 *Equality.* Peers with equal logs have equal sets, rejected ranges and restarts included: all replay in the canonical
-order (by time, peer and number), and the filters are deterministic. That ends when one of them has to leave ranges out
+order (by time, peer and number), and the filters are deterministic. Equality ends when a peer has to leave ranges out
 (:meth:`SharedRanges.thin_out`).
 
-*Time.* Between ranges the set grows: a target with greatest speed v is predicted by v Δt. The clocks of any two peers
-differ by at most ``clock_bound_s``. Take one peer's clock as the reference. A range that another peer stamped t was
-measured within that bound of the reference's t, when the target was at most v · clock_bound from where it was at t. So
-the bound of every range is widened by v · clock_bound, once, and the set at time t contains the target at t *by any
-peer's clock*. Growing each prediction by v (Δt + clock_bound) instead would be right as well, but would add up over the
-ranges.
+*Time.* Between ranges the set grows: it is enlarged by v Δt, where v is the greatest speed of the target. The clocks of
+any two peers differ by at most ``clock_bound_s``. Take one peer's clock as the reference. Suppose that another peer
+stamps a range with t. By the reference clock, the range was measured within that bound of t. So the target was at most
+v · clock_bound from its position at t. So the bound of every range is widened by v · clock_bound, once, and the set at
+time t contains the target at t *by any peer's clock*. Growing each prediction by v (Δt + clock_bound) instead would be
+right as well, but would add up over the ranges.
 
-*Memory.* The *base* is the set that the ranges before the log leave. A range is *folded* (applied to the base and
-dropped from the log) once no earlier range can come and every roster member has it, or once a stated horizon has
-passed. A range that arrives after later ones were folded is dropped and counted. The set is then larger but still
-contains the target, and the sets of the peers may then differ. A count for every name that ever measured stays for
-ever, some dozen bytes for each start of a peer.
+*Memory.* An old range is *folded*: it is applied to a stored set, the *base*, and dropped from the log. That happens
+once no earlier range can come and every peer of the team has the range. It also happens once the range is older than a
+stated horizon. A range that arrives after later ones were folded is dropped and counted. The set is then larger but
+still contains the target, and the sets of the peers may then differ. The log never drops its counter of a peer's
+ranges. That costs some dozen bytes for each start of a peer.
 
-*Long absence.* A peer that lacks ranges which the others no longer hold goes on from their base. If two peers each lack
-ranges that the other has folded, they go on from the base with more ranges; what only the other one had folded is lost,
-which leaves the set larger.
+*Long absence.* A peer that lacks ranges which the others no longer hold continues from their base. If two peers each
+lack ranges that the other has folded, both continue from the base with more ranges. The ranges that are only in the
+other base are lost, so the set is larger.
 
-This module has no clock and sends no messages. The team protocol carries ``digest`` and ``delta``.
+This module has no clock and sends no messages. The team protocol carries each peer's *digest*, a summary of its log,
+and the *delta*, the ranges that a digest shows to be missing.
 """
 
 from __future__ import annotations
@@ -40,15 +41,15 @@ from estimation.measurements.log_summaries import Digest, LogBase, misses, rank
 from estimation.measurements.range_log import BadRecord, KnownRanges, RangeKey, RangeLog, TimedRange, after_time
 
 _FINGERPRINTS = 1 << 48
-"""Number of possible fingerprints; every JSON reader holds them exactly."""
+"""Number of possible fingerprints; every JSON reader represents integers of this size exactly."""
 
 _TAIL_S = 10.0
-"""Folded ranges are kept for this time, because another peer's base may end this much earlier."""
+"""Folded ranges are kept for this time, because this peer may adopt a base that ends up to this much earlier."""
 
 _MARK_EVERY = 16
 """Number of ranges between two *marks*, which are copies of the set.
 
-A late range is replayed from the mark before it.
+If a range arrives out of order, the replay restarts at the last mark before that range.
 """
 
 _MOST_MARKS = 16
@@ -69,12 +70,12 @@ StateT = TypeVar("StateT", bound=Replayed)
 
 
 def measure(state: Replayed, record: TimedRange, bound_m: float | tuple[float, float]) -> None:
-    """Apply a range to a set. The bound already allows for the difference between clocks."""
+    """Apply a range to a set. The bound already includes a margin for the difference between clocks."""
     state.measure(record.anchor, record.range_m, bound_m)
 
 
 class SharedRanges(Generic[StateT]):
-    """One peer's copy of the team's ranges, and the set that they leave.
+    """One peer's copy of the team's ranges, and the set of positions that agree with them.
 
     Args:
         peer: this peer's name.
@@ -184,7 +185,8 @@ class SharedRanges(Generic[StateT]):
         Args:
             records: the ranges.
             now_s: this peer's time, seconds. Ranges stamped later than any clock can show by now are ignored, and do
-                not count as received: one such range, once folded, would make all later ones late.
+                not count as received: if such a range were folded, all ranges that arrive afterwards would be dropped
+                as late.
         """
         new = 0
         for record in records:
@@ -210,7 +212,7 @@ class SharedRanges(Generic[StateT]):
         return self._log.missing_in(digest.heard)
 
     def note(self, digest: Digest) -> None:
-        """Remember another peer's digest. Digests older than its last one, and those of strangers, have no effect."""
+        """Remember another peer's digest, unless a newer one is known or the peer is not in the roster."""
         if digest.peer not in self._roster:
             return
         known = self._digests.get(digest.peer)
@@ -228,7 +230,8 @@ class SharedRanges(Generic[StateT]):
         digests = [own, *(self._digests.get(peer) for peer in self._roster if peer != self._peer)]
         given_up = count = len(self._log.before_time(now_s - self._horizon))
 
-        # Before the horizon, fold only the ranges that every peer has and that no further range can precede.
+        # A range that is younger than the horizon is folded only if every peer has it, and no earlier range can still
+        # come.
         received = [digest for digest in digests if digest is not None]
         if len(received) == len(self._roster) and all(self._has_all_of(digest) for digest in received):
             complete = self._log.before_time(min(now_s - keep_s, *(digest.clock_s for digest in received)))
@@ -277,7 +280,7 @@ class SharedRanges(Generic[StateT]):
         return not left or left[0].time_s >= time_s
 
     def thin_out(self) -> None:
-        """Leave the ranges that wait for replay out of this peer's set for good, except the newest of each peer.
+        """Permanently exclude from this peer's set the ranges that wait for replay, except the newest of each peer.
 
         This is for a peer that is short of processor time. The set becomes larger, but still contains the target. The
         log keeps the ranges for the others, whose sets may then be smaller than this one.
@@ -306,7 +309,7 @@ class SharedRanges(Generic[StateT]):
         return LogBase(key, state, self._settled(), self._fingerprint)
 
     def _settled(self) -> dict[str, KnownRanges]:
-        """For each peer, the summary of its ranges before the first that the log still holds. O(n)."""
+        """For each peer, the summary of its old ranges: those before its first range that is still in the log. O(n)."""
         first: dict[str, int] = {}
         for record in self._log:
             if record.number < first.get(record.peer, math.inf):
@@ -317,9 +320,11 @@ class SharedRanges(Generic[StateT]):
     def adopt(self, base: LogBase[StateT]) -> bool:
         """Continue from another peer's base if it includes a range that this peer lacks. Return whether it does so.
 
-        The log after that base stays. This peer keeps its own base if that one includes ranges that the other lacks,
-        and more of them. Ranges up to the end of the adopted base that it does not include are dropped, and those that
-        were in the log count as late.
+        This peer keeps its own base if two conditions hold: the own base has a range that the other base lacks, and the
+        own base ranks at least as high (:func:`~estimation.measurements.log_summaries.rank`).
+
+        If the other base is adopted, the ranges after its end stay in the log, and all earlier ranges are dropped. A
+        dropped range of the log counts as late if the adopted base does not include it.
         """
         if not self._lacks(base.heard):
             return False
@@ -382,7 +387,7 @@ class SharedRanges(Generic[StateT]):
                 key = self._step(key, state, record)
 
         for record in records[:given_up]:
-            # A peer's times rise with its numbers: what is missing before this one would be late as well.
+            # A peer's times rise with its numbers: a missing range with a lower number would arrive too late.
             self._log.skip_below(record.peer, record.number)
 
         self._base = end, state
@@ -403,7 +408,7 @@ class SharedRanges(Generic[StateT]):
             self._now = last, deepcopy(state)
 
     def _mark(self, key: RangeKey, state: StateT) -> None:
-        """Keep a copy of the state to replay from. Old copies are thinned out, as few ranges come that late."""
+        """Keep a copy of the state to replay from. Old copies are thinned out, as few ranges arrive very late."""
         self._marks.append((key, deepcopy(state)))
         if len(self._marks) > _MOST_MARKS:
             del self._marks[: _MOST_MARKS // 2 : 2]

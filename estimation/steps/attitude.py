@@ -5,13 +5,16 @@ after the last, does
 
     gravity ← g + Δt / (UP_S + Δt) · (force − g),  where g is gravity turned back by rate · Δt,
 
-and ``up`` is the unit vector of gravity. At first, the time since the first reading replaces ``UP_S``. The *grip* is
-the usual vertical in the sensor's axes, about which a leg or an arm swings the sensor. It changes when the person holds
-or stows the sensor differently.
+and ``up`` is the unit vector of gravity. At first, the time since the first reading replaces ``UP_S``. A leg or an arm
+swings the sensor about a usual attitude. The *grip* is the vertical of that attitude, in the sensor's axes. The grip
+changes when the person holds or stows the sensor differently.
 
-The turn is the twist that remains of the sensor's rotation without its swing away from the grip. For unit vectors
-``up`` and ``grip``, its rate is ``rate · (up + grip) / (1 + up · grip)``. The plain ``rate · up`` would drift with each
-swing that is not flat, by the solid angle that the swing encloses.
+Three running means smooth the vertical. The *mean* vertical follows ``up``, the *steady* vertical follows the mean one,
+and the *lagging* vertical follows the steady one.
+
+The sensor's rotation is split into a swing away from the grip and a twist. The twist is the turn of the person. For
+unit vectors ``up`` and ``grip``, its rate is ``rate · (up + grip) / (1 + up · grip)``. The plain ``rate · up`` would
+drift with each swing that is not flat, by the solid angle that the swing encloses.
 """
 
 from __future__ import annotations
@@ -25,7 +28,7 @@ UP_S: Final = 1.5
 """Time constant with which the accelerometer corrects the vertical."""
 
 MEAN_S: Final = 0.4
-"""Time constant of the mean vertical, which keeps less than half of a swing."""
+"""Time constant of the mean and of the steady vertical. Each stage more than halves the amplitude of a swing."""
 
 LAGS_S: Final = 1.0
 """Time constant of the lagging vertical, which is a running mean of the steady vertical."""
@@ -35,13 +38,13 @@ TILTING_COS: Final = math.cos(math.radians(10.0))
 TILTED_COS: Final = math.cos(math.radians(40.0))
 """The sensor is tilted away from its grip while the cosine between mean vertical and grip is below this."""
 TILTED_S: Final = 0.6
-"""The grip has changed if the sensor stays tilted away from it for this time."""
+"""The grip has changed if the sensor stays tilted away from the old grip for this time."""
 
 SETTLES_S: Final = 2.0
 """A new grip is the mean of the vertical over this time."""
 
 UPRIGHT_SIN: Final = math.sin(math.radians(60.0))
-"""Sine of the greatest elevation at which an axis has a useful compass bearing."""
+"""Sine of the greatest angle between the y axis and the horizontal at which the compass bearing is useful."""
 
 
 class Attitude:
@@ -52,7 +55,7 @@ class Attitude:
         self._turning_rad_s = turning_rad_s
         self._up = self._mean = self._grip = _unit(force_m_s2)
         self._steady = self._lagging = self._up
-        """The steady vertical is a running mean of the mean vertical, and keeps a seventh of a swing.
+        """The steady vertical is a running mean of the mean vertical, and swings a seventh as far as ``up``.
 
         The lagging vertical is a running mean of the steady one.
         """
@@ -63,12 +66,12 @@ class Attitude:
 
     @property
     def is_upright(self) -> bool:
-        """Whether the y axis is near the vertical, at present or usually."""
+        """Whether the y axis is near the present vertical, or near the grip."""
         return max(abs(self._up[1]), abs(self._grip[1])) > UPRIGHT_SIN
 
     @property
     def is_tilting(self) -> bool:
-        """Whether the vertical is moving away in the sensor's axes, and does not only swing."""
+        """Whether the sensor's tilt is changing steadily, and not only swinging back and forth."""
         return _dot(_unit(self._steady), _unit(self._lagging)) < TILTING_COS
 
     def advance(self, lasts_s: float, force_m_s2: Vector, turning_rad_s: Vector) -> float:

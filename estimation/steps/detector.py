@@ -22,16 +22,20 @@ MOST_RAD_S: Final = 35.0
 """A greater turn rate is faulty: 2000 degrees a second is the widest range of common gyroscopes."""
 
 LEAST_M_S2: Final = 4.0
-"""Forces that stay below this lack gravity, or have another unit. They must not be taken for a standing person."""
+"""Forces that stay below this lack gravity, or have another unit. They must not be mistaken for a standing person."""
 
 MIRRORED_RAD2: Final = 0.5
-"""The gyroscope's turns count as mirrored when their agreement with the compass falls to minus this."""
+"""The gyroscope's turns count as mirrored when the *agreement* is at most −``MIRRORED_RAD2``.
+
+The agreement is a sum over steps. It rises when gyroscope and compass turn the same way, and falls when they turn
+opposite ways.
+"""
 
 TRUSTED_RAD2: Final = 5.0
-"""Upper limit of the agreement between gyroscope and compass."""
+"""Upper limit of the agreement between gyroscope and compass, so that contrary turns can still outweigh it."""
 
 MOST_TURN_RAD: Final = 0.7
-"""Greatest turn with which one step counts in the agreement between gyroscope and compass."""
+"""The turn of one step is clipped to this angle before it counts in the agreement between gyroscope and compass."""
 
 
 class StepDetector:
@@ -44,22 +48,26 @@ class StepDetector:
     pace. So the jolts of stowing a phone are mostly left out.
 
     An accelerometer with the opposite sign gives the same steps with mirrored turns. Only a compass can reveal that.
-    With one, the detector corrects the turns after a few sharp corners, and marks that step as regripped.
+    With a compass, the detector corrects the turns after a few sharp corners. It sets ``is_regripped`` in the step at
+    which it does so.
     """
 
     def __init__(self) -> None:
         self._span: _Span | None = None
         self._after_gap: MotionReading | None = None
-        """The first reading after a gap. It begins a span only if another follows, so one wrong time does no harm."""
+        """The first reading after a gap.
+
+        It begins a span only if a second reading follows soon. So a single wrong time stamp does no harm.
+        """
         self._read_s = -math.inf
         self._heading = _Heading()
 
     def feed(self, readings: Iterable[MotionReading]) -> list[Strides]:
         """The steps that some further readings confirm: one item for each span without a gap, the oldest first.
 
-        Times are those of the readings' clock. Each step lies within its span. Without a gap, a span begins where that
-        of the last call has ended. A reading is dropped if it is not later than the last one, if it is not finite, or
-        if it is beyond any sensor's range. Nothing is raised.
+        Times are those of the readings' clock. Each step lies within its span. Without a gap, a span begins at the end
+        of the span that the last call returned. A reading is dropped if it is not later than the last one, if it is not
+        finite, or if it is beyond any sensor's range. Nothing is raised.
         """
         found: list[Strides] = []
         for reading in readings:
@@ -130,11 +138,14 @@ class _Span:
         self._attitude = Attitude(first.force_m_s2, first.turning_rad_s)
         self._heading = heading
         self._read_s = self._since_s = self._until_s = first.time_s
-        """The time of the last reading, and both ends of the interval whose steps are final but not reported."""
+        """Three times: that of the last reading, and the start and end of the next report.
+
+        The steps between that start and end can no longer change.
+        """
         self._steps: list[Step] = []
         self._at_peak = self._last = Step(first.time_s, 0.0, heading.turned_rad)
         self._regrips = 0
-        """The number of changes of the grip up to the last peak."""
+        """How often the person has changed the way they carry the sensor, up to the last peak."""
 
     def advance(self, reading: MotionReading) -> bool:
         """Take the next reading. Return False if the readings do not show gravity."""
@@ -157,7 +168,7 @@ class _Span:
         return True
 
     def report(self) -> list[Strides]:
-        """The steps that are final since the last report: one item, or none if no further time is final."""
+        """The steps that have become final since the last report, as one item. Empty if the item would span no time."""
         strides = Strides(self._since_s, self._until_s, tuple(self._steps))
         self._since_s = self._until_s
         self._steps = []

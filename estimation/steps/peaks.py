@@ -25,13 +25,16 @@ PEAK_M_S2: Final = 0.3
 """Least height of a step's peak above the level."""
 
 REBOUND: Final = 0.3
-"""Least height of a peak, as a share of the preceding valley's depth. The filter rebounds by less when a walk ends."""
+"""Least height of a peak, as a share of the preceding valley's depth.
+
+When a walk ends, the filtered signal overshoots once. That false peak is lower than this share.
+"""
 
 APART_S: Final = 0.3
 """The shortest time between two steps."""
 
 CONFIRMS_S: Final = 0.15
-"""A peak is a step when the force has fallen below its level, or has not been higher for this time."""
+"""A peak counts as a step once no higher value has come for this time, or once the force falls below the level."""
 
 USUAL_M: Final = 0.7
 """The mean length of a step."""
@@ -43,7 +46,7 @@ LONGEST_M: Final = 0.85
 
 
 class StepPeaks:
-    """Finds the peaks in the magnitudes of the force, within a span without a gap that begins with ``first_m_s2``."""
+    """Finds the peaks of the force's magnitude in readings without a gap. ``first_m_s2`` is the first magnitude."""
 
     def __init__(self, first_m_s2: float) -> None:
         self._rough_m_s2 = self._smooth_m_s2 = self.level_m_s2 = first_m_s2

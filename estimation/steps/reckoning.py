@@ -1,7 +1,7 @@
 """Dead reckoning: adds steps up to a path in the sensor's own frame.
 
-That frame begins at the first reading. With a compass its y axis points north, and else its direction is unknown. A
-*mark* is a point of the path. It holds totals since the start, so any two marks tell what has happened between them,
+That frame begins at the first reading. With a compass its y axis points north, and otherwise its direction is unknown.
+A *mark* is a point of the path. It holds totals since the start, so any two marks tell what has happened between them,
 even if the marks in between are missing.
 
 Each step moves the position by its length, in the direction ``turned_rad + north``. The n-th step with a compass
@@ -24,19 +24,25 @@ STEP_S: Final = 0.6
 """Assumed duration of the first step after a rest."""
 
 RESTS_S: Final = 1.0
-"""A person who has made no step for this long stands."""
+"""A person counts as resting after this time without a step."""
 
 MARKED_S: Final = 0.25
-"""A standing person gets a mark at this interval. It lies this far in the past, as a step may have begun since."""
+"""Interval between the marks of a standing person.
+
+Each such mark is also dated back by this time, because a step may have begun since.
+"""
 
 COMPASS_STEPS: Final = 40
-"""The compass corrects the gyroscope over this many steps, because steel disturbs it for some metres at a time."""
+"""Number of steps over which compass readings are averaged. Steel disturbs a compass for some metres at a time."""
 
 COMPASS_RAD: Final = 0.5
-"""Greatest difference from the present heading with which a compass reading counts, except for the first."""
+"""The difference between a compass reading and the present heading is clipped to this angle.
+
+The first reading is not clipped.
+"""
 
 PACE_M_S: Final = 0.7
-"""When a path is thinned, a second without readings counts as this many metres."""
+"""Weight of ``dark_s`` in :func:`thin_marks`: a second without readings counts as this many metres of error."""
 
 
 class Mark(NamedTuple):
@@ -60,7 +66,7 @@ class DeadReckoning:
         self._north_rad = 0.0
         """The angle that turns a heading by the gyroscope into a heading by the compass."""
         self._compassed = 0
-        """The number of compass readings that ``_north_rad`` rests on."""
+        """The number of compass readings that ``_north_rad`` was computed from."""
         self._stepped_s = -math.inf
         self.count = 0
         """The number of steps so far."""
@@ -126,7 +132,8 @@ class DeadReckoning:
 def thin_marks(marks: Sequence[Mark], most: int, within_m: float) -> list[Mark]:
     """A few of the marks, the first and last included, whose path passes within ``within_m`` of all marks.
 
-    The mark that is farthest off is added first, until there are ``most``. O(n ``most``) for n marks.
+    Marks are added one by one, always the mark that is farthest from the path so far. No more than ``most`` marks are
+    kept, even if the path then misses some marks by more. O(n ``most``) for n marks.
     """
     if len(marks) <= 2:
         return [*marks]

@@ -1,8 +1,8 @@
 """Tells steps from the jolts of a hand that stows a phone, or takes it out.
 
 Both give peaks of force. While the sensor keeps its tilt, each peak is a step. While the tilt changes, a peak is a step
-if the person was walking already, or if it belongs to a run of evenly spaced peaks. It is held back until the next
-peaks decide that, so a person who sets off while stowing the phone keeps their steps.
+if the person was walking already, or if it belongs to a run of evenly spaced peaks. Such a peak is held back until the
+next peaks decide the question. So no steps are lost if a person starts to walk while stowing the phone.
 """
 
 from __future__ import annotations
@@ -27,16 +27,16 @@ RESTS_S: Final = 1.2
 
 
 class Rhythm:
-    """Decides which peaks are steps, within a span without a gap. Each peak is given as the step that it would be."""
+    """Decides which peaks are steps, within a span without a gap. Each peak is passed as a candidate ``Step``."""
 
     def __init__(self) -> None:
         self._held: list[Step] = []
-        """The latest peaks, if they are in doubt. They are evenly spaced."""
+        """The latest peaks that are not yet accepted as steps. They are evenly spaced."""
         self._peak_s = -math.inf
         self._walked = 0
         """The number of steps since the last rest or dropped peak."""
         self._owes_regrip = False
-        """Whether a dropped peak has marked a change of the grip, which the next step has to report."""
+        """Whether a dropped peak had ``is_regripped`` set. The next step then carries that flag instead."""
 
     @property
     def held_s(self) -> float:

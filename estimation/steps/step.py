@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final, NamedTuple
 
 GAP_S: Final = 0.5
-"""A longer time between two readings is a *gap*. A shorter time hides no more than one step."""
+"""More than this time between two readings is a *gap*. In a shorter pause, at most one step can be missed."""
 
 
 class MotionReading(NamedTuple):
@@ -26,7 +26,7 @@ class Step(NamedTuple):
 
     time_s: float
     length_m: float
-    """How long such a step is for an average person on a level floor."""
+    """The estimated length of the step, for an average person on a level floor."""
     turned_rad: float
     """How far the sensor has turned about the vertical since its first reading, counter-clockwise."""
     compass_rad: float | None = None
