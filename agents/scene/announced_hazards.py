@@ -5,11 +5,11 @@ although a hazard would stop the robot (:mod:`agents.scene.hazards`).
 
 In sight, the person starts at the announced velocity, and may turn round as quickly as people can. Out of sight, they
 come round the corners that hide them. A person who is lost in a radio shadow may be anywhere that they can have walked
-to. A robot there may creep, but not into where they last stood. Robots elsewhere drive on.
+to. A robot in that area may creep, but not into the position at which the person last stood. Robots elsewhere drive on.
 
 The followed agent may itself be a robot, which also falls silent when its pose updates stop. If no radio shadow
-explains the silence, no robot creeps. Otherwise robots crawl at the corners where it was last heard, because it may
-come back there.
+explains the silence, no robot creeps. If a shadow explains it, robots crawl at the corners where the agent was last
+heard, because the agent may come back there.
 """
 
 from __future__ import annotations
@@ -37,10 +37,10 @@ SAME_M: Final = 0.35
 """A body in a scan within this distance of the announced position is the person. Anybody else's centre is farther."""
 
 SWEPT_S: Final = 0.05
-"""Typical time by which the hits on a body are older than their scan."""
+"""Typical time by which the scan points on a body are older than the time of their scan."""
 
 LEFT_BY_M: Final = 2.0
-"""An agent that has fallen silent has left by a corner within this distance of its last position."""
+"""A silent agent is assumed to have gone round a corner within this distance of its last position."""
 
 _RING: Final = np.column_stack([f(np.linspace(0.0, math.tau, 24, endpoint=False)) for f in (np.cos, np.sin)])
 """(24, 2): points on the unit circle."""
@@ -121,7 +121,10 @@ class AnnouncedHazards(HazardFinder):
         return self._body
 
     def _has_failed(self, near: Vicinity, body: Body, now_s: float) -> bool:
-        """Whether an agent that is a robot has lately fallen silent nearby, with nowhere to hide from this robot."""
+        """Whether the followed agent is a robot that seems to have failed.
+
+        That is so if it has lately fallen silent nearby, and all positions that it can have reached are in sight.
+        """
         if not self._person.is_robot or (latest := self._source.latest) is None or now_s > latest[1] + FAILED_S:
             return False
 
@@ -136,7 +139,7 @@ class AnnouncedHazards(HazardFinder):
         return self._verdict[1]
 
     def _can_have_come(self, near: Vicinity, body: Body, now_s: float) -> bool:
-        """Whether a person who is unheard can touch the robot before it stands."""
+        """Whether a silent person can reach the robot before the robot has stopped."""
         if (latest := self._source.latest) is None:
             return True
         reach_m = self._reach_m(body, now_s - latest[1])
@@ -151,7 +154,7 @@ class AnnouncedHazards(HazardFinder):
         return anywhere, self._walking(np.array([latest[0]]), 0.0, away_m_s=0.0)
 
     def _coming_back(self, near: Vicinity, body: Body, now_s: float) -> tuple[Hazard, ...]:
-        """The hazard of an agent that is a robot, and may return round the corner behind which it fell silent."""
+        """The hazard of a followed robot that fell silent behind a corner, and may come back round that corner."""
         if not self._person.is_robot or (latest := self._source.latest) is None or now_s < latest[1] + GONE_S:
             return ()
         corners = near.blind_corners(self._reach_m(body, self._period_s))

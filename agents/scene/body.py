@@ -28,33 +28,37 @@ SWEEPS: Final = 2.0
 """A scanner needs this many sweeps to show that somebody moves."""
 
 KEEPS_PATH_S: Final = 0.6
-"""A robot whose driver takes paths reserves its area for this much more driving time, so that the driver can keep each
-path for a while."""
+"""If a robot's driver takes paths, the robot reserves extra area for this much driving time. The driver can then keep
+each path for a while."""
 
 PATH_SLACK_M: Final = 0.02
-"""Paths may come this much nearer to walls than routes do, or no path would be found through the narrowest door."""
+"""A path for the driver may come this much nearer to walls than the planned route does. Otherwise no path would fit
+through the narrowest door."""
 
 LEAST_SPARE_M: Final = 0.03
 """Even a robot without errors of pose or tracking reserves this much more than its radius."""
 
 CORNERING_SHARE: Final = 0.6
-"""A body that brakes badly may slide. Its turns use at most this share of the grip that its braking has shown."""
+"""A body that brakes badly may slide. Its sideways acceleration is limited to this share of its measured
+deceleration."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SteeredBody(Body):
-    """A body with the further values that its pilot and its scanner need. Distances are metres from its centre."""
+    """A body with extra values for the local planner and the scanner. Distances are metres from its centre."""
 
     tracking_m: float
-    """Greatest distance from a path that it follows."""
+    """Greatest distance between the robot and the path that it follows."""
     clear_m: float
     """The distance from walls that routes keep."""
     door_m: float
-    """The distance from walls that the robot's centre keeps at a crawl in a door; ``wall_m`` without a door margin."""
+    """The distance from walls that the robot's centre keeps while it crawls through a door. It equals ``wall_m`` if the
+    robot has no smaller margin for doors."""
     unsure_s: float = 0.0
-    """By how much sooner or later than usual its driver may obey a velocity. A built-in body is always on time."""
+    """The driver may obey a velocity this much sooner or later than usual. It is 0 for a robot that Sightline simulates
+    itself."""
     may_lag: bool = False
-    """Whether its poses may answer its velocities later than stated, since they come from a driver."""
+    """Whether the poses come from a driver, and so may show a commanded velocity later than stated."""
 
     @classmethod
     def of(
@@ -136,9 +140,9 @@ class SteeredBody(Body):
         return replace(body, dynamics=dynamics, backs_m_s=0.0 if scanner.sees_behind else min(reverse_m_s, UNSEEN_M_S))
 
     def sighted_m_s(self, reach_m: float, scan_hz: float) -> float:
-        """The greatest speed at which the robot stops before it meets a passer-by who appears at a scanner's reach.
+        """The greatest speed from which the robot stops in time for a passer-by who appears at the scanner's reach.
 
-        The result is the speed v that solves the following, but at least a crawl::
+        The result is max(v, CRAWL_M_S), where v solves::
 
             (v + w) unaware_s + (v / 2 + w) v / brake_m_s2 = reach_m - clear_m
 
@@ -152,7 +156,7 @@ class SteeredBody(Body):
 
     @property
     def keeps_s(self) -> float:
-        """The time for which its driver should be able to go on without a new path; 0 if it takes none."""
+        """The time for which the driver should be able to go on without a new path; 0 unless it takes paths."""
         return KEEPS_PATH_S if self.takes == "paths" else 0.0
 
     def braking_at(self, brake_m_s2: float) -> SteeredBody:

@@ -18,10 +18,10 @@ from planning.space import Space
 from protocol.messages import Point
 
 WATCHED_S: Final = 2.0
-"""Each pose is compared with the poses of this time before it."""
+"""Each pose is compared with the earlier poses that are at most this much older."""
 
 POSE_ERROR_FACTOR = 1.5
-"""Two poses may be farther apart than the body has moved, by this multiple of the pose error."""
+"""The distance between two poses may exceed the body's true travel by this multiple of the pose error."""
 
 ROUNDING_M = 0.03
 """Further tolerance on the distance between two poses."""
@@ -30,10 +30,11 @@ IN_A_ROW: Final = 2
 """Number of poses in a row that have to be too far ahead before a slide is assumed."""
 
 SLIDES_S: Final = 0.5
-"""Motion later than this after the body should stand is taken for a push, not a slide."""
+"""A slide ends at most this long after the body should have stopped. Later motion counts as a push."""
 
 BRAKING_SHARES: Final = 0.93 ** np.arange(1, 45)
-"""The shares of the present deceleration that are tried. A move that even the least does not explain was a push."""
+"""The shares of the present deceleration that are tried. If even the smallest share does not explain a move, the body
+was pushed."""
 
 
 class _Seen(NamedTuple):
@@ -57,7 +58,7 @@ class BrakeCheck:
 
     Args:
         log: has the commands, and the body as it is believed now.
-        space: of the positions.
+        space: the floor or the building in which the positions lie.
     """
 
     def __init__(self, log: CommandLog, space: Space) -> None:
@@ -86,7 +87,7 @@ class BrakeCheck:
             allowed_m = seen[-1].allowed_m + log.farthest_m(seen[-1].time_s, now_s)
         x, y = position
         overrun_m = max((math.hypot(x - u, y - v) + then_m for _, (u, v), then_m in seen), default=0.0) - allowed_m
-        if overrun_m > body.top_m_s * WATCHED_S:  # it has crossed a gate
+        if overrun_m > body.top_m_s * WATCHED_S:  # the robot has entered or left stairs
             overrun_m = max(self._apart_m(one.position, position) + one.allowed_m for one in seen) - allowed_m
         seen.append(_Seen(now_s, position, allowed_m))
 
@@ -99,7 +100,7 @@ class BrakeCheck:
         return None if self._slide is None else self._explain(self._slide, position, now_s)
 
     def _explain(self, slide: _Slide, position: Point, now_s: float) -> float | None:
-        """The greatest deceleration that explains a slide until now; None if none does.
+        """The greatest deceleration that explains the slide so far; None if no deceleration explains it.
 
         The first few centimetres of a slide are mostly noise, and make the brakes seem weaker than they are. So a slide
         is followed to its end, unless the robot is told to drive on.

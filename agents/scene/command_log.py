@@ -14,7 +14,7 @@ STEP_S: Final = 0.05
 """Greatest time step with which the motion of the wheels is integrated."""
 
 KEPT_S: Final = 2.5
-"""A command is remembered for this long after the body should stand."""
+"""A command is remembered for this long after the body should have stopped from it."""
 
 RECKONED_S: Final = 1.0
 """The body's motion is remembered for this long."""
@@ -72,13 +72,13 @@ class CommandLog:
             told.popleft()
 
     def rest_of_command(self, time_s: float) -> tuple[float, float, float]:
-        """The speed and the turning rate of the last command, and for how long that is obeyed after a time."""
+        """The speed and the turning rate of the last command, and its remaining duration at ``time_s``."""
         if not self._told or time_s >= (last := self._told[-1]).until_s:
             return 0.0, 0.0, 0.0
         return last.speed_m_s, last.turning_rad_s, last.until_s - time_s
 
     def turnings_rad_s(self, since_s: float) -> float:
-        """The spread (greatest less least) of the turning rates commanded since a time, with zero included."""
+        """The spread (maximum - minimum) of the turning rates commanded since a time, with zero included."""
         rates_rad_s = [0.0, *(one.turning_rad_s for one in self._told if one.until_s > since_s)]
         return max(rates_rad_s) - min(rates_rad_s)
 
@@ -109,7 +109,7 @@ class CommandLog:
         return self.undelayed(from_s - self.body.usual_s, until_s - self.body.usual_s)[0]
 
     def undelayed(self, from_s: float, until_s: float) -> tuple[float, float]:
-        """The travel (m) and the turn (rad) between two recent times of a body on wheels that obeys at once."""
+        """The travel (m) and the turn (rad) between two recent times, if a body on wheels obeys without delay."""
         self._live(until_s)
         driven_m = turned_rad = 0.0
         for end_s, for_s, speed_m_s, turning_rad_s in self._steps:

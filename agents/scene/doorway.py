@@ -20,7 +20,7 @@ from planning.world.door_radii import OUTLINE_M
 from protocol.messages import Point
 
 AHEAD_M: Final = 1.4
-"""A robot measures a door whose middle is within this distance: before it reaches the tip of an open leaf."""
+"""A robot measures a door whose middle is within this distance. So it measures before it reaches an open door leaf."""
 
 JAMB_DEPTH_M = 0.4
 """The jambs reach this far in front of and behind the narrowest line of the door."""
@@ -32,25 +32,25 @@ JAMB_HITS: Final = 3
 """Number of hits whose mean locates a jamb. The hits nearest to the middle of the opening are taken."""
 
 WIDTH_WEIGHT: Final = 4.0
-"""Among several openings, a robot takes the one with the least distance plus this multiple of its width."""
+"""Among several openings, a robot takes the opening with the least value of distance + WIDTH_WEIGHT * width."""
 
 ROUNDING_M: Final = 0.005
 """Tolerance of the test that no other wall reaches into an opening."""
 
 MOST_SHIFT_M = 0.1
-"""Greatest sideways shift of a door from its position on the map that a robot follows."""
+"""The measured sideways shift of a door from its position on the map is limited to this distance."""
 
 SCAN_WEIGHT = 0.4
 """Weight of each new scan in the running mean of a door's shift and width."""
 
 SCATTER_M: Final = 0.09
-"""A door may seem this much narrower than it is, because noise has shifted its innermost hits the most."""
+"""A door may seem this much narrower than it is, because the innermost hits tend to have the largest errors."""
 
 LEAF_M = 1.1
 """An open leaf reaches this far from its door."""
 
 LEAF_BESIDE_M = 0.12
-"""An open leaf stands within this distance of the line through a jamb, square to the door."""
+"""An open leaf stands at a jamb, at right angles to the opening. Its hits lie within this distance of that line."""
 
 IN_DOOR_M: Final = 0.2
 """A robot within this distance of a door's narrowest line has to drive out, however narrow the door seems."""
@@ -66,7 +66,7 @@ class DoorOpening(NamedTuple):
     width_m: float
 
     def measure(self, hits: Floats, *, is_inside: bool = False) -> tuple[float, float] | None:
-        """The shift of the opening along :attr:`across` and its width, by some hits (n, 2); None without both jambs.
+        """The opening's shift along :attr:`across` and its width, from hits (n, 2); None unless they show both jambs.
 
         A robot that ``is_inside`` the door may have one jamb behind its scanner. The width is then that of the map.
         """
@@ -108,8 +108,9 @@ class DoorWatch:
         """Measure the nearest door in the hits (h, 2) of a scan from ``origin``.
 
         Returns:
-            The walls (w, 5) with the jambs where the hits show them; how much nearer the robot may come to walls,
-            metres; and a disc (1, 5) that blocks the door if it is too narrow, else no disc.
+            Three values. The first is the walls (w, 5), with the jambs moved to where the hits show them. The second is
+            how much nearer the robot may come to walls, in metres. The third is a disc (1, 5) that blocks the door if
+            the door is too narrow, and is empty otherwise.
         """
         needed_m = 2.0 * body.box.side_m + 4.0 * (body.door_m - body.radius_m)
         has_margin = body.door_m < body.wall_m
@@ -144,9 +145,9 @@ def find_doorway(walls: Floats, position: Point, least_m: float, most_m: float) 
 
     Args:
         walls: (w, 5): closed rings of capsules without a radius, with the floor on their left.
-        position: of the robot.
+        position: the robot's position.
         least_m: the least width of a door.
-        most_m: its greatest width.
+        most_m: the greatest width of a door.
 
     Complexity: O(w), and O(k²) for the k walls nearby.
     """

@@ -1,8 +1,9 @@
 """Decides whether a person may be on the first steps of a flight of stairs that a robot wants to enter.
 
-Farther along the flight, the person has the right of way as in a corridor. The feasible set of a person who has walked
-on often still reaches the first steps. So a robot also believes the barometers, and its own radio once it sees these
-steps. A *gate* is the line across the first or the last step of a flight.
+Farther along the flight, the person has the right of way as in a corridor. The *feasible set* has all positions that
+agree with the measured ranges. It often still reaches the first steps after the person has walked on. So a robot also
+uses the barometers. It uses its own ranges too, once it sees these steps. A *gate* is the line across the first or the
+last step of a flight.
 """
 
 from __future__ import annotations
@@ -21,10 +22,10 @@ from planning.unfolding import Unfolding
 from protocol.messages import Point
 
 SLOWEST_M_S: Final = 0.3
-"""A person who has fallen silent is assumed to have left a flight after the time that it takes at this speed."""
+"""A silent person is assumed to walk along a flight at least at this speed, and then to leave the flight."""
 
 OVERRULES_M: Final = 1.0
-"""A range overrules the barometers if it is this much shorter than the distance to the last of the first steps."""
+"""A range overrules the barometers if it is this much shorter than the distance to the far end of the first steps."""
 
 
 def may_be_ranged_on(
@@ -35,15 +36,16 @@ def may_be_ranged_on(
     position: Point,
     own_m: Sequence[float] | None,
 ) -> bool:
-    """Whether a person who is only ranged may be on the first steps behind a gate.
+    """Whether a person may be on the first steps behind a gate, if the team has only ranges to them.
 
     Args:
-        building: in which all positions are; metres.
+        building: the building in which all positions lie, in metres.
         gate: the gate that the robot would pass.
         region: the feasible set; None before the first range.
         heights_m: the lowest and the highest elevation that the barometers allow.
-        position: of the robot.
-        own_m: the least distance that each of the robot's latest ranges allows; None if its silence proves nothing.
+        position: the robot's position.
+        own_m: the least distance that each of the robot's latest ranges allows. It is None if the robot has no such
+            range, and might get none even from a person in sight.
     """
     steps = gate.strip(gate.flight, 0.0, building.first_steps_m(gate))
     on_steps = shapely.get_coordinates(steps if region is None else shapely.intersection(region, steps))

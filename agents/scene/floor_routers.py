@@ -1,9 +1,9 @@
-"""Keeps a robot clear of the routers on the floor. They lie below its scanner, so it goes by their stated positions.
+"""Keeps a robot clear of the routers on the floor. They lie below its scanner, so it uses their stated positions.
 
 The position is exact if the scenario has placed the router, or a robot has dropped it. A router that a person has put
-down may lie at any wall near their estimated position, or at that position in a hall. A router's obstacle that would
-block a passage is made smaller or left out, because a robot that can never pass costs more contact than a router that
-it may touch.
+down may lie at any wall near their estimated position, or at that position in a hall. If a router's obstacle would
+block a passage, it is made smaller or left out. A blocked robot would lose more contact than the team risks when a
+robot touches a router.
 """
 
 from __future__ import annotations
@@ -26,10 +26,10 @@ ARM_M: Final = 1.0
 """A router lies within this distance of where the person stood when they put it down."""
 
 WIDEST_M: Final = 1.0
-"""In a hall, a robot allows for at most this error in a router's estimated position."""
+"""In a hall, the error of a router's estimated position is added to its radius, up to this value."""
 
 ROOM_M: Final = 0.05
-"""Clearance that a passage or a goal keeps in addition to what a route needs."""
+"""A passage or a goal beside a router needs this much more clearance than a route does."""
 
 _ANGLES_RAD: Final = np.linspace(0.0, math.tau, 16, endpoint=False)
 _SHIFTS: Final = np.vstack(

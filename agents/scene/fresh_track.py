@@ -1,4 +1,4 @@
-"""Remembers the floor that a robot has just driven over. A robot that is blind behind may back out along it."""
+"""Remembers the floor that a robot has just driven over. A robot that cannot see behind may back out there."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ ROLLS_S: Final = 0.5
 
 
 class FreshTrack:
-    """The last metre that one robot has driven forwards. Backing out uses it up. Metres in the map frame."""
+    """The last metre that one robot has driven forwards. Backing out shortens the track. Metres in the map frame."""
 
     def __init__(self) -> None:
         self._points: deque[tuple[Point, float]] = deque()
         """Positions with their times, the latest first."""
         self._drove_s = -math.inf
-        """When the robot last drove forwards, unless it has reversed since."""
+        """When the robot last drove forwards; -inf if it has reversed since."""
 
     def forget(self) -> None:
         """Begin anew. A robot without a pose may have been moved."""
@@ -62,7 +62,7 @@ def _cut(points: deque[tuple[Point, float]], position: Point) -> deque[tuple[Poi
     for row, (point, time_s) in enumerate(points):
         if (step_m := math.dist(position, point)) > left_m:
             x, y = (position + np.subtract(point, position) * left_m / step_m).tolist()
-            end = [((x, y), time_s)] if step_m < BACKS_M else []  # a longer step is a jump, or crosses a gate
+            end = [((x, y), time_s)] if step_m < BACKS_M else []  # a longer step is a jump, or enters stairs
             return deque([*points][:row] + end)
         position = point
         left_m = left_m - step_m

@@ -3,21 +3,23 @@
 The guard's limit ``person`` keeps the robot able to stop before such a person reaches it. This module has what
 :mod:`agents.scene.announced_hazards` and :mod:`agents.scene.ranged_hazards` share. Some hazards let a robot *creep*: it
 may drive on slowly, without the guarantee that it stops in time. Otherwise no robot could follow round a corner, or
-search. No guarantee rests on the particles of the person's track. They only decide at which corners to creep, and how
-slowly.
+search. The person's *track* is a particle filter of their position. No guarantee rests on its particles. They only
+decide at which corners to creep, and how slowly.
 
 At the default rate of ranges, a robot creeps past a corner at about these speeds:
 
 - 0.3 m/s where it expects a lost person. A robot with a scanner does so only within about 3 m of the expected position,
   and otherwise slows to 0.8 m/s.
-- 0.3 m/s where an agent that is a robot was last heard, from 3 s after that.
+- 0.3 m/s where the followed agent was last heard, if that agent is a robot and has been silent for 3 s.
 - 0.4 m/s where the person was last ranged, if it has no scanner (:mod:`agents.scene.last_place`).
-- 0.8 m/s at other corners that a lost person can have reached, if it has no scanner, or has lost them for over 20 s.
-- 0.3 m/s at each corner that the person can reach in time, while it ranges a worn tag within 6 m, unless its scanner
-  has just shown them walking away. Near stairs, these corners allow 0.8 m/s, except where it expects the person.
+- 0.8 m/s at other corners that a lost person can have reached. This applies if the robot has no scanner, or if the
+  person has been lost for over 20 s.
+- 0.3 m/s at each corner that the person can reach in time, while the robot ranges a worn tag within 6 m. This does not
+  apply if its scanner has just shown the person walking away. Near stairs, these corners allow 0.8 m/s, except where
+  the robot expects the person.
 
-After a mayday, a robot without a scanner that ranges a worn tag within 6 m keeps a body's length from each corner
-behind which the person may lie.
+After a mayday, the person may lie behind a corner. A robot without a scanner then keeps a body's length from each such
+corner, while it ranges a worn tag within 6 m.
 """
 
 from __future__ import annotations
@@ -41,27 +43,27 @@ from planning.guard.scene import Hazard
 from protocol.messages import Point
 
 PITCH_M: Final = 0.1
-"""Spacing of the points that stand for the outline of a region."""
+"""Spacing of the points that represent the outline of a region."""
 
 LOST_M: Final = 2.5
-"""A person counts as lost to a robot that does not see them if the region in which they may be is wider than this."""
+"""A person out of sight counts as lost if the region of their possible positions is wider than this."""
 
 CREEP_M: Final = 0.2
 """Distance that a creeping robot covers in one ranging period. Near a person who may have turned round, this distance
-includes the robot's stop."""
+includes the braking distance."""
 
 GONE_S: Final = 3.0
 """A person whom a robot has not seen for this long may stand right behind any corner."""
 
 SHADOW_M: Final = np.array([0.0, 0.15, 0.3, 0.5, 0.8, 1.2, 1.8])
-"""Distances from a corner to the points that stand for the edge of its shadow."""
+"""Distances from a corner to the points that represent the edge of its *shadow*: the area that the corner hides."""
 
 ASIDE_RATIO: Final = 1.4
-"""Distance of two extra hazard points to either side of a lying person's tag, relative to the tag's distance from the
-robot. They leave the robot only the path straight back."""
+"""A lying person gets an extra hazard point on each side of their tag, so that the robot can only drive straight back.
+Each point is this far from the tag, as a multiple of the distance between tag and robot."""
 
 AROUND: Final = PITCH_M * np.array([(1.0, 0.0), (0.0, 1.0), (-1.0, 0.0), (0.0, -1.0)])
-"""(4, 2): offsets from a robot to the points that stand for a person who may be on any side of it."""
+"""(4, 2): offsets of four points around a robot. They represent a person who may be on any side of the robot."""
 
 
 class PersonHazards(NamedTuple):
@@ -109,11 +111,11 @@ class HazardFinder(ABC):
 
     @abstractmethod
     def may_be_within(self, distance_m: float, near: Vicinity, now_s: float) -> bool:
-        """Whether the person may be within a distance of the robot; never if they have not been found."""
+        """Whether the person may be within a distance of the robot; False if they have never been located."""
 
     @abstractmethod
     def may_be_on(self, building: Building, gate: Gate, position: Point, now_s: float) -> bool:
-        """Whether the person may be on the first steps behind a gate, for a robot at a position in front of it."""
+        """Whether the person may be on the first steps behind a *gate*: the entrance of a flight of stairs."""
 
     def _reach_m(self, body: Body, age_s: float) -> float:
         """The distance beyond which a person, located ``age_s`` ago, cannot touch the robot before it has stopped."""
@@ -154,8 +156,8 @@ class HazardFinder(ABC):
     def _round_corners(self, near: Vicinity, hidden: Floats, reach_m: float, age_s: float) -> Hazard:
         """The hazard of a person who walks at the robot from any of some hidden positions (n, 2).
 
-        They come into sight on the edge of a corner's shadow. That is at the corner only for a robot that stays in
-        front of it.
+        The person comes into sight on the edge of a corner's shadow. The corner alone would be enough only if the robot
+        stayed in front of the corner.
         """
         corners = near.blind_corners(reach_m)
         arms = corners - near.position
@@ -166,9 +168,10 @@ class HazardFinder(ABC):
 
 
 def _lying(upright: Hazard, position: Point) -> Hazard:
-    """The hazard of a body that lies in any direction from where a person would stand, for a robot at a position.
+    """The hazard of a lying person, for a robot at a position. The body may point in any direction from ``upright``.
 
-    A robot that is within its reach already may only go straight away from the tag, since the legs may lie beside it.
+    If the robot is already within a body's length, the legs may lie beside it. It may then only drive straight away
+    from the tag.
     """
     places = upright.places
     touch_m = upright.touch_m + BODY_M

@@ -1,6 +1,6 @@
 """Finds the *last place*: where a person stood when their ranges ended. Their radio may have failed there.
 
-A radio that needs sight falls silent whenever the person walks round a corner, so that silence proves no failure
+A radio that needs sight falls silent whenever the person walks round a corner, so such a silence proves no failure
 (:mod:`agents.sensing.silent_radio`). But the radio may also have failed at that corner. A robot without a scanner
 therefore passes the last place only at a crawl, for as long as nobody ranges the person. That place has two parts:
 
@@ -28,13 +28,13 @@ from planning.guard.scene import NOWHERE
 from protocol.messages import Point
 
 SPACING_M: Final = 0.2
-"""The distance between two of the points that stand for the last place."""
+"""The distance between two of the points that represent the last place."""
 
 RIM_M: Final = 0.7
 """The width of the rim."""
 
 LOOKED_SHARE: Final = 0.5
-"""A robot has looked into the shadow when it has had this share of it in sight."""
+"""A robot has looked into the shadow once it has seen this share of the shadow at one time."""
 
 
 class LastPlace:
@@ -51,9 +51,9 @@ class LastPlace:
         self._ranged_s = -math.inf
         """The time of the team's last range."""
         self._anchors: tuple[Point, ...] = ()
-        """Where the radios stood that ranged the person last."""
+        """The positions of the radios that measured the last ranges to the person."""
         self._region: tuple[WalkedRegion, float] | None = None
-        """The feasible set at the first unanswered request of those radios, and its time."""
+        """The feasible set when the radios at ``_anchors`` first got no answer, and the time of that set."""
         self._parts: tuple[Floats, Floats] | None = None
         """The shadow (s, 2) and the rim (r, 2) of that set, once a robot has needed them."""
         self._looked_s = math.inf
@@ -73,7 +73,7 @@ class LastPlace:
             self._parts = None
 
     def find(self, near: Vicinity, reach_m: float, now_s: float) -> Floats:
-        """The points (n, 2) within a distance of the robot that it may pass only at a crawl."""
+        """The points (n, 2) that the robot may pass only at a crawl. Only points within ``reach_m`` are returned."""
         if self._region is None or now_s > self._ranged_s + FAILED_S:
             return NOWHERE
         if not self._region[0].is_near(reach_m, near.position):

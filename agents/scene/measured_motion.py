@@ -25,7 +25,7 @@ SPEED_WINDOW_S: Final = 0.35
 """Least time between the two poses from which the speed is measured."""
 
 ROUNDING_M: Final = 0.02
-"""Tolerance between measured and commanded travel besides the pose error, since no body obeys at exactly the usual
+"""Measured and commanded travel may differ by the pose error plus this distance. No body obeys with exactly the usual
 delay."""
 
 
@@ -43,8 +43,8 @@ class MotionWatch:
     """Follows the poses and the commands of one robot.
 
     Args:
-        body: as the scenario and the driver state it; it stands at first.
-        space: of the positions.
+        body: the robot's body, as the scenario and the driver state it. It stands still at first.
+        space: the floor or the building in which the positions lie.
     """
 
     def __init__(self, body: SteeredBody, space: Space = ONE_FLOOR) -> None:
@@ -67,7 +67,7 @@ class MotionWatch:
         return self.body is not self._stated
 
     def restate(self, body: SteeredBody) -> None:
-        """Take the same body with commands of another duration. Brakes that were found weak stay weak."""
+        """Replace the body by one whose commands have another duration. Brakes that were found weak stay weak."""
         self.body = self.log.body = body.braking_at(self.body.dynamics.brake_m_s2) if self.brakes_badly else body
         self._stated = body
 
@@ -83,7 +83,7 @@ class MotionWatch:
     def see(self, pose: Point, heading_rad: float, now_s: float, shift: Point = (0.0, 0.0)) -> Motion:
         """Take the pose of a control period: metres and radians, map frame.
 
-        ``shift`` is what matching a scan adds to the position. It changes from scan to scan, and that is no motion.
+        ``shift`` is what matching a scan adds to the position. Its changes from scan to scan do not count as motion.
         """
         position = (pose[0] + shift[0], pose[1] + shift[1])
         self._rolls_m = 0.0
@@ -126,9 +126,9 @@ class MotionWatch:
         )
 
     def _astray_m(self, state: BodyState, now_s: float) -> float:
-        """How far the body may stray from its stopping track, beyond its margin, because its delay is uncertain.
+        """How far beyond its margin the body may stray from its braking path, because its delay is uncertain.
 
-        A turn that ends sooner or later than usual leaves another heading for the whole stopping track.
+        If a turn ends sooner or later than usual, the body has another heading along the whole braking path.
         """
         if not (body := self.body).unsure_s:
             return 0.0

@@ -21,14 +21,15 @@ from planning.local_grid.blank_rays import LEG_M, sample_gaps
 from planning.mapping.moved_hits import find_near
 
 ASSUMED_LEAST_M: Final = 1.0
-"""Least range that is assumed for a scanner that hides its failures and states none, until it returns a nearer echo."""
+"""The least range that is assumed if a scanner states none, and does not mark its failed rays. A nearer echo lowers the
+assumed value."""
 
 RIM_M: Final = 0.06
 """The error of a range. This far beyond the least range, an obstacle may already give no echo."""
 
 SHADOW_COSINE: Final = math.cos(math.radians(10.0))
-"""Cosine of the angle by which a walker's shadow is widened to each side. It reaches from the robot to the least
-range."""
+"""A person in the zone shows only as a *shadow*: a sector of rays without an echo, from the robot to the least range.
+This is the cosine of the angle by which that sector is widened to each side."""
 
 
 class NearZone:
@@ -37,8 +38,8 @@ class NearZone:
     def __init__(self, radius_m: float) -> None:
         self.least_m = ASSUMED_LEAST_M
         self.unknown = NOWHERE
-        """(u, 2): points all over the parts of the zone that could hide a leg; only if the scanner states its least
-        range."""
+        """(u, 2): points that cover the parts of the zone that could hide a leg. Empty unless the scanner states its
+        least range."""
         self.walkers = NOWHERE
         """(w, 2): the possible positions of people who have walked into the zone."""
         self._radius_m = radius_m
@@ -53,8 +54,9 @@ class NearZone:
         Args:
             scan: the new scan.
             movers: (m, 2): the previous scan's hits on the moving bodies that the new scan does not show.
-            things: (t, 2): the previous scan's hits on unmapped obstacles, each of which may be somebody who sets off.
-            time_s: of the new scan.
+            things: (t, 2): the previous scan's hits on unmapped obstacles, each of which may be a person who starts to
+                walk.
+            time_s: the time of the new scan.
         """
         echoes = np.isfinite(scan.ranges_m)
         had_echo = self._echoes_m > 0.0
@@ -83,7 +85,7 @@ class NearZone:
             self.unknown = blank
             movers = np.vstack([movers, vanished]) if passed_s < SILENT_S else blank
         if len(movers) or len(self.walkers):
-            may_spread = had_echo | (scan.least_m is not None)  # a mere guess must not shut the robot in
+            may_spread = had_echo | (scan.least_m is not None)  # an assumed zone must not trap the robot
             self._follow_shadows(blank, movers, may_spread, LEG_M + WALKS_M_S * min(passed_s, SILENT_S))
 
     def _follow_shadows(self, blank: Floats, entered: Floats, may_spread: Bools, step_m: float) -> None:

@@ -1,7 +1,7 @@
-"""Notices poses that answer a robot's velocity commands later than its latency, whatever their stamps say.
+"""Notices poses that lag a robot's velocity commands by more than its stated latency, whatever their time stamps say.
 
-The robot stops when commanded travel that no pose has confirmed exceeds its margin. It may then be blocked, or its
-odometry may be late, so it waits for the motion:
+Commanded travel is *unconfirmed* until a pose shows it. The robot stops when the unconfirmed travel exceeds its margin.
+It may then be blocked, or its odometry may be late, so it waits for the motion:
 
 =========================  ===========================================================================
 the motion                 the robot
@@ -12,21 +12,21 @@ does not arrive            is blocked. It makes a trial step, and waits again
 =========================  ===========================================================================
 
 Wheels that slip also show less than was commanded. So each possible delay is fitted with a gain of its own, by least
-squares. Travel and turn are fitted separately, each less its mean::
+squares. Travel and turn are fitted separately, after their means are subtracted::
 
     due(t) = told(t - delay)
     gain   = clip(Σ due · shown / Σ due², GAINS)
     error  = Σ (shown - gain · due)²
 
 Here ``told`` is the commanded motion, and ``shown`` the motion of the poses. A delay is *permitted* if it is within the
-robot's latency. Unless the poses show hardly any motion, missing travel counts only if a longer delay explains the
-poses much better than any permitted one.
+robot's latency. Missing travel counts in two cases: if the poses show hardly any motion, or if a longer delay explains
+the poses much better than any permitted delay.
 
-A missing turn counts by how far it moves the end of the stopping track.
+A missing turn counts by how far it moves the end of the predicted braking path.
 
-A robot that inches through a door is told to go and to stop in turn. A *hesitant* base gets each command to go a little
-late, and so loses most of its speed. So unless the poses are frozen, travel counts as missing only if even a hesitant
-base would have made it.
+A robot that creeps through a door is told alternately to go and to stop. A *hesitant* mobile base gets each command to
+go a little late, and so loses most of its speed. So unless the poses are frozen, travel counts as missing only if even
+a hesitant base would have made it.
 """
 
 from __future__ import annotations
@@ -54,10 +54,10 @@ KEPT_S: Final = 3.0 * LONGEST_S
 """Time for which commands and poses are kept."""
 
 GAINS: Final = (0.5, 1.2)
-"""The least and the greatest share of its commanded motion that a sound body makes."""
+"""The least and the greatest share of its commanded motion that a body without a fault makes."""
 
 LEAST_SHARE: Final = 0.3
-"""Poses that show a smaller share of the commanded motion have not answered it."""
+"""Poses confirm a commanded motion only if they show at least this share of it."""
 
 ERROR_RATIO: Final = 3.0
 """A long delay counts only if its squared error is smaller than that of every permitted delay by this factor."""
@@ -66,7 +66,7 @@ TOLERANCES: Final = (0.02, 0.05)
 """Errors of travel (m) and of turn (rad) up to these values are no evidence of a delay."""
 
 UNEXPLAINED_SHARE: Final = 0.1
-"""A delay is named only if it leaves at most this share of the poses' variance."""
+"""A delay is reported only if the error of its fit is at most this share of the poses' variance."""
 
 LEAST_MARGIN_M: Final = 0.1
 """Even a robot without errors of pose or tracking may have this much unconfirmed travel."""
@@ -100,15 +100,18 @@ class _Fit(NamedTuple):
     due: Floats
     """(p, n, 2): the motion that the commands ask for, with each permitted delay."""
     errors: Floats
-    """(d, 2): the sum of squares that each of :data:`DELAYS_S` leaves. The permitted ones come first."""
+    """(d, 2): the squared error of the fit with each of :data:`DELAYS_S`. The permitted delays come first."""
 
     @property
     def until_now(self) -> tuple[Floats, Floats]:
-        """(n, 2) each: the least motion that is due from each pose to the last one, and the motion that is shown."""
+        """The least commanded motion (n, 2) and the shown motion (n, 2), from each pose to the last pose."""
         return np.abs(self.due[:, -1:] - self.due).min(axis=0), np.abs(self.shown[-1] - self.shown)
 
     def missing_m(self, share: float) -> float:
-        """The most travel that is missing since any pose after which less than ``share`` of it was shown."""
+        """The greatest missing travel from any pose to the last pose.
+
+        An interval counts only if its poses show less than ``share`` of the commanded travel.
+        """
         due, shown = self.until_now
         return float(((due - shown) * (shown < share * due))[:, 0].max())
 
@@ -130,7 +133,7 @@ class OdometryCheck:
 
     def __init__(self, log: CommandLog) -> None:
         self.delay_s: float | None = None
-        """The measured time from a command until the poses show it; None unless that exceeds the robot's latency."""
+        """The measured time from a command until the poses show it; None if it is within the robot's latency."""
         self._log = log
         self._phase: Literal["drives", "waits", "pauses", "tries"] = "drives"
         self._since_s = -math.inf
@@ -146,7 +149,7 @@ class OdometryCheck:
         self._hesitant_log = CommandLog(log.body)
         self._hesitant = _Series()
         self._asked_s = -math.inf
-        """The robot waits for the answer to its commands from this time on."""
+        """The robot waits for the poses to show the commands that it has given since this time."""
 
     @property
     def trusted_m_s(self) -> float:
@@ -226,7 +229,7 @@ class OdometryCheck:
         return self._unconfirmed_m(self._fit(self._hesitant, now_s - WATCHED_S), now_s) > self._margin_m
 
     def _unconfirmed_m(self, fit: _Fit, now_s: float) -> float:
-        """How far the body may end from its stopping track, if it has made the motion that its poses lack."""
+        """How far from its predicted braking path the body may stop, if it has made the motion that its poses lack."""
         body = self._log.body
         due, shown = fit.until_now
         lacks_m, lacks_rad = ((due - shown).max(axis=0) * fit.is_late).tolist()

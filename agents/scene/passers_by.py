@@ -3,15 +3,15 @@
 1. *Hits*, the points of a scan, are *fresh* until the local grid has a fixed obstacle at their position.
 2. A *run* is a group of neighbouring hits. A run of fresh hits may be somebody if it stands alone and is slim, or if it
    lies on floor that was empty.
-3. Such runs are one body as far as they fit into a stride. That body is a *mover*.
+3. Such runs form one body if together they are no wider than a stride. That body is a *mover*.
 4. A mover that has travelled is a *walker*, and leaves no trace in the grid. Any other mover is dropped when its hits
    have become fixed.
 
 Positions are metres in the map frame.
 
-A walker who stops keeps the right of way for 10 s. A walker who leaves the field of view may stop behind the robot. If
-their next second of walking leads within 0.5 m of its disc, a robot with a footprint neither turns on the spot nor
-backs towards them for 10 s, or until it has driven away.
+A walker who stops keeps the right of way for 10 s. A walker who leaves the field of view may stop behind the robot.
+That matters if the robot is not round, and the walker's next second leads within 0.5 m of its disc. The robot then
+neither turns on the spot nor backs towards the walker. This lasts for 10 s, or until the robot has driven away.
 """
 
 from __future__ import annotations
@@ -104,9 +104,10 @@ class Mover:
     is_new: bool = False
     """Whether the mover's hits are still fresh, and it is no walker yet."""
     has_set_off: bool = False
-    """Whether the mover has come two steps, and left no hits behind. A track that slides along furniture has not."""
+    """Whether the mover has travelled twice :data:`STEP_M`, and no hits remain where it was found. A false mover that
+    slides along furniture fails this test."""
     is_person: bool = False
-    """Whether the mover has been taken for a person whom the team knows of."""
+    """Whether the mover has been identified as a person whom the team follows."""
 
     @property
     def seen_s(self) -> float:
@@ -144,7 +145,7 @@ class Mover:
         return np.asarray(self.centre + np.outer(np.linspace(0.0, COASTS_S, 11), self.velocity))
 
     def may_return(self, time_s: float) -> bool:
-        """Whether the mover has set off without being a walker, so that its trace still looks fixed at ``time_s``."""
+        """Whether the mover has set off but is no walker, and its old hits still look fixed at ``time_s``."""
         return self.has_set_off and not self.has_walked and time_s < self.moved_s + GONE_S
 
     def is_leaving(self, position: Point) -> bool:
@@ -208,7 +209,7 @@ def follow(
         ahead = mover.hits + np.subtract(mover.expected(time_s), mover.centre)
         if (is_same := is_left & find_near(hits, np.vstack([mover.hits, ahead]), STEP_M)).any():
             is_same &= np.hypot(*(hits - mover.stepped).T) < GATE_M
-            if not mover.stands:  # else a walker's track would stay on the furniture that they have brushed
+            if not mover.stands:  # otherwise the mover would stick to furniture that it has passed closely
                 is_same &= ~(mapped & cells.is_fixed)
         if is_same.any():
             is_left &= ~is_same
@@ -267,7 +268,10 @@ def _share_out(runs: list[Ints], hits: Floats, movers: list[Mover], origin: Poin
 
 
 def find_teammates(hits: Floats, origin: Point, team: TeamBodies, walkers: list[Point]) -> Bools:
-    """Which hits (h, 2) lie on teammates. Each takes the nearest runs that fit its body, unless a walker is nearer."""
+    """Which hits (h, 2) lie on teammates.
+
+    Each teammate gets the nearest runs that fit its body. It does not get a run that is nearer to a walker.
+    """
     is_taken = np.zeros(len(hits), np.bool_)
     for disc, radius_m in zip(team.discs, team.radii_m.tolist(), strict=True):
         if not len(near := np.flatnonzero(~is_taken & ~find_clear(hits, disc[None], 0.0))):
@@ -288,7 +292,7 @@ def find_teammates(hits: Floats, origin: Point, team: TeamBodies, walkers: list[
 
 
 def find_legs(hits: Floats, others: Floats, origin: Point) -> Bools:
-    """Which hits (h, 2) may lie on the legs of somebody who stands, given other hits (o, 2) that may adjoin them."""
+    """Which hits (h, 2) may lie on the legs of somebody who stands. The ``others`` (o, 2) may extend their runs."""
     points = np.vstack([hits, others])
     is_leg = np.zeros(len(points), np.bool_)
     for rows in split(points, JOINED_M, slice(len(hits))) if len(hits) else ():

@@ -5,7 +5,7 @@ slowly although a hazard would stop the robot (:mod:`agents.scene.hazards`). The
 agree with the team's ranges. A *gate* is the line across the first or the last step of a flight.
 
 ====================================  ============================================================================
-the robot                             takes the person
+the robot                             assumes the person
 ====================================  ============================================================================
 sees the person in its scans          to be there, and to turn round as quickly as people can from the seen speed
 has just ranged the person            to be anywhere in the set, but no nearer than its own ranges allow, and to
@@ -20,15 +20,17 @@ cannot trust its radio's silence      to walk at it from anywhere in the set, al
 ====================================  ============================================================================
 
 A worn tag answers through walls, and may be silent in sight. So the robot keeps clear of the visible and the hidden
-part of the set at once. In sight, the person is no nearer than the robot's own ranges allow, less the most that the tag
-reads too long there. Out of sight, the person comes round the corners, past which the robot may creep. While the robot
-ranges the tag nearby on a level floor, it crawls past all corners. It creeps into the part in sight only if it gets no
-range, and the person is lost. With a scanner, it then keeps clear of every body that it sees, but only of the hiding
-places that its track suggests.
+part of the set at once. In sight, the least distance to the person is the robot's own range minus the tag's greatest
+error in sight. Out of sight, the person comes round the corners, and the robot may creep past these corners. While the
+robot ranges the tag nearby on a level floor, it crawls past all corners.
 
-A scanner that has shown the person before rules out the floor that the local grid shows free, and the hiding places
-that the person cannot have reached unseen. Two ranges to a worn tag rule out nearer furniture, and nearer hiding places
-unless the person can have stepped into them from behind a corner.
+The robot creeps into the visible part only if it gets no range, and the person is lost. With a scanner, it then keeps
+clear of every body that it sees. A *hiding place* is a position at which the scan would not show the person. The robot
+avoids only the hiding places that its *track*, a particle filter of the person's position, suggests.
+
+If the scanner has shown the person before, the floor that the local grid shows free is ruled out. So are the hiding
+places that the person cannot have reached unseen. Two ranges to a worn tag rule out furniture that is nearer than the
+ranges. They also rule out nearer hiding places, unless the person can have stepped there from behind a corner.
 
 In a building, no wall protects the robot from the part of the set that lies beyond a gate, unless its scanner has shown
 the person. Near stairs, that scanner never rules out the positions at the steps and behind them.
@@ -82,7 +84,8 @@ FOLLOWED_S: Final = 20.0
 """The track no longer tells where to expect a person whom nobody has ranged for longer than this."""
 
 UNANSWERED_PERIODS: Final = (4.0, 12.0)
-"""The person is not near a radio that has had no answer for this many periods: without a worn tag, and with one."""
+"""If a radio has had no answer for this many ranging periods, the person is not near it. The second value applies to a
+worn tag."""
 
 ABOVE_M: Final = 1.5
 """A person this far above or below a robot is at least two metres away, even on a flight."""
@@ -106,7 +109,7 @@ class _Case(NamedTuple):
     beyond: Floats
     """(k, 2): the points of the set's outline beyond a gate and within reach, unfolded onto the robot's level."""
     is_silent: bool
-    """Whether this robot's silence is evidence: it would range the person if it saw them."""
+    """Whether a missing range is evidence, because this robot would get a range from a person in sight."""
     has_scans: bool
     """Whether the robot's scanner would show the person. Near stairs it may look at the steps, or over heads."""
     now_s: float
@@ -204,14 +207,14 @@ class RangedHazards(HazardFinder):
         return may_be_ranged_on(building, gate, region, heights_m, position, own_m)
 
     def _if_mistaken(self, case: _Case, mover: Mover, scans: ScanView) -> tuple[Hazard, ...]:
-        """The hazard of a person whom a scan near stairs does not show, in case the mover is somebody else."""
+        """The hazard of the person near stairs, in case the moving body ``mover`` in the scan is somebody else."""
         places = self._scanned.if_mistaken(mover, scans, self._find_unshown(case, scans), case.near.position)
         if not len(places):
             return ()
         return (self._ranged(case, places, is_inside=False) or self._walking(places, case.age_s),)
 
     def _of_sight(self, case: _Case, scans: ScanView | None) -> tuple[Hazard, ...]:
-        """The hazards of a person whose ranges have a bound on both sides."""
+        """The hazards of a person without a worn tag. The error of their ranges has a lower and an upper bound."""
         near = case.near
         region = case.region
         now_s = case.now_s
@@ -265,7 +268,7 @@ class RangedHazards(HazardFinder):
         return self._walking(places, case.age_s, creep_m_s=creeps * self._creep_m_s), *hidden
 
     def _narrow(self, case: _Case, scans: ScanView | None, *, only_expected: bool = False) -> Floats | None:
-        """Where (k, 2) in sight, on any level, the last scan allows the person to be; None if it proves nothing.
+        """The positions (k, 2) in sight, on any level, that the last scan leaves possible; None if it proves nothing.
 
         Lost echoes leave hiding places all around. ``only_expected`` keeps only the hiding places at which the track
         expects the person.
@@ -282,7 +285,7 @@ class RangedHazards(HazardFinder):
         return np.vstack([bodies, unshown])
 
     def _is_too_near(self, places: Floats, now_s: float) -> Bools:
-        """Which positions (n, 2) are too near for a person in sight, by both of this robot's last two ranges."""
+        """Which positions (n, 2) are nearer than each of this robot's last two ranges allows for a person in sight."""
         own = self._estimate.own_ranges[-2:]
         is_too_near = np.full(len(places), len(own) == 2)
         for record in own:
@@ -315,7 +318,7 @@ class RangedHazards(HazardFinder):
         return any(one.time_s > since_s and one.range_m < EXPECTED_M for one in self._estimate.own_ranges)
 
     def _ranged(self, case: _Case, points: Floats, *, is_inside: bool) -> Hazard | None:
-        """The hazard of points (n, 2) in sight at the time of this robot's last range; None unless that is fresh.
+        """The hazard of points (n, 2) in sight at the time of this robot's last range; None if that range is old.
 
         ``is_inside`` says that the robot is in the set, so that the points are only its far side.
         """
@@ -356,14 +359,18 @@ class RangedHazards(HazardFinder):
             )
             least_m = np.maximum(least_m, level * min(lately_m, NEAR_M))
 
-        # Points at the anchor would all lie behind a robot whose pose has moved on. Nobody is nearer than a touch.
+        # The anchor is where the robot measured the range. Points at the anchor would all lie behind a robot that has
+        # moved on. So move them outwards, but at most to the distance at which robot and person touch.
         closest_m = min(PITCH_M + math.dist(anchor, position), self._touch_m - self._pose_error_m)
         places = anchor + arms * (np.maximum(least_m, closest_m) / lengths_m)[:, None]
         # An error of the pose has moved both the anchor and the robot, so it does not count.
         return self._walking(places, now_s - last.time_s, self._pose_error_m, away_m_s=away_m_s)
 
     def _hidden(self, case: _Case, outline: Floats) -> tuple[Hazard, ...]:
-        """The hazards of a person who has just left or is lost, and has to walk to a corner from an outline (n, 2)."""
+        """The hazards of a person who has just left the robot's sight, or is lost.
+
+        The person first has to walk from the outline (n, 2) to a corner.
+        """
         corners = case.near.blind_corners(case.reach_m)
         behind_m = case.near.walks_m(corners, outline, 2.0 * case.reach_m)
         behind_m[shapely.intersects_xy(case.region.shape, *corners.T) & (not self._has_tag)] = 0.0
@@ -371,7 +378,7 @@ class RangedHazards(HazardFinder):
         behind_m = np.append(behind_m, np.zeros(len(case.beyond)))
 
         if self._has_tag and self.has_called() and not case.has_scans and self._has_ranged_nearby(case.now_s):
-            # A caller's legs may lie round the corner. No crawl is slow enough for a robot that cannot see them.
+            # After a mayday, the person's legs may reach round the corner. A robot that cannot see them has to stop.
             return self._standing(corners, behind_m, 0.0), *self._creeping(corners, behind_m, case.body, case.now_s)
         if case.now_s < self._left_s + LEFT_S:
             return (self._standing(corners, behind_m, self._creep_m_s),)
@@ -417,7 +424,10 @@ class RangedHazards(HazardFinder):
         return not low_m - ABOVE_M <= own_m <= high_m + ABOVE_M and self._read_own_m(position, now_s) == []
 
     def _read_own_m(self, position: Point, now_s: float) -> list[float] | None:
-        """The least distance that each recent range of the robot allows; None if its silence proves nothing."""
+        """The least distance that each recent range of the robot allows.
+
+        Without a recent range, the result is an empty list if that silence is evidence, and None otherwise.
+        """
         estimate = self._estimate
         since_s = now_s - UNANSWERED_PERIODS[self._has_tag] * self._period_s
         least_m = [read_least(one, estimate.radios) for one in estimate.own_ranges if one.time_s >= since_s]
@@ -426,7 +436,8 @@ class RangedHazards(HazardFinder):
     def _note_leaving(self, near: Vicinity, now_s: float) -> None:
         """Note whether the robot's newest range shows the person walking away.
 
-        This is also done from afar. A robot that lags would otherwise creep up to each corner, and never catch up.
+        This is done even while the person is far away. A robot that lags would otherwise creep up to each corner, and
+        never catch up.
         """
         own = self._estimate.own_ranges
         position = near.position

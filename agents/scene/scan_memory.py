@@ -1,8 +1,9 @@
 """Puts a robot's scans into its local grid, and keeps the movers and the last sweep.
 
-A *hit* is a point of a scan, and a *sweep* is a scan with all that follows from it. A *mover* is a body in the scans
-that may move, and a *walker* is a mover that has travelled (:mod:`agents.scene.passers_by`). A ray that has shown no
-floor for long is *suspect*, and a wide sector of rays that show none is an *outage* (:mod:`agents.hardware.ray_watch`).
+A *hit* is a point of a scan, and a *sweep* is a scan together with the results derived from it. A *mover* is a body in
+the scans that may move, and a *walker* is a mover that has travelled (:mod:`agents.scene.passers_by`). A ray is
+*suspect* if it has shown no free floor for long. An *outage* is a wide sector of rays that show no free floor
+(:mod:`agents.hardware.ray_watch`).
 """
 
 from __future__ import annotations
@@ -42,13 +43,14 @@ FOLLOWED_M = 5.0
 """Movers are followed at least up to this distance."""
 
 NOTICES_S = 0.8
-"""Movers are followed from at least this long before the robot has to brake for them."""
+"""A robot begins to follow a mover at least this long before it has to brake for that mover."""
 
 SWEEP_S = 0.25
-"""A sweep is taken to last until the next scan, but at most this long, unless the scanner's stated rate is lower."""
+"""The duration of a sweep is assumed to be the time between two scans, but at most this value. If the scanner's stated
+period is longer, that period is used."""
 
 DRIVER_S = 0.1
-"""A driver's scan without a time stamp may be older by this much."""
+"""If a scan from a driver has no time stamp, this time is added to its age."""
 
 NEAR_M = 4.0
 """Unmapped obstacles within this distance are remembered between scans."""
@@ -60,7 +62,7 @@ HIDDEN_S = 2.0
 """A remembered obstacle is kept for this long while no ray passes through its position."""
 
 JUMPED_HITS: Final = 8
-"""A step of the pose is a jump of the localiser if this many more hits then lie on fixed obstacles."""
+"""A step of the pose counts as a jump of the localiser if undoing it puts this many more hits on fixed obstacles."""
 
 
 class Sweep(NamedTuple):
@@ -89,11 +91,12 @@ class Sweep(NamedTuple):
     reach_m: float | None
     """The scan's greatest range; None if the scan does not state it."""
     cover: Floats
-    """(c, 2): from the origin to where failed rays may hide a walker who can have got there unseen."""
+    """(c, 2): the positions at which failed rays may hide a walker, relative to the origin. Only positions that a
+    walker can have reached unseen are included."""
     at_rear: Floats
-    """(a, 2): from the origin to where a passer-by may stand who has left the field of view beside the robot."""
+    """(a, 2): where a passer-by may stand after leaving the field of view beside the robot, relative to the origin."""
     to_centre: Floats
-    """(2,): from the origin to the robot's centre."""
+    """(2,): the robot's centre, relative to the origin."""
 
 
 class ScanMemory:
@@ -101,7 +104,7 @@ class ScanMemory:
 
     Args:
         robot: the robot's traits.
-        space: of the positions.
+        space: the floor or the building in which the positions lie.
     """
 
     def __init__(self, robot: RobotTraits, space: Space) -> None:
@@ -113,8 +116,8 @@ class ScanMemory:
         self.movers: list[Mover] = []
         self._gone_behind: list[Mover] = []
         self._rear_m = robot.radius_m + WALKED_M
-        """A corner of the robot may touch somebody whose predicted path comes within this distance. It is wide, because
-        the edge of the field of view distorts their track."""
+        """A corner of the robot may touch somebody whose predicted path comes within this distance. The distance is
+        large, because the edge of the field of view distorts the estimated motion."""
         self.latest: Sweep | None = None
         self._robot = robot
         self.space = space
@@ -125,7 +128,8 @@ class ScanMemory:
         self._velocity: Floats = np.zeros(2)
         self._anybody = HiddenWalker(self.grid, WALKS_M_S)
         self._watched: tuple[Point, Floats, Floats, float] | None = None
-        """The last scan as a hidden walker follows it. None in a building, where rays may pass over heads."""
+        """The last scan, as the arguments of :meth:`HiddenWalker.follow`. None in a building, where rays may pass over
+        heads."""
 
     def see(
         self,
@@ -141,10 +145,10 @@ class ScanMemory:
         """Take a scan that :attr:`rays` has checked, and that has been matched with the walls.
 
         Args:
-            scan: with r rays and h hits.
+            scan: the scan, with r rays and h hits.
             now_s: the present time.
             mapped: (h,): which hits the map explains.
-            known: (h,): which are on teammates or persons.
+            known: (h,): which hits are on teammates or persons.
             walls: (w, 5): the walls of the floor plan, without any other obstacles.
             team: the other robots.
             floor_m: (r,): the ranges of the rays that were left out because they end on steps; NaN for all others.
@@ -209,14 +213,14 @@ class ScanMemory:
         )
 
     def watch(self, walker: HiddenWalker) -> bool:
-        """Let a hidden walker on this grid follow the last scan. Returns False if there is no new scan for it."""
+        """Update with the last scan where an unseen person may be. Returns False if ``walker`` has no new scan."""
         if self._watched is None or walker.time_s == self._watched[-1]:
             return False
         walker.follow(*self._watched)
         return True
 
     def follow_into(self, position: Point) -> None:
-        """Keep all that the scans have shown on the level of a position. The robot may have crossed a gate."""
+        """Move the remembered scans onto the storey or flight of a position, which may have changed."""
         if self.latest is not None and not self.space.share_level(origin := self.latest.origin, position):
             self._move(self.latest, np.subtract(self.space.project(origin, position), origin))
 
@@ -226,7 +230,7 @@ class ScanMemory:
         """Update the movers with a scan, and remove the trace of each new walker from the grid.
 
         A mover that is hidden by failed rays (``fails``, (r,)) is kept until those rays are suspect. A mover that has
-        not moved yet is mostly dark furniture, so it is kept only in an outage (``is_out``, (r,)).
+        not moved yet is usually a piece of dark furniture, so it is kept only in an outage (``is_out``, (r,)).
         """
         had_walked = {mover: mover.has_walked for mover in self.movers}
         self.movers = follow(self.movers, scan.origin, loose, self.grid.read(loose, time_s), mapped, team, time_s)
@@ -256,8 +260,9 @@ class ScanMemory:
     def _find_cover(self, scan: Scanned, silent_s: Floats, is_out: Bools, walls: Floats, time_s: float) -> Floats:
         """Where (c, 2) failed rays may hide a walker who is no mover: anywhere along the suspect rays.
 
-        The floor of a younger outage has just been seen, so a walker has to come onto it from a hiding place. The floor
-        in front of a dark piece of wall borders on no hiding place.
+        An outage may be so recent that its rays are not suspect yet. Its floor has just been seen, so a walker can only
+        enter that floor from a position that was hidden. The floor in front of a dark piece of wall borders on no such
+        position.
         """
         cover = find_cover(scan.origin, scan.angles_rad, silent_s > SUSPECT_S, walls, self._followed_m)
         if not (is_young := is_out & (silent_s <= SUSPECT_S)).any():
@@ -315,7 +320,7 @@ class ScanMemory:
         return np.vstack([np.column_stack([things, np.full(len(things), time_s)]), earlier])
 
     def _is_at_rear(self, places: Floats, scan: Scanned, within_m: float) -> Bools:
-        """Which positions (p, 2) within a distance are outside the field of view of a robot that has corners."""
+        """Which positions (p, 2) are within a distance and outside the field of view. All False for a round robot."""
         arms = (places - scan.origin) @ (1.0, 1.0j)
         middle_rad = scan.angles_rad[len(scan.angles_rad) // 2]
         is_near = (np.abs(arms) < within_m) & bool(self._robot.footprint)

@@ -4,8 +4,8 @@ A *hit* is a point of a scan. A *mover* is a body in the scans that may move (:m
 
 - A scan that is older than 0.35 s shows no free floor, and after 0.6 s the robot stops. Both times are longer if the
   scanner runs below 4 Hz, or the control loop below 5 Hz. A scan without any echo shows no free floor either.
-- On a single floor, rays without an echo hide nobody on floor that walls and scanned space have enclosed since it was
-  last seen empty.
+- A piece of floor may have been seen empty, and enclosed by walls and scanned space ever since. Then nobody is assumed
+  there, even if its rays return no echo. This rule does not apply in a building with several storeys.
 - Rays that return no echo even while the robot turns past walls are *dead*.
 - Anything that stands more than 5 cm in front of a mapped wall, such as a radiator, gets the margin of an obstacle.
 - An unmapped obstacle that is 0.05 to 0.5 m wide may be legs, so the robot keeps at least 0.18 m from it.
@@ -41,8 +41,8 @@ OVERHANG_M: Final = 0.15
 """The body of somebody who stands reaches this far beyond their shins."""
 
 WEARER_M: Final = 7.0
-"""A robot follows movers up to this distance if the person wears a tag. Up to about this range it has to crawl past
-every door, unless its scanner shows that the person is not behind one."""
+"""A robot follows movers up to this distance if the person wears a tag. Within about this range of the tag, the robot
+has to crawl past every door, unless its scanner shows the person elsewhere."""
 
 BLIND_RAD: Final = 0.6
 """A robot does not drive into a sector of dead rays that is at least this wide."""
@@ -57,7 +57,7 @@ NOISE_SIGMAS: Final = 6.0
 """Two poses of a robot that stands differ by at most this many standard deviations of their noise."""
 
 SLIP_SHARE: Final = 0.1
-"""A body may end beside where its commands lead, by this share of the distance."""
+"""A body may miss the position to which its commands lead, by this share of the distance driven."""
 
 
 class ScanReading(NamedTuple):
@@ -78,8 +78,8 @@ class ScanView(ScanMemory):
     """Reads one robot's scans for its guard. It takes the arguments of :class:`ScanMemory`, and two more.
 
     Args:
-        needs_scans: whether the robot may not drive before its first scan, nor with a narrow scanner.
-        ranges_tag: whether it measures ranges to a worn tag.
+        needs_scans: if True, the robot does not drive before its first scan, or with a narrow field of view.
+        ranges_tag: whether the robot measures ranges to a worn tag.
     """
 
     def __init__(self, robot: RobotTraits, space: Space, *, needs_scans: bool, ranges_tag: bool = False) -> None:
@@ -95,27 +95,30 @@ class ScanView(ScanMemory):
 
     @property
     def is_narrow(self) -> bool:
-        """Whether the last scan misses a part of the robot's front. It then shows obstacles, but rules nobody out."""
+        """Whether the last scan misses a part of the robot's front.
+
+        Such a scan shows obstacles, but does not prove that nobody is there.
+        """
         return self.latest is not None and self.latest.field_rad < LEAST_FIELD_RAD
 
     def share_door(self, disc: Floats, now_s: float) -> None:
-        """Note that the robot takes turns with a stranger at a door, within a disc (1, 5)."""
+        """Record the disc (1, 5) of a door at which the robot takes turns with a *stranger*: an unheard teammate."""
         self._shared = disc
         self._shared_s = now_s
 
     def shared_door(self, now_s: float) -> Floats:
         """The disc of :meth:`share_door`, or no disc (0, 5) once the two robots are done.
 
-        If the stranger were entered in the map within that disc, it would block the door for good.
+        If the stranger were entered in the map within that disc, it would block the door permanently.
         """
         return self._shared if now_s < self._shared_s + SILENT_S else NO_CAPSULES
 
     def correct(self, pose: Point, heading_rad: float, log: CommandLog, now_s: float) -> Point:
         """What to add to the present pose of a robot that steers by its scans; metres, map frame.
 
-        Matching removes the noise that the pose had at the scan, and not that of a later pose. So a noisy pose is drawn
-        to where the commands have taken the robot since the sweep, unless it is farther off than noise and a jump
-        explain. A pose without noise is always believed.
+        Scan matching removes the noise that the pose had at the time of the scan, but not the noise of a later pose. So
+        the commands since the sweep predict a position, and a noisy pose is pulled towards that position. The pose is
+        not pulled if it is farther off than noise and a jump can explain. A pose without noise is never pulled.
         """
         sweep = self.latest
         robot = self._robot
@@ -193,7 +196,7 @@ class ScanView(ScanMemory):
         return ScanReading(walls, slack_m, hits, things, unseen, blind, fringes, sighted_m_s, frames)
 
     def _find_blind(self, sweep: Sweep, body: SteeredBody) -> Floats:
-        """Floor (b, 2) where the scanner has no live rays. The field of a real one may be narrower than stated."""
+        """Floor (b, 2) where the scanner has no working rays. A real scanner's field may be narrower than stated."""
         is_narrower = sweep.field_rad < math.tau - BLIND_RAD and self._robot.has_driver
         # A driver that takes paths turns by itself, so a sector without rays need not stay where it is.
         return find_blind(sweep, body) if (sweep.has_dead or is_narrower) and body.takes == "velocities" else NOWHERE
@@ -258,12 +261,12 @@ class ScanView(ScanMemory):
 
 
 def find_blind(sweep: Sweep, body: Body) -> Floats:
-    """Points (b, 2) all over the wide sectors around a body in which a scanner has no live rays."""
+    """Points (b, 2) all over the wide sectors around a body in which a scanner has no working rays."""
     return sample_gaps(sweep.origin, sweep.live_rad, body.radius_m, _reach_m(body) + body.radius_m, BLIND_RAD)
 
 
 def _reach_m(body: Body) -> float:
-    """How far a body may get on one scan."""
+    """How far a body may travel before it stops, if no further scan arrives."""
     return body.stopping_m(body.top_m_s) + body.top_m_s * SILENT_S
 
 
@@ -283,7 +286,7 @@ def _leg_m(body: SteeredBody) -> float:
 
 
 def _find_shallow(sweep: Sweep, walls: Floats, body: SteeredBody) -> Floats:
-    """The hits (s, 2) that the map takes for its walls (w, 5), although they stand out by more than their noise."""
+    """The hits (s, 2) that were matched to the map, but are farther from its walls (w, 5) than noise explains."""
     within_m = _reach_m(body) + body.wall_m
     hits = sweep.hits
     rows = np.flatnonzero(np.hypot(*(hits - sweep.origin).T) < within_m)
@@ -299,8 +302,8 @@ def _find_shallow(sweep: Sweep, walls: Floats, body: SteeredBody) -> Floats:
 def _list_for_pilot(things: Floats, wider_m: Floats, fixtures: Floats, slack_m: float) -> Floats:
     """Discs (n, 5) around the hits on obstacles (``things``) and on ``fixtures`` along walls, for the pilot.
 
-    The pilot keeps as clear of these discs as of walls, less a door's slack ``slack_m``. ``wider_m`` has an extra
-    radius for each of the ``things``.
+    The pilot (the local planner) keeps the same margin from these discs as from walls. In a door, that margin is
+    smaller by ``slack_m``. ``wider_m`` has an extra radius for each of the ``things``.
     """
     if not len(points := np.vstack([things, fixtures])):
         return NO_CAPSULES
@@ -311,7 +314,8 @@ def _list_for_pilot(things: Floats, wider_m: Floats, fixtures: Floats, slack_m: 
 
 def _list_obstacles(sweep: Sweep, body: SteeredBody) -> Floats:
     """Discs (n, 5) around the recent hits, which the robot's centre has to stay out of."""
-    # Noise brings hits nearer than the wall is. The limit of the walls keeps the margin from those of the map.
+    # Hits on mapped walls get a smaller radius, because noise makes a wall seem nearer than it is. The guard's limit
+    # ``walls`` keeps the full margin from those walls.
     points = np.vstack([sweep.hits, sweep.things[sweep.things[:, 2] < sweep.time_s, :2]])
     radii_m = np.full(len(points), _thing_m(body))
     radii_m[np.flatnonzero(sweep.mapped)] = min(body.radius_m, body.door_m - SCATTER_M)
@@ -319,7 +323,7 @@ def _list_obstacles(sweep: Sweep, body: SteeredBody) -> Floats:
 
 
 def _list_discs(sweep: Sweep, points: Floats, radii_m: Floats, body: Body) -> Floats:
-    """The discs (n, 5) around some points (p, 2), as far as a body may reach them on one scan."""
+    """The discs (n, 5) around some points (p, 2). Discs beyond :func:`_reach_m` are left out."""
     return np.asarray(
         np.column_stack([points, points, radii_m])[np.hypot(*(points - sweep.origin).T) < _reach_m(body) + radii_m]
     )

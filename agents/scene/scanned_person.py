@@ -1,7 +1,7 @@
 """Finds a ranged person in a robot's own scans, which show them far more exactly than a range does.
 
-After a wrong guess the person counts as a passer-by, and has the right of way as such. Near stairs, a scan may miss the
-person, so the robot also keeps clear of the positions at which its scanner would not show them.
+If the wrong body is chosen, the person counts as a passer-by, and so still has the right of way. Near stairs, a scan
+may miss the person, so the robot also keeps clear of the positions at which its scanner would not show them.
 
 A *mover* is a body in the scans that may move (:mod:`agents.scene.passers_by`). The *set* is the feasible set: all
 positions that agree with the team's ranges. Positions are metres in the map frame.
@@ -30,25 +30,26 @@ from planning.local_grid.hidden_walker import HiddenWalker
 from protocol.messages import Point
 
 OVER_HEADS_M: Final = 1.0
-"""Up to this distance, even the steepest stairs take no scanner's plane over the head of somebody who walks."""
+"""Within this distance, a scanner's plane cannot pass over the head of a walking person, even on the steepest
+stairs."""
 
 FRESH_S: Final = 0.45
 """A scan that is older than this does not say where the person is, or is not."""
 
 RANGED_S: Final = 1.0
-"""A new body is taken for the person only if the robot's last range is no older than this."""
+"""A new body is identified as the person only if the robot's last range is no older than this."""
 
 SLACK_M: Final = 0.25
 """Greatest error of the centre of a body in a scan."""
 
 CONFINES_S: Final = 0.55
-"""The area that the person can have reached unseen is clipped to the feasible set once in this time."""
+"""Period at which the feasible set is intersected with the area that the person can have reached unseen."""
 
 AHEAD_S: Final = np.array([-0.1, 0.1, 0.3])
 """The robot also keeps clear of where the person is at these times from now, if they go on straight."""
 
 UNSURE_M_S: Final = 0.2
-"""This much of the speed at which the scans show the person leaving may be noise."""
+"""Allowance for noise. It is subtracted from the measured speed at which the person moves away from the robot."""
 
 BEHIND_RAD: Final = 0.6
 """A position is behind a body if their directions from the robot differ by less than this."""
@@ -58,9 +59,9 @@ class ScannedPerson:
     """Tells which of the bodies in one robot's scans is one person.
 
     Args:
-        person: whom it looks for.
-        estimate: has the robot's own ranges to them.
-        has_tag: whether they wear a tag. A tag answers through walls, so the body in sight may be a passer-by's.
+        person: the person to look for.
+        estimate: has the robot's own ranges to the person.
+        has_tag: whether the person wears a tag. A tag answers through walls, so the body in sight may be a passer-by's.
     """
 
     def __init__(self, person: Person, estimate: SharedEstimate, *, has_tag: bool) -> None:
@@ -80,11 +81,12 @@ class ScannedPerson:
     def identify(
         self, scans: ScanView, region: WalkedRegion, age_s: float, now_s: float, beyond: Floats | None
     ) -> Mover | None:
-        """The only body that has walked, lies in the set, and fits the robot's last range; else None.
+        """The only body that has walked, lies in the set, and fits the robot's last range; None otherwise.
 
         ``age_s`` is the age of the set ``region``. Once found, a body stays the person for as long as it fits.
-        ``beyond`` is None on a level floor. Near stairs it has the points (k, 2) of the set's outline beyond a gate.
-        Steps hide a person now and then, so a body that is very near only has to move there.
+        ``beyond`` is None on a level floor. Near stairs it has the points (k, 2) of the set's outline beyond a *gate*:
+        the first or the last step of a flight. Steps hide a person now and then. So near stairs, a very near body need
+        not have walked, and it is enough that it moves.
         """
         if (sweep := scans.latest) is None or now_s > sweep.time_s + FRESH_S:
             return None
@@ -131,7 +133,7 @@ class ScannedPerson:
             return (seen,)
 
         seen = seen._replace(overtakes=_passes(mover, position, scans.touch_m() + DEPTH_M))
-        # Somebody who walks round the robot is no longer behind it, where the scan has them.
+        # The scan may show somebody behind the robot who has since walked round it. So add their predicted positions.
         heading = mover.centre + np.outer(age_s + AHEAD_S, mover.velocity)
         touch_m = np.full(len(heading), scans.touch_m() + 2.0 * DEPTH_M)
         return seen, Hazard(self._person.name, heading, touch_m, np.zeros(len(heading)), 0.0, 0.0)
@@ -171,7 +173,10 @@ class ScannedPerson:
         return np.vstack([edge[is_in_set], hidden, beyond[np.hypot(*(beyond - near.position).T) > OVER_HEADS_M]])
 
     def _follow_hidden(self, scans: ScanView, region: WalkedRegion, age_s: float, now_s: float) -> HiddenWalker:
-        """Update where the person can have got unseen without leaving the feasible sets. ``age_s`` is the set's age."""
+        """Update the area that the person can have reached unseen, within the feasible sets.
+
+        ``age_s`` is the age of the set ``region``.
+        """
         walker = self._hidden = self._hidden or HiddenWalker(scans.grid, self._top_m_s)
         if scans.watch(walker) and now_s >= self._confined_s + CONFINES_S:
             self._confined_s = now_s
@@ -191,7 +196,7 @@ class ScannedPerson:
         )
 
     def _fits(self, mover: Mover, now_s: float) -> bool:
-        """Whether a mover agrees with the robot's last range. Without a recent range, only the chosen mover does."""
+        """Whether a mover agrees with the robot's last range. Without a recent range, only the chosen mover fits."""
         own = self._estimate.own_range()
         if own is None or now_s > own.time_s + RANGED_S:
             return mover is self._mover
@@ -214,7 +219,10 @@ def _is_at(mover: Mover, points: Floats, within_m: float) -> bool:
 
 
 def _passes(mover: Mover, position: Point, apart_m: float) -> bool:
-    """Whether a mover that walks on straight will pass a robot. A robot that it walks at must stay free to retreat."""
+    """Whether a mover that walks straight on will pass beside a robot.
+
+    The result is False for a mover that walks directly at the robot, because the robot must stay free to retreat.
+    """
     x, y = mover.centre
     u, v = mover.velocity
     dx = position[0] - x

@@ -20,7 +20,7 @@ from planning.segments import NO_CAPSULES
 from planning.unfolding import Unfolding
 
 GATE_M: Final = 6.0
-"""A robot takes stairs into account within this distance. Neither its rollouts nor its stopping tracks reach
+"""A robot takes stairs into account within this distance. Neither its planned motions nor its braking paths reach
 farther."""
 
 
@@ -33,14 +33,14 @@ class MindedPerson(NamedTuple):
 
 
 class Surroundings(NamedTuple):
-    """A scene, with further findings that only the pilot needs."""
+    """A scene, with further findings that only the pilot (the local planner) needs."""
 
     scene: Scene
     things: Floats = NO_CAPSULES
     """(t, 5): discs around the scan points that are neither on the map nor on a known or moving body."""
     passers_by: tuple[Mover, ...] = ()
     barred: Mapping[Gate, str] = {}
-    """Each gate that the robot must not pass → the person who may be on the first steps behind it."""
+    """Each gate (the entrance of a flight) that the robot must not pass → the person who may be on the first steps."""
 
 
 class SceneMaker:
@@ -49,8 +49,8 @@ class SceneMaker:
     Args:
         scans: has the robot's last scan.
         persons: the persons to keep clear of, by name.
-        climb_m_s: the robot's pace on stairs; None if it takes none. Its map then has a wall in front of them, and it
-            takes ramps at the usual pace.
+        climb_m_s: the robot's speed on stairs; None if it cannot climb. The map of such a robot has a wall in front of
+            the stairs, and the robot takes ramps at the default climbing speed.
     """
 
     def __init__(self, scans: ScanView, persons: Mapping[str, MindedPerson], climb_m_s: float | None) -> None:
@@ -59,7 +59,7 @@ class SceneMaker:
         self._climb_m_s = climb_m_s
 
     def surround(self, bare: Scene, body: SteeredBody, near: Vicinity, now_s: float) -> Surroundings:
-        """The whole scene, given one that has only the body, its motion, its lease and its reserved area."""
+        """Complete the scene ``bare``, which has only the body, its motion, its lease and its reserved area."""
         scans = self._scans
         present = {name: one.hazards for name, one in self._persons.items() if one.is_near(now_s)}
         scans.follow_into(near.position)

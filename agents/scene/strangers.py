@@ -4,8 +4,8 @@ Each partition of a split team has its own *book* of reserved areas (``ground`` 
 while it is unheard, has no pose, or follows another book. Its body then counts as a passer-by in the scans. This module
 adds the other rules:
 
-- The last reserved area of an unheard teammate is an obstacle, until the scanner has seen it free or has found the
-  robot, or an operator has freed it.
+- The last reserved area of an unheard teammate is an obstacle. This ends when the scanner has seen the area free or has
+  found the teammate, or when an operator has freed the area.
 - A scanner may see only a mast. So a thin obstacle may be the middle of the widest teammate.
 - A *wary* robot, which may meet a stranger, creeps at stairs, through doors, and where a corner hides its path. It does
   not drive where its scanner does not look.
@@ -40,7 +40,7 @@ SETTLES_S: Final = 0.5
 """When two robots have followed the same book for this long, neither holds an area from another book."""
 
 PITCH_M: Final = 0.15
-"""Spacing of the points that stand for a robot's last reserved area, or for a path."""
+"""Spacing of the points that represent a robot's last reserved area, or for a path."""
 
 MAST_M: Final = 0.2
 """A run of hits (neighbouring scan points) that is no wider than this may be a robot's mast."""
@@ -66,9 +66,9 @@ class _Teammate:
     holds: Floats
     """(g, 5): the capsules of the area that it has last reported as reserved."""
     book: tuple[str | None, float] = (None, -math.inf)
-    """The voter whose grants it takes, and since when; None if it reports no reserved area."""
+    """The leader whose grants the teammate takes, and since when. The leader is None if it reports no reserved area."""
     left: Floats | None = None
-    """(n, 2): where its centre may still be; None while it is heard."""
+    """(n, 2): where the teammate's centre may still be; None while the teammate is heard."""
     is_found: bool = False
 
 
@@ -190,7 +190,7 @@ class Strangers:
         return now_s >= max(mate.book[1], since_s) + SETTLES_S
 
     def _search(self, mate: _Teammate, left: Floats, sweep: Sweep) -> None:
-        """Look in a sweep for an unheard teammate at its possible positions ``left``, and drop those seen free."""
+        """Look in a sweep for an unheard teammate at its possible positions ``left``, and drop the free positions."""
         origin = sweep.origin
         radius_m = mate.traits.radius_m
         met = left
@@ -241,8 +241,9 @@ def _widened(hazard: Hazard, radius_m: float) -> Hazard:
 def _behind_corners(near: Vicinity, path: Floats | None, touch_m: float, radius_m: float) -> list[Hazard]:
     """The hazard of another wary robot with the radius ``radius_m``, which may come round a corner.
 
-    It is assumed at the first hidden point of the path, or with its front at a jamb on that path, because paths from
-    all sides meet in a door. A robot that comes out of a door beside the path creeps because of that door's jambs.
+    The other robot is assumed to be at the first hidden point of the path. Its front may also be at a jamb of a door on
+    that path, because paths from all sides meet in a door. A robot that comes out of a door beside the path creeps
+    because of that door's jambs.
     """
     if path is None or len(path) < 3:
         return []

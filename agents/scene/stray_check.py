@@ -1,7 +1,8 @@
 """Notices a driver that leaves its paths by more than the scenario's tracking error, and lowers its speed limit.
 
-The driver steers by the pose that is measured here, so a steady error of that pose does not count. A correction of the
-pose moves it off the path in one step, whereas a body needs several. A recovery is never detected.
+The driver steers by the pose that is measured here, so a steady error of that pose does not count. A correction by the
+localiser moves the pose off the path in one step, whereas a straying body needs several steps. A recovery is never
+detected.
 """
 
 from __future__ import annotations

@@ -31,7 +31,10 @@ class WalledFloor(Protocol):
 
 
 class Vicinity:
-    """The floor around a position, metres in the map frame. In a building it is unfolded onto the position's level."""
+    """The floor around a position, metres in the map frame. It is *unfolded* in a building.
+
+    Unfolding draws the adjoining stairs and storeys in the plane of the position's own storey or flight.
+    """
 
     def __init__(self, floor: WalledFloor, position: Point) -> None:
         self.floor = floor
@@ -60,7 +63,7 @@ class Vicinity:
     def jambs_of_gates(self, reach_m: float) -> Floats:
         """Both ends (c, 2) of each gate within a distance.
 
-        A *gate* is the line across the first or the last step of a flight. The layer of a flight has no corners there.
+        A *gate* is the line across the first or the last step of a flight. The map of a flight has no corners there.
         """
         if (around := self.unfolding) is None:
             return np.empty((0, 2))

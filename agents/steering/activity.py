@@ -7,7 +7,7 @@ resting    the robot stands, and has no path left to drive
 driving    the robot is told to move
 waiting    the robot has a path left, but a limit, a link or a teammate keeps it from moving
 blocked    the robot has made no progress for :data:`BLOCKED_S`
-stuck      the robot has made little of the commanded motion, or its scanner has blocked it. Others take over
+stuck      the robot has made little of the commanded motion, or an obstacle blocks it. Others take over
 =========  ===========================================================================================
 
 A blocked robot is also *stalled* if it has long had no reason to wait. It keeps its task, and the operator is told.
@@ -36,17 +36,18 @@ BLOCKED_S: Final = 3.0
 """A robot is blocked if it has made no progress for this long."""
 
 STALLED_S: Final = 7.0
-"""A robot without progress is stalled once its time without a reason to wait exceeds its time with a reason by this
-much. It gets extra time to drive three times the distance that counts as progress, as it may when its goal changes."""
+"""Time without progress after which a robot is stalled. The timer runs up while the robot has no reason to wait, and
+down while it has a reason. The time to drive three times the progress distance is added, because a robot may drive that
+far when its goal changes."""
 
 REASONS: Final = frozenset({"lease", "operator", "person", "stairs"})
-"""The guard's limits for which a robot may wait for any length of time."""
+"""The limits of the guard (the collision monitor) that are a good reason to wait, for any length of time."""
 
 STANDING_SHARE: Final = 0.02
 """A robot whose command is below this share of its top speed does not count as driving."""
 
 IMPATIENCE_S: Final = 1.0
-"""A robot's haste rises by 1 for each such time for which it is blocked with the same goal."""
+"""While a robot is blocked and keeps its goal, :meth:`ActivityWatch.haste` rises by 1 in this time."""
 
 MOST_HASTE: Final = 12.0
 """Upper bound of :meth:`ActivityWatch.haste`."""
@@ -79,7 +80,7 @@ class ActivityWatch:
     def haste(self, now_s: float) -> float:
         """The factor, at least 1, on the robot's cost of progress. It rises while the robot is blocked.
 
-        Without it, a robot that has to break a link to reach its goal would never go.
+        Without this factor, a robot that has to break a link to reach its goal would never go.
         """
         held_s = now_s - max(self._since_s, self._goal_s) - BLOCKED_S
         return min(1.0 + max(held_s, 0.0) / IMPATIENCE_S, MOST_HASTE)
@@ -98,9 +99,9 @@ class ActivityWatch:
     ) -> None:
         """Update the activity with one control period.
 
-        ``goal`` is None for a robot that holds, or escorts. ``holder`` is the teammate whose reserved area the robot
-        waits for. ``is_unanswered`` says that the guard has long held the robot back, because its poses do not show the
-        commanded motion.
+        ``goal`` is None for a robot that is told to hold, and for an escort. ``holder`` is the teammate whose reserved
+        area the robot waits for. ``is_unanswered`` says that the guard has long held the robot back, because its poses
+        do not show the commanded motion.
         """
         if goal is None or self._goal is None or math.dist(goal, self._goal) > PROGRESS_M:
             self._goal = goal
@@ -142,7 +143,7 @@ class ActivityWatch:
 def _has_reason(command: Command, manoeuvre: Manoeuvre, *, drives: bool) -> bool:
     """Whether a robot waits for a good reason: for a limit in :data:`REASONS`, for somebody, or to keep a link.
 
-    That the pilot holds back for others is no reason while another limit stops the robot.
+    The pilot (the local planner) may hold back for others. That does not count while another limit stops the robot.
     """
     if command.limit in REASONS or command.yields_to_passer_by or manoeuvre.waits_for is not None:
         return True

@@ -3,7 +3,7 @@
 The robot has to stay close to a given path, which the pilot's random rollouts seldom do. So it steers by pure pursuit
 (R. C. Coulter, CMU-RI-TR-92-01). If the pursued point lies ``left_of_m`` to the left of the robot::
 
-    turning rate = -speed_m_s * 2 * left_of_m / AHEAD_M²
+    turning rate = -speed_m_s * 2 * left_of_m / LOOKAHEAD_M²
 """
 
 from __future__ import annotations
@@ -23,14 +23,15 @@ LOOKAHEAD_M: Final = 0.35
 """Distance along the path to the point that the robot pursues."""
 
 TURN_SHARES: Final[Floats] = np.array([1.0, 0.5, 0.25, 0.0])
-"""Shares of the pure-pursuit turning rate that are offered to the guard, which permits little turning near a person."""
+"""Shares of the pure-pursuit turning rate that are offered to the guard (the collision monitor). Near a person, the
+guard permits little turning."""
 
 NO_TURN_COST: Final = 0.02
 """Cost of the option that does not turn at all. The other options cost in proportion to the turn that they omit."""
 
 
 def back_out(body: Body, state: BodyState, way_back: Floats) -> tuple[Options, Floats]:
-    """The options for reversing along a path (m, 2) from the robot on, and their rollout (STEPS + 1, 5)."""
+    """The options for reversing along a path (m, 2) that starts at the robot, and their rollout (STEPS + 1, 5)."""
     speed_m_s = body.most_reverse_m_s
     left_m = length(way_back)
     each = np.ones(len(TURN_SHARES))

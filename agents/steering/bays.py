@@ -26,10 +26,11 @@ FARTHEST_M = 8.0
 """Greatest path length from the gate to a bay."""
 
 PASSES_M: Final = 0.7
-"""A person can pass a bay if a robot could stand this far beside it, across the direction from the gate."""
+"""A person can pass a bay if there is a free position this far to its side, as seen from the gate."""
 
 BLOCKS_M: Final = 2.0
-"""Least penalty of a bay that a person cannot pass, as missing room. The penalty grows towards the gate."""
+"""If a person cannot pass a bay, at least this much is added to the room that the bay lacks. More is added near the
+gate."""
 
 APART_M: Final = 0.3
 """The gap wanted between the reserved areas of two robots in their bays."""

@@ -26,8 +26,8 @@ SLOWDOWN_COST: Final = 1.5
 proportion."""
 
 KEPT_PATH_BONUS: Final = 0.3
-"""The driver's current path costs this much less than the wish if it is still good enough. Otherwise it costs this much
-more than the most expensive option."""
+"""If the driver's current path is still good enough, its cost is that of the wish minus this value. Otherwise its cost
+is that of the most expensive option plus this value."""
 
 TURNS_RAD_S: Final = 0.05
 """A command to turn on the spot at no more than this rate is replaced by a command to stand."""
@@ -90,10 +90,12 @@ class Commander:
         return scene.motion.state if self._handed is None else self._handed.follow(scene, heading_rad)
 
     def brake(self, now_s: float) -> Drive:
-        """The command to stand. A body that is turning finishes the turn that its last stopping track assumed.
+        """The command to stand.
 
-        A mobile base with a timeout does not get the rest of the turn, because it might keep turning for the whole
-        timeout.
+        A body that is turning finishes its turn, because the guard has assumed that for the braking path.
+
+        A mobile base with a command timeout does not get the rest of the turn, because it might keep turning for the
+        whole timeout.
         """
         body = self._log.body
         turning_rad_s, for_s = self._log.rest_of_command(now_s)[1:] if body.obeys_s == body.lasts_s else (0.0, 0.0)
@@ -198,9 +200,9 @@ class Commander:
 
 
 def _pick(verdict: Verdict, costs: Floats, scene: Scene) -> Command:
-    """Select the option that is cheapest at its permitted speed. The returned command still stands, and has no track.
+    """Select the option that is cheapest at its permitted speed. The returned command has speed zero and no track.
 
-    The command names the limit that slows this option, or else the limit that slows the wish.
+    The command names the limit that slows this option. If there is none, it names the limit that slows the wish.
     """
     row = int((costs + SLOWDOWN_COST * verdict.slowed_m_s / scene.body.top_m_s).argmin())
     return Command(Drive((0.0, 0.0)), None, row, *verdict.limit_of(row if verdict.levels[row] else 0))

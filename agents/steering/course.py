@@ -38,22 +38,22 @@ ROUTE_SPACING_M: Final = 0.08
 """Spacing of the points of the route."""
 
 POINTS_AHEAD = slice(2, 40, 2)
-"""The points of the route that are checked for a narrow passage."""
+"""Indices of the route's points that are checked for a narrow passage."""
 
 NEAREST_POINTS = 7
-"""Number of the checked points, from the robot on, that count for :attr:`Course.narrowest_m`."""
+""":attr:`Course.narrowest_m` is computed from the first this many of :data:`POINTS_AHEAD`."""
 
 SHIFT_M: Final = 0.7
 """The window is centred on the robot again when the robot is this far from its middle."""
 
 ROOM_M: Final = 0.15
-"""Extra clearance that the route gets where there is room, beyond the clearance of the shortest paths."""
+"""Where there is room, the route keeps this much more clearance than the shortest path does."""
 
 DETOUR_M: Final = 5.0
 """A path that is this much longer than the shortest path leads through other doors or corridors."""
 
 LOOKS_M: Final = 1.5
-"""Distance at which a robot stops before a silent robot's reserved area. That leaves it room to turn."""
+"""Distance at which a robot stops before a silent robot's reserved area. The robot then has room to turn."""
 
 SAME_GOAL_M: Final = 0.1
 """The route is computed again when the goal has moved farther than this."""
@@ -79,8 +79,8 @@ class Course(NamedTuple):
     ways: Grid
     """The remaining path length to the goal, in metres."""
     room: Room
-    """The clearance that the robot needs. If a door is ahead, this assumes the smaller margin that the guard allows
-    once the scanner has measured that door."""
+    """The clearance that the robot needs. The guard allows a smaller margin in a door that the scanner has measured. If
+    a door is ahead, this smaller margin is assumed."""
     narrowest_m: float
     """The least clearance of a robot that follows the first part of the route."""
     waits_for: str | None = None
@@ -106,7 +106,7 @@ class CourseKeeper:
         self._barred: Mapping[int, str] = {}
 
     def update(self, snapshot: Snapshot, goal: Point, obstacles: Floats) -> Course:
-        """The course to a goal. ``obstacles`` (o, 5) are bodies that stand, which the robot's centre should avoid."""
+        """The course to a goal. ``obstacles`` (o, 5) are discs around standing robots and persons."""
         course = self._course
         position = snapshot.position
         drawn = snapshot.scene.walls, snapshot.silent, snapshot.things
@@ -184,7 +184,7 @@ class CourseKeeper:
         return around
 
     def _go_round(self, snapshot: Snapshot, capsules: Floats, path: Floats, goal: Point) -> Floats:
-        """A path round the capsules (c, 5). Returns ``path`` itself if they do not block it, or leave no other path."""
+        """A path round the capsules (c, 5). Returns ``path`` itself if it is free, or if there is no other path."""
         routes = snapshot.floor.routes
         clear_m = self._body.clear_m
         if _is_barred(path, capsules, clear_m):
@@ -231,7 +231,7 @@ class CourseKeeper:
 
 
 def room_of(body: SteeredBody, *, is_at_door: bool) -> Room:
-    """The clearance from walls that the guard requires of a body. It is smaller at a crawl in a door."""
+    """The clearance from walls that the guard requires of a body. It is smaller for a slow body in a door."""
     return Room(body.box, door_margin(body, body.wall_m, (body.wall_m - body.door_m) * is_at_door))
 
 

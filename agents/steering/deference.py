@@ -29,7 +29,8 @@ FOR_OTHERS: Final = frozenset((*terms.LINK_TERMS, *(term.__name__ for term in _R
 def defers(costs: Mapping[str, Floats], wish: int) -> bool:
     """Whether a robot would make more progress without the cost terms in :data:`FOR_OTHERS`.
 
-    ``costs`` has each term's costs (c,) of c rollouts, and ``wish`` is the index of the rollout that the pilot prefers.
+    ``costs`` has each term's costs (c,) of c rollouts, and ``wish`` is the index of the rollout that the pilot (the
+    local planner) prefers. A *rollout* is a simulated motion of the robot.
     """
     alone = terms.add_up(cost for name, cost in costs.items() if name not in FOR_OTHERS).argmin()
     spares = any(cost[wish] < cost[alone] for name, cost in costs.items() if name in FOR_OTHERS)

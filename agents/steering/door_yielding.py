@@ -23,8 +23,8 @@ robot does so only if that has not helped.
 
 These rules are only preferences. The guard, which is the collision monitor, keeps the robot safe.
 
-A Clearpath Jackal that the person stops about 0.2 to 0.7 m beyond the middle of a door cannot back out far enough. So
-it follows through a narrow door only when a person who walks straight on is about 4 m ahead.
+A Clearpath Jackal cannot back out far enough if it has stopped about 0.2 to 0.7 m beyond the middle of a door. So if
+the person walks straight on, the Jackal follows through a narrow door only when they are about 4 m ahead.
 """
 
 from __future__ import annotations
@@ -57,14 +57,14 @@ COMES_M = 6.0
 """Greatest distance from a door at which a person counts as coming to it."""
 
 AT_DOOR_M: Final = 2.2
-"""A person within this distance of a door may be waiting. A person farther from a robot does not keep it from
-moving."""
+"""A person within this distance of a door may be waiting to pass it. A cornered robot is free again once the person is
+farther than this from the robot."""
 
 HOLDS_S = 1.0
 """Time for which a robot still expects a person after they last approached the door."""
 
 PATIENCE_S = 6.0
-"""Time for which a robot still expects a person who waits at the door, or a stranger that has not passed."""
+"""A robot keeps the door free this long for a person who waits there, or for a stranger that has not passed yet."""
 
 STOPS_M: Final = 1.5
 """Approximate distance at which the guard stops a robot that faces a person."""
@@ -79,8 +79,8 @@ TURNS_RAD_S = 0.5
 """A robot that turns faster than this does not count as standing in the door."""
 
 YIELDING_DIRECTION: Final = cmath.rect(1.0, 1.0)
-"""Of two strangers at a door, the one that heads in this direction yields. It is a complex unit vector in the map
-frame, and no usual door's axis is at right angles to it."""
+"""Of two strangers at a door, the robot that heads in this direction yields. The direction is a complex unit vector in
+the map frame. Its angle is 1 rad, so that no usual door's axis is at right angles to it."""
 
 FACES_M: Final = 0.5
 """Two strangers meet at a door if both are within this distance of its mouth."""
@@ -92,7 +92,7 @@ BAY_S = 1.0
 """Time after which a robot chooses its bay again."""
 
 GRID_SPACING_M = 0.2
-"""Spacing of the grid from which bays are chosen. Bays also keep this distance as spare room."""
+"""Spacing of the grid from which bays are chosen. It is also the extra clearance that a bay should have."""
 
 
 @dataclass(slots=True)
@@ -120,7 +120,8 @@ class _Meeting:
     is_cornered: bool = False
     was_cornered: bool = False
     is_leaving: bool = False
-    """Whether a stranger has passed the door, and last moved away from it. A braking robot may seem to move back."""
+    """Whether a stranger has passed the door, and its last motion led away from the door. Both are needed, because a
+    braking robot may seem to move back."""
 
     def locate(self, position: Point | Floats) -> complex:
         """A position of the map frame in the door's frame."""
@@ -182,7 +183,7 @@ def _nears(forecast: PersonForecast, middle: complex) -> float:
 
 
 def _find_meeting(snapshot: Snapshot, body: SteeredBody) -> _Meeting | None:
-    """The meeting at the robot's nearest door, if a person comes to it and the robot is not just following them."""
+    """The meeting with a person who comes to the nearest door; None if nobody comes, or the robot is behind them."""
     doors = snapshot.floor.doors
     now_s = snapshot.time_s
     if not snapshot.forecasts or not len(doors.middles):
@@ -247,7 +248,8 @@ def _find_stranger(snapshot: Snapshot, body: SteeredBody) -> _Meeting | None:
 def _is_awaited(meeting: _Meeting, snapshot: Snapshot) -> bool:
     """Whether a stranger has yet to pass the door.
 
-    Also records in ``meeting`` where the stranger moves, because it is out of sight from most bays.
+    Also records the stranger's direction of motion in ``meeting``, because the robot cannot see the door from most
+    bays.
     """
     within_m = meeting.mouth_m + FACES_M
     at_door = [one for one in snapshot.passers_by if abs(meeting.locate(one.likely[0])) < within_m]
@@ -277,7 +279,7 @@ def _gives_way(meeting: _Meeting, snapshot: Snapshot) -> bool:
 def _note_cornered(meeting: _Meeting, forecast: PersonForecast, snapshot: Snapshot, body: SteeredBody) -> None:
     """Update whether the robot is cornered.
 
-    A robot stays cornered until it is out of the door, or until the person has passed it or has left it room.
+    A robot stays cornered until it is out of the door, or until the person has passed or has stepped back.
     """
     state = snapshot.state
     here = meeting.locate(snapshot.position)
@@ -299,7 +301,7 @@ def _note_cornered(meeting: _Meeting, forecast: PersonForecast, snapshot: Snapsh
 
 
 def _is_bound_elsewhere(meeting: _Meeting, snapshot: Snapshot) -> bool:
-    """Whether a robot is out of the door, and has a goal on its own side that is in nobody's way."""
+    """Whether a robot is out of the door, and its goal is on the same side and well away from the door."""
     here = meeting.locate(snapshot.position)
     goal = meeting.locate(snapshot.task.goal)
     is_clear = abs(here) > meeting.mouth_m and abs(goal) > meeting.mouth_m + BACKS_M
@@ -347,7 +349,7 @@ def _choose_bay(meeting: _Meeting, snapshot: Snapshot, body: SteeredBody) -> Poi
     # Find how much room each position lacks: to the door's mouth, or to the stranger's likely path.
     lacks_m = np.maximum(meeting.mouth_m + GRID_SPACING_M - np.abs(local), 0.0)
     if meeting.who is None:
-        # A stranger's guard needs more room than a person does, and a robot that is cut off drives to the base station.
+        # A stranger needs more room than a person. It is probably cut off, and on its way to the base station.
         door = routes.nearest((meeting.middle.real, meeting.middle.imag))
         base = routes.nearest(snapshot.base)
         home = routes.path(door, base if routes.joins(door, base) else door)
@@ -378,7 +380,7 @@ def _find_way_back(meeting: _Meeting, snapshot: Snapshot, body: SteeredBody) -> 
 def _list_behind(meeting: _Meeting, snapshot: Snapshot, body: SteeredBody) -> Floats:
     """The points (n, 2) along which a robot can back out.
 
-    A robot that is blind behind takes the path on which it came. A robot that sees behind takes the door's axis.
+    A robot whose scanner does not look behind takes the path on which it came. Other robots take the door's axis.
     """
     state = snapshot.state
     here = meeting.locate(snapshot.position)

@@ -1,8 +1,8 @@
 """Runs one control period of a robot, without any I/O: builds the scene, asks the pilot, and then asks the guard.
 
 The *pilot* (the local planner) only proposes motions. The command comes from the verdict of the *guard* (the collision
-monitor), see :mod:`agents.steering.commander`. That command decides how much of its *ground*, the area that the leader
-has reserved for it, the robot keeps.
+monitor), see :mod:`agents.steering.commander`. A robot's *ground* is the area that the leader has reserved for it. The
+command decides how much of that ground the robot keeps.
 """
 
 from __future__ import annotations
@@ -47,10 +47,10 @@ from planning.paths.geodesic_table import GeodesicTable
 from protocol.messages import Capsule, RobotTask, Router, State
 
 TURNS_S: Final = 0.5
-"""Longest time for which a robot without a pose may turn on the spot on one command."""
+"""A robot without a pose may turn on the spot. One such command lasts at most this long."""
 
 _STANDING: Final = Options(np.zeros(1), np.zeros(1), np.zeros(1), np.zeros(1), np.zeros((1, 1, 2)))
-"""The only option of a robot that has no task in force: to stand."""
+"""The option to stand. It is the only option of a robot without a valid task."""
 
 
 class SteeringTables(Protocol):
@@ -102,7 +102,7 @@ class DriverSeat:
         held: the ground that this robot holds.
         persons: the components for each person, by name.
         needs_scans: whether the robot may not drive before its first scan.
-        measure: adds to a link model the dropped routers, dead links and silent routers that are known at a time.
+        measure: takes a link model and a time, and adds the known dropped routers, dead links and silent routers.
         put_down: returns the routers that lie on the floor.
     """
 
@@ -290,7 +290,7 @@ class DriverSeat:
         return drive, structs.replace(report, mode="retreating") if retreats else report
 
     def _fit(self, wheels: WheelLimits | None) -> None:
-        """Reset all that depends on the body. ``wheels`` has the driver's limits; None if it takes no velocities."""
+        """Reset all that depends on the body. ``wheels`` is None unless the driver takes velocities."""
         body = self._body_with(wheels)
         self._wheels = wheels
         self._lateness = LatenessWatch(body.period_s)

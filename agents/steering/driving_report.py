@@ -32,8 +32,8 @@ def report_driving(
 ) -> State:
     """The ``state`` message of a robot at ``near.position``.
 
-    ``holder`` is the teammate whose reserved area is nearest to the path that the robot asks for. ``obeys`` says
-    whether the task is still in force.
+    The robot asks the leader to reserve a path. ``holder`` is the teammate whose reserved area is nearest to that path.
+    ``obeys`` says whether the task is still in force.
     """
     activity = watch.activity
     position = near.position

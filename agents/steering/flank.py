@@ -1,4 +1,4 @@
-"""Finds the *flank*: a path beside the person's path, on which the second escort follows if the person wears a tag.
+"""Finds the *flank*: a path beside the person's path. If the person wears a tag, the second escort follows on it.
 
 Escorts in single file measure their ranges to the person from one side. The positions that agree with these ranges form
 an arc, which is long if the tag's range errors are large. The range from an escort on the flank cuts across that arc,
@@ -16,7 +16,8 @@ from planning.environment import Environment
 from protocol.messages import Point
 
 ASIDE_M: Final = (3.0, 2.2, 1.5)
-"""The distances from the person's path that are tried, in this order. A smaller one would hardly shorten the arc."""
+"""The distances from the person's path that are tried, in this order. A smaller distance would hardly shorten the
+arc."""
 
 SHORTEST_PATH_M: Final = 1.0
 """A predicted trajectory whose ends are closer than this has no clear direction, and gets no flank."""
@@ -28,7 +29,8 @@ def find_flank(path: Floats, position: Point, free: Environment) -> Floats | Non
     Args:
         path: (t, 2): the predicted trajectory.
         position: the robot's position. The robot prefers the side that it is on.
-        free: the area in which the robot's centre can be. Within it, all of the flank has to be in sight of the path.
+        free: the area in which the robot's centre can be. The lines from the path to the flank have to stay in this
+            area.
     """
     dx, dy = path[-1] - path[0]
     if (length_m := np.hypot(dx, dy)) < SHORTEST_PATH_M:

@@ -3,7 +3,7 @@
 A flight is *narrow* if a person cannot pass a robot in its middle. A person who is held up stands still, and then no
 forecast shows where they want to go. So a robot that has seen a person come remembers that. It leaves by the other end
 of the flight, and announces this. The robots in its way then leave too, in single file. Each waits in a *bay*, out of
-the way of those who come off the flight (:mod:`agents.steering.bays`).
+the way of anybody who comes off the flight (:mod:`agents.steering.bays`).
 
 A *gate* is the line across the first or the last step. The *depth* of a position is its distance behind a gate, along
 the flight; it is negative in front of the gate (:func:`agents.steering.stairs.depths_m`). Positions are metres in the
@@ -29,25 +29,27 @@ from planning.unfolding import Unfolding
 from protocol.messages import FlightCleared, Point
 
 NEAR_M: Final = 3.0
-"""Within this distance of a flight, a person may want to take it, and a robot may block those who leave it."""
+"""A person within this distance of a flight may want to take it. A robot within this distance may block its exit."""
 
 PATIENCE_S: Final = 5.0
 """Time for which a robot that has left a flight waits for a person who does not come."""
 
 HOLDS_S: Final = 1.0
-"""Time for which a robot goes on clearing after its last reason to. The track of a person near stairs often jumps."""
+"""A robot goes on clearing a flight for this long after its reason has ended, because a person's estimated position
+often jumps near stairs."""
 
 APPROACH_MOMENT: Final = 3
-"""Index of the moment of a forecast by which a person has to have come nearer, to count as coming."""
+"""Index of a time in a forecast. A person counts as coming if the forecast has them nearer at that time."""
 
 PRESENT_SHARE: Final = 0.25
-"""A person counts as still there if at least this share of their forecast paths begins there."""
+"""A person counts as still on or near the flight if at least this share of their forecast paths begins there."""
 
 IN_BAY_M: Final = 0.4
 """A robot has reached its bay, or the end of its straight drive off the flight, when it is within this distance."""
 
 AT_GATE_M: Final = 0.8
-"""A person on a storey wants a flight only if their path comes within this distance of its gate. Others walk past."""
+"""A person on a storey wants a flight only if their path comes within this distance of its gate. Otherwise they walk
+past."""
 
 BAY_S: Final = 1.0
 """Time after which a robot chooses its bay again."""
@@ -61,9 +63,9 @@ class _Reason:
     """The gate by which the robot leaves."""
     who: str
     until_s: float = -math.inf
-    """Until when the robot expects the person whom it has seen come."""
+    """The robot has seen the person come, and expects them until this time."""
     seen_s: float = -math.inf
-    """When the robot last found the person still there."""
+    """When the robot last found the person on or near the flight."""
     told_s: float = -math.inf
     """When a teammate last announced that it is leaving by this gate."""
 
@@ -138,7 +140,7 @@ class FlightClearing:
         forecasts: Mapping[str, PersonForecast],
         now_s: float,
     ) -> None:
-        """Start or prolong the clearing for a person who is deeper behind a gate than the robot, and comes or waits."""
+        """Start or prolong the clearing for a person who comes or waits, at a greater depth than the robot."""
         flight = building.flight_of(gate.flight)
         assert flight is not None
         for who, forecast in forecasts.items():
@@ -156,7 +158,7 @@ class FlightClearing:
             if reason is None or (reason.gate, reason.who) != (gate, who):
                 continue
 
-            # Expect the person for longer while they come, or while the robot may be what holds them up.
+            # Expect the person for longer while they come, or while the robot may be blocking them.
             is_in_the_way = depth_m > 0.0 or not self._is_aside
             may_be_held_up = is_in_the_way and now_s < reason.until_s and is_ahead.mean() >= PRESENT_SHARE
             if comes.mean() > 0.5 or may_be_held_up:
@@ -185,7 +187,7 @@ class FlightClearing:
                     reason.told_s = now_s
 
     def _reason_for(self, gate: Gate, who: str) -> _Reason | None:
-        """The reason to leave by a gate, which is created if the robot had none; None if it leaves by another gate."""
+        """The robot's reason to leave by a gate; None if it leaves by another gate. A missing reason is created."""
         self._reason = self._reason or _Reason(gate, who)
         return self._reason if self._reason.gate == gate else None
 

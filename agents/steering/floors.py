@@ -16,12 +16,12 @@ from planning.world.doorways import find_doors
 from planning.world.world import World
 
 LINK_SPARE_M: Final = 0.1
-"""Distance from walls that robots try to keep for their links. A link that grazes a corner breaks as soon as either
+"""Distance that a link's line of sight should keep from walls. A link that grazes a corner breaks as soon as either
 robot changes its motion."""
 
 
 def steered_floor(team: Team, radio: Radio, world: World, routes: GeodesicMap, *, climbs: bool = True) -> SteeredFloor:
-    """The floor of a robot whose centre has the shortest paths ``routes``. Building it takes some milliseconds."""
+    """The floor for one robot. ``routes`` has the shortest paths of its centre. This takes some milliseconds."""
     walls = ((world.drivable or world.free) if climbs else world.on_wheels).walls.reshape(-1, 4)
 
     spare_m = min(LINK_SPARE_M, 0.6 * team.envelope.clear_radius_m)

@@ -38,8 +38,8 @@ SILENT_PERIODS = 6.0
 """Least number of control periods without an answer after which a robot counts as silent."""
 
 MOST_OPEN: Final = 12
-"""The leader grants nothing more to a robot that has not acknowledged this many grants. It grants nothing to any robot
-if a majority has missed this many messages."""
+"""A robot with this many unacknowledged grants gets no further grant. If a majority of the voters has missed this many
+messages, no robot gets a grant."""
 
 
 class GroundNeed(NamedTuple):
@@ -47,7 +47,7 @@ class GroundNeed(NamedTuple):
 
     start: Point
     radius_m: float
-    """The radius of the ground that the robot needs around each position, at most."""
+    """Greatest radius of the ground that the robot needs around each position."""
     speed_m_s: float
     period_s: float
     """The time between two of the robot's reports."""
@@ -85,7 +85,7 @@ class Account:
     """When the robot last reported its ground."""
     claim: Floats | None = None
     radius_m: float = 0.0
-    """The radius of the ground that the robot reports standing on."""
+    """The radius of the ground around the robot's position, by its last report."""
 
     @property
     def ground(self) -> Floats:
@@ -153,8 +153,8 @@ class Accounts(dict[str, Account]):
         """Answer the claims. Returns each robot's new grant, and one capsule that encloses all its ground.
 
         Args:
-            bounds: the robots that may be granted ground, the highest right of way first. Each has capsules (b, 5), and
-                its grant has to lie within every one of them.
+            bounds: the robots that may be granted ground, the highest right of way first. Each robot has capsules (b,
+                5), and its grant has to lie within their intersection.
             growths_m: for each robot, how much is added to the radius of the enclosing capsule.
             sequence: the sequence number of the message.
             now_s: the present time.

@@ -6,17 +6,18 @@ A robot's *ground* is the area in which only that robot may drive. The leader gr
    (:mod:`planning.guard.limits`). That is also true while it retreats (:mod:`agents.steering.trail`).
 2. The book has at least all that a robot holds: what the robot has last reported, and every grant that the report does
    not confirm yet. So a lost or late message frees nothing, and a silent robot keeps its ground.
-3. The leader grants no ground that the book has for another robot. In a building it compares them in true space
-   (:mod:`planning.unfolding`).
+3. The leader grants no ground that the book has for another robot. In a building it compares the areas across storeys
+   and stairs (:mod:`planning.unfolding`).
 4. Each ``grants`` message encloses a robot's ground in one capsule, with some room to grow. The leader grants only
    within the capsules of all messages since the last one that a majority has heard. A new leader first collects the
-   last message of each voter of a majority. So the latest of these bounds every robot that it does not hear.
+   last message of each voter of a majority. So the latest of these messages bounds every robot that the new leader does
+   not hear.
 5. A voter that has restarted has forgotten its last message. If a majority may have heard a message that no voter
    remembers, the new leader grants nothing until it has heard every robot, or an operator has freed the silent ones.
 
 A robot that was pushed, or started beside another, stands on ground that it was never granted. The same can happen to a
-robot beside the capsule that a new leader assumes for a silent robot. Such a robot is granted only a path out, which
-reaches no deeper into the other robot's ground than it does already.
+robot beside the capsule that a new leader assumes for a silent robot. Such a robot is granted only a path out. That
+path reaches no deeper into the other robot's ground than the robot already is.
 """
 
 from __future__ import annotations
@@ -59,7 +60,7 @@ class GroundBook:
         building: Building | None = None,
     ) -> None:
         self.unbounded: tuple[str, ...] = ()
-        """The robots that may be anywhere, as voters have restarted. Nothing is granted while there are any."""
+        """The robots that may be anywhere, because voters have restarted. Nothing is granted until this is empty."""
         self._epoch = authority.epoch
         self._leader = authority.leader
         self._sequence = 0
@@ -71,7 +72,7 @@ class GroundBook:
         self._heard: dict[str, int] = {}
         """Voter → the sequence of the last message of this term that it has heard."""
         self._remembering: set[str] = set()
-        """The voters that have reported the last ``grants`` message that they have ever heard."""
+        """The voters that have reported their last ``grants`` message, and have not lost it in a restart."""
         self._earlier: Grants | None = None
         """The latest ``grants`` message of an earlier leader that these voters have reported."""
         self._bounds: dict[int, Mapping[str, Capsule]] = {}
@@ -134,7 +135,10 @@ class GroundBook:
         return Grants(authority=authority, holdings=holdings)
 
     def _inherit(self, gone: Collection[str]) -> bool:
-        """Assume the most that earlier leaders can have granted to each unheard robot; False if that is not known."""
+        """Assume that each unheard robot holds all the ground that earlier leaders can have granted it.
+
+        Returns False if that ground is unknown.
+        """
         if not self._roster.is_majority(self._heard):
             return False
 
@@ -153,7 +157,10 @@ class GroundBook:
         return True
 
     def _known_bounds(self) -> list[Mapping[str, Capsule]]:
-        """The capsules of the last message that a majority has heard, and of all since; none if that is too old."""
+        """The capsules of the last message that a majority has heard, and of all later messages.
+
+        The list is empty if that message is too old.
+        """
         known = self._roster.reached_by_majority(self._heard)
         if known not in self._bounds:
             return []

@@ -1,12 +1,14 @@
 """Manages the path that a robot has handed to a driver that takes paths instead of velocities.
 
-Such a driver turns, accelerates and brakes by itself. These rules keep it safe, and spare it needless new goals:
+A *driver* is the software that moves the robot's body. Such a driver turns, accelerates and brakes by itself. These
+rules keep it safe, and spare it needless new goals:
 
 1. All of a handed path lies in the robot's reserved area, because the driver may follow the path to its end.
 2. A new path continues the old path for the body's stopping distance. So no bend comes as a surprise.
 3. A path is kept while it is good enough, and for :data:`LEAST_KEPT_S` at least. Only the speed changes meanwhile.
 4. The speed lets the body slow down for each bend, and stop at the end. Few controllers look that far ahead.
-5. A driver that has strayed gets a lower speed. Its path ends at the next bend, so that it cannot cut the bend.
+5. A driver that has strayed from a path gets a lower speed. Its path ends at the next bend, so that it cannot cut the
+   bend.
 
 Positions are metres in the map frame.
 """
@@ -39,16 +41,16 @@ SAME_FOR_S = 0.6
 """Driving time over which the handed path is compared with the pilot's preferred path."""
 
 WAYPOINT_M: Final = 0.3
-"""Greatest distance between two waypoints. A body that is beside its path has regained it by the next one."""
+"""Greatest distance between two waypoints. A body that is beside its path is back on the path at the next waypoint."""
 
 STRAIGHT_M: Final = 0.015
 """A waypoint is left out if that moves the path by no more than this distance."""
 
 FARTHEST_M: Final = 30.0
-"""A rollout that gets farther than this along an axis is invalid."""
+"""A rollout (a simulated motion) is invalid if it moves farther than this in x or in y."""
 
 ARRIVED_M: Final = 0.06
-"""No driver is expected to come nearer than this to the end of its path, nor nearer than its tracking error."""
+"""A driver has arrived within this distance of the end of its path, or within its tracking error if that is larger."""
 
 
 class HandedPath:
@@ -118,7 +120,7 @@ class HandedPath:
         return length(path) > self._arrived_m
 
     def serves(self, wished: Floats, speed_m_s: float) -> bool:
-        """Whether the handed path is as good as the path ``wished`` (m, 2) in the reserved area, at the given speed."""
+        """Whether the handed path is as good as ``wished`` (m, 2) at a speed. ``wished`` lies in the reserved area."""
         body = self._body
         rest_m = length(self.rest)
         wished_m = length(wished)
@@ -129,7 +131,10 @@ class HandedPath:
         return bool(distances(self.rest, walk(wished, np.linspace(0.0, compared_m, 6))).max() <= SAME_M)
 
     def waypoints(self, path: Floats) -> Floats:
-        """The waypoints (w, 2) of a path (m, 2), m ≥ 2, without those that the body may pass before it gets them."""
+        """The waypoints (w, 2) of a path (m, 2), m ≥ 2.
+
+        A waypoint is left out if the body may pass it before the command arrives.
+        """
         reach_m = self._fastest_m_s * (self._body.late_s + self._body.period_s) + 2.0 * SAMPLE_M
         first = 1
         while first < len(path) - 1 and math.dist(path[0], path[first]) < reach_m:
@@ -161,8 +166,8 @@ def sampled(path: Floats) -> Floats:
 def _keepable_m_s(path: Floats, body: Body) -> float:
     """The greatest speed from which a body can still slow down for all bends of a path (m, 2), and stand at its end.
 
-    A bend at the distance s allows the speed u, its radius times the turning rate. With the reaction time t and the
-    deceleration b, the speed v solves v t + (v² - u²) / 2b = s, and is at least u.
+    A bend at the distance s allows the speed u = radius * turning rate. With the reaction time t and the deceleration
+    b, the speed v solves v t + (v² - u²) / 2b = s, and is at least u.
     """
     end_m = length(path)
     brake_m_s2 = body.dynamics.brake_m_s2
@@ -182,7 +187,10 @@ def _keepable_m_s(path: Floats, body: Body) -> float:
 
 
 def _up_to_bend(path: Floats, within_m: float, least_m: float) -> Floats:
-    """The first part of a path (m, 2) that stays within ``within_m`` of a straight line, but at least ``least_m``."""
+    """The first part of a path (m, 2) that stays within ``within_m`` of a straight line.
+
+    If that part is shorter than ``least_m``, the first ``least_m`` of the path are returned.
+    """
     last = 1
     while last < len(path) - 1 and distances(path[[0, last + 1]], path[1 : last + 1]).max() <= within_m:
         last += 1

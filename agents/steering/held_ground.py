@@ -1,8 +1,9 @@
-"""Keeps the *ground* of one peer: the area that the leader has reserved for it, less what it has reported as left.
+"""Keeps the *ground* of one peer: the area that the leader has reserved for it, and that it has not released.
 
-A robot keeps three things: the latest grant from its position on, every older capsule onto which a command may still
-take it, and the ground under the trail on which it would retreat. Its ground outlasts a change of leader. To get more,
-the robot reports a *claim*: the path that it wants to drive.
+A robot keeps three parts of its ground. The first is the latest grant, from its position on. The second is every older
+capsule that a running command may still reach. The third is the ground under its *trail*: the path on which it would
+retreat. Its ground outlasts a change of leader. To get more, the robot reports a *claim*: the path that it wants to
+drive.
 
 The base station holds no ground. It still reports which ``grants`` it has heard, because it counts towards majorities.
 """
@@ -32,7 +33,7 @@ MOST_CLAIMED = 32
 """Greatest number of points of a claim in a report."""
 
 FARTHEST_M = 30.0
-"""A claim that leads this far along an axis is invalid."""
+"""A claim is invalid if it leads this far from the robot in x or in y."""
 
 LARGEST_M: Final = 1e7
 """Upper bound of each number of a capsule in a message. A faulty leader may grant a radius of this size."""
@@ -86,7 +87,7 @@ class HeldGround:
         self._granted: Floats | None = None
         """The ground that was granted since the last report; None if no message has come."""
         self._tracks: list[tuple[Floats, float]] = []
-        """The tracks of the commands that the body may still follow, each with the time until which it may."""
+        """The tracks of the commands that the body may still follow, each with the time at which it expires."""
 
     @property
     def usable(self) -> Floats:
@@ -149,7 +150,7 @@ class HeldGround:
         self._tracks.append((track, now_s + body.stands_after_s))
 
     def decline(self) -> None:
-        """Ignore what has been granted since the last report. A robot without a leader then keeps the ground it had."""
+        """Ignore what has been granted since the last report. A robot without a leader then keeps its old ground."""
         self._granted = None
 
     def let_go(self, trail: Floats, body: SteeredBody, now_s: float, *, claims: bool) -> None:
@@ -199,7 +200,7 @@ class HeldGround:
         if claim is not None and not np.abs(claim - position).max() < FARTHEST_M:
             claim = None
 
-        # Rounding outwards keeps all that the robot holds.
+        # Enlarge the radii, so that the rounded capsules still cover all that the robot holds.
         held = np.vstack([(*position, *position, body.ground_m), self._kept]) + np.array([0.0, 0.0, 0.0, 0.0, 0.0013])
         return structs.replace(
             self.acknowledge(),

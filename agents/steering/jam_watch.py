@@ -1,7 +1,8 @@
 """Detects jammed wheels, by comparing a robot with a model that has the stated dynamics and gets the same commands.
 
-The comparison uses the farthest distance and the widest turn that the model has reached. The present poses would not
-do: while a body swings to and fro, a small error in its latency can make them differ by any share.
+The comparison uses the farthest distance and the widest turn that the model has reached. The present poses are not
+suitable. While a body swings to and fro, a small error in its latency can give any ratio between its motion and the
+model's.
 """
 
 from __future__ import annotations
@@ -24,16 +25,17 @@ STUCK_S = 2.0
 """Least time for which a body has to be told to move before it can count as jammed."""
 
 JUDGED_M = 0.1
-"""Least distance that is judged, beyond the error of the pose."""
+"""Distances below this value plus the pose error are too small to compare with the model."""
 
 JUDGED_RAD = 0.5
-"""Least turn that is judged."""
+"""Turns below this angle are too small to compare with the model."""
 
 LAG_S: Final = 0.8
-"""Time for which a body has to be behind the model to count as jammed, because it may obey later than usual."""
+"""A body counts as jammed only after it has been behind the model for this long. It may just obey later than usual."""
 
 TURNS_RAD_S: Final = 0.5
-"""A driver that takes paths may first turn towards its path, at this rate at least, and by half a circle at most."""
+"""A driver that takes paths may first turn towards its path, by half a circle at most. It is assumed to turn at least
+at this rate."""
 
 _STAND: Final = Drive((0.0, 0.0), math.inf)
 
@@ -92,7 +94,7 @@ class _Model:
 
 @dataclass(slots=True)
 class _Sweep:
-    """The range of headings that a body has had, as the angles from its present heading to both ends of the range."""
+    """The range of a body's past headings. The fields are the angles from its present heading to both ends."""
 
     left_rad: float = 0.0
     right_rad: float = 0.0
@@ -160,7 +162,7 @@ class JamWatch:
         if heading_rad is not None and before_rad is not None:
             due_rad = STUCK_SHARE * trial.model_sweep.turn(turn_rad)
             swept_rad = trial.body_sweep.turn(math.remainder(heading_rad - before_rad, math.tau))
-        if told.wheels and swept_rad >= max(due_rad, JUDGED_RAD):  # else this turn would hide a later jam
+        if told.wheels and swept_rad >= max(due_rad, JUDGED_RAD):  # this turn must not hide a later jam
             trial.model_sweep, trial.body_sweep = _Sweep(), _Sweep()
 
         lacks_distance = due_m > max(moved_m, JUDGED_M) + self._pose_error_m

@@ -14,16 +14,17 @@ from typing import Final
 from agents.scene.body import LASTS_PERIODS
 
 DURATIONS: Final = (LASTS_PERIODS, 2.0, 3.0, 5.0)
-"""A command lasts one of these numbers of control periods. A longer gap is a stall, through which no robot drives."""
+"""A command lasts one of these numbers of control periods. In a still longer gap, the robot brakes."""
 
 LATE_GAPS = 3
-"""A duration is too short if this many recent gaps have come near to it."""
+"""A duration is too short if this many recent gaps were nearly as long, or longer."""
 
 REMEMBERED_S = 10.0
 """Time for which a gap counts as recent."""
 
 NEAR_SHARES: Final = (0.9, 0.7, 0.7, 1.0)
-"""For each of :data:`DURATIONS`, the share above which a gap is near to it. Gaps vary widely under overload."""
+"""For each of :data:`DURATIONS`: a gap above this share of the duration counts as nearly as long. The shares are well
+below 1 for the middle durations, because gaps vary widely under overload."""
 
 
 class LatenessWatch:

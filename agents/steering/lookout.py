@@ -1,7 +1,7 @@
 """Makes a robot's own forecast of one person: the paths on which they may walk during the next seconds.
 
-A person who announces a path gets that one path. For any other person, a dozen particles of the robot's track walk on
-to random destinations ahead of them.
+A person who announces a path gets that one path. Any other person has a *track*: the robot's particle filter of their
+position. A dozen of its particles walk on to random destinations ahead of them.
 """
 
 from __future__ import annotations
@@ -28,7 +28,8 @@ PATHS: Final = 12
 """Number of paths in a forecast from a track."""
 
 TIMES_S: Final[Floats] = STEP_S * np.arange(STEPS + 9, dtype=np.float64)
-"""The times after its track for which a forecast is made. They outlast a rollout, so it serves for several periods."""
+"""The times of a forecast, counted from the time of its track. They reach beyond the horizon of the local planner, so
+that one forecast serves for several control periods."""
 
 GOALS = 12
 """Number of random destinations that each particle tries."""
@@ -44,7 +45,7 @@ WALKING_SHARE: Final = 0.3
 """A particle that is slower than this share of the person's top speed counts as standing."""
 
 JUMP_MAJORITY = 6
-"""Number of paths by which another position has to lead before the likeliest path jumps there. Without this, an escort
+"""The likeliest path jumps to another position only if that position has this many more paths. Otherwise an escort
 would turn to and fro between two rooms that are about equally likely, and look into neither."""
 
 SAME_M = 1.5

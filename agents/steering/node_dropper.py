@@ -37,7 +37,7 @@ class NodeDropper:
         self._ordered: str | None = None
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Report finished drops, and try one drop each time that the orders begin to name a router of this robot."""
+        """Report finished drops. Try one drop when the orders newly name a router that this robot carries."""
         for router, position in event.dropped if isinstance(event, Woken) else ():
             if self._carried is not None:
                 self._carried.put_down(router, PutDown(now_s, position))

@@ -1,9 +1,9 @@
 """The book of reserved areas (*ground*) for one partition of a team that drives on when it splits.
 
-The book needs no majority. Its *keeper* is the leader or the acting leader of the partition. It keeps apart the robots
-that the keeper hears, as :mod:`agents.steering.ground_book` does for a whole team. It promises nothing about any other
-robot: the members avoid those with their scanners (:mod:`agents.scene.strangers`). So the book begins with the members'
-reports, and forgets a robot that has fallen silent.
+The book needs no majority. Its *keeper* is the leader or the acting leader of the partition. The book separates the
+robots that the keeper hears, as :mod:`agents.steering.ground_book` does for a whole team. It promises nothing about any
+other robot: the members avoid such robots with their scanners (:mod:`agents.scene.strangers`). So the book begins with
+the members' reports, and forgets a robot that has fallen silent.
 
 The keeper uses the same book as elected leader and as acting leader, so no robot stops when a lease lapses.
 """

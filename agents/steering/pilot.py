@@ -5,11 +5,12 @@ The pilot simulates many random motions, the *rollouts* (:mod:`planning.steering
 
 The cheapest rollout is the *wish*, whatever area is reserved for the robot. The robot publishes the wish as its
 *intention*, and sends a *claim*: a request to reserve the first part of it. The robot *drives* the best option that its
-guard (the collision monitor) permits now. Without this difference, a standing robot could only ever choose to stand.
-Nothing in this module keeps the robot safe.
+guard (the collision monitor) permits now. The wish has to ignore the reserved area. A standing robot has no area ahead,
+so it would otherwise never wish to move. Nothing in this module keeps the robot safe.
 
-A first escort, and a robot near a person, a narrow door or stairs, searches in every control period. Other robots that
-take velocities search in every third period, or as soon as the guard slows them.
+An *escort* follows a person, and the first escort is the nearest to them. A first escort searches in every control
+period. So does a robot near a person, a narrow door or stairs. Other robots that take velocities search in every third
+period, or as soon as the guard slows them.
 """
 
 from __future__ import annotations
@@ -58,7 +59,7 @@ KEPT_WISH_BONUS = 0.05
 """A rollout replaces the last wish only if it is cheaper by this cost."""
 
 SETTLED_WISH_BONUS = 0.4
-"""For a standing escort whose person stays at one position, a rollout has to be cheaper than standing by this cost."""
+"""Replaces :data:`KEPT_WISH_BONUS` while an escort stands and its person stays at one position."""
 
 FADES_S = 3.0
 """Time constant with which a robot forgets the rate of its last turn."""
@@ -73,7 +74,8 @@ FILE_M = 1.4
 """Distance that each further escort adds to the distance from the person."""
 
 ESCORT_SLACK_M: Final = 1.0
-"""An escort within this distance behind its wanted position has arrived. The right of way keeps it from closing up."""
+"""An escort has arrived if it is at most this far behind its wanted position. It cannot come closer, because the person
+has the right of way."""
 
 STAYS_M = 0.5
 """Radius within which a followed person or robot has to remain to count as staying."""
@@ -89,7 +91,8 @@ MOST_DELAY: Final = 15
 teammates would count on links that the robot does not provide."""
 
 AIM_MOMENT: Final = 4
-"""Index of the moment of a rollout at whose predicted position of the followed person or robot an escort aims."""
+"""An escort aims at a predicted position of the person or robot that it follows. This is the index of that position's
+*moment*: one of the times at which a rollout's costs are computed."""
 
 INSISTING_HASTE: Final = 12.0
 """Factor on the cost of progress for a robot that insists on its goal. It is high enough to break links."""
@@ -98,8 +101,8 @@ PASSES_M: Final = 0.7
 """Gap between the discs of a robot and a standing person at which the guard lets the robot drive past."""
 
 PURSUING_HASTE: Final = 4.0
-"""Factor on the cost of progress for an escort that has lost its person. Without it, the escort would linger wherever
-it sees one of the forecast paths."""
+"""Factor on the cost of progress for an escort that has lost its person. Without this factor, the escort would linger
+wherever it sees one of the forecast paths."""
 
 CLAIM_PERIODS: Final = 4.0
 """Number of control periods for which a claim has to last. By then the answer to the next claim has surely arrived."""
@@ -114,16 +117,16 @@ CLAIM_PITCH_M: Final = 0.3
 """Spacing of the points of a claim, and the least length that a robot wants to claim."""
 
 SETS_OFF_M = 0.3
-"""A driver that takes paths gets the greatest speed that its rollout has within this distance."""
+"""A driver that takes paths is told the greatest speed on the first part of its rollout. That part has this length."""
 
 SETS_OFF_S = 0.4
-"""Least time of a rollout from which the speed for a driver that takes paths is taken."""
+"""Least duration of the first part of a rollout that :data:`SETS_OFF_M` describes."""
 
 SLOW_M_S: Final = 0.5
 """The rollouts of a robot with a top speed below this are too short to lead round a teammate."""
 
 RESTS_S: Final = 0.3
-"""Time after which a robot that wishes to stand, and is near no person, searches again."""
+"""Time between two searches of a robot that wishes to stand, while no person is near."""
 
 SEARCH_S = 0.25
 """Longest time for which a robot follows its wish without a new search."""
@@ -132,11 +135,13 @@ ALERT_M = 2.5
 """A robot searches in every control period while a person or a passer-by is within this distance."""
 
 CREEPS_M_S2: Final = 0.1
-"""A robot with corners counts as stopped below this value times the timeout of its mobile base. The longer the timeout,
-the longer the guard lets the robot creep up to a jamb. Creeping would hide that it has to turn or go back."""
+"""A robot that is not round counts as stopped below the speed CREEPS_M_S2 * timeout_s. Here ``timeout_s`` is the
+command timeout of its mobile base. With a longer timeout, the guard lets the robot creep towards a jamb for longer. The
+pilot would then not notice that the robot has to turn or go back."""
 
 BEARINGS: Final = 4
-"""Number of positions, from the leftmost to the rightmost, that stand for all positions of a hazard."""
+"""A *hazard* is a group of positions at which somebody may be. This many of them represent the group in a rollout. They
+are spread from its leftmost to its rightmost position."""
 
 _DUE: Final = None, -math.inf
 """The value of ``Pilot._searched`` that forces a new search."""
@@ -206,7 +211,8 @@ class Pilot:
         self._is_hemmed_in = False
         """Whether walls or obstacles have stopped the robot, and it has not got away yet."""
         self._searched: tuple[RobotTask | None, float] = _DUE
-        """The task and the time of the last search, for as long as the guard permits its wish."""
+        """The task and the time of the last search. They are reset to ``_DUE`` when the guard does not permit the
+        wish."""
         self._followed: tuple[Point, float] = (math.inf, math.inf), 0.0
         """Where the person or robot that this escort follows has been staying, and since when."""
         self._rest: tuple[RobotTask, Command, Manoeuvre] | None = None
@@ -219,7 +225,7 @@ class Pilot:
         return self._rest[1:]
 
     def propose(self, snapshot: Snapshot, haste: float = 1.0) -> Options:
-        """The options of this period. ``haste`` above 1 makes progress count more against links and room."""
+        """The options of this period. ``haste`` above 1 raises the weight of progress among the costs."""
         turned_rad_s = self._follow_turn(snapshot)
         return self._go_on(snapshot) or self._search(snapshot, haste, turned_rad_s)
 
@@ -342,7 +348,7 @@ class Pilot:
         return self._turned_rad_s
 
     def _find_goal(self, snapshot: Snapshot, task: RobotTask) -> tuple[Point, Floats]:
-        """The robot's goal, and the distance from it that is near enough at each of ``PROGRESS_MOMENTS``, in metres."""
+        """The robot's goal, and the tolerated distance from the goal at each of ``PROGRESS_MOMENTS``, in metres."""
         if (followed := _find_followed(snapshot, task)) is None:
             return task.goal, np.full(len(PROGRESS_MOMENTS), 0.5 * (self.body.clear_m - self.body.radius_m))
 
@@ -394,7 +400,9 @@ class Pilot:
         )
 
     def _claim(self, snapshot: Snapshot, path: Floats, length_m: float, far_m: float, speed_m_s: float) -> Floats:
-        """The first part of the wish: long enough to drive on until the leader's next answer, and longer if it is free.
+        """The first part of the wish, which the robot asks to have reserved.
+
+        It is long enough to drive on until the leader's next answer. It is longer where no teammate wants to drive.
 
         The arguments after the snapshot come from :func:`planning.steering.rollouts.measure_rollout`.
         """
@@ -420,8 +428,8 @@ def _creep_m_s(body: Body) -> float:
 def _end_refused(snapshot: Snapshot, tracks: Floats, commands: Floats, crashes: Floats) -> None:
     """Mark as crashed, in place, the rollouts whose first command the guard refuses because of walls or obstacles.
 
-    The grid of the rollouts is too coarse for the last centimetre. Without this check, the pilot could keep a wish that
-    the guard refuses for ever.
+    The grid of the rollouts is too coarse for the last centimetre. Without this check, the pilot could keep the same
+    refused wish for ever.
     """
     scene = snapshot.scene
     if scene.scan is not None:
@@ -438,7 +446,7 @@ def _end_refused(snapshot: Snapshot, tracks: Floats, commands: Floats, crashes: 
 
 
 def _list_nearest_hazards(snapshot: Snapshot, body: SteeredBody) -> Floats:
-    """The positions from which the guard makes a robot drive away, as the persons (p, STEPS, 8) of its rollouts.
+    """The nearby positions that the robot has to drive away from, in the format (p, STEPS, 8) of persons in rollouts.
 
     With a person close behind in a bend, only a few headings lead away. A forecast is too coarse to show which.
     """
@@ -477,7 +485,7 @@ def _has_to_be_alert(snapshot: Snapshot) -> bool:
 
 
 def _find_bay(snapshot: Snapshot, body: SteeredBody) -> Point | None:
-    """Where a robot waits while it clears a flight of stairs or a door.
+    """The *bay*: where a robot waits while it clears a flight of stairs or a door.
 
     The result is None if the robot clears neither, or if its own goal is already out of the way.
     """
@@ -516,8 +524,8 @@ def _standing_bodies(snapshot: Snapshot, body: SteeredBody) -> Floats:
     A slow robot also gets discs around a teammate that is held up, and around a person who waits for it. Its rollouts
     are too short to find a path round them.
 
-    A robot that insists on its goal gets a disc around a waiting person, too. Otherwise its haste would drive it up to
-    the person, where its guard stops it.
+    A robot that insists on its goal gets a disc around a waiting person, too. Otherwise its high cost of progress would
+    take it close to the person, and its guard would stop it there.
     """
     is_slow = body.top_m_s < SLOW_M_S
     discs = [

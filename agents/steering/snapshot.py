@@ -42,9 +42,9 @@ class SteeredFloor:
     routes: GeodesicMap
     """The shortest paths of this robot's centre."""
     team_links: LinkModel
-    """The model of the links that this robot tries to keep with other members. It has some margin to spare."""
+    """The model of the links that this robot tries to keep with other members. It has an extra safety margin."""
     mate_links: LinkModel
-    """The model of the links between other members. It has no more margin than the leader's planner gives them."""
+    """The model of the links between other members. Its safety margin is at most that of the leader's planner."""
     person_links: LinkModel
     """The model of the links between a member and a person."""
     possible: Environment
@@ -89,7 +89,7 @@ class PersonForecast(NamedTuple):
     person's top speed, and 7 the greatest speed away from the robot that the guard counts on."""
     radius_m: float
     is_lost: bool = False
-    """Whether no peer that this robot hears ranges the person."""
+    """True if neither this robot nor any peer that it hears measures a range to the person."""
 
 
 class Yielding(NamedTuple):
@@ -100,7 +100,7 @@ class Yielding(NamedTuple):
     bay: Point | None = None
     """Where the robot waits; None if it keeps its goal."""
     way_back: Floats | None = None
-    """(m, 2): the path, from the robot on, along which it first backs out; None if it does not back out."""
+    """(m, 2): the path along which the robot first backs out, starting at the robot; None if it does not back out."""
     is_cornered: bool = False
     """Whether the robot cannot leave the door until the person steps back."""
 
@@ -121,7 +121,7 @@ class Snapshot:
     teammates: Sequence[Teammate] = ()
     """The teammates that are heard, or were a moment ago."""
     silent: Floats = field(default_factory=lambda: NO_CAPSULES)
-    """(s, 5): the reserved areas of robots that will not make way, and the routers that lie in the open."""
+    """(s, 5): the reserved areas of robots that will not make way, and the routers that lie away from walls."""
     wrecks: Floats | None = None
     """(w, 5): the routers in ``silent``, and the robots that the leader plans round. None if the leader plans round all
     of ``silent``."""
@@ -133,7 +133,7 @@ class Snapshot:
     clearing: Clearing | None = None
     yielding: Yielding | None = None
     things: Floats = field(default_factory=lambda: NO_CAPSULES)
-    """(t, 5): the hits of the last scan that are neither on the map nor on a known or moving body."""
+    """(t, 5): discs around the scan points that are neither on the map nor on a known or moving body."""
     is_wary: bool = False
     """Whether a passer-by may be a teammate (:mod:`agents.scene.strangers`)."""
     may_part: bool = False

@@ -35,7 +35,7 @@ from planning.world.doorways import is_in_door
 from protocol.messages import Point, RobotTask
 
 FORECAST_M: Final = 3.5
-"""A robot forecasts each person who may be within this distance, and the person whom it follows as a leading escort.
+"""A robot forecasts each person who may be within this distance, and the person whom it follows directly.
 
 In front of a flight of stairs that the robot is about to take, the distance grows by the flight's length."""
 
@@ -91,8 +91,9 @@ class SnapshotMaker:
     ) -> Snapshot:
         """The snapshot of one control period.
 
-        ``state`` is where rollouts begin, and ``silent`` has the reserved areas of silent robots. Robots that are cut
-        off from the base station, and need their leader, keep their links to their first escort instead.
+        ``state`` is where rollouts begin, and ``silent`` has the reserved areas of silent robots. A robot usually keeps
+        its chain of links to the base station. If it is cut off, and partitions do not drive on, it keeps the chain to
+        the first escort instead.
         """
         base = self._base
         if is_cut_off and not self._drives_in_parts:
@@ -189,8 +190,8 @@ def _find_waits(
 ) -> dict[int, str]:
     """The flights in front of which the robot waits, and for whom, as :attr:`Stairs.barred`.
 
-    If the guard bars a flight but the forecast has the person elsewhere, the pilot does not wait. The robot then drives
-    up to the first step, where its own ranges show best whether the flight is free.
+    The guard may forbid a flight although the forecast has the person elsewhere. In that case the pilot does not wait.
+    The robot then drives up to the first step, where its own ranges show best whether the flight is free.
     """
     waits = {gate.flight: who for gate, who in barred.items() if who not in forecasts}
     for gate in (one for one in unfolding.gates_within(GATE_M) if one.storey == unfolding.layer):

@@ -47,8 +47,8 @@ class Clearing(NamedTuple):
     bay: Point
     """Where the robot waits, on that gate's storey; metres."""
     said: FlightCleared | None
-    """What the robot announces to its teammates. None unless the robot has noticed the person itself, because the
-    robots would otherwise echo each other for ever."""
+    """What the robot announces to its teammates; None if it has not noticed the person itself. Otherwise the robots
+    would repeat each other's announcements for ever."""
 
 
 class Stairs(NamedTuple):
@@ -58,7 +58,7 @@ class Stairs(NamedTuple):
     layer: int
     """The layer that the robot is in."""
     barred: Mapping[int, str]
-    """For the layer of each flight in front of which the robot waits, the person who is in its way there."""
+    """The flights in front of which the robot waits: the flight's layer → the person who is in the way there."""
 
 
 class LocalPath(NamedTuple):
@@ -75,8 +75,9 @@ class LocalPath(NamedTuple):
 def is_in_the_way(building: Building, gate: Gate, paths: Floats) -> bool:
     """Whether a robot should wait in front of a gate for a person with the equally likely paths (p, t, 2), metres.
 
-    The robot waits if, on at least half of the paths, the person is on the first steps or comes along the flight. On
-    the way down, it also waits while the person is on the straight run below, because it could fall onto them.
+    A path blocks the robot if the person is on the first steps, or comes along the flight. For a robot on its way down,
+    the whole straight run below it counts, because the robot could fall onto the person. The robot waits if at least
+    half of the paths block it.
     """
     flight = building.flight_of(gate.flight)
     assert flight is not None
@@ -122,7 +123,7 @@ def in_mouth_m(gate: Gate, positions: Floats, clear_m: float) -> Floats:
 
 
 def nearest_goal(routes: GeodesicMap, stairs: Stairs, position: Point, goal: Point) -> Point:
-    """The goal itself if the robot can get there, and else the nearest substitute. Metres.
+    """The goal itself if the robot can get there, and otherwise the nearest substitute. Metres.
 
     For a goal on a flight that begins on the robot's storey, the substitute is in front of that flight. For any other
     goal, it is the position on the robot's level that lies above or below the goal.

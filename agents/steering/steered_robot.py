@@ -36,8 +36,8 @@ RETREATS: Final = "no leader: retreating to where one was last heard"
 """The log line of a robot that begins to retreat."""
 
 WARY_M: Final = 5.0
-"""A robot with a leader expects an unheard teammate round any corner only within this distance: of a gap in the chain,
-or of where such a teammate was last heard."""
+"""A robot is *wary* if it expects an unheard teammate behind any corner. A robot with a leader is wary only within this
+distance of a gap in the chain, or of the teammate's last known position."""
 
 
 class SteeredRobot:
@@ -48,8 +48,8 @@ class SteeredRobot:
         rates: the rates of the robot's commands and reports.
         name: the robot's name.
         seat: runs the robot's control periods.
-        direction: has the tasks, and says for how long they count.
-        silences: knows who is unheard, and takes what this robot's scanner shows of them.
+        direction: has the tasks, and says for how long they are valid.
+        silences: knows which members are unheard. It is told where this robot's scanner has found them.
         orders: the leader's orders; the leader may be this robot.
         revision: returns the revision of the current map.
         now_s: the present time.
@@ -78,7 +78,7 @@ class SteeredRobot:
         self.state: State | None = None
         """The robot's last report; None while it has no pose."""
         self.said: State | None = None
-        """The robot's last report, also without a pose."""
+        """The robot's last report, even if the robot has no pose."""
         self.person_at: Point | None = None
         """Where the robot's last scan shows the person."""
         self._name = name

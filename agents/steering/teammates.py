@@ -15,7 +15,8 @@ from planning.steering.rollouts import MOMENT_S, shift_intention
 from protocol.messages import DrivingReport, Point, RobotTask, Sighting
 
 FOLLOWED_S: Final = 0.9
-"""A robot that is no longer heard is assumed to follow its intention for this long, until its reserved area ends."""
+"""A robot that is no longer heard is assumed to follow its intention for this long. By then it has reached the end of
+its reserved area."""
 
 REMEMBERED_S: Final = 8.0
 """Time for which robots try to regain their links with a teammate that they no longer hear."""
@@ -37,7 +38,7 @@ class Teammates:
         self._heard: dict[str, tuple[Point, DrivingReport, float]] = {}
 
     def hear(self, robot: str, position: Point, driving: DrivingReport | None, now_s: float) -> None:
-        """Record a teammate's position and driving report. A teammate without a driving report is taken to stand."""
+        """Record a teammate's position and driving report. A teammate without a driving report is assumed to stand."""
         if robot in self._grounds_m:
             self._heard[robot] = position, driving or _RESTING, now_s
 

@@ -10,7 +10,8 @@ sums over the moments k, computed in :mod:`planning.steering.costs`. Two sums ar
     depth    = Σ_{k ≥ STAYS_MOMENT} how deep the robot's centre is inside an area at k, in metres
 
 A teammate's *intention* has its planned positions at the moments. ``haste`` is a factor of at least 1 on the cost of
-progress, and on the costs that progress must not outweigh.
+progress. It also multiplies the costs that have to stay above that cost. An *escort* follows a person, and the first
+escort is the nearest to them.
 """
 
 from __future__ import annotations
@@ -55,11 +56,11 @@ PROGRESS_MOMENTS: Final[Ints] = np.array([2, 5, 7])
 """The moments of a rollout at which the remaining path length counts."""
 
 TO_TURN_M = 1.0
-"""Approximate extra distance for a robot that has to drive to where it can turn round, and back."""
+"""A robot without room to turn round has to drive on, turn, and come back. That adds about this distance."""
 
 FACES_AWAY = 1.3
-"""A robot has to turn round if it faces away from its goal by more than this, on a scale from 0 (towards) to 2
-(away)."""
+"""The heading error above which a robot has to turn round. The scale runs from 0 (facing the goal) to 2 (facing
+away)."""
 
 COST_PER_METRE = 0.1
 """Cost of each metre that the robot drives."""
@@ -68,7 +69,8 @@ COST_PER_RADIAN = 0.04
 """Cost of each radian that the robot turns."""
 
 SWERVE_COST = 2.5
-"""Cost of each second of full angular acceleration against an earlier turn."""
+"""Cost of *swerving*, which is turning to one side and soon to the other. It is per second of full angular
+acceleration."""
 
 SHARP_TURN_COST = 1.0
 """Cost of each second of full angular acceleration into any turn."""
@@ -80,7 +82,7 @@ MOST_SWERVE: Final = 0.4
 """Swerving counts up to this share of the greatest turning rate. Otherwise a robot would turn the long way round."""
 
 FACING_COST = 0.25
-"""Cost for an escort of facing at right angles to the direction to its goal."""
+"""An escort's cost when its heading is at right angles to the direction to its goal."""
 
 FACING_MOMENT = 3
 """The moment of a rollout at which an escort's heading is judged."""
@@ -95,7 +97,8 @@ CRASH_COST = 12.0
 """Cost of each m/s at which a rollout meets a wall within :data:`SOON_STEPS`."""
 
 LATE_CRASH_COST = 0.3
-"""Cost of each m/s at which a rollout meets a wall later, so that the robot can still turn."""
+"""Cost of each m/s at which a rollout meets a wall after :data:`SOON_STEPS`. It is low, because the robot can still
+turn."""
 
 SOON_STEPS = 6
 """Number of steps at the start of a rollout in which a crash has its full cost."""
@@ -111,8 +114,8 @@ RIGHT_OF_WAY_COSTS: Final[Floats] = TEAMMATE_COSTS * np.array([1.0, 0.6, 0.3, 0.
 will have made way by the later moments."""
 
 THROUGH_TEAMMATE_COST = 1.2
-"""Cost of driving into a teammate that stays. It is below the cost of standing still, for when there is no way
-round."""
+"""Cost of driving into a teammate that stays. It is below the cost of standing still, so that the robot drives up to
+the teammate if there is no way round."""
 
 STAYS_STEPS = 15
 """Number of steps at the start of a rollout in which driving into a staying teammate counts."""
@@ -122,7 +125,7 @@ PERSON_ZONES: Final = ((0.45, 8.0), (0.95, 0.6))
 each missing metre at each moment."""
 
 DOORWAY_COST = 4.0
-"""Cost of each metre by which a robot is inside an area that it should leave free at a door, at each moment."""
+"""A robot should leave some areas at a door free. This is the cost of each metre of depth in them, at each moment."""
 
 STAYS_MOMENT = 3
 """The first moment of a rollout at which being in a door counts as staying there."""
@@ -153,14 +156,13 @@ LEAVES_DOOR_S = 1.4
 way."""
 
 VERY_NEAR_M = 0.7
-"""A robot that makes room for others has to drive away from all positions within this distance where somebody may
-be."""
+"""Somebody who may be within this distance is *very near*. A robot that makes room has to drive away from them."""
 
 SETS_OFF_STEPS = 2
 """Number of steps at the start of a rollout that have to lead away from somebody very near."""
 
 REFUSED_COST = 1.0
-"""Cost of a rollout that does not lead away from somebody very near, and that the guard would refuse."""
+"""Cost of a rollout that does not lead away from somebody very near. The guard would refuse such a rollout."""
 
 PASSER_BY_ZONES: Final = ((0.35, 4.0),)
 """The zone around a passer-by: the gap wanted between the discs, in metres, and the cost of each missing metre."""
@@ -175,7 +177,8 @@ WIDEST_M: Final = 0.3
 """Greatest radius of a person that is assumed for the gap to a blind corner."""
 
 PASSED_M: Final = 0.1
-"""The gap wanted from a blind corner at which the person is not expected. With it, the guard requires no crawl."""
+"""The gap wanted from a blind corner at which the person is not expected. At this gap, the guard does not slow the
+robot to a crawl."""
 
 OUT_OF_CONTACT_COST = 3.0
 """Cost of each moment at which no chain of links joins a person to the base station."""
@@ -187,10 +190,11 @@ CUT_OFF_COST: Final = 0.5
 """Cost of each moment at which no chain of links joins this robot to the base station."""
 
 MATE_CUT_OFF_COST = 1.2
-"""Cost of each moment for each teammate that is cut off, and so could not follow this robot. It outweighs progress."""
+"""Cost of each moment for each teammate that is cut off from the base station. Such a teammate could not follow this
+robot. The cost outweighs progress."""
 
 MATE_LEFT_COST = 0.3
-"""A first escort's cost of each moment for each teammate that is cut off. It does not outweigh progress."""
+"""Replaces :data:`MATE_CUT_OFF_COST` for a first escort. It does not outweigh progress."""
 
 TRUSTED_MOMENT = 4
 """From this moment of a rollout on, a moving escort counts on the robots behind it to keep its link. They see its
@@ -241,7 +245,8 @@ def progress(rollouts: Rollouts) -> Floats:
 def _find_wedged(rollouts: Rollouts, left_m: Floats) -> list[int]:
     """The indices of the rollouts that end facing away from the goal, without room to turn round.
 
-    The list is empty unless the robot has corners, cannot reverse, and is in that situation now.
+    This applies only to a robot that is not round and cannot reverse. The robot also has to face away, without room to
+    turn, already now. Otherwise the list is empty.
     """
     body = rollouts.body
     course = rollouts.course
@@ -317,8 +322,9 @@ def facing(rollouts: Rollouts) -> Floats | None:
         escort:            cost = FACING_COST * turns at FACING_MOMENT
         slow other robot:  cost = haste * COST_PER_SECOND_LEFT * time for a quarter turn * turns at the last moment
 
-    So an escort turns while it waits, and not when it should go. A robot that only crawls, or whose wheels limit it in
-    curves, makes little progress in a rollout that turns round. Without this cost, it would reverse all the way.
+    So an escort turns while it waits, and is ready when it should go. A robot counts as slow if it only crawls, or if
+    its wheels limit its speed in curves. A slow robot makes little progress in a rollout that turns round. Without this
+    cost, it would reverse all the way.
     """
     body = rollouts.body
     if body.takes != "velocities":
@@ -338,11 +344,12 @@ def facing(rollouts: Rollouts) -> Floats | None:
 def near_wall(rollouts: Rollouts) -> Floats:
     """The cost of passing close to walls and obstacles, and of running into them.
 
-    With ``lacks``, the missing clearance integrated over time and multiplied by top speed over the route's speed::
+    ``lacks`` is the missing clearance, integrated over time, and multiplied by (top speed / the route's speed)::
 
         cost = WALL_COST * lacks + speed at the crash * (CRASH_COST or LATE_CRASH_COST)
 
-    A robot wants only a little more clearance than its route has. That centres it in a door, and does not keep it out.
+    A robot wants only a little more clearance than its route has. So the cost centres the robot in a door, but does not
+    keep it out of the door.
     """
     speeds_m_s, steps = rollouts.crashes.T
     body = rollouts.body
@@ -445,15 +452,16 @@ def parked_in_door(rollouts: Rollouts) -> Floats | None:
 
 
 def caught_in_door(rollouts: Rollouts) -> Floats | None:
-    """The cost of driving too far into a door to back out, for an escort that is blind behind.
+    """The cost of driving too far into a door to back out, for an escort whose scanner does not look behind.
 
     ``stops_m`` is how far beyond the door's middle the robot would stop, and ``mouth_m`` is the distance from the
     middle within which it blocks the door. Over the steps at which the person is near enough to return::
 
         cost = haste * CAUGHT_COST * max(stops_m - (BACKS_M - mouth_m), 0), at the worst step
 
-    So the escort follows through only when the person is far enough ahead for it to get out, even if they turn round at
-    once. It does not wait for a person who turns aside behind the door, because it would lose sight of them.
+    So the escort follows through only when the person is far ahead. It can then get out of the door even if the person
+    turns round at once. It does not wait for a person who turns aside behind the door, because it would lose sight of
+    them.
     """
     snapshot = rollouts.snapshot
     body = rollouts.body
@@ -516,9 +524,10 @@ def _leads_through(rollouts: Rollouts, middle: Floats, width_m: float) -> bool:
 
 
 def past_person(rollouts: Rollouts) -> Floats | None:
-    """The cost of not setting off away from somebody very near, for a robot that clears a door: haste * REFUSED_COST.
+    """The cost of a start that does not lead away from somebody very near: haste * REFUSED_COST.
 
-    The guard would refuse such a motion. So the robot first turns on the spot.
+    The term applies to a robot that clears a door. The guard would refuse such a start. So the robot first turns on the
+    spot.
     """
     snapshot = rollouts.snapshot
     scene = rollouts.snapshot.scene
@@ -564,13 +573,14 @@ def _price_nearness(
 def near_blind_corner(rollouts: Rollouts) -> Floats | None:
     """The cost of the nearness to corners that may hide a person.
 
-    So an escort takes a corner on a line from which it sees round it in time, and on which the guard need not slow it.
+    So an escort takes a corner on a wide line. It then sees round the corner in time, and the guard need not slow it.
     """
     snapshot = rollouts.snapshot
     costs = []
     for hazard in () if _is_leaving_flight(snapshot) else snapshot.scene.persons:
         if hazard.creep_m_s:
-            # Keep only corners of the map. The edge of a feasible set that has grown past the robot would block it.
+            # Keep only corners of the map. The other points lie on the edge of the region in which the person may be.
+            # If that region has grown past the robot, its edge would block the robot.
             rows = np.isin(hazard.places @ (1.0, 1.0j), snapshot.floor.corners[:, 1] @ (1.0, 1.0j))
             corners = hazard.places[rows]
             room_m = np.full(rows.sum(), BLIND_M if hazard.top_m_s else PASSED_M)
@@ -622,9 +632,10 @@ def add_up(costs: Iterable[Floats]) -> Floats:
 def price(rollouts: Rollouts, exact: int, cheapest: int) -> Mapping[str, Floats]:
     """The costs (c,) of all terms that apply, by name.
 
-    Lines of sight are slow to compute, so the costs of links come last. They are exact for the first ``exact`` rollouts
-    and for the ``cheapest`` best of the others, and may be infinite for the rest. A robot that clears a flight of
-    stairs has no costs of links, because it would otherwise wait in a bend to keep sight of the person.
+    Lines of sight are slow to compute, so the costs of links come last. They are exact for the first ``exact``
+    rollouts. Among the other rollouts, they are exact for the best ones, whose number is ``cheapest``. For the rest
+    they may be infinite. A robot that clears a flight of stairs has no costs of links, because it would otherwise wait
+    in a bend to keep sight of the person.
     """
     costs = {term.__name__: cost for term in TERMS if (cost := term(rollouts)) is not None}
     if rollouts.snapshot.task.ignores_links or _is_leaving_flight(rollouts.snapshot):
@@ -655,8 +666,8 @@ def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
         in_sight = OUT_OF_SIGHT_COST * share of each person's paths that no member sees
         joined   = sum of the weights of the robots that are cut off from the base station
 
-    So a relay leaves only when others cover for it, and an escort takes a corner on the line that keeps sight. A robot
-    that has no forecast of a person treats that person's first escort as the end of the chain.
+    So a relay leaves only when other robots keep the chain, and an escort takes a corner on the line that keeps sight.
+    A robot that has no forecast of a person treats that person's first escort as the end of the chain.
     """
     snapshot = rollouts.snapshot
     mates = snapshot.teammates

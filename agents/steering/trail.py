@@ -23,8 +23,9 @@ from planning.space import Space
 from protocol.messages import Point
 
 KEPT_S: Final = 1.2
-"""If messages are relayed, the trail begins this long before the last ``grants`` that the robot has heard. The time is
-longer than a lease, because a leader that is cut off together with the robot goes on until its lease ends."""
+"""If messages are relayed, the trail begins this long before the last ``grants`` message that the robot has heard. The
+time is longer than the leader's lease. A leader may be cut off together with the robot, and then it sends grants until
+its lease ends."""
 
 RELAYED_WAIT_SHARE: Final = 0.1
 """If messages are relayed, a robot retreats after this share of ``retreat_after_s``. A radio shadow is then the
@@ -37,8 +38,8 @@ MOST_POINTS = 60
 """Greatest number of points of the trail."""
 
 ROOM_M: Final = 1.0
-"""A robot cuts its trail off where a teammate's planned motion comes this near, beyond the teammate's reserved
-radius."""
+"""A robot cuts its trail off where a teammate plans to come near. Near means this distance plus the radius of the
+teammate's reserved area."""
 
 AHEAD_M: Final = 0.35
 """A retreating robot heads for the first point of its trail that is at least this far away."""
