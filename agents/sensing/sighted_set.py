@@ -259,10 +259,7 @@ class AgentSight:
         return after, unseen
 
     def is_open(self, anchor: Point, held: TightSet, moved_m: float) -> bool:
-        """Whether an anchor sees all of a set, and everything within ``moved_m`` of it.
-
-        The test is approximate, as :func:`agents.sensing.walls_between.sees_all` explains.
-        """
+        """Whether an anchor sees all of a set, and everything within ``moved_m`` of it."""
         corners, _ = held.corners
         free = self.room.contains(corners)
         if free.any() and is_open_to(self._certain, anchor, corners, moved_m):  # else `clip` may be outside the set

@@ -54,10 +54,10 @@ class Reading(NamedTuple):
 
 
 def sees_all(certain: Environment, anchor: Point, region: shapely.Geometry, moved_m: float) -> bool:
-    """Whether an anchor sees every corner of a region, after the region is widened by ``moved_m``.
+    """Whether an anchor sees all of a region, after the region is widened by ``moved_m``.
 
-    Callers conclude that no wall is between the anchor and the region. That is an approximation: the narrow shadow of a
-    pillar may fall between two corners, and is then missed.
+    The anchor has to see every corner. A shadow that falls between two visible corners can only be that of an obstacle
+    which stands free, such as a pillar. No such obstacle may lie in a triangle of the anchor and two adjacent corners.
 
     Args:
         certain: where lines of sight hold although poses are uncertain.
@@ -65,8 +65,18 @@ def sees_all(certain: Environment, anchor: Point, region: shapely.Geometry, move
         region: in free space.
         moved_m: how far the person may be outside the region.
     """
-    corners = shapely.get_coordinates(shapely.buffer(region, moved_m + ROUNDING_M, quad_segs=2))
-    return bool(sees(certain, anchor, corners).all())
+    rings = shapely.get_rings(shapely.get_parts(shapely.buffer(region, moved_m + ROUNDING_M, quad_segs=2)))
+    corners, ring_numbers = shapely.get_coordinates(rings, return_index=True)
+    if not sees(certain, anchor, corners).all():
+        return False
+
+    places = pulled_inside(certain, np.vstack((anchor, corners)))
+    sides = np.stack((places[1:-1], places[2:]), axis=1)[ring_numbers[:-1] == ring_numbers[1:]]
+    triangles = shapely.polygons(np.insert(sides, 0, places[0], axis=1))
+
+    obstacles = np.array([hole[0] for hole in certain.holes]).reshape(-1, 2)  # one corner of each
+    obstacles = obstacles[((places.min(axis=0) <= obstacles) & (obstacles <= places.max(axis=0))).all(axis=1)]
+    return not shapely.contains_xy(triangles[:, None], *obstacles.T).any()
 
 
 def is_open_to(certain: Environment, anchor: Point, corners: Floats, moved_m: float) -> bool:

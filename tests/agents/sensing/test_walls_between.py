@@ -77,3 +77,22 @@ def test_a_place_sees_all_of_a_region_or_not() -> None:
     assert sees_all(ROOMS, (4.0, 4.0), shapely.box(9.0, 3.8, 10.0, 4.2), 0.1)
     assert not sees_all(ROOMS, (4.0, 4.0), shapely.box(9.0, 3.8, 10.0, 6.5), 0.1)
     assert not sees_all(ROOMS, (4.0, 4.0), shapely.box(9.0, 3.8, 10.0, 4.2), 2.0)
+
+
+def test_the_shadow_of_a_pillar_between_two_corners_is_not_missed() -> None:
+    """The oracle tests a grid of points with shapely."""
+    rng = np.random.default_rng(0)
+    anchor = (2.0, 4.0)
+    grid = np.stack(np.meshgrid(np.linspace(8.0, 9.0, 11), np.linspace(3.0, 5.0, 81)), axis=-1).reshape(-1, 2)
+    lines = shapely.linestrings(np.insert(grid[:, None], 0, anchor, axis=1))
+
+    answers = []
+    for x, y in [(5.2, 4.0), *rng.uniform((3.0, 2.0), (7.0, 6.0), (60, 2))]:
+        pillar = shapely.box(x - 0.2, y - 0.2, x + 0.2, y + 0.2)
+        hall = Environment([(0, 0), (12, 0), (12, 8), (0, 8)], [pillar.exterior.coords[:-1]])
+        answers.append(sees_all(hall, anchor, shapely.box(8.0, 3.0, 9.0, 5.0), 0.0))
+        if shapely.intersects(lines, pillar).any():
+            assert not answers[-1]
+        elif not shapely.dwithin(lines, pillar, 0.1).any():
+            assert answers[-1]
+    assert 10 < sum(answers) < 50
