@@ -447,6 +447,8 @@ class Mishap(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
     """Pairs of peers between which nothing passes, one way or both, while the fault lasts."""
     role: str = ""
     """``relay`` or ``escort`` if a fault begins that has found its robot by this role."""
+    is_planned: bool = False
+    """Whether a fault begins that the scenario's timetable has ordered."""
 
 
 AnyRecord: TypeAlias = (

@@ -263,7 +263,7 @@ def _run(
 
     outcome = run_team(opened.file, opened.read, name, duration_s, out, chaos, beside, opened.text, factor)
     failures = _conclude(outcome, verbose=verbose).failures
-    print_failures(failures, verbose=verbose)
+    print_failures(failures)
     if failures:
         raise typer.Exit(1)
     if outcome.interrupted:
@@ -285,7 +285,7 @@ def _conclude(outcome: RunOutcome, *, verbose: bool) -> Metrics:
     if verbose:
         print_table(render(metrics))
     review = f"{_command()} review {folder.path}"
-    files = [("Report", str(folder.path / REPORT)), ("Details", f"{review} (add --console for a replay)")]
+    files = [("Report", str(folder.path / REPORT)), ("Details", f"{review} --verbose")]
     print_verdict({run.mission.seed: metrics}, files, verbose=verbose)
     return metrics
 

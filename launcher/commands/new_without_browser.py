@@ -156,7 +156,7 @@ def _simulate_walk(preparation: Preparation, report: Path) -> None:
     with busy("Simulating ..."):
         metrics = simulate_prepared(preparation, scenario.seed, report=report)
     print_verdict({scenario.seed: metrics}, [("Report", str(report))], verbose=False)
-    print_failures(metrics.failures, verbose=False)
+    print_failures(metrics.failures)
     tell("")
 
 

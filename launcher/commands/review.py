@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from launcher.commands.ending import conclude_with_report, print_failures, print_verdict
-from launcher.commands.options import AsJson, GifOption, check_folder, check_moving_picture, check_page
+from launcher.commands.options import AsJson, GifOption, Verbose, check_folder, check_moving_picture, check_page
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, plainly, print_json, print_table, tell
 
@@ -63,8 +63,9 @@ def review(
         Path | None,
         typer.Option("--csv", metavar="FOLDER", help="Write contact.csv, estimates.csv and tracks.csv into a folder."),
     ] = None,
+    verbose: Verbose = False,
 ) -> None:
-    """Print all figures of a run, and open its recording or write a page about it."""
+    """Print the verdict of a run, and open its recording or write a page about it."""
     from launcher.describe.scenario_file.run_folder import RECORDINGS, RunFolder
 
     with plainly():
@@ -139,9 +140,11 @@ def review(
                 f"Run {folder.path}"
                 + ("" if merged else ", which is still running or was killed: these are the figures so far")
             )
-            print_table(render(metrics))
-            print_verdict({reviewed.mission.seed: metrics}, files, verbose=True)
-            print_failures([f"failed: {failure}" for failure in metrics.failures], verbose=True)
+            if verbose:
+                print_table(render(metrics))
+            hint = [("Details", "add --verbose for all figures, or --console for a replay")] * (not verbose)
+            print_verdict({reviewed.mission.seed: metrics}, files + hint, verbose=verbose)
+            print_failures([f"failed: {failure}" for failure in metrics.failures])
             for sentence in surveyed:
                 tell(sentence)
         if refusal is not None:

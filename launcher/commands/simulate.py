@@ -189,7 +189,7 @@ def _simulate(
             _print_details(results, None if console else took_s)
         print_verdict(results, _name_files(report, record, picture, verbose=verbose), verbose=verbose)
     failures = [f"failed with seed {seed}: {failure}" for seed, one in results.items() for failure in one.failures]
-    print_failures(failures, verbose=verbose or as_json)
+    print_failures(failures)
     if failures:
         raise typer.Exit(1)
 
@@ -221,7 +221,7 @@ def _compare(results: dict[int, Metrics]) -> Any:
     """A table with a row per seed, and their mean."""
     from rich.table import Table
 
-    from launcher.review.judging.verdict import counted_shares
+    from launcher.review.judging.measured_missions import counted_shares
 
     naming = next(iter(results.values())).naming
     table = Table(

@@ -15,8 +15,8 @@ from agents.simulated.bystanders import bystanders_of
 from agents.simulated.changing_floor import ChangingFloor
 from agents.simulated.scenery import Scenery, Thing
 from agents.simulated.thing_bumper import ThingBumper
+from launcher.review.judging.break_words import name_true_failure
 from launcher.review.judging.bystander_contacts import find_bystander_contacts
-from launcher.review.judging.chain_breaks import describe_cause
 from launcher.review.judging.figures_in_words import tell_figures
 from launcher.review.judging.report import measure
 from launcher.review.judging.wall_contacts import find_thing_contacts
@@ -127,7 +127,7 @@ def test_a_door_stops_ranges_radio_and_contact_while_it_is_shut(stops_sight):
     assert min(said) < 2.0 and max(said) > 4.0 and any(2.3 < at_s < 4.0 for at_s in said) != stops_sight
     breaks = measure(trace, CORRIDOR).chain_breaks
     assert [(round(one.at_s, 1), round(one.lasted_s, 1)) for one in breaks] == [(2.0, 2.0)] * stops_sight
-    assert all(describe_cause(one).startswith("an obstacle appeared between") for one in breaks)
+    assert all(name_true_failure(one).startswith("an obstacle appeared between") for one in breaks)
 
 
 def test_the_person_turns_back_at_a_door_that_shuts():

@@ -1,4 +1,4 @@
-"""The causes that a break of contact can be given, and the few words that name each in a table or a picture."""
+"""The causes that a break of contact can be given, and the few words that name each."""
 
 from __future__ import annotations
 
@@ -20,17 +20,17 @@ Cause: TypeAlias = Literal[
     "unknown",
 ]
 
-CAUSE_LABELS: Final[Mapping[Cause, str]] = {
-    "router_silent": "silent router",
-    "robot_silent": "silent robot",
-    "device_silent": "silent device",
-    "base_silent": "silent base station",
-    "pose_missing": "missing pose",
-    "robot_stuck": "stuck robot",
-    "robot_called_away": "robot called away",
-    "obstacle": "obstacle that the plan lacks",
-    "advice_ignored": "advice not followed",
-    "robots_behind": "robots too slow",
-    "out_of_reach": "out of reach",
-    "unknown": "the records do not tell",
+CAUSE_CLAUSES: Final[Mapping[Cause, str]] = {
+    "router_silent": "{who} fell silent",
+    "robot_silent": "{who} fell silent",
+    "device_silent": "the device of {who} fell silent",
+    "base_silent": "the base station fell silent",
+    "pose_missing": "{agent} reported no pose",
+    "robot_stuck": "{who} was stuck",
+    "robot_called_away": "{who} was called away",
+    "obstacle": "an obstacle blocked a good link",
+    "advice_ignored": "{agent} ignored the advice to stop",
+    "robots_behind": "{who} came too late",
+    "out_of_reach": "{agent} went beyond the team's reach",
 }
+"""Each known cause as a clause. ``who`` is the peer that the diagnosis names, and ``agent`` has lost contact."""

@@ -10,16 +10,12 @@ from typing import Final
 
 import msgspec
 
-from agents.naming import PERSONS, Naming
 from agents.records import Advised
-from agents.wording import AS_SPARE, describe_reason
 from launcher.review.judging.break_causes import Cause
 from launcher.review.judging.break_evidence import BreakEvidence, RobotAtBreak
-from launcher.review.judging.break_rules import UNDER_WAY_M, find_cause
+from launcher.review.judging.break_rules import find_cause
 
 MOST_ROBOTS: Final = 3
-
-_ADVICE: Final = {"go": "go on", "slow": "slow down", "wait": "wait", "back": "go back"}
 
 
 class BreakDiagnosis(msgspec.Struct, frozen=True, kw_only=True):
@@ -36,9 +32,11 @@ class BreakDiagnosis(msgspec.Struct, frozen=True, kw_only=True):
     advised_s: float | None = None
     """For how long it had told the person to do that."""
     cause: Cause = "unknown"
-    """Why contact broke, by the peers' own records. ``CAUSE_LABELS`` has a few words for each cause."""
+    """Why contact broke, by the peers' own records. ``CAUSE_CLAUSES`` has a few words for each cause."""
+    who: str = ""
+    """The peer that fell silent, was stuck, was called away or came too late; empty for the other causes."""
     evidence: str = ""
-    """What shows the cause, in whole sentences. :func:`describe_diagnosis` begins with them."""
+    """What shows the cause, in whole sentences."""
     remedy: str = ""
     """What the user could change. It is a rule of thumb, which the review has not tried."""
 
@@ -62,35 +60,7 @@ def diagnose(seen: BreakEvidence, failed: Sequence[str] = ()) -> BreakDiagnosis 
         advice=advice,
         advised_s=advised_s,
         cause=found.cause,
+        who=found.who,
         evidence=found.evidence,
         remedy=found.remedy,
-    )
-
-
-def describe_diagnosis(found: BreakDiagnosis, *, is_brief: bool = False, naming: Naming = PERSONS) -> list[str]:
-    """Whole sentences. The brief form has only the first robot, and no advice."""
-    sentences = [found.evidence] if found.evidence else []
-    if found.margin_db is not None:
-        age = f"{found.margin_age_s:.1f} s"
-        sentences.append(f"The link's last measured margin was {found.margin_db:z.0f} dB, {age} before the break.")
-    sentences += (_describe_robot(one, naming) for one in (found.robots[:1] if is_brief else found.robots))
-    if (advice := found.advice) is not None and not is_brief:
-        why = f" ({describe_reason(advice.source, advice.reason)})" if advice.source else ""
-        sentences.append(f'The advice had been "{_ADVICE[advice.what]}" for {found.advised_s:.1f} s{why}.')
-    return [*sentences, f"What may help: {found.remedy}."]
-
-
-def _describe_robot(one: RobotAtBreak, naming: Naming) -> str:
-    where = "" if one.from_person_m is None else f" {one.from_person_m:.0f} m from {naming.the}"
-    if not one.source:
-        return f"{one.robot} was{where} without a task."
-    left = f", {one.from_goal_m:.0f} m short of its goal" if (one.from_goal_m or 0.0) > UNDER_WAY_M else ""
-    reason = "was relaying, though not by plan" if one.is_relay and one.reason.endswith(AS_SPARE) else one.reason
-    return f"{one.robot} was {one.activity}{where}{left} (task from {describe_reason(one.source, reason)})."
-
-
-def with_diagnosis(text: str, found: BreakDiagnosis | None, *, is_brief: bool = False, naming: Naming = PERSONS) -> str:
-    """The words for a break, followed by its diagnosis if it has one."""
-    return (
-        text if found is None else " ".join((f"{text}.", *describe_diagnosis(found, is_brief=is_brief, naming=naming)))
     )

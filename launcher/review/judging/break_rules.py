@@ -13,6 +13,7 @@ from typing import Final, NamedTuple
 from agents.team.link_margins import AMPLE_DB, GOOD_DB
 from launcher.review.judging.break_causes import Cause
 from launcher.review.judging.break_evidence import BreakEvidence, RobotAtBreak
+from launcher.review.judging.injected_faults import find_silencing, list_injected_faults
 from launcher.review.trace.shown_positions import tell_position
 
 REACTS_S: Final = 2.0
@@ -50,6 +51,7 @@ class Finding(NamedTuple):
     cause: Cause
     evidence: str
     remedy: str
+    who: str = ""
 
 
 def find_cause(seen: BreakEvidence, failed: Sequence[str] = ()) -> Finding:
@@ -59,8 +61,11 @@ def find_cause(seen: BreakEvidence, failed: Sequence[str] = ()) -> Finding:
             return _silent(seen, peer, f"No message of {_device(seen, peer)} arrived any more.")
     unknown = Finding("unknown", "The records do not tell why.", _add_radio(seen))
     found = next((one for rule in _RULES for one in rule(seen)), unknown)
-    if unnamed := [one for one in _list_dead_relays(seen) if one not in found.remedy.replace(",", " ").split()]:
-        return found._replace(remedy=f"{found.remedy}; also check {' and '.join(unnamed)}, which nobody heard then")
+
+    injected = list_injected_faults(seen.trace)
+    dead = [one for one in _list_dead_relays(seen) if not find_silencing(injected, one, seen.at_s)]
+    if unnamed := [one for one in dead if one != found.who]:
+        return found._replace(remedy=f"check {' and '.join(unnamed)}, which nobody heard then; {found.remedy}")
     return found
 
 
@@ -118,14 +123,16 @@ def _robot_held(seen: BreakEvidence) -> Iterator[Finding]:
     for one in seen.robots:
         if seen.is_stuck(one.robot):
             evidence = f"The wheels of {one.robot} were told to drive, and did not move it."
-            yield Finding("robot_stuck", evidence, f"free {one.robot}, and clear the floor{_at(seen, one.robot)}")
+            remedy = f"free {one.robot}, and clear the floor{_at(seen, one.robot)}"
+            yield Finding("robot_stuck", evidence, remedy, one.robot)
     for one in seen.robots:
         if one.source == "operator":
             evidence = f"An operator's order kept {one.robot} from relaying."
-            yield Finding("robot_called_away", evidence, f"release {one.robot} from the operator's order")
+            yield Finding("robot_called_away", evidence, f"release {one.robot} from the operator's order", one.robot)
         if one.source == "battery":
             evidence = f"The battery of {one.robot} had to be charged."
-            yield Finding("robot_called_away", evidence, f"add a robot that relieves {one.robot} while it charges")
+            remedy = f"add a robot that relieves {one.robot} while it charges"
+            yield Finding("robot_called_away", evidence, remedy, one.robot)
 
 
 def _router_missing(seen: BreakEvidence) -> Iterator[Finding]:
@@ -153,7 +160,7 @@ def _far_behind(seen: BreakEvidence) -> Iterator[Finding]:
     for robot, left_m, speed_m_s in _list_under_way(seen):
         if left_m / speed_m_s > SOON_S or speed_m_s < STROLL_M_S:
             evidence = f"At its top speed, {robot} needed at least {left_m / speed_m_s:.0f} s more to arrive."
-            yield Finding("robots_behind", evidence, f"{_add_router(seen)} beforehand, or use faster robots")
+            yield Finding("robots_behind", evidence, f"{_add_router(seen)}, or use faster robots", robot)
 
 
 def _blocked_moving(seen: BreakEvidence) -> Iterator[Finding]:
@@ -182,7 +189,8 @@ def _just_behind(seen: BreakEvidence) -> Iterator[Finding]:
     naming = seen.trace.naming
     slower = f"have {naming.call(seen.trace.first_person)} {'drive' if naming.robots else 'walk'} more slowly here"
     for robot, left_m, _ in _list_under_way(seen):
-        yield Finding("robots_behind", f"{robot} still had {left_m:.0f} m to drive.", f"{slower}, or use faster robots")
+        evidence = f"{robot} still had {left_m:.0f} m to drive."
+        yield Finding("robots_behind", evidence, f"{slower}, or use faster robots", robot)
 
 
 def _out_of_reach(seen: BreakEvidence) -> Iterator[Finding]:
@@ -280,9 +288,9 @@ def _left_m(one: RobotAtBreak) -> float:
 
 def _silent(seen: BreakEvidence, peer: str, evidence: str) -> Finding:
     role = seen.peers[peer].role
-    backup = ", or keep a backup chain with spare robots and redundancy = 2"
+    backup = ", or add a spare robot and redundancy = 2"
     remedy = f"check the power and the radio of {_device(seen, peer)}"
-    return Finding(_SILENT[role], evidence, remedy + backup * (role == "robot" and seen.trace.redundancy < 2))
+    return Finding(_SILENT[role], evidence, remedy + backup * (role == "robot" and seen.trace.redundancy < 2), peer)
 
 
 def _device(seen: BreakEvidence, peer: str) -> str:
@@ -297,9 +305,13 @@ def _at(seen: BreakEvidence, peer: str) -> str:
 
 
 def _add_router(seen: BreakEvidence) -> str:
-    places = (seen.trace.naming.call(one) + _at(seen, one) for one in seen.ends or [seen.trace.first_person])
+    places = []
+    for end in seen.ends or [seen.trace.first_person]:
+        position = seen.position(end)
+        coordinates = "" if position is None else f" {tell_position(position, seen.trace.space, unit='')}"
+        places.append(seen.trace.naming.call(end) + coordinates)
     return f"put a router {'between' if seen.ends else 'near'} {' and '.join(places)}"
 
 
 def _add_radio(seen: BreakEvidence) -> str:
-    return "add a robot, or " * any(one.role == "robot" for one in seen.trace.trails) + _add_router(seen)
+    return _add_router(seen) + ", or add a robot" * any(one.role == "robot" for one in seen.trace.trails)

@@ -14,7 +14,7 @@ from protocol.messages import Point
 
 if TYPE_CHECKING:
     from launcher.review.judging.believed_path import BelievedPath
-    from launcher.review.judging.measured_contact import MeasuredBreak
+    from launcher.review.judging.measured_breaks import MeasuredBreak
     from launcher.review.judging.measured_links import MeasuredLinks
     from launcher.review.trace.mission_trace import MissionTrace
     from planning.arrays import Floats

@@ -18,21 +18,20 @@ import msgspec
 import numpy as np
 import shapely
 
-from agents.naming import PERSONS, Naming
 from agents.records import Mishap
-from launcher.review.judging.beliefs import TeamBelief, describe_belief
-from launcher.review.judging.break_diagnosis import BreakDiagnosis, diagnose, with_diagnosis
+from launcher.review.judging.beliefs import TeamBelief, belief_at
+from launcher.review.judging.break_diagnosis import BreakDiagnosis, diagnose
 from launcher.review.judging.break_evidence import BreakEvidence
-from launcher.review.judging.break_response import BreakResponse, describe_response
+from launcher.review.judging.break_response import BreakResponse, find_response
 from launcher.review.judging.contacts import STANDING_M_S
+from launcher.review.judging.injected_faults import InjectedFault, find_breaking_fault
 from launcher.review.trace.mission_trace import MissionTrace, Trail
-from launcher.review.trace.robot_waits import RobotWait, describe_wait, main_hold_up
-from launcher.review.trace.shown_positions import on_storey
-from launcher.wording import is_named
+from launcher.review.trace.robot_waits import RobotWait, main_hold_up
 from planning.arrays import Bools, Floats
 from planning.environment.named_rooms import Room, room_at
 from planning.space import Space
 from protocol.keys import AGENT
+from protocol.messages import Point
 
 if TYPE_CHECKING:
     from launcher.review.judging.true_links import TrueLinks
@@ -94,6 +93,10 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     """Whether the agent is a robot whose driver gave no trusted pose. Its links may then have held."""
     diagnosis: BreakDiagnosis | None = None
     """The measured margin, the robots' tasks, and a remedy; None if the team recorded neither margins nor tasks."""
+    position: Point | None = None
+    """Where the person was; metres, map frame. None in outcomes that lack it."""
+    fault: InjectedFault | None = None
+    """The injected fault that caused the break."""
 
 
 def find_breaks(
@@ -147,7 +150,8 @@ def find_breaks(
         stood_s = None
         if late is not None:
             stood_s = _stood_s(places[:now, late[0]], times_s[:now], lengths_s[:now], links.floor.space)
-        room = room_at(rooms, places[last, agent].tolist())
+        x, y = places[last, agent].tolist()
+        room = room_at(rooms, (x, y))
         closers: tuple[int, ...] = ()
         if after < len(joined):
             way = ways_from(base, sights[after])[agent]
@@ -168,7 +172,8 @@ def find_breaks(
             shut=bool(moved) and bool(before.direct(*ends)[0] and not then.direct(*ends)[0]),
             agent=trails[agent].peer,
             room="" if room is None else room.name,
-            storey=links.floor.space.name_level(places[last, agent].tolist()),
+            storey=links.floor.space.name_level((x, y)),
+            position=links.floor.space.in_frame((x, y)),
             closed_by=tuple(trails[index].peer for index in closers),
         )
 
@@ -200,14 +205,28 @@ def _has_begun(mishap: Mishap, agent: str) -> bool:
     return mishap.kind == "driver" and agent in mishap.who and not mishap.over
 
 
-def find_diagnosis(trace: MissionTrace, one: ChainBreak) -> BreakDiagnosis | None:
-    """The field ``diagnosis`` of a break."""
+def explain_break(trace: MissionTrace, one: ChainBreak, rooms: Sequence[Room] = ()) -> ChainBreak:
+    """A break of :func:`find_breaks`, with all that the records of its person's trace add."""
+    diagnosis = _find_diagnosis(trace, one)
+    return msgspec.structs.replace(
+        one,
+        believed=belief_at(trace, one.at_s),
+        held_up=find_held_up(trace, one, rooms),
+        response=find_response(trace, one.at_s, one.at_s + one.lasted_s),
+        dead_radio=find_dead_radio(trace, one),
+        lacks_pose=lacks_pose(trace, one),
+        diagnosis=diagnosis,
+        fault=find_breaking_fault(trace, one.at_s, [one.link], diagnosis.who if diagnosis else ""),
+    )
+
+
+def _find_diagnosis(trace: MissionTrace, one: ChainBreak) -> BreakDiagnosis | None:
     person = next(trail for trail in trace.trails if trail.peer == one.agent)
     failed = [name for name in (*one.gone, find_dead_radio(trace, one)) if name]
     found = diagnose(BreakEvidence(trace, one.at_s, one.lasted_s, one.link, person.position_at(one.at_s)), failed)
     if found is not None and lacks_pose(trace, one):
         remedy = "check its localiser, and the program that reports its pose"
-        return msgspec.structs.replace(found, cause="pose_missing", evidence="", remedy=remedy)
+        return msgspec.structs.replace(found, cause="pose_missing", who="", evidence="", remedy=remedy)
     return found
 
 
@@ -289,75 +308,3 @@ def _stood_s(places: Floats, times_s: Floats, lengths_s: Floats, space: Space) -
     speeds_m_s = space.step_lengths_m(places) / np.diff(times_s)
     recent = times_s[1:] > times_s[-1] - BEFORE_S
     return float(lengths_s[1:][recent & (speeds_m_s < STANDING_M_S)].sum())
-
-
-def describe_cause(one: ChainBreak, naming: Naming = PERSONS) -> str:
-    """Which link broke, why, and in which room the person was."""
-    cause = _describe_link(one, naming)
-    person = naming.call(one.agent)
-    if not (where := f"{f'in {one.room}' if one.room else ''}{on_storey(one.storey)}".lstrip()):
-        return cause
-    if cause.startswith(f"{person} went "):
-        return f"{person}, {where},{cause.removeprefix(person)}"
-    return f"{cause} while {person} was {where}"
-
-
-def _describe_link(one: ChainBreak, naming: Naming) -> str:
-    a, b = map(naming.call, one.link)
-    if one.lacks_pose:
-        return "the pose was missing"
-    if one.gone:
-        return f"{' and '.join(map(naming.call, one.gone))} {'was' if len(one.gone) == 1 else 'were'} down"
-    if one.dead_radio:
-        return f"the radio of {naming.call(one.dead_radio)} was dead"
-    if not one.moved:  # stored outcomes may lack `gone`
-        return f"{a} or {b} was down"
-    if one.shut:
-        return f"an obstacle appeared between {a} and {b}"
-    if one.by_radio:
-        return f"the radio between {a} and {b} grew too weak"
-    if one.in_sight:
-        return f"{a} and {b} saw each other, but their link carried no messages"
-    if len(one.moved) == 2:
-        return f"{a} and {b} lost sight of each other"
-    mover = naming.call(one.moved[0])
-    return f"{mover} went out of sight of {a if mover == b else b}"
-
-
-def describe_closers(one: ChainBreak, naming: Naming = PERSONS) -> str:
-    """Who ended a break to which the team responded; empty for any other break."""
-    if one.response is None or not one.closed_by:
-        return ""
-    robots = [name for name in one.closed_by if name != one.agent]
-    went = "drove" if one.agent in naming.robots else "walked"
-    return f"{' and '.join(robots)} closed the gap" if robots else f"{naming.call(one.agent)} {went} back into contact"
-
-
-def describe_break(one: ChainBreak, naming: Naming = PERSONS) -> str:
-    """When and why the chain broke, which robot was late, what held robots up, what the team believed and did."""
-    closers = describe_closers(one, naming)
-    if closers and one.short_m is None:
-        missing = ""
-    elif one.by_radio:
-        missing = "no other link made up for it"
-    elif one.short_m is None:
-        missing = f"no single robot could have closed the gap{on_storey(one.storey)}"
-    else:
-        short = f"{one.short_m:.1f} m" if one.short_m >= 0.05 else "less than 0.1 m"
-        missing = f"{one.late} was {short} from a position that would have closed the gap"
-        if one.stood_s is not None and one.stood_s >= 0.5:
-            missing += f", and had stood still for {one.stood_s:.1f} of the last {BEFORE_S:g} s"
-    parts = [
-        describe_cause(one, naming),
-        "" if one.response is None else describe_response(one.response),
-        closers,
-        missing,
-    ]
-    if one.held_up:
-        waits = ", and ".join(describe_wait(wait, naming) for wait in one.held_up)
-        parts.append(f"before and during the break, {waits}")
-    if one.believed is not None:
-        parts.append(describe_belief(one.believed, naming))
-    who = f"{one.agent} at " if is_named(one.agent) else ""
-    text = f"{who}{one.at_s:.1f} s, for {one.lasted_s:.1f} s: {'; '.join(filter(None, parts))}"
-    return with_diagnosis(text, one.diagnosis, naming=naming)

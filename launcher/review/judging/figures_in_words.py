@@ -6,16 +6,14 @@ from typing import Final
 
 from agents.plug_ins import TRACK
 from launcher.review.judging.bystander_contacts import BystanderContact
-from launcher.review.judging.chain_breaks import describe_break
 from launcher.review.judging.contacts import Overlap
 from launcher.review.judging.holding import describe_stall
 from launcher.review.judging.log_events import describe_kind
-from launcher.review.judging.measured_contact import describe_contact, describe_measured_break, name_truth
+from launcher.review.judging.measured_contact import describe_contact
 from launcher.review.judging.report import Metrics, Shares
 from launcher.review.judging.report_alarms import describe_alarm
 from launcher.review.judging.report_crew import PersonFigures, tell_person
 from launcher.review.judging.report_estimate import EstimateFigures
-from launcher.review.judging.report_faults import describe_role_fault
 from launcher.review.judging.report_hold_ups import describe_person_hold_up
 from launcher.review.judging.report_lateness import LatenessFigures
 from launcher.review.judging.report_locating import describe_locating
@@ -28,13 +26,9 @@ from launcher.review.trace.charges import describe_battery
 from launcher.review.trace.deadlocks import describe_deadlock
 from launcher.review.trace.intervals import TermInterval
 from launcher.review.trace.leader_terms import Takeover
-from launcher.review.trace.maydays import describe_mayday
 from launcher.review.trace.robot_waits import describe_shares, describe_wait
 from launcher.review.trace.shown_positions import on_storey
-from launcher.wording import counted, printable
-
-MOST_BREAKS: Final = 5
-"""Breaks of the chain that are told one by one; ``--json`` has all."""
+from launcher.wording import counted
 
 MOST_ALARMS: Final = 10
 """Alarms that are told one by one; the report and ``--json`` have all."""
@@ -73,17 +67,10 @@ def tell_basis(metrics: Metrics) -> str:
 
 
 def tell_measured(metrics: Metrics) -> list[tuple[str, str]]:
-    """The contact that the team has measured, its longest breaks, and the first alarms, each with what it is."""
+    """The contact that the team has measured, and the first alarms, each with what it is."""
     rows = []
     if (measured := metrics.measured) is not None:
-        longest = sorted(measured.breaks, key=lambda one: -one.lasted_s)[:MOST_BREAKS]
         rows.append(("contact", describe_contact([measured])))
-        if measured.breaks:
-            total_s = sum(one.lasted_s for one in measured.breaks)
-            shown = f"; the {len(longest)} longest:" * (len(longest) < len(measured.breaks))
-            rows.append(("breaks", f"{len(measured.breaks)}, {total_s:.1f} s in total{shown}"))
-        told = (describe_measured_break(one, naming=metrics.naming) for one in measured.breaks if one in longest)
-        rows += (("break", text) for text in told)
     rows += (("alarm", describe_alarm(one)) for one in metrics.alarms[:MOST_ALARMS])
     if (more := len(metrics.alarms) - MOST_ALARMS) > 0:
         rows.append(("alarm", f"and {more} more"))
@@ -108,7 +95,7 @@ def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:
 
 
 def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]]:
-    """All other figures, each with what it is.
+    """All other figures, each with what it is. Maydays, incidents and breaks stand in the verdict and the report.
 
     Args:
         metrics: of one mission.
@@ -118,11 +105,6 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
     who = naming.a if metrics.persons else naming.the
     distance = f"distance of the {naming.noun}{'s' * bool(metrics.persons)}" if naming.robots else "distance walked"
     rows = [
-        *(
-            ("mayday", f"{describe_mayday(call).removesuffix('.')}: “{printable(call.text)}”")
-            for call in metrics.maydays
-        ),
-        *(("incident", one.text) for one in metrics.setbacks),
         ("duration", f"{metrics.duration_s:.1f} s"),
         (
             "first deployment",
@@ -134,7 +116,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
             for name, one in metrics.persons.items()
             for row in tell_person(name, one, is_robot=name in metrics.robot_agents)
         ),
-        *_describe_breaks(metrics),
+        ("contact began", "never" if metrics.contact_began_s is None else f"at {metrics.contact_began_s:.1f} s"),
         *(
             []
             if metrics.two_ways is None
@@ -169,7 +151,6 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         *([("acting leaders", describe_acting(metrics.acting))] if metrics.acting else []),
         *(("takeover", _describe_takeover(takeover)) for takeover in metrics.takeovers),
         *(("order", f"at {one.at_s:.1f} s, {one.text}: {one.outcome}") for one in metrics.orders),
-        *(("fault", describe_role_fault(fault)) for fault in metrics.role_faults),
         *(("driver", text) for text in metrics.driver_troubles),
         *(("clock", text) for text in metrics.clock_steps),
         *(("protocol rules", text) for text in _describe_rules(metrics)),
@@ -222,26 +203,6 @@ def _describe_search(metrics: Metrics) -> list[tuple[str, str]]:
     held = _percent(metrics.since_found, "chain_connected")
     who = "everybody" if metrics.persons else "person"
     return [(f"{who} found", f"at {metrics.found_s:.1f} s; the chain was connected for {held} of the time since")]
-
-
-def _describe_breaks(metrics: Metrics) -> list[tuple[str, str]]:
-    """When the chain was truly made, how often it broke, and why the longest times."""
-    made_s = metrics.chain_made_s
-    breaks = metrics.chain_breaks
-    naming = metrics.naming
-    if breaks is None:
-        return [] if metrics.measured else [("chain", UNKNOWN)]
-    basis = f"{name_truth(metrics.reported)} " * (metrics.measured is not None)
-    if made_s is None:
-        return [("chain", f"{basis}never made")]
-    made = f"{basis}made at {made_s:.1f} s"
-    if not breaks:
-        return [("chain", f"{made}, never broken")]
-    longest = sorted(sorted(breaks, key=lambda one: -one.lasted_s)[:MOST_BREAKS], key=lambda one: one.at_s)
-    seconds = sum(one.lasted_s for one in breaks)
-    shown = "" if len(breaks) == len(longest) else f"; the {len(longest)} longest:"
-    sums = f"{made}, broken {counted(len(breaks), 'time')}, {seconds:.1f} s in total{shown}"
-    return [("chain", sums), *(("chain broken", describe_break(one, naming)) for one in longest)]
 
 
 def _describe_effort(metrics: Metrics) -> str:

@@ -3,32 +3,14 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from statistics import fmean
 
 import msgspec
-from msgspec import structs
 
-from agents.naming import PERSONS, Naming
-from launcher.review.judging.believed_path import BelievedPath
-from launcher.review.judging.break_diagnosis import with_diagnosis
-from launcher.review.judging.reported_breaks import ReportedBreak, describe_reported_break, find_reported_breaks
+from launcher.review.judging.measured_breaks import MeasuredBreak
 from launcher.review.trace.contact_spells import list_spells
 from launcher.review.trace.mission_trace import MissionTrace
-from launcher.review.trace.shown_positions import on_storey
-from planning.environment.named_rooms import Room, room_at
-from protocol.messages import Point
-
-
-class MeasuredBreak(ReportedBreak, frozen=True, kw_only=True):
-    """A break that the team has measured, and where it took the person to be."""
-
-    position: Point | None = None
-    """Metres, map frame; None if the team had no position, or had lost its track."""
-    radius_m: float | None = None
-    """Radius around that position that holds a person with steps 95 times in 100; None for any other person."""
-    room: str = ""
-    storey: str = ""
 
 
 class ReportedContact(msgspec.Struct, frozen=True, kw_only=True):
@@ -86,25 +68,6 @@ def as_reported(trace: MissionTrace, measured: MeasuredContact | None) -> Report
     return ReportedContact(share=measured.share, by_map=measured.by_map, longest_break_s=measured.longest_break_s)
 
 
-def find_measured_breaks(trace: MissionTrace, rooms: Sequence[Room]) -> Iterator[MeasuredBreak]:
-    """The breaks of the only person of a trace, by time; none unless :func:`rests_on_reports`."""
-    reported = find_reported_breaks(trace) if rests_on_reports(trace) else ()
-    breaks = [one for one in reported if one.at_s < trace.duration_s]  # later, the peers were stopping
-    path = BelievedPath.of(trace) if breaks else None
-    for one in breaks:
-        found = MeasuredBreak(**structs.asdict(one))
-        if path is not None and (position := path.position_at(one.at_s)) is not None:
-            room = room_at(rooms, position)
-            found = structs.replace(
-                found,
-                position=trace.space.in_frame(position),
-                radius_m=path.radius_at(one.at_s),
-                room="" if room is None else room.name,
-                storey=trace.space.name_level(position),
-            )
-        yield found
-
-
 def name_truth(reported: ReportedContact | None) -> str:
     """The words that set a figure from positions and walls beside a measured one, given :func:`as_reported`."""
     return "in truth" if reported is None else "by positions and walls"
@@ -116,33 +79,11 @@ def describe_evidence(one: MeasuredContact) -> str:
 
 
 def describe_contact(missions: Sequence[MeasuredContact]) -> str:
-    """The share of contact in some missions, on average, with its evidence and its period."""
+    """The share of contact in some missions, on average, with its evidence."""
     first = missions[0]
     by_map = fmean(one.by_map for one in missions)
     if all(one.began_s is None for one in missions):
         return f"never, {describe_evidence(first)}"
-    period = f"mean of {len(missions)} missions"
-    if len(missions) == 1:
-        period = f"{first.share * first.seconds:.1f} of the {first.seconds:.1f} s since it began"
-    unmeasured = f", {100.0 * by_map:.1f} % by the map alone" if round(by_map, 3) else ""
+    unmeasured = f" ({100.0 * by_map:.1f} % by the map alone)" if round(by_map, 3) else ""
     share = fmean(one.share for one in missions)
-    return f"{100.0 * share:.1f} % of the time, {describe_evidence(first)} ({period}{unmeasured})"
-
-
-def describe_place(one: MeasuredBreak, naming: Naming = PERSONS) -> str:
-    """A sentence on where the team took the person to be at a break; empty if it had no position."""
-    if one.position is None:
-        return ""
-    x, y = one.position
-    room = f"in {one.room}, " if one.room else ""
-    near = "at" if one.radius_m is None else f"within {one.radius_m:.1f} m of"
-    place = f"{room}{near} ({x:.1f}, {y:.1f}) m{on_storey(one.storey)}"
-    return f"The team believed {naming.call(one.agent)} to be {place}."
-
-
-def describe_measured_break(one: MeasuredBreak, *, is_brief: bool = False, naming: Naming = PERSONS) -> str:
-    """When and where contact broke, on which link, and the diagnosis, as the end of a sentence and further ones."""
-    text = describe_reported_break(structs.replace(one, diagnosis=None), naming=naming)
-    if place := describe_place(one, naming):
-        text = f"{text}. {place.removesuffix('.')}"
-    return with_diagnosis(text, one.diagnosis, is_brief=is_brief, naming=naming).removesuffix(".") + "."
+    return f"{100.0 * share:.1f} % of the time, {describe_evidence(first)}{unmeasured}"

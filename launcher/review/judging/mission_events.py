@@ -6,21 +6,16 @@ from collections.abc import Iterator
 
 from agents.naming import Naming
 from agents.peer.recording.recorder_account import MissionEvent
-from launcher.review.judging.break_response import LEAST_ACTING_S, describe_response
-from launcher.review.judging.chain_breaks import ChainBreak, describe_cause, describe_closers
+from launcher.review.judging.break_response import LEAST_ACTING_S
+from launcher.review.judging.break_words import name_closers, word_break
+from launcher.review.judging.chain_breaks import ChainBreak
+from launcher.review.judging.contact_breaks import Break, list_breaks
 from launcher.review.judging.figures_in_words import tell_succession
-from launcher.review.judging.measured_contact import (
-    MeasuredBreak,
-    describe_evidence,
-    describe_measured_break,
-    name_truth,
-)
 from launcher.review.judging.report import Metrics
 from launcher.review.judging.report_alarms import describe_alarm
 from launcher.review.judging.setbacks import BRIEF_S
 from launcher.review.trace.maydays import MaydayCall, describe_mayday
 from launcher.review.trace.mission_trace import MissionTrace
-from launcher.review.trace.robot_waits import describe_wait
 from launcher.review.trace.shown_positions import tell_position
 from launcher.wording import in_prose, printable
 from planning.environment import Environment
@@ -29,12 +24,11 @@ from protocol.messages import Point
 
 
 def list_events(trace: MissionTrace, environment: Environment, metrics: Metrics) -> list[MissionEvent]:
-    """Breaks of contact and their ends, alarms, faults, changes of leader, maydays and setbacks, by time."""
+    """Breaks of contact and their ends, alarms, faults, changes of leader, maydays and incidents, by time."""
     events = [*_summary(trace, environment, metrics), *_faults(trace), *_contact(trace, metrics), *_leaders(metrics)]
-    events += _measured_contact(trace, metrics)
     events += (MissionEvent(one.at_s, "alarm", "warning", f"Alarm at {describe_alarm(one)}") for one in metrics.alarms)
     events += (event for call in metrics.maydays for event in _mayday(trace, environment, call))
-    events += (MissionEvent(one.at_s or 0.0, "setback", "error", f"Incident: {one.text}.") for one in metrics.setbacks)
+    events += (MissionEvent(one.at_s or 0.0, "setback", "error", f"Incident: {one.text}.") for one in metrics.incidents)
     return sorted(events, key=lambda event: event.at_s)
 
 
@@ -47,12 +41,9 @@ def true_position(trace: MissionTrace, call: MaydayCall) -> Point | None:
 def _summary(trace: MissionTrace, environment: Environment, metrics: Metrics) -> Iterator[MissionEvent]:
     """The longest break and the last mayday, at both ends of the list. Brief breaks would scroll them out of view."""
     lines = []
-    if metrics.measured is not None and metrics.measured.breaks:
-        measured = max(metrics.measured.breaks, key=lambda one: one.lasted_s)
-        text = describe_measured_break(measured, is_brief=True, naming=trace.naming)
-        lines.append(f"The longest measured break began at {text}")
-    elif (longest := max(metrics.chain_breaks or (), key=lambda one: one.lasted_s, default=None)) is not None:
-        lines.append(f"The longest break: {_tell_break(trace, metrics, longest)}")
+    if breaks := list_breaks(metrics):
+        longest = max(breaks, key=lambda one: one.shown.lasted_s)
+        lines.append(f"The longest break: {word_break(longest, trace.naming).headline}.")
     if metrics.maydays:
         call = metrics.maydays[-1]
         believed = f"The team believed: {call.where_later or call.where}"
@@ -66,66 +57,41 @@ def _faults(trace: MissionTrace) -> Iterator[MissionEvent]:
         yield MissionEvent(at_s, "fault", "info" if mishap.over else "warning", f"Fault: {mishap.text}.")
 
 
-def _measured_contact(trace: MissionTrace, metrics: Metrics) -> Iterator[MissionEvent]:
-    if (measured := metrics.measured) is None:
-        if metrics.chain_breaks is None:
-            yield MissionEvent(0.0, "contact", "info", "The team has recorded no report of contact.")
-        return
-    if measured.began_s is not None:
-        yield MissionEvent(measured.began_s, "contact", "info", f"Contact began, {describe_evidence(measured)}.")
-    for one in measured.breaks:
-        text = f"Measured: contact broke at {describe_measured_break(one, is_brief=True, naming=trace.naming)}"
-        yield MissionEvent(one.at_s, "contact", "warning" if one.lasted_s < BRIEF_S else "error", text)
-        if _has_ended(trace, one):
-            whose = f" with {one.agent}" * bool(metrics.persons)
-            yield MissionEvent(one.at_s + one.lasted_s, "contact", "info", f"Measured: contact{whose} came back.")
-
-
 def _contact(trace: MissionTrace, metrics: Metrics) -> Iterator[MissionEvent]:
-    if metrics.chain_made_s is not None:
+    if metrics.contact_began_s is not None:
         whom = f" with all {metrics.naming.noun}s" * bool(metrics.persons)
-        yield MissionEvent(metrics.chain_made_s, "contact", "info", f"{_name_true(metrics)}{whom} began.")
-    half_s = 0.5 / trace.control_hz  # links are judged and drawn at the middle of each control period
-    for one in metrics.chain_breaks or ():
-        broke = _tell_break(trace, metrics, one)
-        if one.lasted_s < BRIEF_S:
-            yield MissionEvent(one.at_s + half_s, "contact", "warning", broke)
-            continue
-        meanwhile = [describe_response(one.response)] if one.response else []
-        meanwhile += (describe_wait(wait, trace.naming) for wait in one.held_up[:1])
-        text = f"{broke}\nMeanwhile, {'; '.join(meanwhile)}." if meanwhile else broke
-        yield MissionEvent(one.at_s + half_s, "contact", "error", text)
-        if _has_ended(trace, one):
-            text = f"{_name_contact(metrics, one)} came back: {_who_mended(one, trace.naming)}."
-            yield MissionEvent(one.at_s + one.lasted_s + half_s, "contact", "info", text)
+        yield MissionEvent(metrics.contact_began_s, "contact", "info", f"Contact{whom} began.")
+    elif metrics.measured is None and metrics.chain_breaks is None:
+        yield MissionEvent(0.0, "contact", "info", "The team has recorded no report of contact.")
+
+    for number, contact_break in enumerate(list_breaks(metrics), 1):
+        yield from _break(trace, number, contact_break)
 
 
-def _tell_break(trace: MissionTrace, metrics: Metrics, one: ChainBreak) -> str:
-    cause = describe_cause(one, trace.naming)
-    broke = f"{_name_contact(metrics, one)} broke at {one.at_s:.1f} s, for {one.lasted_s:.1f} s: {cause}"
-    return f"{broke}; {_who_mended(one, trace.naming) if _has_ended(trace, one) else 'it did not come back'}."
+def _break(trace: MissionTrace, number: int, contact_break: Break) -> Iterator[MissionEvent]:
+    """The beginning of a break, and its end unless it was brief."""
+    shown = contact_break.shown
+    words = word_break(contact_break, trace.naming)
+    half_s = 0.5 / trace.control_hz
+    at_s = shown.at_s if contact_break.measured else shown.at_s + half_s  # true links are drawn in mid-period
+
+    headline = f"Break {number} at {words.headline}."
+    if shown.lasted_s < BRIEF_S:
+        yield MissionEvent(at_s, "contact", "warning", headline)
+        return
+    yield MissionEvent(at_s, "contact", "error", f"{headline}\nRemedy: {words.remedy}.")
+
+    until_s = min(trace.duration_s, trace.persons[shown.agent].inside_s[1])
+    if shown.at_s + shown.lasted_s < until_s - half_s:
+        how = _tell_ending(contact_break.true[-1], trace.naming) if contact_break.true else ""
+        yield MissionEvent(at_s + shown.lasted_s, "contact", "info", f"Break {number} ended{how}.")
 
 
-def _name_contact(metrics: Metrics, one: ChainBreak) -> str:
-    return _name_true(metrics) + f" with {one.agent}" * bool(metrics.persons)
-
-
-def _name_true(metrics: Metrics) -> str:
-    """How a sentence on the true contact begins. It names its basis if measured contact stands beside it."""
-    return "Contact" if metrics.measured is None else f"{name_truth(metrics.reported).capitalize()}, contact"
-
-
-def _has_ended(trace: MissionTrace, one: ChainBreak | MeasuredBreak) -> bool:
-    until_s = min(trace.duration_s, trace.persons[one.agent].inside_s[1])
-    return one.at_s + one.lasted_s < until_s - 0.5 / trace.control_hz
-
-
-def _who_mended(one: ChainBreak, naming: Naming) -> str:
-    if not one.closed_by:
-        return "a fault ended or an obstacle went away, so that a link held"
-    return (
-        describe_closers(one, naming) or f"{' and '.join(map(naming.call, one.closed_by))} moved, so that a link held"
-    )
+def _tell_ending(true: ChainBreak, naming: Naming) -> str:
+    """Whose motion ended a true break, as the end of a sentence; empty if a fault ended, or an obstacle went away."""
+    if not true.closed_by:
+        return ""
+    return ": " + (name_closers(true, naming) or f"{' and '.join(map(naming.call, true.closed_by))} moved")
 
 
 def _leaders(metrics: Metrics) -> Iterator[MissionEvent]:

@@ -18,8 +18,6 @@ from agents.mission import FIRST_RULES, SECOND_RULES
 from agents.naming import Naming
 from agents.team.motion_level import AGENT, CHAIN, TEAM, certified_level
 from agents.team.self_report import silence_s
-from launcher.review.judging.beliefs import belief_at
-from launcher.review.judging.break_response import find_response
 from launcher.review.judging.bystander_contacts import (
     BystanderContact,
     bystander_failures,
@@ -28,18 +26,17 @@ from launcher.review.judging.bystander_contacts import (
 )
 from launcher.review.judging.chain_breaks import (
     ChainBreak,
+    explain_break,
     find_breaks,
-    find_dead_radio,
-    find_diagnosis,
-    find_held_up,
-    lacks_pose,
 )
 from launcher.review.judging.connection import ContactSeries, members_with
 from launcher.review.judging.connection import Shares as Shares
 from launcher.review.judging.contacts import Overlap, find_agent_contacts, find_overlaps
 from launcher.review.judging.hits import describe_hits
 from launcher.review.judging.holding import HoldingFigures, measure_holding
+from launcher.review.judging.injected_faults import InjectedFault, list_injected_faults
 from launcher.review.judging.log_events import WarningKind, describe_first, find_events, group_by_kind
+from launcher.review.judging.measured_breaks import MeasuredBreak
 from launcher.review.judging.measured_contact import MeasuredContact, ReportedContact, as_reported, measure_contact
 from launcher.review.judging.message_outages import MessageOutage, find_outages
 from launcher.review.judging.report_alarms import RaisedAlarm, list_alarms
@@ -54,7 +51,6 @@ from launcher.review.judging.report_orders import GivenOrder, list_orders
 from launcher.review.judging.report_person import ArrivedMessage, WaitingFigures, list_messages, measure_waiting
 from launcher.review.judging.report_track import TrackFigures, measure_tracks
 from launcher.review.judging.report_trees import SettledProposal, settled_proposals
-from launcher.review.judging.reported_breaks import ReportedBreak
 from launcher.review.judging.setbacks import Setback, find_setbacks
 from launcher.review.judging.stair_conduct import judge_stairs
 from launcher.review.judging.trampling import find_trampling
@@ -67,6 +63,7 @@ from launcher.review.judging.wall_contacts import (
 )
 from launcher.review.trace.acting_leaders import ActingInterval
 from launcher.review.trace.charges import BatteryFigures, measure_batteries
+from launcher.review.trace.contact_spells import find_beginning_s
 from launcher.review.trace.deadlocks import Deadlock, describe_deadlock, find_deadlocks
 from launcher.review.trace.intervals import TermInterval
 from launcher.review.trace.leader_terms import Takeover
@@ -204,7 +201,7 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """How often a robot came into a lift."""
     reported: ReportedContact | None = None
     """Three figures of ``measured``. None where the true links are known: with a simulated person on one machine."""
-    reported_breaks: tuple[ReportedBreak, ...] = ()
+    reported_breaks: tuple[MeasuredBreak, ...] = ()
     """The breaks of ``measured``; empty where the true links are known."""
     waiting: WaitingFigures | None = None
     """None unless the person is simulated, and heeds."""
@@ -272,6 +269,17 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """The contact that the team itself has measured. None if it has reported nothing, and in a simulation with an ideal
     radio, in which it sends no probes."""
     alarms: tuple[RaisedAlarm, ...] = ()
+    contact_began_s: float | None = None
+    """When contact began, as all views say it: by the team's reports, and without any by the truth. None: never."""
+    injected_faults: tuple[InjectedFault, ...] = ()
+    """The faults that were caused on purpose, by time."""
+    announces: bool = False
+    """Whether all agents announced their own positions, so that the team located none."""
+
+    @property
+    def incidents(self) -> tuple[Setback, ...]:
+        """The setbacks that nobody has caused on purpose."""
+        return tuple(one for one in self.setbacks if not one.is_injected)
 
     @property
     def naming(self) -> Naming:
@@ -322,18 +330,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             links,
             environment.rooms,
         )
-        breaks[name] = [
-            structs.replace(
-                one,
-                believed=belief_at(view, one.at_s),
-                held_up=find_held_up(view, one, environment.rooms),
-                response=find_response(view, one.at_s, one.at_s + one.lasted_s),
-                dead_radio=find_dead_radio(view, one),
-                lacks_pose=lacks_pose(view, one),
-                diagnosis=find_diagnosis(view, one),
-            )
-            for one in found
-        ]
+        breaks[name] = [explain_break(view, one, environment.rooms) for one in found]
     connection = ContactSeries.of_all([*connections.values()])
     outages = [one for name, view in views.items() for one in find_outages(view, connections[name])]
     first_s = trace.decisions[0][0] if trace.decisions else None
@@ -429,6 +426,9 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         reported=as_reported(trace, measured),
         reported_breaks=() if measured is None or trace.are_links_known else measured.breaks,
         alarms=list_alarms(trace),
+        contact_began_s=find_beginning_s(trace) if trace.chains else connection.chain_made_s,
+        injected_faults=list_injected_faults(trace),
+        announces=all(person.announces for person in trace.persons.values()),
         waiting=measure_waiting(trace),
         holding=holding,
         messages=list_messages(trace),

@@ -10,14 +10,15 @@ import msgspec
 from launcher.review.judging.chain_breaks import ChainBreak
 from launcher.review.judging.connection import ContactSeries, Shares
 from launcher.review.judging.contacts import AgentContacts, Overlap
+from launcher.review.judging.measured_breaks import find_measured_breaks
 from launcher.review.judging.measured_contact import (
     MeasuredContact,
     ReportedContact,
     as_reported,
     describe_contact,
-    find_measured_breaks,
     measure_contact,
     name_truth,
+    rests_on_reports,
 )
 from launcher.review.judging.report_estimate import EstimateFigures, describe_storeys, measure_estimates
 from launcher.review.judging.report_person import WaitingFigures, describe_waiting, measure_waiting
@@ -77,7 +78,8 @@ def measure_person(
     deployed_s = trace.decisions[0][0] if trace.decisions else None
     entered_s, left_s = (time_s if time_s < trace.duration_s else None for time_s in trace.persons[name].inside_s)
     held_s = [hold_up.lasted_s for hold_up in find_hold_ups(trace)]
-    measured = measure_contact(trace, [*find_measured_breaks(trace, environment.rooms)])
+    measured_breaks = find_measured_breaks(trace, environment.rooms) if rests_on_reports(trace) else ()
+    measured = measure_contact(trace, measured_breaks)
     return PersonFigures(
         entered_s=entered_s,
         left_s=left_s,
@@ -107,11 +109,11 @@ def describe_person(missions: Sequence[PersonFigures]) -> str:
         return "never came in"
     parts = []
     if measured := [one.measured for one in missions if one.measured is not None]:
-        breaks = _count_breaks([each.lasted_s for one in measured for each in one.breaks])
+        breaks = count_breaks([each.lasted_s for one in measured for each in one.breaks])
         is_made = any(one.began_s is not None for one in measured)
         parts.append(f"in contact {describe_contact(measured)}{f', {breaks}' * is_made}")
     if held := [one.counted.chain_connected for one in missions if one.counted.chain_connected is not None]:
-        breaks = _count_breaks([each.lasted_s for one in missions for each in one.chain_breaks or ()])
+        breaks = count_breaks([each.lasted_s for one in missions for each in one.chain_breaks or ()])
         never = all(one.chain_made_s is None for one in missions)
         basis = f"{name_truth(missions[0].reported)} " * bool(measured)
         parts.append(basis + ("never in contact" if never else f"in contact {100.0 * fmean(held):.1f} %, {breaks}"))
@@ -120,7 +122,8 @@ def describe_person(missions: Sequence[PersonFigures]) -> str:
     return "; ".join(parts)
 
 
-def _count_breaks(breaks_s: Sequence[float]) -> str:
+def count_breaks(breaks_s: Sequence[float]) -> str:
+    """The number of breaks with some lengths, and the longest, in words."""
     return f"{counted(len(breaks_s), 'break')} of up to {max(breaks_s):.1f} s" if breaks_s else "no break"
 
 

@@ -40,8 +40,3 @@ def list_role_faults(trace: MissionTrace) -> tuple[RoleFault, ...]:
         for at_s, mishap in trace.leader_terms.mishaps
         if mishap.role
     )
-
-
-def describe_role_fault(fault: RoleFault) -> str:
-    """The time and the fault, in words."""
-    return f"at {fault.at_s:.1f} s, {fault.text}"

@@ -145,7 +145,9 @@ def describe_tracks(missions: Sequence[TrackFigures], *, is_brief: bool = False)
     parts = percent((one.right_room for one in missions), "right room {} of the time")
     parts += percent((one.right_storey for one in missions), "right storey {}")
     parts += metres((one.error_median_m for one in missions), "median error {}")
-    if not (is_brief and parts):
+    if is_brief and not parts:
+        parts += metres((one.radius_median_m for one in missions), "by steps to a median radius of {}")
+    elif not is_brief:
         parts += metres((one.error_p95_m for one in missions), "95 % within {}")
         parts += metres((one.radius_median_m for one in missions), "median radius {}")
         parts += percent((one.within_radius for one in missions), "which held the person {} of the time")
@@ -164,8 +166,8 @@ def _describe_last(last: LastTrack) -> str:
     named = ", ".join(filter(None, (last.room.storey, last.room.name)))
     said = printable(named) + f" ({100.0 * last.room.chance:.0f} %)"
     if last.is_right is None:
-        return f"at the end the team named {said}"
+        return f"last named {said}"
     if last.is_right:
-        return f"at the end the team rightly named {said}"
+        return f"last named {said}, rightly"
     where = f"in {printable(last.true_room)}" if last.true_room else "in no named room"
-    return f"at the end the team wrongly named {said}: the person was {where}, {last.error_m:.1f} m away"
+    return f"last named {said}, wrongly: the person was {where}, {last.error_m:.1f} m away"

@@ -13,8 +13,9 @@ from agents.naming import Naming
 from agents.records import Track
 from agents.sensing.lying_watch import describe_lying
 from launcher.review.judging.bystander_contacts import BystanderContact
-from launcher.review.judging.chain_breaks import ChainBreak, describe_cause
+from launcher.review.judging.chain_breaks import ChainBreak
 from launcher.review.judging.holding import HoldingFigures, describe_stall
+from launcher.review.judging.injected_faults import find_silencing, list_injected_faults
 from launcher.review.judging.message_outages import MessageOutage, describe_outages
 from launcher.review.judging.report_crew import PersonFigures
 from launcher.review.judging.sending_back import describe_sent_back, find_sent_back
@@ -80,6 +81,8 @@ class Setback(msgspec.Struct, frozen=True, kw_only=True):
     at_s: float | None = None
     """Mission time at which it began; None: it has no single time."""
     text: str
+    is_injected: bool = False
+    """Whether a peer was lost to an injected fault. The views then tell of that fault, and not of an incident."""
 
 
 def find_setbacks(
@@ -136,7 +139,10 @@ def _lost_contact(
         lost_s = held_s if held_s is not None and held_s < until_s - GONE_S else None
     elif breaks and breaks[-1].at_s + breaks[-1].lasted_s >= until_s - 1.0 / trace.control_hz:
         lost_s = breaks[-1].at_s if breaks[-1].lasted_s >= BRIEF_S else None
-        why = f": {describe_cause(breaks[-1], trace.naming)}"
+
+    if lost_s is not None and figures.measured and figures.measured.breaks:
+        lost_s = max(lost_s, figures.measured.breaks[-1].at_s)  # the time that the list of breaks has
+
     if not is_made:
         yield Setback(kind="contact_lost", who=name, text=f"{person} was never in contact{why}")
     elif lost_s is not None:
@@ -156,13 +162,15 @@ def _low_tags(trace: MissionTrace) -> Iterator[Setback]:
 def _lost_peers(trace: MissionTrace) -> Iterator[Setback]:
     """The base station, the robots and the routers that are down, deaf or empty at the end."""
     mishaps = trace.leader_terms.mishaps
+    injected = list_injected_faults(trace)
     for trail in (one for one in (*trace.trails, *trace.routers) if one.is_peer and one.role != "tracked_agent"):
         name = trail.peer
         last_s = float(trail.times_s[-1]) if len(trail.times_s) else None
         radio = [(at_s, one.over) for at_s, one in mishaps if one.kind == "radio" and one.who[0] == name]
         charges = [(at_s, one.charge) for at_s, peer, one in trace.charges if peer == name]
         if last_s is None:
-            yield Setback(kind="peer_lost", who=name, text=f"{name} has recorded nothing")
+            is_injected = find_silencing(injected, name, trace.duration_s) is not None
+            yield Setback(kind="peer_lost", who=name, text=f"{name} has recorded nothing", is_injected=is_injected)
             continue
         if last_s < trace.duration_s - GONE_S:
             # A process that is killed loses its last records.
@@ -177,7 +185,10 @@ def _lost_peers(trace: MissionTrace) -> Iterator[Setback]:
             what = f"{name} ran empty"
         else:
             continue
-        yield Setback(kind="peer_lost", who=name, at_s=at_s, text=f"{what} at {at_s:.1f} s, and did not come back")
+
+        text = f"{what} at {at_s:.1f} s, and did not come back"
+        is_injected = find_silencing(injected, name, at_s) is not None
+        yield Setback(kind="peer_lost", who=name, at_s=at_s, text=text, is_injected=is_injected)
 
 
 def _failed_messages(name: str, outages: Sequence[MessageOutage]) -> Iterator[Setback]:

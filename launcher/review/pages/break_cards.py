@@ -6,16 +6,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from html import escape
 from typing import TYPE_CHECKING, Final
 
-from msgspec import structs
-
-from launcher.review.judging.beliefs import describe_belief
-from launcher.review.judging.break_causes import CAUSE_LABELS
-from launcher.review.judging.break_diagnosis import describe_diagnosis
+from launcher.review.judging.break_words import word_break
 from launcher.review.judging.broken_moment import measured_moment, moment_at
-from launcher.review.judging.chain_breaks import ChainBreak, describe_break
-from launcher.review.judging.listed_breaks import ListedBreak, describe_truth
-from launcher.review.judging.measured_contact import MeasuredBreak, describe_place, name_truth
-from launcher.review.judging.reported_breaks import describe_reported_break
+from launcher.review.judging.chain_breaks import ChainBreak
+from launcher.review.judging.contact_breaks import Break
+from launcher.review.judging.measured_breaks import MeasuredBreak
 from launcher.review.pages.found_map import FoundMap
 from launcher.review.pages.moment_picture import STOREY_KEY, draw_moment, explain_moment
 from launcher.review.pages.page_text import as_sentence
@@ -51,15 +46,15 @@ class BreakCards:
         self._metrics = run.metrics
         self._naming = run.metrics.naming
 
-    def write(self, breaks: Sequence[ListedBreak]) -> Iterator[str]:
+    def write(self, breaks: Sequence[Break]) -> Iterator[str]:
         """The section; nothing if contact is unknown."""
         metrics = self._metrics
         if metrics.chain_breaks is None and metrics.measured is None and not breaks:
             return
         yield "<section><h2>Why the chain broke</h2>"
         if not breaks:
-            made_s = metrics.chain_made_s if metrics.measured is None else metrics.measured.began_s
-            yield f"<p>The chain {'was never made' if made_s is None else 'never broke after it had been made'}.</p>"
+            has_begun = metrics.contact_began_s is not None
+            yield f"<p>The chain {'never broke after it had been made' if has_begun else 'was never made'}.</p>"
             yield "</section>"
             return
         pictured = sorted(breaks, key=lambda one: -one.shown.lasted_s)[:MOST_PICTURED]
@@ -70,50 +65,28 @@ class BreakCards:
             yield f"<details><summary>{counted(len(breaks) - len(pictured), 'shorter break')}</summary><ul>"
             for number, one in enumerate(breaks, 1):
                 if one not in pictured:
-                    yield f'<li id="break{number}">{number}. {escape(one.describe(self._naming))}</li>'
+                    yield f'<li id="break{number}">{number}. {escape(word_break(one, self._naming).headline)}</li>'
             yield "</ul></details>"
         yield "</section>"
 
-    def _explain(self, pictured: Sequence[ListedBreak]) -> Iterator[str]:
+    def _explain(self, pictured: Sequence[Break]) -> Iterator[str]:
         key = explain_moment(self._naming, is_crew=bool(self._metrics.persons))
         yield key if self._metrics.robots else key.replace("Numbers: robots.", "Others: routers.")
-        if any(one.is_measured for one in pictured):
+        if any(one.measured for one in pictured):
             yield f"A measured break shows the measured links, and where the team believed {self._naming.the} to be."
         if self._run.environment.building:
             yield STOREY_KEY
 
-    def _card(self, number: int, listed: ListedBreak) -> str:
-        one = listed.shown
-        naming = self._naming
-        if isinstance(one, MeasuredBreak):
-            words = describe_reported_break(structs.replace(one, diagnosis=None), naming=naming)
-            place = describe_place(one, naming)
-            notes = []
-            if self._trace.persons[one.agent].is_known:
-                notes.append(describe_truth(self._metrics, listed.true))
-        else:
-            words = describe_break(structs.replace(one, believed=None, diagnosis=None), naming)
-            place = ""
-            notes = [*self._remark_on(one)]
-        when, _, why = words.partition(": ")
-        label = ""
-        findings = ""
-        if one.diagnosis is not None:
-            *found, remedy = map(escape, describe_diagnosis(one.diagnosis, naming=naming))
-            findings = f"<p>{' '.join(found)}</p><p><b>{remedy}</b></p>"
-            label = f" · {escape(CAUSE_LABELS[one.diagnosis.cause])}" * (one.diagnosis.cause != "unknown")
+    def _card(self, number: int, contact_break: Break) -> str:
+        words = word_break(contact_break, self._naming)
+        cause = as_sentence(words.cause, [trail.peer for trail in (*self._trace.trails, *self._trace.routers)])
+        when = f"{words.time}, {words.place}"
         return (
-            f'<article id="break{number}">{self._picture(one)}<h3>{number}{label} <small>{escape(when)}</small></h3>'
-            f"<p>{escape(f'{as_sentence(why, self._trace.persons)} {place}'.rstrip())}</p>{findings}"
-            + "".join(f'<p class="note">{escape(note)}</p>' for note in notes)
-            + "</article>"
+            f'<article id="break{number}">{self._picture(contact_break.shown)}'
+            f"<h3>{number} · {escape(cause.removesuffix('.'))} <small>{escape(when)}</small></h3>"
+            f"<p><b>Remedy:</b> {escape(words.remedy)}.</p>"
+            f"<details><summary>Details</summary><p>{escape(' '.join(words.details))}</p></details></article>"
         )
-
-    def _remark_on(self, one: ChainBreak) -> Iterator[str]:
-        if self._metrics.measured is not None:
-            yield f"The team did not measure this break. It is one {name_truth(self._metrics.reported)}."
-        if one.believed is not None:
-            yield as_sentence(describe_belief(one.believed, self._naming))
 
     def _picture(self, one: MeasuredBreak | ChainBreak) -> str:
         plan = self._run.environment

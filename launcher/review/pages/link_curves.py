@@ -14,7 +14,7 @@ from launcher.review.pages.strip import draw_box, draw_plot, draw_row, draw_tick
 from launcher.wording import counted
 
 if TYPE_CHECKING:
-    from launcher.review.judging.listed_breaks import ListedBreak
+    from launcher.review.judging.contact_breaks import Break
     from launcher.review.trace.mission_trace import MissionTrace
     from planning.arrays import Bools, Floats
 
@@ -36,7 +36,7 @@ class LinkCurves:
         breaks: those that the page numbers.
     """
 
-    def __init__(self, trace: MissionTrace, links: MeasuredLinks, breaks: Sequence[ListedBreak]) -> None:
+    def __init__(self, trace: MissionTrace, links: MeasuredLinks, breaks: Sequence[Break]) -> None:
         self._naming = trace.naming
         self._links = links.links
         self._duration_s = max(trace.duration_s, 1e-3)
@@ -51,7 +51,7 @@ class LinkCurves:
         """Where the pieces begin and end."""
         self._breaks = "".join(
             draw_box(self._duration_s, "gap", one.at_s, one.at_s + one.lasted_s, "no contact")
-            for one in (listed.shown for listed in breaks if listed.is_measured)
+            for one in (listed.shown for listed in breaks if listed.measured)
         )
 
     def draw(self) -> Iterator[str]:

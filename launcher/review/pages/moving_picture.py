@@ -20,7 +20,8 @@ from PIL import Image
 
 from agents.naming import Naming
 from launcher.review.judging.account import follow_team
-from launcher.review.judging.chain_breaks import ChainBreak, describe_cause, describe_closers
+from launcher.review.judging.break_words import name_cause, name_closers
+from launcher.review.judging.chain_breaks import ChainBreak
 from launcher.review.pages.label_layout import BOLD, Box, LabelLayout
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.storey_sheet import sheets_of
@@ -210,7 +211,7 @@ class MovingPicture:
             return _GREEN, f"{self._trace.naming.call(inside[0], 'The')} is in contact with the base station", detail
         title = f"No contact with {', '.join(map(self._trace.naming.call, lost))}"
         if (one := self._break_at(moment)) is not None:
-            return _RED, title, f"The chain broke: {describe_cause(one, self._trace.naming)}."
+            return _RED, title, f"The chain broke: {name_cause(one, self._trace.naming)}."
         made_s = self._run.metrics.chain_made_s
         if made_s is None or moment.time_s < made_s:
             return _GREY, f"{title} yet", "The numbered discs are robots." * bool(self._run.metrics.robots)
@@ -240,7 +241,7 @@ class MovingPicture:
         broken = self._break_at(moment)
         symbols = []
         chained = [place for chain in moment.chains for place in chain]
-        closers = broken.closed_by if broken is not None and describe_closers(broken) else ()
+        closers = broken.closed_by if broken is not None and name_closers(broken) else ()
         for trail in sorted(self._trails, key=lambda one: one.role == "tracked_agent"):
             until = int(np.searchsorted(trail.times_s, moment.time_s, side="right"))
             condition = moment.conditions.get(trail.peer) if trail.is_peer else "linked"

@@ -8,7 +8,8 @@ from html import escape
 from typing import TYPE_CHECKING
 
 from launcher.review.judging.believed_path import BelievedPath
-from launcher.review.judging.break_causes import CAUSE_LABELS
+from launcher.review.judging.break_words import name_cause
+from launcher.review.judging.contact_breaks import list_breaks
 from launcher.review.judging.figures_in_words import (
     CHANGES,
     CHANGES_NOTE,
@@ -22,11 +23,11 @@ from launcher.review.judging.figures_in_words import (
     tell_shares,
     tell_succession,
 )
-from launcher.review.judging.listed_breaks import list_breaks
 from launcher.review.judging.measured_contact import describe_evidence, name_truth
 from launcher.review.judging.measured_links import MeasuredLinks
+from launcher.review.judging.measured_missions import counted_shares
 from launcher.review.judging.report_alarms import describe_length
-from launcher.review.judging.verdict import counted_shares
+from launcher.review.judging.verdict_person import built_in_answers
 from launcher.review.pages.break_cards import BreakCards
 from launcher.review.pages.coverage_picture import draw_coverage, write_survey
 from launcher.review.pages.found_map import FoundMap
@@ -121,9 +122,9 @@ class RunPage:
             yield '<div class="alarm"><b>Failures</b><ul>'
             yield "".join(f"<li>{escape(failure)}</li>" for failure in metrics.failures)
             yield "</ul></div>"
-        if metrics.setbacks:
+        if metrics.incidents:
             yield '<div class="alarm"><b>Incidents</b><ul>'
-            yield "".join(f"<li>{escape(as_sentence(one.text, (one.who,)))}</li>" for one in metrics.setbacks)
+            yield "".join(f"<li>{escape(as_sentence(one.text, (one.who,)))}</li>" for one in metrics.incidents)
             yield "</ul></div>"
         yield '<dl class="tiles">'
         for value, what in self._tiles():
@@ -140,9 +141,10 @@ class RunPage:
                 f"until {'everybody' if metrics.persons else metrics.naming.the} was found",
             )
         yield from self._break_tiles()
-        if metrics.estimate is not None and metrics.estimate.error_median_m is not None:
+        located = metrics.track or built_in_answers(metrics)
+        if located is not None and located.error_median_m is not None:
             whose = f"{metrics.naming.a if metrics.persons else metrics.naming.the}'s"
-            yield f"{metrics.estimate.error_median_m:.2f} m", f"median error of {whose} estimated position"
+            yield f"{located.error_median_m:.1f} m", f"median error of {whose} estimated position"
         if metrics.estimate is not None and metrics.estimate.right_storey is not None:
             yield (
                 f"{100.0 * metrics.estimate.right_storey:.1f} %",
@@ -166,7 +168,8 @@ class RunPage:
         who = f"all {metrics.naming.noun}s " if metrics.persons else ""
         basis = f" {name_truth(metrics.reported)}" * (measured is not None)
         if measured is not None:
-            since = "" if measured.began_s is None else f", since contact began at {measured.began_s:.1f} s"
+            began_s = metrics.contact_began_s
+            since = "" if began_s is None else f", since contact began at {began_s:.1f} s"
             guessed = f"; {100.0 * measured.by_map:.1f} % by the map alone" if round(measured.by_map, 3) else ""
             yield f"{100.0 * measured.share:.1f} %", f"{who}in contact, {describe_evidence(measured)}{since}{guessed}"
         if shares.chain_connected is not None:
@@ -183,13 +186,12 @@ class RunPage:
                 yield f"{100.0 * true:.1f} %", f"{name} in contact"
 
     def _break_tiles(self) -> Iterator[tuple[str, str]]:
-        """The longest break by the same measure as the first tile, with its cause, and the alarms."""
+        """The longest break with its cause, and the alarms."""
         metrics = self._metrics
-        if breaks := [one.shown for one in self._breaks if one.is_measured or metrics.measured is None]:
+        if breaks := [one.shown for one in self._breaks]:
             longest = max(breaks, key=lambda one: one.lasted_s)
             which = f"longest of {len(breaks)} breaks" if len(breaks) > 1 else "length of the only break"
-            cause = "unknown" if longest.diagnosis is None else longest.diagnosis.cause
-            yield f"{longest.lasted_s:.1f} s", which + f": {CAUSE_LABELS[cause]}" * (cause != "unknown")
+            yield f"{longest.lasted_s:.1f} s", f"{which}: {name_cause(longest, metrics.naming)}"
         if metrics.alarms:
             yield str(len(metrics.alarms)), "alarms" if len(metrics.alarms) > 1 else "alarm"
 
@@ -272,7 +274,8 @@ class RunPage:
     def _alarms(self) -> Iterator[str]:
         """What the operator was told."""
         if rows := [(f"{one.at_s:.1f} s", describe_length(one), one.cause, one.text) for one in self._metrics.alarms]:
-            yield f"<section><h2>Alarms</h2>{draw_table(('time', 'lasted', 'alarm', 'first message'), rows)}</section>"
+            table = draw_table(("time", "lasted", "alarm", "first message"), rows)
+            yield f"<section><details><summary><h2>Alarms</h2></summary>{table}</details></section>"
 
     def _faults(self) -> Iterator[str]:
         """What failed or was made to fail, and who led after that."""
@@ -282,7 +285,10 @@ class RunPage:
         followed = {(one.at_s, one.what): tell_succession(one) for one in self._metrics.takeovers}
         columns, title = (3, "What failed, and who took over") if followed else (2, "What failed")
         heads = ("time", "what happened", "takeover")[:columns]
-        rows = [(f"{at_s:.1f} s", one.text, followed.get((at_s, one.text), ""))[:columns] for at_s, one in mishaps]
+        rows = []
+        for at_s, mishap in mishaps:
+            text = mishap.text + ", as the scenario orders" * mishap.is_planned
+            rows.append((f"{at_s:.1f} s", text, followed.get((at_s, mishap.text), ""))[:columns])
         yield f"<section><h2>{title}</h2>{draw_table(heads, rows)}</section>"
 
     def _orders(self) -> Iterator[str]:
@@ -293,7 +299,7 @@ class RunPage:
     # --- All figures
 
     def _figures(self) -> Iterator[str]:
-        yield "<section><h2>All figures</h2>"
+        yield "<section><details><summary><h2>All figures</h2></summary>"
         for heads, rows in (((), tell_measured(self._metrics)), (SHARES, tell_shares(self._metrics))):
             yield draw_table(heads, rows) if rows else ""
         yield draw_table((), tell_figures(self._metrics, LIVE_LOGS if self._seed is None else SIMULATED_LOGS))
@@ -301,4 +307,4 @@ class RunPage:
             yield "<details><summary>Decisions that changed the links</summary>"
             yield f"<p class='note'>{CHANGES_NOTE}</p>"
             yield f"{draw_table(CHANGES, tell_changes(self._metrics))}</details>"
-        yield "</section>"
+        yield "</details></section>"

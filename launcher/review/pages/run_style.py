@@ -88,6 +88,8 @@ svg:has(.planless), .map svg:has(.planless) { background: var(--ground) }
 .map .marks svg { width: 26px; background: none; border: 0; border-radius: 0 }
 .words td, .words th { white-space: normal; text-align: left; vertical-align: top; min-width: 0 }
 .words tbody th { min-width: 110px }
+summary h2 { display: inline }
+article summary { font-size: 14px }
 article:target { outline: 3px solid var(--red); outline-offset: 6px; border-radius: 6px }
 @media (max-width: 600px) { .ways .peer circle { r: 15px } .map svg .peer text { font-size: 20px }
   .map svg text.time, .row.ticks i:nth-child(even) { display: none } .map svg .number { font-size: 26px }

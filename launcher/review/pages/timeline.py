@@ -12,7 +12,8 @@ from typing import TYPE_CHECKING, Final, TypeVar
 import numpy as np
 
 from launcher.review.judging.believed_path import estimates_of_one
-from launcher.review.judging.chain_breaks import ChainBreak, describe_break
+from launcher.review.judging.break_words import word_break
+from launcher.review.judging.chain_breaks import ChainBreak
 from launcher.review.judging.report_alarms import RaisedAlarm, describe_alarm
 from launcher.review.pages.strip import draw_box, draw_plot, draw_row, draw_ticks
 from launcher.review.trace.contact_spells import list_spells
@@ -21,7 +22,7 @@ from launcher.wording import is_named
 
 if TYPE_CHECKING:
     from agents.records import Estimate, Mishap
-    from launcher.review.judging.listed_breaks import ListedBreak
+    from launcher.review.judging.contact_breaks import Break
     from launcher.review.judging.report import Metrics
     from launcher.review.judging.report_crew import PersonFigures
     from launcher.review.trace.mission_trace import MissionTrace
@@ -51,7 +52,7 @@ class Timeline:
     """
 
     def __init__(
-        self, trace: MissionTrace, metrics: Metrics, colours: Mapping[str, str], breaks: Sequence[ListedBreak]
+        self, trace: MissionTrace, metrics: Metrics, colours: Mapping[str, str], breaks: Sequence[Break]
     ) -> None:
         self._trace = trace
         self._metrics = metrics
@@ -122,10 +123,11 @@ class Timeline:
             elif one.state == "lost":
                 yield self._box("lost", one.from_s, one.until_s, f"no contact {span}")
         for number, listed in enumerate(self._breaks, 1):
-            if listed.is_measured and (shown := listed.shown).agent == name:
-                yield self._break(number, shown.at_s, shown.lasted_s, listed.describe(self._metrics.naming))
+            if (measured := listed.measured) is not None and measured.agent == name:
+                yield self._break(number, measured.at_s, measured.lasted_s)
 
-    def _break(self, number: int, at_s: float, lasted_s: float, words: str) -> str:
+    def _break(self, number: int, at_s: float, lasted_s: float) -> str:
+        words = word_break(self._breaks[number - 1], self._metrics.naming).headline
         text = str(number) if len(self._breaks) <= MOST_NUMBERS else ""
         return self._box("lost", at_s, at_s + lasted_s, f"{number}. {words}", text, f"break{number}")
 
@@ -156,7 +158,7 @@ class Timeline:
             yield self._box("held", since_s, end_s, f"in contact from {since_s:.1f} s on")
         for number, listed in enumerate(self._breaks, 1):
             for one in (one for one in listed.true if one in breaks):
-                yield self._break(number, one.at_s, one.lasted_s, describe_break(one, self._metrics.naming))
+                yield self._break(number, one.at_s, one.lasted_s)
 
     def _storeys(self, name: str, estimates: Sequence[tuple[float, Estimate]]) -> Iterator[str]:
         """A row for the storeys and flights on which a person was, and one for the storeys that the team named."""

@@ -23,7 +23,7 @@ from launcher.wording import named_persons
 
 if TYPE_CHECKING:
     from launcher.review.judging.believed_path import BelievedPath
-    from launcher.review.judging.listed_breaks import ListedBreak
+    from launcher.review.judging.contact_breaks import Break
     from launcher.review.judging.measured_links import MeasuredLinks
     from launcher.review.pages.found_map import FoundMap
     from launcher.review.trace.mission_trace import MissionTrace, Trail
@@ -98,11 +98,11 @@ class WaysPicture:
         else:
             self._sheets = [MapSheet(environment, places, LONG_SIDE, math.inf, found.bounds(places))]
 
-    def draw(self, breaks: Sequence[ListedBreak]) -> str:
+    def draw(self, breaks: Sequence[Break]) -> str:
         """The picture, or one for each storey; where the agent was at each break is marked with its number."""
         return "".join(sheet.heading() + self._draw(sheet, breaks) for sheet in self._sheets)
 
-    def _draw(self, sheet: MapSheet, breaks: Sequence[ListedBreak]) -> str:
+    def _draw(self, sheet: MapSheet, breaks: Sequence[Break]) -> str:
         parts = [
             f'<svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" '
             f'aria-label="The map, with the paths of the robots and {self._trace.naming.the}">',
@@ -149,11 +149,11 @@ class WaysPicture:
         )
         return f'<style>{rules}</style><div class="peers">{boxes}</div>'
 
-    def _locate(self, one: ListedBreak) -> Point | None:
+    def _locate(self, one: Break) -> Point | None:
         """Where the team took the person to be at a measured break. Without that, where they truly were, if known."""
         name = one.shown.agent
         at_s = one.shown.at_s
-        believed = self.believed[name].position_at(at_s) if one.is_measured and name in self.believed else None
+        believed = self.believed[name].position_at(at_s) if one.measured and name in self.believed else None
         return believed or (self._persons[name].position_at(at_s) if name in self._persons else None)
 
     def _belief(self, sheet: MapSheet, name: str) -> Iterator[str]:

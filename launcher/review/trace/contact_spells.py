@@ -47,6 +47,19 @@ def list_spells(trace: MissionTrace) -> list[ContactSpell]:
     return spells
 
 
+def find_beginning_s(trace: MissionTrace) -> float | None:
+    """The mission time at which contact began by the team's reports; None if none reported contact.
+
+    The first report comes only when somebody leads, and says for how long the chain has held by then.
+    """
+    previous_s = 0.0
+    for at_s, chain in trace.chains:
+        if _state_of(chain) in ("measurements", "map"):
+            return max(at_s - chain.since_s, previous_s)
+        previous_s = at_s
+    return None
+
+
 def is_in_contact(spells: Sequence[ContactSpell], times_s: Floats) -> Bools:
     """Whether the team reported contact at mission times (t,): (t,) bool."""
     holds = np.array([False, *(one.holds for one in spells)])

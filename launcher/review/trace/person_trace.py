@@ -33,6 +33,8 @@ class PersonTrace:
     is_real_robot: bool = False
     is_probed: bool = False
     """Whether the base station probes the chain, and the person has a device that replies."""
+    announces: bool = False
+    """Whether the agent announces its own position."""
 
     def is_inside(self, times_s: Floats) -> Bools:
         """Whether the person was in the building at mission times (t,): (t,) bool."""
@@ -62,6 +64,7 @@ class PersonTrace:
             hindered=tuple((time_s, record) for time_s, record in own if isinstance(record, Hindered)),
             postures=traits.manners.postures,
             is_ranged=has_kit and not traits.announces,
+            announces=traits.announces,
             is_robot=traits.is_robot,
             is_real_robot=traits.is_robot and not traits.simulated,
             is_probed=has_probes and (traits.simulated or traits.device),

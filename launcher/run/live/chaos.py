@@ -158,10 +158,11 @@ class Chaos:
         self._postponed = set()
         return sum(task.cancel() for task in withdrawn)
 
-    def begin(self, fault: LiveFault, role: str = "") -> str:
+    def begin(self, fault: LiveFault, role: str = "", *, is_planned: bool = False) -> str:
         """Cause a fault now, whatever its ``at_s``. Return why that is impossible, or nothing.
 
         The fault names a peer: only :meth:`play` waits for a role. ``role`` is the one by which that peer was found.
+        ``is_planned`` says that the fault is on the timetable.
         """
         match fault:
             case Kill(who=who, for_s=for_s):
@@ -177,7 +178,7 @@ class Chaos:
             case Stuck() | Slow():
                 self._hampered.append(fault)
                 self._write_pace(fault.who)
-        self._tell(fault, describe(fault, role), role=role)
+        self._tell(fault, describe(fault, role), role=role, is_planned=is_planned)
         if not isinstance(fault, Kill) and fault.for_s is not None:
             ending = asyncio.create_task(self._end_after(fault, fault.for_s))
             self._tasks.add(ending)
@@ -204,7 +205,7 @@ class Chaos:
             role = true_role(fault.who, self._peers)
             (name,) = await self._found((fault.who,), fault.person)
             fault = structs.replace(fault, who=name)
-        if problem := self.begin(fault, role):
+        if problem := self.begin(fault, role, is_planned=True):
             self._tell(fault, f"nothing done: {problem}")
 
     async def _end_after(self, fault: LiveFault, for_s: float) -> None:
@@ -225,10 +226,10 @@ class Chaos:
             self._write_links()
             self._tell(fault, f"over: {describe(fault)}", over=True)
 
-    def _tell(self, fault: Fault, text: str, *, over: bool = False, role: str = "") -> None:
+    def _tell(self, fault: Fault, text: str, *, over: bool = False, role: str = "", is_planned: bool = False) -> None:
         who = tuple(_touched(fault, self._names))
         cut = cut_pairs(fault, self._names)
-        self._note(Mishap(kind=fault.kind, who=who, over=over, text=text, cut=cut, role=role))
+        self._note(Mishap(kind=fault.kind, who=who, over=over, text=text, cut=cut, role=role, is_planned=is_planned))
 
     def _write_pace(self, who: str) -> None:
         paces = [pace_of(fault) for fault in self._hampered if fault.who == who]

@@ -13,6 +13,7 @@ from agents.situation.person_place import PersonPlace
 from agents.situation.whereabouts import PersonDisc
 from agents.team.latest_reports import UNHEARD_S
 from launcher.run.live.person_view import (
+    MOST_DELAY_S,
     REPORT_LASTS_S,
     SILENT_AFTER_S,
     Contact,
@@ -272,9 +273,11 @@ class TeamView:
                 if self._contact.speaking_leader(now_s) in (None, envelope.sender):
                     self._persons[estimate.agent].hear(estimate, now_s)
             case ChainReport() as chain:
-                self._contact.hear(chain, now_s)
+                delay_s = now_s - (envelope.sent_at_s - self.mission.epoch_unix_s)
+                delay_s = delay_s if 0.0 <= delay_s <= MOST_DELAY_S else 0.0
+                self._contact.hear(chain, now_s, delay_s)
                 for person in self._persons.values():
-                    person.hear(chain, now_s)
+                    person.hear(chain, now_s, delay_s)
             case CallReport(calls=calls) if envelope.sender == self.mission.base_station.name:
                 self._calls = calls
             case AlarmReport() as alarms if replaces(alarms, self._alarms, now_s):

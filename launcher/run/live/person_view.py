@@ -23,6 +23,9 @@ REPORT_LASTS_S: Final = 4.0
 LEADER_FIRST_S: Final = 0.8
 """Time for which a listener that hears both sides of a gap keeps to the leader's report: until the next report."""
 
+MOST_DELAY_S: Final = 0.3
+"""Longest time that a report waits until a listener looks at it. A greater delay is an error of the clocks."""
+
 Report = AlarmReport | ChainReport | EstimateReport | ReliefReport
 
 STATES: Final = {"at_risk": "at risk", "given_up": "given up", "sought": "searched for"}
@@ -73,15 +76,25 @@ class ContactView:
         self.chain: tuple[ChainReport, float] | None = None
         """The latest report, and when it was heard."""
         self._contact: Contact | None = None
+        self._has_begun = False
 
-    def hear(self, chain: ChainReport, now_s: float) -> None:
-        """Take in a report. Contact counts from when it is shown again: a new leader may have missed the break."""
+    def hear(self, chain: ChainReport, now_s: float, delay_s: float = 0.0) -> None:
+        """Take in a report that was published ``delay_s`` ago.
+
+        The first contact counts from when the report says, as in the review. After a break, contact counts from when
+        it is shown again, because a new leader may have missed the break.
+        """
         if not replaces(chain, self.chain, now_s) or self._is_second_voice(chain, now_s):
             return
         said_s = max(0.0, now_s - chain.since_s)
         before = self._contact
+        previous_s = 0.0 if self.chain is None else self.chain[1] - MOST_DELAY_S
         self.chain = chain, now_s
-        if before is None:
+
+        if chain.holds and not self._has_begun:
+            self._has_begun = True
+            self._contact = Contact(True, max(said_s - delay_s, previous_s, 0.0))
+        elif before is None:
             self._contact = Contact(chain.holds, said_s)
         elif chain.holds and before.holds and said_s > before.since_s + SILENT_AFTER_S:
             self._contact = Contact(True, said_s)  # there was a break whose reports were lost
@@ -147,10 +160,10 @@ class PersonView:
         self._contact = ContactView(base)
         self._estimate: tuple[EstimateReport, float] | None = None
 
-    def hear(self, report: ChainReport | EstimateReport, now_s: float) -> None:
-        """Take in the team's report of the chain, or its estimate of this person."""
+    def hear(self, report: ChainReport | EstimateReport, now_s: float, delay_s: float = 0.0) -> None:
+        """Take in the team's report of the chain, or its estimate of this person, published ``delay_s`` ago."""
         if isinstance(report, ChainReport):
-            self._contact.hear(report.for_person(self._name), now_s)
+            self._contact.hear(report.for_person(self._name), now_s, delay_s)
         elif replaces(report, self._estimate, now_s):
             self._estimate = report, now_s
 

@@ -9,7 +9,9 @@ from itertools import product
 from statistics import median_high
 from typing import TYPE_CHECKING, Final
 
-from launcher.review.judging.chain_breaks import LEAST_S, describe_break
+from launcher.review.judging.break_words import word_break
+from launcher.review.judging.chain_breaks import LEAST_S
+from launcher.review.judging.contact_breaks import Break
 from launcher.review.pages.moment_picture import draw_moment, explain_moment
 from launcher.simulate.evaluation.axes import AS_STATED, LONGEST_S, SHORTEST_S
 from launcher.simulate.evaluation.summary import distinct, name_mission, short_policy
@@ -116,7 +118,8 @@ def show_worst(
             if one.map in environments:
                 picture = draw_moment(environments[one.map], one.moment, longest.link)
             more = f" And {counted(len(one.breaks) - 1, 'more break')}." if len(one.breaks) > 1 else ""
-            text += f"It broke {'for' if one.persons else 'at'} {describe_break(longest).rstrip('.')}.{more}"
+            words = word_break(Break(true=(longest,)))
+            text += f"It broke at {words.headline}. {' '.join(words.details)}{more}"
         yield f"<article>{picture}<h3>{100.0 * one.chain:.0f} % <small>{escape(name_mission(one))}</small></h3>"
         yield f"<p>{escape(text)}</p><pre>{escape(repeat_command(one, named.get(one.map, one.map)))}</pre></article>"
     yield f"</div><p class='note'>{explain_moment(is_crew=any(one.persons for one in worst))}</p></section>"

@@ -101,7 +101,7 @@ class FaultInjection:
     def cause(self, fault: Fault, role: str = "") -> None:
         """Cause a fault now that is not on the timetable. ``role`` is the one by which its robot was found, if any."""
         self._to_come += 1
-        self._begin(fault, role)
+        self._begin(fault, role, is_planned=False)
 
     def end(self, kinds: tuple[type[Fault], ...], who: str | None = None) -> int:
         """End present faults of some kinds, of one peer or of all. Return their number."""
@@ -121,17 +121,17 @@ class FaultInjection:
         places |= {node: place for peer in peers for node, place in peer.nodes.items() if node not in self._peers}
         return self._roles.find(who, person, TrueState(self._time.now_s, places, self._active))
 
-    def _begin(self, fault: Fault, role: str = "") -> None:
+    def _begin(self, fault: Fault, role: str = "", is_planned: bool = True) -> None:
         if isinstance(fault, PeerFault):
             role = role or true_role(fault.who, self._peers)
             name = self.find(fault.who, fault.person)
             if name is None:
-                self._time.call_at(self._time.now_s + LOOK_S, self._begin, fault)
+                self._time.call_at(self._time.now_s + LOOK_S, self._begin, fault, "", is_planned)
                 return
             fault = structs.replace(fault, who=name)
         self._changed_s = self._time.now_s
         self._active.append(fault)
-        self._tell(fault, over=False, role=role)
+        self._tell(fault, over=False, role=role, is_planned=is_planned)
         match fault:
             case Kill(who=who, disk=disk, noticed_after_s=noticed_after_s):
                 self._peers[who].kill(lose_disk=disk == "lost", noticed_after_s=noticed_after_s)
@@ -211,10 +211,11 @@ class FaultInjection:
             if concerns(fault, speaker, hearer):
                 self._network.hide_token(speaker, hearer)
 
-    def _tell(self, fault: Fault, *, over: bool, role: str = "") -> None:
+    def _tell(self, fault: Fault, *, over: bool, role: str = "", is_planned: bool = False) -> None:
         text = f"over: {describe(fault)}" if over else describe(fault, role)
         cut = cut_pairs(fault, self._peers)
-        self._note(Mishap(kind=fault.kind, who=_whom(fault), text=text, over=over, cut=cut, role=role))
+        who = _whom(fault)
+        self._note(Mishap(kind=fault.kind, who=who, text=text, over=over, cut=cut, role=role, is_planned=is_planned))
 
 
 def _worsen(wrong: LinkFaults, fault: Fault) -> LinkFaults:

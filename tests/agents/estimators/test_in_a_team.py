@@ -9,7 +9,7 @@ from agents.estimators import checked_estimator
 from agents.estimators.plugged_tracker import LOCATING
 from agents.situation.advice import advisor
 from launcher.api import ScenarioFault, simulate_scenario
-from launcher.review.judging.short_verdict import tell_short_verdict
+from launcher.review.judging.verdict import tell_verdict
 from launcher.simulate.virtual_team.simulated_peer import SimulatedPeer
 from protocol.messages import AlarmReport, EstimateReport, Ranges
 from tests.agents.estimators import plug_ins
@@ -63,7 +63,7 @@ def test_policy_and_advice_go_by_the_answer_and_the_published_region_does_not(ru
     assert not figures.failures and figures.estimate.contained == 1.0
     assert figures.locating.error_median_m == pytest.approx(math.dist(START, plug_ins.NAMED), abs=0.01)
     assert figures.locating.contained == 0.0 and figures.locating.answered > 0.7
-    assert "Stubborn answered" in dict(tell_short_verdict({0: figures}, 8))["Estimator"]
+    assert "Stubborn answered" in dict(tell_verdict({0: figures}))["Estimator"]
 
     published = {(one.owner, one.time_s, one.range_m) for said in of_kind(messages, Ranges) for one in said.ranges}
     given = [(one.radio, one.time_s, one.range_m) for one in plug_ins.Stubborn.ranges]

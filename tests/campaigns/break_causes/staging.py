@@ -15,7 +15,7 @@ from agents.mission import Mission
 from agents.records import Advised, AnyRecord, Lateness, Measured, Obeyed, Told, Track
 from launcher.describe.scenario_file.fault_timetable import Timetable
 from launcher.describe.scenario_file.preparation import prepare
-from launcher.review.judging.reported_breaks import ReportedBreak, find_reported_breaks
+from launcher.review.judging.measured_breaks import MeasuredBreak, find_measured_breaks
 from launcher.review.trace.lean_records import without_drawings
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import simulate
@@ -100,7 +100,7 @@ def _run(tables: Tables, from_s: float = 0.0) -> Walked:
     return _run_once("".join((f"[{name}]\n" if name else "") + keys(one) for name, one in tables.items()), from_s)
 
 
-def stage_break(kind: str, seed: int) -> tuple[Scene, ReportedBreak | None]:
+def stage_break(kind: str, seed: int) -> tuple[Scene, MeasuredBreak | None]:
     """The scene of a kind and a seed, and its break as the review finds it; None if the cause has broken nothing.
 
     A host hands its recording over when the run ends. So that of a peer that is still off then is missing.
@@ -109,7 +109,7 @@ def stage_break(kind: str, seed: int) -> tuple[Scene, ReportedBreak | None]:
     fault = scene.tables.get("[faults]", {})
     is_lost = fault.get("kind") in ("kill", "radio") and "for_s" not in fault and fault["who"] != "base"
     trace = _run(scene.tables, scene.from_s).trace(fault["who"] if is_lost else "")
-    found = next((one for one in find_reported_breaks(trace) if scene.from_s <= one.at_s <= scene.until_s), None)
+    found = next((one for one in find_measured_breaks(trace) if scene.from_s <= one.at_s <= scene.until_s), None)
     if found and scene.control and not _holds(_run(scene.control), found.at_s):
         return scene, None
     if found and scene.cause == "advice_ignored" and not _was_warned(trace, found.at_s):
@@ -124,6 +124,6 @@ def _was_warned(trace: MissionTrace, at_s: float) -> bool:
 
 
 def _holds(control: Walked, at_s: float) -> bool:
-    breaks = find_reported_breaks(control.trace())
+    breaks = find_measured_breaks(control.trace())
     is_broken = any(one.at_s - CLEAR_S <= at_s <= one.at_s + one.lasted_s + CLEAR_S for one in breaks)
     return at_s < control.duration_s and not is_broken

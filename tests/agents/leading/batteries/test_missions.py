@@ -10,8 +10,8 @@ import pytest
 from agents.records import Charge, Told, Track
 from launcher.describe.scenario_file.fault_timetable import Timetable
 from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.measured_missions import counted_shares
 from launcher.review.judging.report import measure
-from launcher.review.judging.verdict import counted_shares
 from launcher.simulate.virtual_team import simulate
 from protocol.messages import AlarmReport, ReliefReport
 from tests.further import further

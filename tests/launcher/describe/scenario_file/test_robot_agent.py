@@ -15,7 +15,7 @@ from launcher.cli import app
 from launcher.describe.scenario_file.drivers import checked_drivers
 from launcher.describe.scenario_file.preparation import make_mission, prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault, read_scenario
-from launcher.review.judging.chain_breaks import describe_cause
+from launcher.review.judging.break_words import name_true_failure
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from protocol.credentials.holders import Holder
@@ -127,7 +127,7 @@ def test_a_robot_in_a_crew_loses_its_pose_and_the_team_says_so(tmp_path: Path) -
     file = write(tmp_path, rover, "[agents.anna]\nstart = [4, 1]", "agents.scout")
     _, metrics, records = run(file, 6.5)
     assert metrics.driver_troubles[0].endswith("s: driver of scout: the robot is not localised")
-    assert [describe_cause(one) for one in metrics.chain_breaks] == ["the pose was missing"]
+    assert [name_true_failure(one) for one in metrics.chain_breaks] == ["the pose was missing"]
     reports = [one.body for _, _, one in records if isinstance(one, Told) and isinstance(one.body, AlarmReport)]
     alarms = {alarm.text for report in reports for alarm in report.alarms}
     assert "scout reports no trusted pose: the robot is not localised" in alarms

@@ -13,7 +13,8 @@ from agents.peer.recording.recorder_legend import list_entries
 from agents.records import Advised, MaydaySent, Mishap, Told
 from agents.situation.advice.advice_words import INTERRUPTED
 from launcher.review.judging.account import record_account
-from launcher.review.judging.chain_breaks import describe_cause
+from launcher.review.judging.break_words import word_break
+from launcher.review.judging.contact_breaks import Break
 from launcher.review.judging.report import measure
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
@@ -66,13 +67,13 @@ def test_a_dead_relay_is_an_event_with_its_cause_and_who_mended_it(tmp_path):
     first, last = metrics.chain_breaks
     began, broke, back, again = events(file, "contact")
     assert began == (0.0, "Contact began.")
-    assert broke[0] == pytest.approx(first.at_s + 0.1) and describe_cause(first) in broke[1]
-    assert "robot1 was down" in broke[1]
-    assert back[0] == pytest.approx(5.9, abs=0.11) and "robot2 moved" in back[1]
-    assert again[1].startswith(f"Contact broke at {last.at_s:.1f} s")
-    assert (3.1, f"Incident: {metrics.setbacks[0].text}.") in events(file, "setback")
-    assert again[1].endswith("it did not come back.")
-    assert events(file, "summary") == [(at_s, f"The longest break: {broke[1]}") for at_s in (0.0, 10.0)]
+    assert broke[0] == pytest.approx(first.at_s + 0.1)
+    assert broke[1].startswith("Break 1 at 3.1 s, for 2.8 s, at (9.0, 9.0) m: an injected fault killed robot1.")
+    assert back[0] == pytest.approx(5.9, abs=0.11) and back[1] == "Break 1 ended: robot2 moved."
+    assert again[1].startswith(f"Break 2 at {last.at_s:.1f} s")
+    assert not events(file, "setback"), "a peer that was killed on purpose is no incident"
+    longest = f"The longest break: {word_break(Break(true=(first,))).headline}."
+    assert events(file, "summary") == [(0.0, longest), (10.0, longest)]
     assert events(file, "fault")[0] == (3.1, "Fault: robot1 is killed.")
 
     changes_s, states = zip(*texts(file, "/contact/person"), strict=True)

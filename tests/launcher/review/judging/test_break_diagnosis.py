@@ -11,14 +11,15 @@ from agents.hardware.troubles import Troubles
 from agents.records import Advised, Lateness, Measured, Obeyed, Told
 from launcher.review.judging.break_evidence import BreakEvidence
 from launcher.review.judging.break_rules import find_cause
+from launcher.review.judging.measured_breaks import find_measured_breaks
 from launcher.review.judging.report import measure
-from launcher.review.judging.reported_breaks import describe_reported_break, find_reported_breaks
 from launcher.review.judging.verdict import tell_verdict
 from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import Alarm, AlarmReport, ChainReport, DrivingReport, MeasuredLink, RobotTask
 from tests.agents.conftest import make_mission
 from tests.campaigns.break_causes.scoring import grade_scene
 from tests.launcher.review.judging.test_report import CORNER, tracks
+from tests.launcher.review.judging.told_breaks import told
 
 
 def real_run(
@@ -64,18 +65,18 @@ def real_run(
 
 def test_a_break_has_its_link_its_margin_and_the_task_of_that_moment():
     metrics = measure(real_run(), CORNER)
-    assert [*map(describe_reported_break, metrics.reported_breaks)] == [
+    assert [*map(told, metrics.reported_breaks)] == [
         (
-            "5.0 s, for 3.0 s: the link between robot1 and the person failed. "
+            "5.0 s, for 3.0 s, at an unknown position: the person went beyond the team's reach. "
+            "The link between robot1 and the person failed. "
             "The chain was too short: robot1 could not drive on without losing a link. "
             "The link's last measured margin was 5 dB, 1.0 s before the break. "
             "robot1 was resting 6 m from the person (task from leash: keeps its own link). "
             'The advice had been "go on" for 3.0 s (margin). '
-            "What may help: add a robot, or put a router between robot1 at (1.0, 1.0) m and the person at "
-            "(7.0, 1.0) m."
+            "Remedy: put a router between robot1 (1.0, 1.0) and the person (7.0, 1.0), or add a robot."
         )
     ]
-    assert "margin was 5 dB" in dict(tell_verdict({1: metrics}))["Breaks"]
+    assert "margin was 5 dB" in dict(tell_verdict({1: metrics}, None))["  details"]
 
 
 @pytest.mark.parametrize(
@@ -95,11 +96,11 @@ def test_a_break_has_its_link_its_margin_and_the_task_of_that_moment():
         ({"source": "posts", "signal_dbm": -71.0, "delivery": 0.5}, "out_of_reach", "add a robot"),
         ({"source": "posts", "signal_dbm": -70.0, "walks_m_s": 0.0}, "obstacle", "keep the doors there open"),
         ({"source": "posts", "activity": "driving", "goal": (5.0, 1.0)}, "robots_behind", "walk more slowly"),
-        ({"source": "posts", "signal_dbm": None}, "unknown", "robot1 at (1.0, 1.0) m and the person at (7.0, 1.0) m"),
+        ({"source": "posts", "signal_dbm": None}, "unknown", "robot1 (1.0, 1.0) and the person (7.0, 1.0)"),
     ],
 )
 def test_the_cause_and_the_remedy_fit_the_evidence(run, cause, remedy):
-    (found,) = find_reported_breaks(real_run(**run))
+    (found,) = find_measured_breaks(real_run(**run))
     assert found.diagnosis.cause == cause
     assert remedy in found.diagnosis.remedy
 
@@ -107,25 +108,25 @@ def test_the_cause_and_the_remedy_fit_the_evidence(run, cause, remedy):
 @pytest.mark.parametrize("advice", ["go", "wait"])
 def test_nobody_is_told_to_walk_more_slowly_for_a_robot_that_is_two_minutes_away(advice):
     trace = real_run(source="posts", activity="driving", goal=(31.0, 1.0), advice=advice)
-    (found,) = find_reported_breaks(replace(trace, trails=tuple(replace(one, speed_m_s=0.25) for one in trace.trails)))
+    (found,) = find_measured_breaks(replace(trace, trails=tuple(replace(one, speed_m_s=0.25) for one in trace.trails)))
     assert found.diagnosis.evidence == "At its top speed, robot1 needed at least 120 s more to arrive."
-    assert found.diagnosis.remedy.endswith("beforehand, or use faster robots")
+    assert found.diagnosis.remedy.endswith("the person (7.0, 1.0), or use faster robots")
 
 
 @pytest.mark.parametrize(("alarm_s", "cause"), [(9.0, "out_of_reach"), (0.0, "unknown")])
 def test_the_alarm_at_limit_explains_a_break_at_the_same_place(alarm_s, cause):
     trace = real_run(source="posts", signal_dbm=-70.0)
     alarm = Alarm(cause="at_limit", text="", remedy="", since_s=0.0)
-    (before,) = find_reported_breaks(trace)
-    (found,) = find_reported_breaks(replace(trace, alarms=((alarm_s, AlarmReport(epoch=1, alarms=(alarm,))),)))
+    (before,) = find_measured_breaks(trace)
+    (found,) = find_measured_breaks(replace(trace, alarms=((alarm_s, AlarmReport(epoch=1, alarms=(alarm,))),)))
     assert (before.diagnosis.cause, found.diagnosis.cause) == ("unknown", cause)
 
 
 def test_a_robot_that_carried_the_link_is_not_called_a_spare():
     trace = real_run(source="posts")
     task = RobotTask(robot="robot1", goal=(1.0, 1.0), source="posts", reason="gets ready as a spare")
-    (found,) = find_reported_breaks(replace(trace, obeyed=((1.0, "robot1", Obeyed(task=task, leader="base")),)))
-    assert "(task from posts: was relaying, though not by plan)" in describe_reported_break(found)
+    (found,) = find_measured_breaks(replace(trace, obeyed=((1.0, "robot1", Obeyed(task=task, leader="base")),)))
+    assert "(task from posts: was relaying, though not by plan)" in told(found)
 
 
 def test_the_end_of_a_run_is_not_taken_for_the_failure_of_all_links():
@@ -148,7 +149,7 @@ def test_a_host_that_finds_its_adapter_down_explains_the_break(sensor, peer, fai
     trace = real_run(source="posts", signal_dbm=-55.0)
     terms = replace(trace.leader_terms, mishaps=tuple((fails_s, one) for one in troubles.take()))
 
-    (found,) = find_reported_breaks(replace(trace, leader_terms=terms))
+    (found,) = find_measured_breaks(replace(trace, leader_terms=terms))
     assert found.diagnosis.cause == cause
     if cause == "device_silent":
         assert found.diagnosis.evidence == "The Wi-Fi adapter of the person's device failed: wlan0 is down."
@@ -159,7 +160,7 @@ def test_the_true_track_of_a_simulated_person_changes_no_diagnosis():
     trace = real_run(source="posts", advice="wait")
     base = trace.trails[0]
     trails = tuple(replace(base, peer=one.peer, role=one.role) if one.peer == "agent" else one for one in trace.trails)
-    assert find_reported_breaks(replace(trace, trails=trails, lateness=())) == find_reported_breaks(trace)
+    assert find_measured_breaks(replace(trace, trails=trails, lateness=())) == find_measured_breaks(trace)
 
 
 @pytest.mark.long
@@ -172,8 +173,11 @@ def test_a_staged_break_gets_its_cause_without_the_truth(kind):
 
 
 def test_nothing_is_guessed_of_an_older_recording():
-    (found,) = find_reported_breaks(replace(real_run(), obeyed=(), measured=()))
-    assert describe_reported_break(found) == "5.0 s, for 3.0 s: the records do not show which link failed"
+    (found,) = find_measured_breaks(replace(real_run(), obeyed=(), measured=()))
+    assert told(found).startswith(
+        "5.0 s, for 3.0 s, at an unknown position: the records do not tell why. "
+        "The records do not show which link failed. Remedy"
+    )
 
 
 def test_the_advice_of_a_break_is_not_the_reaction_of_the_device_to_it():
@@ -181,8 +185,8 @@ def test_the_advice_of_a_break_is_not_the_reaction_of_the_device_to_it():
     person = trace.persons["agent"]
     alone = Advised(what="back", text="", is_own=True, source="device")
     trace = replace(trace, persons={"agent": replace(person, advised=(*person.advised, (4.5, alone)))})
-    (found,) = find_reported_breaks(trace)
-    assert 'The advice had been "go on" for 2.5 s (margin).' in describe_reported_break(found)
+    (found,) = find_measured_breaks(trace)
+    assert 'The advice had been "go on" for 2.5 s (margin).' in told(found)
 
 
 def test_nobody_is_blamed_for_ignoring_advice_that_came_after_the_link_had_died():

@@ -10,7 +10,6 @@ from rerun.chunk import RrdReader
 from agents.peer.recording.recorder import RerunRecorder
 from agents.records import AnyRecord, Directed, LogLine, Mishap, TermChange, Weighed
 from agents.steering.terms import TERM_NAMES
-from launcher.review.judging.chain_breaks import describe_break
 from launcher.review.judging.conclusion import MeasuredRun
 from launcher.review.judging.figures_in_words import tell_succession
 from launcher.review.judging.mission_events import list_events
@@ -21,6 +20,7 @@ from launcher.review.trace.acting_leaders import find_acting
 from launcher.review.trace.leader_terms import find_leader_terms
 from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import Term
+from tests.launcher.review.judging.told_breaks import told
 from tests.split_team import DIES_S, ENDS_S, MISSION, WINDING, split_mission
 
 ACTS = Directed(acts=True)
@@ -55,13 +55,13 @@ def test_the_review_tells_who_died_whom_the_team_sent_and_who_acted() -> None:
     trace = MissionTrace.of(split_mission().records, MISSION, ENDS_S)
     metrics = measure(trace, WINDING)
     (one,) = (one for one in metrics.chain_breaks or () if one.at_s > DIES_S - 0.5)
-    text = describe_break(one)
+    text = told(one)
     assert "robot2 was down; the team missed robot2 after" in text
     assert text.count("closed the gap") == 1 and "; robot3 closed the gap" in text
     assert one.response is not None and "base" in one.response.acting and "robot3" in one.response.sent
-    assert "robot2 was down; robot3 closed the gap" in dict(tell_verdict({1: metrics}))["Breaks"]
-    told = [event.text for event in list_events(trace, WINDING, metrics)]
-    assert "In truth, contact came back: robot3 closed the gap." in told
+    assert text.startswith(f"{one.at_s:.1f} s") and ": the scenario killed robot2." in text
+    assert any(text.endswith(": the scenario killed robot2") for _, text in tell_verdict({1: metrics}))
+    assert any(event.text.endswith("ended: robot3 closed the gap.") for event in list_events(trace, WINDING, metrics))
     assert not metrics.failures and not trace.leader_terms.broken
     assert "base acted from" in RunPage("team", MeasuredRun(MISSION, WINDING, trace, metrics), True).write()
 

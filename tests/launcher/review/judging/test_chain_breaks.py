@@ -6,9 +6,10 @@ import math
 
 import pytest
 
-from launcher.review.judging.chain_breaks import ChainBreak, describe_break
+from launcher.review.judging.chain_breaks import ChainBreak
 from protocol.messages import Point
-from tests.launcher.review.judging.test_report import judge, shown, tracks
+from tests.launcher.review.judging.test_report import judge, tracks
+from tests.launcher.review.judging.told_breaks import told
 
 
 def test_a_relay_that_drives_on_leaves_the_agent_behind() -> None:
@@ -26,10 +27,9 @@ def test_a_relay_that_drives_on_leaves_the_agent_behind() -> None:
     assert (one.link, one.moved, one.late) == (("robot1", "agent"), ("robot1",), "robot1")
     assert one.short_m == pytest.approx(0.8)  # it ends 1 m above a line that rises by 3 in 4
     assert one.stood_s == 0.0
-    assert "chain broken" in shown(metrics)
-    assert describe_break(one) == (
-        f"{one.at_s:.1f} s, for {one.lasted_s:.1f} s: robot1 went out of sight of the person; "
-        f"robot1 was {one.short_m:.1f} m from a position that would have closed the gap"
+    assert told(one).startswith(
+        f"{one.at_s:.1f} s, for {one.lasted_s:.1f} s, at (9.0, 2.0) m: robot1 went out of sight of the person. "
+        f"In truth, robot1 was {one.short_m:.1f} m from a position that would have closed the gap."
     )
 
 
@@ -53,14 +53,12 @@ def test_a_relay_that_is_gone_is_named() -> None:
     (one,) = judge([*records, *tracks("robot1", (1.0, 1.0), 0.0, 4.0)]).chain_breaks
     assert (one.link, one.moved) == (("base", "robot1"), ())
     assert one.late == "robot2"
-    assert describe_break(one).startswith("4.1 s, for 5.9 s: robot1 was down; robot2 was ")
+    assert told(one).startswith("4.1 s, for 5.9 s, at (9.0, 2.0) m: robot1 was down. In truth, robot2 was ")
 
 
 def test_where_one_robot_is_not_enough_that_is_said() -> None:
     one = ChainBreak(at_s=1.0, lasted_s=2.0, link=("a", "b"), moved=("a", "b"))
-    assert describe_break(one) == (
-        "1.0 s, for 2.0 s: a and b lost sight of each other; no single robot could have closed the gap"
-    )
+    assert ": a and b lost sight of each other. In truth, no single robot could have closed the gap." in told(one)
 
 
 def test_a_chain_that_holds_has_no_breaks() -> None:

@@ -12,8 +12,8 @@ from agents.mission import Mission
 from agents.records import Measured, Told
 from launcher.review.judging.believed_path import BelievedPath
 from launcher.review.judging.conclusion import MeasuredRun
+from launcher.review.judging.contact_breaks import list_breaks
 from launcher.review.judging.figures_in_words import tell_figures
-from launcher.review.judging.listed_breaks import list_breaks
 from launcher.review.judging.measured_contact import describe_contact
 from launcher.review.judging.measured_links import MeasuredLinks
 from launcher.review.judging.report import measure
@@ -82,7 +82,7 @@ def test_a_break_and_a_silence_count_against_contact():
     metrics = reported(said, agent_simulated=False)
     assert structs.astuple(metrics.reported) == pytest.approx((0.45, 0.1, 3.0))
     assert describe_contact([metrics.measured]) == (
-        "45.0 % of the time, as the team reported it (4.5 of the 10.0 s since it began, 10.0 % by the map alone)"
+        "45.0 % of the time, as the team reported it (10.0 % by the map alone)"
     )
     assert [(one.at_s, one.lasted_s) for one in metrics.measured.breaks] == [(2.0, 3.0), (7.0, 2.5)]
     assert reported(said, meeting="tcp/127.0.0.1:17454").reported == metrics.reported
@@ -96,20 +96,21 @@ def test_a_team_that_never_had_contact():
 
 
 def test_a_simulation_has_the_verdict_of_a_real_walk_with_the_truth_beside_it():
-    real, simulated = (dict(tell_verdict({1: review(*a_walk(is_real=one)).metrics})) for one in (True, False))
-    assert real["Contact"] == "80.0 % of the time, measured by probes (8.0 of the 10.0 s since it began)"
-    assert simulated["Contact"] == f"{real['Contact']}; in truth 78.0 % of the time (7.8 of 10.0 s)"
-    assert real["Breaks"].startswith("1; it began at 4.0 s, for 2.0 s: ")
-    assert "within 2.0 m of (4.5, 1.0) m" in real["Breaks"]
-    assert simulated["Breaks"].endswith("In truth, contact broke at 3.5 s, for 2.2 s: the person was down.")
+    real, simulated = (dict(tell_verdict({1: review(*a_walk(is_real=one)).metrics}, None)) for one in (True, False))
+    assert real["Contact"] == "80.0 % of the time, measured by probes; it began at 0.0 s"
+    assert simulated["Contact"] == "80.0 % of the time, measured by probes; in truth 78.0 %; it began at 0.0 s"
+    assert real["Breaks"] == simulated["Breaks"] == "1, 2.0 s in total"
+    assert real["Break 1"].startswith("4.0 s, for 2.0 s, near (4.5, 1.0) m: ")
+    assert "within 2.0 m of (4.5, 1.0) m" in real["  details"]
+    assert "In truth, contact broke at 3.5 s, for 2.2 s, at (3.0, 1.0) m: the person was down" in simulated["  details"]
     assert real["Alarms"] == simulated["Alarms"] == "1: chain_broken at 5.0 s"
 
 
 def test_a_true_break_that_the_team_missed_is_listed_too():
     mission, records = a_walk(is_real=False)
     run = review(mission, [(*one[:2], chain(True)) if one[2] == chain(False) else one for one in records])
-    assert [one.is_measured for one in list_breaks(run.metrics)] == [False]
-    assert dict(tell_verdict({1: run.metrics}))["Breaks"].startswith("none measured, but in truth 1; it lasted 2.2 s")
+    assert [one.is_missed for one in list_breaks(run.metrics)] == [True]
+    assert dict(tell_verdict({1: run.metrics}))["Breaks"] == "1, 2.2 s in total; the team did not measure it"
     assert "The team did not measure this break" in RunPage("walk", run, complete=True).write()
 
 

@@ -5,7 +5,6 @@ import pytest
 from agents.records import Advised, Hearing, Mishap, TermChange
 from agents.situation.advice.advice_words import OUT_OF_CONTACT
 from launcher.api import simulate_scenario
-from launcher.review.judging.short_verdict import tell_short_verdict
 from launcher.review.judging.verdict import tell_verdict
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Term
@@ -45,16 +44,16 @@ def outages(metrics):
 def test_a_deaf_base_station_qualifies_the_share_of_contact():
     records = [*team(), *routes("base", "agent", 1.0, 10.0, 15.0), *routes("agent", "base", 1.0)]
     metrics = judge(records, 40.0, radio=BY_SIGHT)
-    assert tell_short_verdict({0: metrics}, 4)[:2] == [
+    assert tell_verdict({0: metrics})[:2] == [
         (
             "INCIDENT",
             "messages failed for 5.0 s although the simulated links allowed contact, from 10.0 s on: "
             "the base station did not hear the person",
         ),
-        ("Contact", "100.0 % of the time (40.0 of 40.0 s) by the simulated links, but messages failed for 5.0 s"),
+        ("Contact", "100.0 % of the time by the simulated links, but messages failed for 5.0 s; it began at 0.0 s"),
     ]
     several = dict(tell_verdict({0: metrics, 1: judge(team(), 40.0)}))
-    assert several["Contact"].endswith("but messages failed in 1 mission")
+    assert "but messages failed in 1 mission" in several["Contact"]
 
 
 def test_a_person_who_never_hears_the_base_station_has_one_long_outage():

@@ -53,7 +53,7 @@ def test_no_chain_runs_over_another_person() -> None:
     assert [(one.agent, one.link) for one in metrics.chain_breaks] == [("ben", ("robot1", "ben"))]
     verdict = dict(tell_verdict({1: metrics}))
     assert verdict["anna"] == "in contact 100.0 %, no break"
-    assert "s for ben, at " in verdict["Breaks"]
+    assert "for 4.0 s, ben at (" in verdict["Break 1"]
     assert "ben in contact" in shown(metrics)
     assert msgspec.json.decode(msgspec.json.encode(metrics), type=Metrics) == metrics
 
@@ -129,7 +129,8 @@ def test_the_referee_the_recording_and_the_page_show_each_person(tmp_path: Path)
     record_account(recorder, mission, CORNER, trace, metrics := measure(trace, CORNER))
     recorder.close()
     assert any(
-        text.startswith("Contact with ben broke") for _, (text,) in rows(file, "/events/contact", "TextLog:text")
+        text.startswith("Break 1") and " ben at (" in text
+        for _, (text,) in rows(file, "/events/contact", "TextLog:text")
     )
     assert rows(file, "/world/peers/ben/body", "Points2D:labels")[-1][1] == ["ben (no contact)"], (
         "he left, and is not down"
@@ -144,7 +145,7 @@ def test_the_referee_the_recording_and_the_page_show_each_person(tmp_path: Path)
     )
     page = RunPage("crew", MeasuredRun(mission, CORNER, trace, metrics), complete=True, seed=1).write()
     assert "anna in contact" in page
-    assert "ben at 5.0 s" in page
+    assert "s, ben at (" in page
 
 
 def test_a_relief_counts_once_and_an_empty_battery_is_named() -> None:

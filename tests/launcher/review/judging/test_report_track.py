@@ -12,7 +12,7 @@ from launcher.review.judging.figures_in_words import tell_figures
 from launcher.review.judging.report import measure
 from launcher.review.judging.report_track import describe_tracks, measure_tracks
 from launcher.review.judging.right_room import measure_right_room
-from launcher.review.judging.short_verdict import tell_short_verdict
+from launcher.review.judging.verdict import tell_verdict
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment.named_rooms import Room
 from protocol.messages import EstimateReport, LikelyRoom, TrackReport
@@ -74,18 +74,17 @@ def test_the_right_room_is_that_of_the_track_and_else_of_the_centre(scene):
     assert measure_right_room(replace(trace, told_estimates=without_track), floor) == 0.0
 
 
-def test_the_shortest_verdict_ends_with_the_room(scene):
+def test_the_verdict_names_the_last_room(scene):
     metrics = measure(*scene)
     assert metrics.estimate is None
     assert "which held the person 75 %" in dict(tell_figures(metrics))["track by steps"]
-    heading, text = tell_short_verdict({0: metrics}, 5)[-1]
-    assert heading == "Located"
-    assert text.endswith("lost 25 % of the time; at the end the team rightly named Hall (80 %)")
+    text = dict(tell_verdict({0: metrics}))["Located"]
+    assert text.endswith("lost 25 % of the time; last named Hall (80 %), rightly")
 
 
 @pytest.mark.parametrize(
     ("count", "ending"),
-    [(2, "the track was lost"), (3, "the team wrongly named Store (80 %): the person was in Hall, 2.0 m away")],
+    [(2, "the track was lost"), (3, "last named Store (80 %), wrongly: the person was in Hall, 2.0 m away")],
 )
 def test_a_bad_end_is_told(scene, count, ending):
     trace, floor = scene
@@ -105,7 +104,7 @@ def test_a_real_person_has_the_figures_that_need_no_truth(scene):
     found = measure_tracks(replace(trace, persons={"agent": replace(trace.persons["agent"], is_known=False)}), floor)
     assert (found.right_room, found.error_p95_m, found.within_radius, found.last.is_right) == (None,) * 4
     assert describe_tracks([found], is_brief=True) == (
-        "median radius 2.0 m, lost 25 % of the time; at the end the team named Hall (80 %)"
+        "by steps to a median radius of 2.0 m, lost 25 % of the time; last named Hall (80 %)"
     )
 
 

@@ -8,7 +8,6 @@ from msgspec import structs
 
 from agents.records import Planned, Track
 from agents.wording import describe_hold_up
-from launcher.review.judging.chain_breaks import describe_break
 from launcher.review.judging.figures_in_words import tell_figures
 from launcher.review.judging.report import Metrics, measure
 from launcher.review.judging.verdict import tell_verdict
@@ -17,6 +16,7 @@ from planning.environment.named_rooms import Room
 from protocol.messages import DrivingReport
 from tests.agents.conftest import make_mission
 from tests.launcher.review.judging.test_report import CORNER, decide, tracks
+from tests.launcher.review.judging.told_breaks import told
 
 AHEAD = ((1.0, 2.0),)
 FREE = DrivingReport(activity="driving", intention=AHEAD)
@@ -77,7 +77,7 @@ def test_shares_count_from_the_first_task_and_only_while_a_robot_records() -> No
     assert (driving.seconds, driving.free, driving.resting) == pytest.approx((10.0, 0.3, 0.1))
     assert driving.waiting == pytest.approx({"teammate": 0.2, "lease": 0.1})
     assert driving.slowed == pytest.approx({"person": 0.3})
-    assert dict(tell_verdict({1: metrics}))["Waiting"] == (
+    assert dict(tell_verdict({1: metrics}, None))["Waiting"] == (
         "30.0 % of the robots' time: 20.0 % for teammates, 10.0 % for a leader; "
         "the longest for a teammate at 4.0 s: robot1 waited for robot2 in the door (2.0 s)"
     )
@@ -115,7 +115,7 @@ def test_a_break_says_what_held_up_the_late_robot_and_who_escorted() -> None:
         agent=lambda time_s: (min(1.0 + time_s, 9.0), 1.0),
     )
     (broken,) = metrics.chain_breaks
-    words = describe_break(broken)
+    words = told(broken)
     assert "; before and during the break, robot1 waited for robot2 in the door (2.5 s); " in words
     assert "the nearest escort was robot1, 8.9 m away" in words and "posts" not in words
-    assert dict(tell_verdict({1: metrics}))["Breaks"].endswith("robot1 waited for robot2 in the door (2.5 s)")
+    assert "robot1 waited for robot2 in the door (2.5 s)" in dict(tell_verdict({1: metrics}, None))["  details"]

@@ -53,7 +53,7 @@ def test_only_the_time_of_walking_back_costs_twice():
     heeded = [(0.0, "agent", Heeded(what="go")), (7.0, "agent", Heeded(what="back"))]
     metrics = judge([*team(agent=-1.0), *person, *heeded], 40.0)
     assert metrics.waiting.lost_s == pytest.approx(33.0 + 3.0, abs=0.11)
-    assert dict(tell_verdict({0: metrics}))["Advice"].startswith(
+    assert dict(tell_verdict({0: metrics}, None))["Advice"].startswith(
         "the person waited 0 times, and was sent back for 33.0 s"
     )
 

@@ -30,13 +30,13 @@ def setbacks(records, **settings):
 
 def test_a_mission_that_goes_well_has_none():
     verdict = tell_verdict({1: judge([*team(robot1=20.0), *tracks("robot1", (1.0, 1.0), 25.0, 40.0)], 40.0)})
-    assert (verdict[0][0], verdict[-1]) == ("Contact", ("Failures", "none"))
+    assert verdict[0][0] == "Contact" and ("Failures", "none") in verdict
 
 
 def test_lost_contact_comes_before_the_dead_robot_and_is_no_failure():
     metrics = judge(team(robot1=9.9), 40.0)
     assert [one.text for one in metrics.setbacks] == [
-        "contact with the person broke at 10.0 s, and did not come back in the last 30.0 s: robot1 was down",
+        "contact with the person broke at 10.0 s, and did not come back in the last 30.0 s",
         "robot1 went down at 9.9 s, and did not come back",
     ]
     assert not metrics.failures
@@ -57,7 +57,7 @@ def test_for_a_real_person_the_reports_of_the_team_count():
         for at_s in range(40)
     ]
     text = dict(setbacks([*team(agent=-1.0), *reports], announces=False, agent_simulated=False))["contact_lost"]
-    assert text.endswith("broke at 12.0 s, and did not come back in the last 28.0 s, by the team's reports")
+    assert text.endswith("broke at 13.0 s, and did not come back in the last 27.0 s, by the team's reports")
 
 
 def test_a_dead_radio_and_an_empty_battery_count_unless_they_end():
@@ -132,7 +132,9 @@ def test_warnings_are_grouped_by_kind_with_the_first_of_each():
         "robot1 is stuck",
     )
     lines = [(5.0 * row, "base", LogLine(level="warning", text=text)) for row, text in enumerate(texts)]
-    assert [text for heading, text in tell_verdict({1: judge([*team(), *lines], 40.0)}) if heading == "Warning"] == [
+    assert [
+        text for heading, text in tell_verdict({1: judge([*team(), *lines], 40.0)}, None) if heading == "Warning"
+    ] == [
         "3 times, first at 0.0 s: robot1 is stuck in Hall",
         "once, at 5.0 s: stepped down as leader: 2 of 3 votes",
     ]
@@ -143,7 +145,7 @@ def test_the_split_behind_a_dead_relay_is_no_further_warning(times_s, told):
     texts = "leader lease expired (last leader: base)", "lost contact with base", "robot1 is stuck"
     lines = [(at_s, "robot1", LogLine(level="warning", text=one)) for at_s in times_s for one in texts]
     metrics = judge([*team(robot2=5.0), *lines], 40.0)
-    assert [heading for heading, _ in tell_verdict({1: metrics})].count("Warning") == told
+    assert [heading for heading, _ in tell_verdict({1: metrics}, None)].count("Warning") == told
     assert len(metrics.warning_kinds) == 3
 
 

@@ -23,7 +23,7 @@ def measured(agent, robot=AWAY, more=(), climb_m_s=0.5):
         MissionTrace.of([*walks(base=BASE, agent=agent, robot1=robot), *more], mission, 10.0, space=house().space),
         house(),
     )
-    shown = f"{msgspec.json.encode(metrics)} {tell_figures(metrics)} {tell_verdict({0: metrics})}"
+    shown = f"{msgspec.json.encode(metrics)} {tell_figures(metrics)} {tell_verdict({0: metrics}, None)}"
     assert not re.search(r"(?<![\d.])\d{4}\.\d", shown), "no shifted x, and no kilometre"
     return metrics
 
@@ -42,7 +42,7 @@ def test_a_ride_in_a_lift_has_no_length_and_breaks_the_chain_on_the_storey_where
     metrics = measured(lambda t: at(1.0, 7.0, GROUND if t < 4.0 else FIRST))
     (broken,) = metrics.chain_breaks
     assert metrics.agent_distance_m == 0.0 and broken.at_s == pytest.approx(3.95, abs=0.06)
-    assert "in Hall on storey ground" in dict(tell_verdict({0: metrics}))["Breaks"]
+    assert "in Hall on storey ground" in dict(tell_verdict({0: metrics}, None))["Break 1"]
 
 
 def test_a_robot_that_drives_into_a_person_beyond_a_gate_is_found():
@@ -87,7 +87,7 @@ def test_a_robot_that_stays_on_the_edge_of_a_flight_does_not_enter_it_again(back
 def test_a_robot_in_a_lift_is_a_failure():
     metrics = measured(AWAY, lambda t: at(max(3.03 - t, 1.0), 7.0, FIRST))
     assert metrics.failures == ("robot1 was in a lift, first at 1.1 s, at (1.9, 7.0) m on storey first",)
-    assert "robots entered a lift 1 time" in dict(tell_verdict({0: metrics}))["Stairs"]
+    assert "robots entered a lift 1 time" in dict(tell_verdict({0: metrics}, None))["Stairs"]
 
 
 @pytest.mark.parametrize("wrong", [2, 3])
@@ -101,7 +101,7 @@ def test_the_storey_is_judged_and_the_error_is_that_in_space(wrong):
     assert (figures.right_storey, figures.sure_storey) == pytest.approx((0.8 - 0.1 * wrong, 0.7))
     assert (figures.sure_and_wrong, figures.error_p95_m) == (wrong, pytest.approx(5.0))
     assert metrics.failures == ("the team was sure of a wrong storey of the person for 1.5 s on end",) * (wrong - 2)
-    assert f"sure and wrong in {wrong} estimates" in dict(tell_verdict({0: metrics}))["Storey"]
+    assert f"sure and wrong in {wrong} estimates" in dict(tell_verdict({0: metrics}, None))["Storey"]
 
 
 def test_stairs_count_for_no_storey_and_a_set_on_either_side_of_a_gate_holds_who_crosses_it():
@@ -118,4 +118,4 @@ def test_stairs_count_for_no_storey_and_a_set_on_either_side_of_a_gate_holds_who
 def test_a_single_floor_has_none_of_these_figures():
     metrics = judge([*tracks("base", (1.0, 1.0)), *tracks("agent", (2.0, 1.0))])
     assert metrics.falls is metrics.shared_flights is metrics.lift_entries is None
-    assert not {"Storey", "Stairs"} & dict(tell_verdict({0: metrics})).keys()
+    assert not {"Storey", "Stairs"} & dict(tell_verdict({0: metrics}, None)).keys()

@@ -36,7 +36,7 @@ def test_a_break_is_red_and_slow_and_names_its_cause() -> None:
     assert (min(broken), max(broken)) == pytest.approx((5.0, 9.0), abs=0.3)
     assert (len(broken), len(frames) - len(broken)) == pytest.approx((4.0 / 0.1, 8.0 / 0.3), abs=2)
     for time_s, frame in frames.items():
-        assert ("base station is down" in frame) == ("base was down" in frame) == (time_s in broken)
+        assert ("base station is down" in frame) == ("killed base" in frame) == (time_s in broken)
         assert ('class="chain"' in frame) == ("The person is in contact" in frame) == (time_s not in broken)
 
 

@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-import io
 from pathlib import Path
 
 import pytest
-from rich.console import Console
 
 from launcher.plan.picture import draw_map
 from launcher.review.judging.conclusion import MeasuredRun
 from launcher.review.judging.report import measure
-from launcher.review.judging.report_table import render
 from launcher.review.judging.verdict import tell_verdict
+from launcher.review.judging.verdict_layout import INDENT, lay_out
 from launcher.review.pages.run_page import RunPage
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.run.live.observer import PeerStatus, Status
@@ -32,13 +30,12 @@ def test_a_break_and_the_status_name_the_room(given: str) -> None:
     name = floor.rooms[0].name
     trace = MissionTrace.of(a_mission(), mission, 12.0)
     metrics = measure(trace, floor)
-    assert dict(tell_verdict({1: metrics}))["Breaks"].endswith(f"base was down while the person was in {name}")
+    assert f", in {name}: an injected fault killed base" in dict(tell_verdict({1: metrics}))["Break 1"]
     page = WholePage(RunPage("run", MeasuredRun(mission, floor, trace, metrics), complete=True).write())
     assert name in " ".join(page.texts[page.texts.index("Paths") : page.texts.index("Why the chain broke")])
-    assert any(f"while the person was in {name};" in text for text in page.texts)
+    assert any(text.endswith(f" s, in {name}") for text in page.texts)
     peers = tuple(PeerStatus(entry.name, True, "holding", (1.0, 1.0), True) for entry in mission.processes)
-    Console(file=(terminal := io.StringIO()), width=400).print(render(metrics))
-    assert f" in {name}" in terminal.getvalue()
+    assert f" in {name}:" in " ".join(line[INDENT:] for line in lay_out(tell_verdict({1: metrics})))
     assert name in " ".join(panel_of(Status(peers, (1.0, 1.0), None, None, None, None), mission, 1.0, floor.rooms))
 
 

@@ -73,7 +73,7 @@ def test_the_page_says_what_the_summary_says_and_takes_all_else_for_text() -> No
     assert {*page.links} == {"break1"}
     assert 'class="base gone"' in source
     assert "break1" in page.ids
-    assert "Base was down; no single robot could have closed the gap." in " ".join(page.texts)
+    assert "In truth, base was down; no single robot could have closed the gap;" in " ".join(page.texts)
 
 
 def test_the_strip_is_as_long_as_the_chain_held() -> None:

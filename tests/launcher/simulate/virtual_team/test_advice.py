@@ -81,7 +81,7 @@ def test_who_heeds_arrives_later_and_in_contact(behaviour, announces):
     unhindered_s = 10.5 if behaviour == "replay" else 1.0 + route_m / 1.3
     assert metrics.waiting.lost_s == pytest.approx(trail.times_s[there.argmax()] - unhindered_s, abs=1.3)
     assert metrics.waiting.waits
-    assert "advice cost" in dict(tell_verdict({0: metrics}))["Advice"]
+    assert "advice cost" in dict(tell_verdict({0: metrics}, None))["Advice"]
 
 
 @pytest.mark.long

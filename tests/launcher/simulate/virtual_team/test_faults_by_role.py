@@ -59,7 +59,8 @@ def test_a_fault_waits_for_a_relay_and_ends_for_the_same_robot() -> None:
     assert (begun.who, ended.who, until_s - from_s) == (("robot1",), ("robot1",), pytest.approx(1.0))
     metrics = measure(trace, CORNER)
     assert [(one.at_s, one.role, one.robot) for one in metrics.role_faults] == [(from_s, "relay", "robot1")]
-    assert dict(tell_verdict({0: metrics}))["Faults"] == f"at {from_s:.1f} s, robot1 (the relay) is killed for 1 s"
+    told = dict(tell_verdict({0: metrics}))["Fault"]
+    assert told == f"at {from_s:.1f} s, robot1 (the relay) is killed for 1 s, as the scenario orders"
 
 
 def test_the_second_fault_of_the_escort_hits_the_robot_that_is_left_and_the_third_none() -> None:

@@ -109,7 +109,7 @@ def test_a_voice_and_the_load_of_the_channel_are_in_the_verdict():
         loads.append(metrics.channel.load)
     assert metrics.channel.voice_arrived > 0.95
     assert loads[0] + 50 * airtime_s(130, 54) < loads[1] < 0.2
-    assert "% of the voice arrived" in dict(tell_verdict({0: metrics}))["Channel"]
+    assert "% of the voice arrived" in dict(tell_verdict({0: metrics}, None))["Channel"]
 
 
 @pytest.mark.parametrize(("rate", "mbit_s"), [(6, 5.4), (24, 17.6), (54, 30.5)])

@@ -1,26 +1,27 @@
-"""The breaks of contact that a team has reported itself. A real run has no truth from which to find others."""
+"""The breaks of contact that a team has measured itself. A real run has no truth from which to find others."""
 
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
 import msgspec
 
-from agents.naming import PERSONS, Naming
-from launcher.review.judging.break_diagnosis import BreakDiagnosis, diagnose, with_diagnosis
+from launcher.review.judging.believed_path import BelievedPath
+from launcher.review.judging.break_diagnosis import BreakDiagnosis, diagnose
 from launcher.review.judging.break_evidence import NOTICES_S, BreakEvidence, records_between
 from launcher.review.judging.chain_breaks import LEAST_S
+from launcher.review.judging.injected_faults import InjectedFault, find_breaking_fault
 from launcher.review.trace.contact_spells import LASTS_S
 from launcher.review.trace.mission_trace import MissionTrace
-from launcher.wording import is_named
+from planning.environment.named_rooms import Room, room_at
 from planning.radio.coverage import LIVE_SHARE
-from protocol.messages import ChainReport, NamedEdge
+from protocol.messages import ChainReport, NamedEdge, Point
 
 
-class ReportedBreak(msgspec.Struct, frozen=True, kw_only=True):
+class MeasuredBreak(msgspec.Struct, frozen=True, kw_only=True):
     """A time in which the team reported no contact with a person, after it had reported contact."""
 
     at_s: float
@@ -31,17 +32,25 @@ class ReportedBreak(msgspec.Struct, frozen=True, kw_only=True):
     gone: tuple[str, ...] = ()
     """The ends of that link whose records stop at the break."""
     diagnosis: BreakDiagnosis | None = None
+    position: Point | None = None
+    """Where the team took the person to be; metres, map frame. None if it had no position, or had lost its track."""
+    radius_m: float | None = None
+    """Radius around that position which holds a person with steps 95 times in 100; None for any other person."""
+    room: str = ""
+    storey: str = ""
+    fault: InjectedFault | None = None
+    """The injected fault that caused the break."""
 
 
-def find_reported_breaks(trace: MissionTrace) -> tuple[ReportedBreak, ...]:
-    """The breaks of all persons, by time."""
-    found = (
-        _explain(view, held, from_s, until_s)
-        for view in map(trace.for_person, trace.persons)
-        for held, from_s, until_s in _list_lapses(view)
-        if until_s - from_s >= LEAST_S
-    )
-    return tuple(sorted(found, key=lambda one: one.at_s))
+def find_measured_breaks(trace: MissionTrace, rooms: Sequence[Room] = ()) -> tuple[MeasuredBreak, ...]:
+    """The breaks of the only person of a trace, by time."""
+    lapses = [
+        (held, from_s, until_s)
+        for held, from_s, until_s in _list_lapses(trace)
+        if until_s - from_s >= LEAST_S and from_s < trace.duration_s  # later, the peers were stopping
+    ]
+    path = BelievedPath.of(trace) if lapses else None
+    return tuple(_locate(_explain(trace, *lapse), trace, path, rooms) for lapse in lapses)
 
 
 def _list_lapses(trace: MissionTrace) -> Iterator[tuple[ChainReport, float, float]]:
@@ -60,16 +69,37 @@ def _list_lapses(trace: MissionTrace) -> Iterator[tuple[ChainReport, float, floa
         yield held, lost_s, trace.duration_s
 
 
-def _explain(trace: MissionTrace, held: ChainReport, from_s: float, until_s: float) -> ReportedBreak:
+def _explain(trace: MissionTrace, held: ChainReport, from_s: float, until_s: float) -> MeasuredBreak:
     seen = BreakEvidence(trace, from_s, until_s - from_s, None)
     seen = replace(seen, link=next(_list_broken(seen, held), None))
-    return ReportedBreak(
+    diagnosis = diagnose(seen)
+
+    links = [*pairwise(held.route), *filter(None, [seen.link])]
+    return MeasuredBreak(
         at_s=from_s,
         lasted_s=seen.lasted_s,
         agent=trace.first_person,
         link=seen.link,
         gone=tuple(one for one in seen.ends if one in seen.peers and seen.is_down(one)),
-        diagnosis=diagnose(seen),
+        diagnosis=diagnosis,
+        fault=find_breaking_fault(trace, from_s, links, diagnosis.who if diagnosis else ""),
+    )
+
+
+def _locate(
+    found: MeasuredBreak, trace: MissionTrace, path: BelievedPath | None, rooms: Sequence[Room]
+) -> MeasuredBreak:
+    """The break with the place at which the team took the person to be, if it had one."""
+    if path is None or (position := path.position_at(found.at_s)) is None:
+        return found
+
+    room = room_at(rooms, position)
+    return msgspec.structs.replace(
+        found,
+        position=trace.space.in_frame(position),
+        radius_m=path.radius_at(found.at_s),
+        room="" if room is None else room.name,
+        storey=trace.space.name_level(position),
     )
 
 
@@ -83,16 +113,3 @@ def _list_broken(seen: BreakEvidence, held: ChainReport) -> Iterator[NamedEdge]:
             yield link
     for _, chain in records_between(seen.trace.chains, math.nextafter(from_s, -math.inf), until_s):
         yield from (one.ends for one in chain.links if one.holds is False and one.ends in carried)
-
-
-def describe_reported_break(one: ReportedBreak, *, is_brief: bool = False, naming: Naming = PERSONS) -> str:
-    """When the team lost contact, on which link, and the diagnosis."""
-    cause = "the records do not show which link failed"
-    if one.link is not None:
-        cause = f"the link between {' and '.join(map(naming.call, one.link))} failed"
-    if one.gone:
-        cause += f", and the records of {' and '.join(map(naming.call, one.gone))} stop there"
-    whose = f", with {one.agent}" if is_named(one.agent) else ""
-    return with_diagnosis(
-        f"{one.at_s:.1f} s, for {one.lasted_s:.1f} s{whose}: {cause}", one.diagnosis, is_brief=is_brief, naming=naming
-    )

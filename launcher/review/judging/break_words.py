@@ -1,0 +1,248 @@
+"""The words for a break of contact. The verdict, the report and the recording all take them from here.
+
+A measured break gets its time, place and cause from the team's own records, as it would in a real run. What truly
+happened stands apart, in the last of the details.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Final
+
+from agents.naming import PERSONS, Naming
+from agents.wording import AS_SPARE, describe_reason
+from launcher.describe.scenario_file.scenario import BASE
+from launcher.review.judging.beliefs import describe_belief
+from launcher.review.judging.break_causes import CAUSE_CLAUSES
+from launcher.review.judging.break_diagnosis import BreakDiagnosis
+from launcher.review.judging.break_evidence import RobotAtBreak
+from launcher.review.judging.break_response import describe_response
+from launcher.review.judging.break_rules import UNDER_WAY_M
+from launcher.review.judging.chain_breaks import BEFORE_S, ChainBreak
+from launcher.review.judging.contact_breaks import Break
+from launcher.review.judging.injected_faults import SILENCING, InjectedFault
+from launcher.review.judging.measured_breaks import MeasuredBreak
+from launcher.review.trace.robot_waits import describe_wait
+from launcher.review.trace.shown_positions import on_storey
+from launcher.wording import is_named
+
+_ADVICE: Final = {"go": "go on", "slow": "slow down", "wait": "wait", "back": "go back"}
+
+_INJECTIONS: Final = {
+    "kill": "killed {}",
+    "pause": "paused {}",
+    "radio": "killed the radio of {}",
+    "stuck": "blocked the wheels of {}",
+    "slow": "slowed {}",
+}
+
+
+@dataclass(frozen=True)
+class BreakWords:
+    """One break in words. All but ``details`` are parts of a sentence."""
+
+    time: str
+    """Such as "20.6 s, for 9.0 s"."""
+    place: str
+    """Of the person, such as "probably in Kitchen". In a crew it begins with their name."""
+    cause: str
+    remedy: str
+    """Its first clause can stand alone."""
+    details: tuple[str, ...]
+    """Whole sentences: the link, the evidence, the robots, the advice and the truth."""
+
+    @property
+    def headline(self) -> str:
+        """Time, place and cause."""
+        return f"{self.time}, {self.place}: {self.cause}"
+
+
+def word_break(one: Break, naming: Naming = PERSONS) -> BreakWords:
+    """All that is said of a break."""
+    shown = one.shown
+    whose = f"{shown.agent} " if is_named(shown.agent) else ""
+    unmeasured = " (unmeasured)" if one.is_missed else ""
+
+    details = [*_tell_measured(one.measured, naming)] if one.measured else []
+    if shown.diagnosis is not None:
+        details += _tell_diagnosis(shown.diagnosis, naming)
+    details += _tell_truth(one, naming)
+
+    return BreakWords(
+        time=f"{shown.at_s:.1f} s, for {shown.lasted_s:.1f} s{unmeasured}",
+        place=whose + _name_place(shown),
+        cause=name_cause(shown, naming),
+        remedy=_name_remedy(shown, naming),
+        details=tuple(details),
+    )
+
+
+def name_cause(shown: MeasuredBreak | ChainBreak, naming: Naming = PERSONS) -> str:
+    """Why contact broke, in a few words."""
+    if shown.fault is not None:
+        return _name_injection(shown.fault, naming)
+
+    diagnosis = shown.diagnosis
+    if diagnosis is not None and diagnosis.cause != "unknown":
+        return CAUSE_CLAUSES[diagnosis.cause].format(who=naming.call(diagnosis.who), agent=naming.call(shown.agent))
+    if isinstance(shown, ChainBreak):
+        return name_true_failure(shown, naming)
+    return "the records do not tell why"
+
+
+def name_closers(true: ChainBreak, naming: Naming = PERSONS) -> str:
+    """Who ended a true break to which the team responded; empty for any other break."""
+    if true.response is None or not true.closed_by:
+        return ""
+    if robots := [name for name in true.closed_by if name != true.agent]:
+        return f"{' and '.join(robots)} closed the gap"
+    return f"{naming.call(true.agent)} {'drove' if true.agent in naming.robots else 'walked'} back into contact"
+
+
+# --- The headline
+
+
+def _name_place(shown: MeasuredBreak | ChainBreak) -> str:
+    is_belief = isinstance(shown, MeasuredBreak)
+    if shown.room:
+        place = f"{'probably ' * is_belief}in {shown.room}"
+    elif shown.position is not None:
+        x, y = shown.position
+        place = f"{'near' if is_belief else 'at'} ({x:.1f}, {y:.1f}) m"
+    else:
+        place = "at an unknown position"
+    return place + on_storey(shown.storey)
+
+
+def _name_injection(fault: InjectedFault, naming: Naming) -> str:
+    action = _INJECTIONS.get(fault.kind, "cut the link").format(*map(naming.call, fault.who))
+    return f"{'the scenario' if fault.is_planned else 'an injected fault'} {action}"
+
+
+def name_true_failure(true: ChainBreak, naming: Naming = PERSONS) -> str:
+    """What happened to the link that truly failed."""
+    a, b = map(naming.call, true.link)
+    if true.lacks_pose:
+        return "the pose was missing"
+    if true.gone:
+        return f"{' and '.join(map(naming.call, true.gone))} {'was' if len(true.gone) == 1 else 'were'} down"
+    if true.dead_radio:
+        return f"the radio of {naming.call(true.dead_radio)} was dead"
+    if not true.moved:  # stored outcomes may lack `gone`
+        return f"{a} or {b} was down"
+    if true.shut:
+        return f"an obstacle appeared between {a} and {b}"
+    if true.by_radio:
+        return f"the radio between {a} and {b} grew too weak"
+    if true.in_sight:
+        return f"{a} and {b} saw each other, but their link carried no messages"
+    if len(true.moved) == 2:
+        return f"{a} and {b} lost sight of each other"
+    mover = naming.call(true.moved[0])
+    return f"{mover} went out of sight of {a if mover == b else b}"
+
+
+def _name_remedy(shown: MeasuredBreak | ChainBreak, naming: Naming) -> str:
+    if (fault := shown.fault) is not None:
+        is_relay = fault.kind in SILENCING and fault.who[0] not in (shown.agent, BASE)
+        return "nothing needs repair" + "; to outlast such a loss, add a spare relay and redundancy = 2" * is_relay
+    if shown.diagnosis is not None:
+        return shown.diagnosis.remedy
+    if shown.gone:
+        return f"check the power and the radio of {' and '.join(map(naming.call, shown.gone))}"
+    return "add a robot or a router for that place"
+
+
+# --- The details
+
+
+def _tell_measured(measured: MeasuredBreak, naming: Naming) -> Iterator[str]:
+    if measured.link is None:
+        yield "The records do not show which link failed."
+    else:
+        gone = " and ".join(map(naming.call, measured.gone))
+        stop = f", and the records of {gone} stop there" if gone else ""
+        yield f"The link between {' and '.join(map(naming.call, measured.link))} failed{stop}."
+
+    if measured.position is not None:
+        x, y = measured.position
+        near = "at" if measured.radius_m is None else f"within {measured.radius_m:.1f} m of"
+        yield f"The team believed {naming.call(measured.agent)} to be {near} ({x:.1f}, {y:.1f}) m."
+
+
+def _tell_diagnosis(diagnosis: BreakDiagnosis, naming: Naming) -> Iterator[str]:
+    if diagnosis.evidence:
+        yield diagnosis.evidence
+    if diagnosis.margin_db is not None:
+        age = f"{diagnosis.margin_age_s:.1f} s"
+        yield f"The link's last measured margin was {diagnosis.margin_db:z.0f} dB, {age} before the break."
+
+    yield from (_tell_robot(robot, naming) for robot in diagnosis.robots)
+
+    if (advice := diagnosis.advice) is not None:
+        why = f" ({describe_reason(advice.source, advice.reason)})" if advice.source else ""
+        yield f'The advice had been "{_ADVICE[advice.what]}" for {diagnosis.advised_s:.1f} s{why}.'
+
+
+def _tell_robot(robot: RobotAtBreak, naming: Naming) -> str:
+    where = "" if robot.from_person_m is None else f" {robot.from_person_m:.0f} m from {naming.the}"
+    if not robot.source:
+        return f"{robot.robot} was{where} without a task."
+
+    left = f", {robot.from_goal_m:.0f} m short of its goal" if (robot.from_goal_m or 0.0) > UNDER_WAY_M else ""
+    reason = "was relaying, though not by plan" if robot.is_relay and robot.reason.endswith(AS_SPARE) else robot.reason
+    return f"{robot.robot} was {robot.activity}{where}{left} (task from {describe_reason(robot.source, reason)})."
+
+
+def _tell_truth(one: Break, naming: Naming) -> Iterator[str]:
+    basis = one.basis.capitalize()
+    if not one.true:
+        if basis:
+            yield f"{basis}, the links allowed contact."
+        return
+
+    first = one.true[0]
+    told = ("", "" if one.measured else name_cause(first, naming))
+    clauses = "; ".join(clause for clause in _list_true_clauses(first, one.true[-1], naming) if clause not in told)
+    if one.is_missed:
+        yield "The team did not measure this break."
+    if one.measured is None:
+        yield f"{basis or 'In truth'}, {clauses}."
+        return
+
+    lasted_s = sum(piece.lasted_s for piece in one.true)
+    pieces = f" in {len(one.true)} breaks" * (len(one.true) > 1)
+    time = f"{first.at_s:.1f} s, for {lasted_s:.1f} s{pieces}"
+    yield f"{basis}, contact broke at {time}, {_name_place(first)}: {clauses}."
+
+
+def _list_true_clauses(first: ChainBreak, last: ChainBreak, naming: Naming) -> Iterator[str]:
+    """What failed, what the team did and believed, and what held its robots up. A clause may be empty."""
+    yield name_true_failure(first, naming)
+    if first.response is not None:
+        yield describe_response(first.response)
+
+    closers = name_closers(last, naming)
+    yield closers
+    if first.short_m is not None or not closers:
+        yield _name_shortfall(first)
+
+    if first.held_up:
+        yield "before and during the break, " + ", and ".join(describe_wait(wait, naming) for wait in first.held_up)
+    if first.believed is not None:
+        yield describe_belief(first.believed, naming)
+
+
+def _name_shortfall(true: ChainBreak) -> str:
+    """How far the team was from keeping the chain."""
+    if true.by_radio:
+        return "no other link made up for it"
+    if true.short_m is None:
+        return f"no single robot could have closed the gap{on_storey(true.storey)}"
+
+    short = f"{true.short_m:.1f} m" if true.short_m >= 0.05 else "less than 0.1 m"
+    text = f"{true.late} was {short} from a position that would have closed the gap"
+    if true.stood_s is not None and true.stood_s >= 0.5:
+        text += f", and had stood still for {true.stood_s:.1f} of the last {BEFORE_S:g} s"
+    return text

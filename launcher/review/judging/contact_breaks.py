@@ -1,0 +1,64 @@
+"""The breaks of contact in a mission, each once: what the team measured of it, and what truly happened."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from agents.team.probes import COUNTS_S
+from launcher.review.judging.chain_breaks import ChainBreak
+from launcher.review.judging.measured_breaks import MeasuredBreak
+from launcher.review.judging.measured_contact import name_truth
+from launcher.review.judging.report import Metrics
+
+
+@dataclass(frozen=True, eq=False)
+class Break:
+    """One loss of contact with one person. At least one of ``measured`` and ``true`` is given."""
+
+    measured: MeasuredBreak | None = None
+    """None if the team has missed the break, or measures no contact."""
+    true: tuple[ChainBreak, ...] = ()
+    """The true breaks of that time, in their order. The team may take several for one."""
+    basis: str = ""
+    """The words that set the truth beside the measurement, such as "in truth". Empty unless the mission has both."""
+
+    @property
+    def shown(self) -> MeasuredBreak | ChainBreak:
+        """The account that gives the break its time, place and cause: the measured one, if there is one."""
+        return self.measured or self.true[0]
+
+    @property
+    def is_missed(self) -> bool:
+        """Whether the team measured its contact, and did not notice this break."""
+        return self.measured is None and bool(self.basis)
+
+
+def list_breaks(metrics: Metrics) -> list[Break]:
+    """The breaks of all persons, by time. Verdict and report number them in this order, from 1."""
+    measured = metrics.measured.breaks if metrics.measured else ()
+    true = metrics.chain_breaks or [one for person in metrics.persons.values() for one in person.chain_breaks or ()]
+
+    covered: list[list[ChainBreak]] = [[] for _ in measured]
+    missed = []
+    for true_break in true:
+        overlaps_s = [_overlap_s(true_break, other) for other in measured]
+        if (most_s := max(overlaps_s, default=0.0)) > 0.0:
+            covered[overlaps_s.index(most_s)].append(true_break)
+        else:
+            missed.append(true_break)
+
+    breaks = [Break(one, tuple(own), _basis(metrics, one.agent)) for one, own in zip(measured, covered, strict=True)]
+    breaks += (Break(None, (one,), _basis(metrics, one.agent)) for one in missed)
+    return sorted(breaks, key=lambda one: one.shown.at_s)
+
+
+def _basis(metrics: Metrics, agent: str) -> str:
+    has_truth = metrics.persons.get(agent, metrics).chain_breaks is not None
+    return name_truth(metrics.reported) if has_truth and metrics.measured is not None else ""
+
+
+def _overlap_s(true: ChainBreak, measured: MeasuredBreak) -> float:
+    """The team notices a break only when its last probe has ceased to count."""
+    if true.agent != measured.agent:
+        return 0.0
+    return min(true.at_s + true.lasted_s, measured.at_s + measured.lasted_s) - max(true.at_s, measured.at_s - COUNTS_S)

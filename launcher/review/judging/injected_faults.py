@@ -1,0 +1,101 @@
+"""The faults that were caused on purpose, by the scenario's timetable or by ``sightline fault``.
+
+No peer knows of them, so they are no part of a diagnosis. The review names them, because nothing needs repair.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Iterable
+from typing import Final
+
+import msgspec
+
+from launcher.review.trace.mission_trace import MissionTrace
+from protocol.messages import NamedEdge
+
+SILENCING: Final = ("kill", "pause", "radio")
+"""The kinds of fault that take a peer out of the chain."""
+
+HAMPERING: Final = ("stuck", "slow")
+"""The kinds of fault that keep a robot from getting to its goal."""
+
+_NOT_INJECTED: Final = ("crash", "driver", "order")
+
+NOTICED_S: Final = 1.5
+"""Longest time from a fault until the team measures the break that it has caused."""
+
+
+class InjectedFault(msgspec.Struct, frozen=True, kw_only=True):
+    """One fault that was caused on purpose. Times are mission time."""
+
+    at_s: float
+    until_s: float | None = None
+    """None: the fault lasted until the end."""
+    kind: str
+    """As in a timetable of faults."""
+    who: tuple[str, ...]
+    """The peers whose process, radio, wheels or links it concerns."""
+    cut: tuple[NamedEdge, ...] = ()
+    """The links over which it lets nothing pass."""
+    text: str
+    is_planned: bool = False
+    """Whether the scenario's timetable ordered it. False also if the recording does not tell."""
+
+    def lasts_at(self, time_s: float) -> bool:
+        """Whether the fault can explain what was noticed at a mission time."""
+        until_s = math.inf if self.until_s is None else self.until_s
+        return self.at_s <= time_s <= until_s + NOTICED_S
+
+
+def list_injected_faults(trace: MissionTrace) -> tuple[InjectedFault, ...]:
+    """The injected faults of a mission, by time."""
+    mishaps = trace.leader_terms.mishaps
+    faults = []
+    for row, (at_s, mishap) in enumerate(mishaps):
+        is_wall_clock = mishap.kind == "clock" and not mishap.who
+        if mishap.over or mishap.kind in _NOT_INJECTED or is_wall_clock or mishap.text.startswith("nothing done"):
+            continue
+
+        subject = mishap.kind, mishap.who
+        ends_s = (time_s for time_s, later in mishaps[row:] if later.over and (later.kind, later.who) == subject)
+        fault = InjectedFault(
+            at_s=at_s,
+            until_s=next(ends_s, None),
+            kind=mishap.kind,
+            who=mishap.who,
+            cut=mishap.cut,
+            text=mishap.text,
+            is_planned=mishap.is_planned,
+        )
+        faults.append(fault)
+    return tuple(faults)
+
+
+def find_silencing(faults: Iterable[InjectedFault], peer: str, time_s: float) -> InjectedFault | None:
+    """The fault that kept a peer silent at a mission time; None if there was none."""
+    silencing = (one for one in faults if one.kind in SILENCING and one.who[0] == peer)
+    return next((one for one in silencing if one.lasts_at(time_s)), None)
+
+
+def find_breaking_fault(
+    trace: MissionTrace, at_s: float, links: Collection[NamedEdge], blamed: str = ""
+) -> InjectedFault | None:
+    """The injected fault that caused a break; None if there was none.
+
+    Args:
+        trace: of the mission.
+        at_s: mission time at which the break began.
+        links: those that had carried the contact, and may have failed.
+        blamed: the peer that the diagnosis names; empty if it names none.
+    """
+    needed = {blamed, *(end for link in links for end in link)}
+    time_s = at_s + 1.0 / trace.control_hz  # a true break is dated to the middle of a control period
+
+    for fault in reversed(list_injected_faults(trace)):
+        silences = fault.kind in SILENCING and fault.who[0] in needed
+        hampers = fault.kind in HAMPERING and fault.who[0] == blamed
+        cuts = any((a, b) in fault.cut or (b, a) in fault.cut for a, b in links)
+        if fault.lasts_at(time_s) and (silences or hampers or cuts):
+            return fault
+    return None

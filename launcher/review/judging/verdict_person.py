@@ -1,0 +1,99 @@
+"""The entries of a verdict on the person: how they got on, and how well the team located them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from statistics import fmean
+from typing import Final
+
+from agents.plug_ins import TRACK
+from launcher.review.judging.measured_missions import Entry, MeasuredMissions, first_of, naming_of, with_seed
+from launcher.review.judging.report import Metrics
+from launcher.review.judging.report_estimate import EstimateFigures
+from launcher.review.judging.report_locating import LocatingFigures, describe_locating
+from launcher.review.judging.report_track import describe_tracks
+
+NOTABLE_S: Final = 0.5
+"""A shorter time of waiting is not mentioned."""
+
+BLOCKED_S: Final = 3.0
+"""A shorter hold-up by a robot is not mentioned."""
+
+
+def tell_progress(missions: MeasuredMissions) -> Iterator[Entry]:
+    """How far the person got, and what the advice has cost them; the mean of the missions, and the sum of a crew."""
+    every = missions.values()
+    naming = naming_of(missions)
+    who = f"the {naming.noun}s" if len(first_of(missions).persons) > 1 else naming.the
+    duration_s = fmean(metrics.duration_s for metrics in every)
+    held_s = fmean(sum(own.held_s for own in metrics.holding.values()) for metrics in every)
+    at_limit_s = fmean(sum(own.at_limit_s for own in metrics.holding.values()) for metrics in every)
+    distance_m = _mean(metrics.agent_distance_m for metrics in every)
+    pace = _mean(metrics.waiting.pace for metrics in every if metrics.waiting)
+
+    if distance_m is None:
+        clauses = [f"the distance that {who} {naming.walked} in {duration_s:.0f} s is unknown"]
+    else:
+        clauses = [f"{who} {naming.walked} {distance_m:.0f} m in {duration_s:.0f} s"]
+
+    is_real = distance_m is None or bool(first_of(missions).real_robot_agents)
+    if pace is not None:
+        clauses[0] += f", at {100.0 * pace:.0f} % of the free pace"
+    if held_s < NOTABLE_S:
+        clauses += ["no advice to wait"] * any(metrics.holding for metrics in every)
+    elif pace is not None:
+        clauses.append(f"held by advice for {held_s:.0f} s")
+    elif is_real:
+        clauses.append(f"advised to wait for {held_s:.0f} s")
+    else:
+        clauses.append(f"ignored {held_s:.0f} s of advice to wait")
+
+    if at_limit_s >= NOTABLE_S:
+        clauses.append(f"the team was at the limit of its reach for {at_limit_s:.0f} s")
+    blocked_s = max((metrics.longest_hold_up.lasted_s for metrics in every if metrics.longest_hold_up), default=0.0)
+    if blocked_s >= BLOCKED_S:
+        clauses.append(f"a robot was in the way for up to {blocked_s:.0f} s")
+    yield "Progress", "; ".join(clauses)
+
+
+def tell_located(missions: MeasuredMissions) -> Iterator[Entry]:
+    """How near the team's published positions were to the truth; without a truth, how sure the team was."""
+    every = missions.values()
+    first = first_of(missions)
+    estimates = [metrics.estimate for metrics in every if metrics.estimate is not None]
+    judged = [one for one in map(built_in_answers, every) if one and one.error_median_m is not None]
+
+    if tracks := [metrics.track for metrics in every if metrics.track is not None]:
+        text = describe_tracks(tracks, is_brief=True)
+    elif first.announces:
+        text = f"by the {'pose' if first.naming.robots else 'position'} that {first.naming.the} reported"
+    elif judged:
+        right_room = _mean(one.right_room for one in judged)
+        text = "" if right_room is None else f"right room {100.0 * right_room:.0f} % of the time, "
+        if (right_storey := _mean(one.right_storey for one in estimates)) is not None:
+            text += f"right storey {100.0 * right_storey:.0f} %, "
+        text += f"median error {_mean(one.error_median_m for one in judged):.1f} m"
+    elif estimates:
+        area_m2 = fmean(one.area_median_m2 for one in estimates)
+        text = f"to a region of {area_m2:.0f} m² in the median; the true position is unknown"
+    else:
+        text = "never, because the team received neither ranges nor steps"
+    yield "Located", text
+
+
+def built_in_answers(metrics: Metrics) -> LocatingFigures | EstimateFigures | None:
+    """The figures of the positions that the team published by ranges; without any, those of the peers' estimates."""
+    is_built_in = metrics.locating is not None and metrics.locating.estimator == TRACK
+    return metrics.locating if is_built_in else metrics.estimate
+
+
+def tell_estimator(missions: MeasuredMissions) -> Iterator[Entry]:
+    """For each mission whose scenario names an estimator of its own, how well that answered."""
+    for seed, metrics in missions.items():
+        if metrics.locating is not None and metrics.locating.estimator != TRACK:
+            yield "Estimator", with_seed(missions, seed) + describe_locating(metrics.locating)
+
+
+def _mean(values: Iterable[float | None]) -> float | None:
+    known = [value for value in values if value is not None]
+    return fmean(known) if known else None
