@@ -23,7 +23,7 @@ class ChainPlanner(Protocol):
     links: LinkModel
     """Tells which positions are linked without a router."""
     routing: RoutedChain
-    """Finds the routers that a chain runs over."""
+    """Finds the routers that a chain uses as relays."""
 
     def cheapest_relays(
         self, agent: Whereabouts, robots: Mapping[str, Point], standing: Sequence[str], obstacles: Sequence[Point], /

@@ -3,9 +3,9 @@
 The *leash* (:mod:`agents.leading.planner.leash`) applies the test to the next metres of each robot, and holds back a
 robot that fails it. The planners apply the test to whole drives, and so avoid goals that the leash would forbid.
 
-A drive is tested in steps. The *margin* of a link is its expected signal above the receiver's sensitivity. A route from
-the base station has the margin of its weakest link. A step is permitted if the best route to each member of the team
-satisfies
+A drive is tested in steps. The *margin* of a link is its expected signal above the receiver's sensitivity. A radio
+route from the base station has the margin of its weakest link. A step is permitted if the best route to each member of
+the team satisfies
 
     route_db(step) >= min(GOOD_DB, route_db(now) - SLACK_DB)
 
@@ -149,7 +149,7 @@ class KeptLinks:
         routes_db = _find_routes_db(links_db, self._base)
         is_weak = routes_db[:, : len(self.names)] < self._least_db
 
-        # Link reports lag behind. A robot that has just driven out of range, but is still reported, must not drive on.
+        # Link reports lag behind. A robot that has just lost its link, but is still reported, must not drive on.
         route = request.margins.fewest_hops.get(robot)
         if route and {*self.names, *request.links.working_routers}.issuperset(route):
             is_weak[:, row] |= routes_db[:, row] < FAILING_DB

@@ -205,7 +205,7 @@ class Roadmap:
     def ends_in_sight(self) -> bool:
         """Whether a chain has to end at a robot that sees the person, and so can range them.
 
-        This is not required if the persons announce their routes, or if routers can serve their devices without
+        This is not required if the persons announce their walking paths, or if routers can serve their devices without
         locating them.
         """
         has_device = not self.team.persons.keys().isdisjoint(self.team.peers)

@@ -1,4 +1,4 @@
-"""Finds the routers that a chain runs over, and the single links that result.
+"""Finds the routers that a chain uses as relays, and the single links that result.
 
 A search for a chain returns only the positions of robots. It treats a connection over routers as one link
 (:mod:`planning.placements.router_links`). This module splits such a link into its lines of sight.
@@ -81,7 +81,7 @@ class RoutedChain:
     def links(
         self, relays: Sequence[Stop], agent: Whereabouts | None
     ) -> tuple[tuple[NamedEdge, ...], tuple[Router, ...]]:
-        """The lines of sight of a chain, from the base station outward, and the routers that it runs over.
+        """The lines of sight of a chain, from the base station outward, and the routers that it uses as relays.
 
         A relay may already stand where the person will need it soon. A chain over that relay may pass a router twice.
         That relay then becomes a side branch, so the links still form a tree.

@@ -105,7 +105,7 @@ class Site:
 
     @property
     def routing(self) -> RoutedChain:
-        """Finds the routers that a chain runs over."""
+        """Finds the routers that a chain uses as relays."""
         return self._planner.routing
 
     def chain(self, situation: Situation, place: Point) -> dict[str, Point] | None:

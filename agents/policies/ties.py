@@ -1,8 +1,11 @@
-"""Finds the robots on a person's only measured route, and the moves that would take them away from that person.
+"""Finds the robots on a person's only measured radio route, and the moves that would take them away from that person.
 
-Such a robot is *tied* to the person, whom the code calls ``agent``. A robot has driven away if its path to the person
-has grown. The robot has also driven away if it has come no nearer, and a new wall lies between it and the next member
-of the route. This second test is needed because a path hardly grows in the first metres behind a corner.
+A *route* is a chain of radio links from the base station. A *path* is walked or driven on the floor. A robot on the
+only route is *tied* to the person, whom the code calls ``agent``. The robot has driven away in either of two cases:
+
+- Its path to the person has grown by more than a tolerance.
+- A new wall lies between the robot and the next member of the route, and the path has not shrunk by ``ASIDE_M`` or
+  more. This second test is needed because a path hardly grows in the first metres behind a corner.
 
 :mod:`agents.policies.kept_links` forbids such moves, and :mod:`agents.leading.planner.going_back` undoes them.
 """
@@ -51,7 +54,7 @@ WALKED_ON_M: Final = 4.0
 
 @dataclass(frozen=True, eq=False)
 class Tie:
-    """The tie of a robot to a person whose only measured route runs over it. Positions are metres in the map frame."""
+    """The tie of a robot that is a relay on a person's only measured route. Positions are metres in the map frame."""
 
     agent: str
     """The person's name."""
@@ -83,8 +86,8 @@ class Tie:
     def count_steps(self, roadmap: Roadmap, steps: Floats) -> int:
         """How many of the steps (k, 2) of a drive the robot may take, counting its position as the first.
 
-        On a drive that leaves the person, the robot may first come nearer to them. From there it may go on as far as
-        its link keeps an ample margin.
+        A drive that leaves the person may first lead more than ``ASIDE_M`` nearer to them. The robot may then drive to
+        the nearest point. Any further step is permitted only while its link to the next member keeps an ample margin.
         """
         away_m = measure_away_m(roadmap, self.place, steps)
         is_leaving = self.find_leaving(steps, away_m)
@@ -112,7 +115,8 @@ def find_ties(roadmap: Roadmap, request: PlanRequest) -> dict[str, list[Tie]]:
     ties: dict[str, list[Tie]] = {}
     for agent in (one for one in request.targets if not one.is_meeting_place):
         for robot, served, measured_db in _list_carriers(roadmap, request, agent):
-            # Without a position of the person, the range of their link is unknown. Robots may go on until it fails.
+            # If the person's position is unknown, nothing predicts how far their link reaches. So the robot is not tied
+            # while that link has an ample margin and no failure of it is on record.
             may_test_range = measured_db >= AMPLE_DB and agent.name not in request.margins.failures
             if not len(served) and may_test_range:
                 continue
@@ -163,7 +167,8 @@ def measure_away_m(roadmap: Roadmap, position: Point, places: Floats) -> Floats:
     """The path lengths (n,) from a position to ``places`` (n, 2), in metres. Blocked passages count as open."""
     paths = roadmap.graph.geodesics
     lengths_m = paths.lengths(paths.nearest(position), np.array([paths.nearest(one) for one in places]))
-    return np.minimum(lengths_m, NO_WAY_M)  # all places are equally far from a storey that no robot reaches
+    # The length to a storey that no robot can reach is infinite. Cap it, so that lengths can be subtracted.
+    return np.minimum(lengths_m, NO_WAY_M)
 
 
 def _list_carriers(roadmap: Roadmap, request: PlanRequest, agent: Target) -> Iterator[tuple[str, Floats, float]]:

@@ -13,7 +13,7 @@ from planning.guard.limits import CRAWL_M_S, UNSEEN_M_S
 from planning.world.door_radii import SAME_M, DoorRadii
 
 REVERSE_SHARE: Final = 0.4
-"""A robot whose driver takes velocities reverses at up to this share of its top speed."""
+"""A robot whose driver accepts velocity commands reverses at up to this share of its top speed."""
 
 LASTS_PERIODS: Final = 1.3
 """A velocity is usually obeyed for this many control periods. The robot has to be able to stop after that."""
@@ -28,12 +28,12 @@ SWEEPS: Final = 2.0
 """A scanner needs this many sweeps to show that somebody moves."""
 
 KEEPS_PATH_S: Final = 0.6
-"""If a robot's driver takes paths, the robot reserves extra area for this much driving time. The driver can then keep
-each path for a while."""
+"""If a robot's driver accepts paths as commands, the robot reserves extra area for this much driving time. The driver
+can then keep each path for a while."""
 
 PATH_SLACK_M: Final = 0.02
-"""A path for the driver may come this much nearer to walls than the planned route does. Otherwise no path would fit
-through the narrowest door."""
+"""A path for the driver may come this much nearer to walls than the planned driving route does. Otherwise no path would
+fit through the narrowest door."""
 
 LEAST_SPARE_M: Final = 0.03
 """Even a robot without errors of pose or tracking reserves this much more than its radius."""
@@ -50,7 +50,7 @@ class SteeredBody(Body):
     tracking_m: float
     """Greatest distance between the robot and the path that it follows."""
     clear_m: float
-    """The distance from walls that routes keep."""
+    """The distance from walls that driving routes keep."""
     door_m: float
     """The distance from walls that the robot's centre keeps while it crawls through a door. It equals ``wall_m`` if the
     robot has no smaller margin for doors."""
@@ -69,7 +69,7 @@ class SteeredBody(Body):
         wheels: WheelLimits | None = None,
         lasts_periods: float = LASTS_PERIODS,
     ) -> SteeredBody:
-        """The body of a robot in a team with these door radii. ``wheels`` is given if its driver takes velocities."""
+        """The body of a robot in a team with these door radii. ``wheels`` is given for velocity commands only."""
         top_m_s = robot.speed_m_s
         period_s = 1.0 / rates.control_hz
         limits = wheels or robot.wheel_limits
@@ -156,7 +156,7 @@ class SteeredBody(Body):
 
     @property
     def keeps_s(self) -> float:
-        """The time for which the driver should be able to go on without a new path; 0 unless it takes paths."""
+        """The time for which the driver should be able to go on without a new path; 0 unless it follows paths."""
         return KEEPS_PATH_S if self.takes == "paths" else 0.0
 
     def braking_at(self, brake_m_s2: float) -> SteeredBody:

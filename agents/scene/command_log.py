@@ -149,7 +149,7 @@ class CommandLog:
         return BodyState(x, y, heading_rad, self._speed_m_s, self._turning_rad_s)
 
     def _live(self, now_s: float) -> None:
-        """Simulate a body that takes velocities up to the present time, as if it had no delay."""
+        """Simulate a body that accepts velocity commands up to the present time, as if it had no delay."""
         if self.body.takes != "velocities":
             return
 

@@ -29,7 +29,7 @@ WIDEST_M: Final = 1.0
 """In a hall, the error of a router's estimated position is added to its radius, up to this value."""
 
 ROOM_M: Final = 0.05
-"""A passage or a goal beside a router needs this much more clearance than a route does."""
+"""A passage or a goal beside a router needs this much more clearance than a driving route does."""
 
 _ANGLES_RAD: Final = np.linspace(0.0, math.tau, 16, endpoint=False)
 _SHIFTS: Final = np.vstack(

@@ -2,7 +2,7 @@
 
 A radio that needs sight falls silent whenever the person walks round a corner, so such a silence proves no failure
 (:mod:`agents.sensing.silent_radio`). But the radio may also have failed at that corner. A robot without a scanner
-therefore passes the last place only at a crawl, for as long as nobody ranges the person. That place has two parts:
+therefore passes the last place only at a crawl, while nobody ranges the person. That place has two parts:
 
 - The *shadow* is the part of the feasible set that was hidden from all radios at their first unanswered request. The
   robot can always slow to a crawl before it. That costs little time, because a robot that rounds the corner widely gets

@@ -125,7 +125,7 @@ class _Fit(NamedTuple):
 
 
 class OdometryCheck:
-    """Compares the poses of one robot that takes velocities with its commands.
+    """Compares the poses of one robot with the velocity commands that it was given.
 
     Args:
         log: has the commands, and the body as it is believed now.

@@ -9,9 +9,8 @@
 
 Positions are metres in the map frame.
 
-A walker who stops keeps the right of way for 10 s. A walker who leaves the field of view may stop behind the robot.
-That matters if the robot is not round, and the walker's next second leads within 0.5 m of its disc. The robot then
-neither turns on the spot nor backs towards the walker. This lasts for 10 s, or until the robot has driven away.
+Other modules decide how the robot reacts to movers. :mod:`agents.scene.scan_view` lists those that have the right of
+way. :mod:`agents.scene.scan_memory` remembers walkers who have left the field of view and may stand behind the robot.
 """
 
 from __future__ import annotations
@@ -81,7 +80,8 @@ class TeamBodies(NamedTuple):
     """Where the other t robots may be in a scan."""
 
     discs: Floats
-    """(t, 5): one disc for each robot, which contains it."""
+    """(t, 5): for each robot, a disc that contains the robot. The columns are x, y, x, y, radius: a disc is stored as a
+    capsule whose two ends coincide (:mod:`planning.segments`)."""
     radii_m: Floats
     """(t,): the radii of the robots' bodies."""
 
@@ -104,8 +104,9 @@ class Mover:
     is_new: bool = False
     """Whether the mover's hits are still fresh, and it is no walker yet."""
     has_set_off: bool = False
-    """Whether the mover has travelled twice :data:`STEP_M`, and no hits remain where it was found. A false mover that
-    slides along furniture fails this test."""
+    """Whether the mover has really left the position where it was found. For that, it must have been more than twice
+    :data:`STEP_M` away, with no other hit remaining at that position. Furniture can seem to move when successive scans
+    hit different parts of it, but then hits do remain."""
     is_person: bool = False
     """Whether the mover has been identified as a person whom the team follows."""
 
@@ -145,7 +146,11 @@ class Mover:
         return np.asarray(self.centre + np.outer(np.linspace(0.0, COASTS_S, 11), self.velocity))
 
     def may_return(self, time_s: float) -> bool:
-        """Whether the mover has set off but is no walker, and its old hits still look fixed at ``time_s``."""
+        """Whether the mover may step back to where it stood, and be mistaken for a fixed obstacle there.
+
+        This applies to a mover that has set off but is no walker yet. It lasts for ``GONE_S`` after the last motion,
+        because the grid keeps the old hits for that long.
+        """
         return self.has_set_off and not self.has_walked and time_s < self.moved_s + GONE_S
 
     def is_leaving(self, position: Point) -> bool:
@@ -165,7 +170,8 @@ class Mover:
             self.stepped = centre
             self.moved_s = time_s
             self.has_walked |= has_left and len(self.centres) > 1 and math.dist(self.first, centre) > WALKED_M
-        if has_left and len(self.centres) > 1 and len(hits) >= 2 * FEWEST_HITS:  # fewer may graze a shelf
+        # A very small number of hits proves no motion, because they may come from rays that graze a shelf.
+        if has_left and len(self.centres) > 1 and len(hits) >= 2 * FEWEST_HITS:
             self.has_set_off |= math.dist(self.first, centre) > 2.0 * STEP_M
 
         self.hits, self.is_new = hits, is_fresh and not self.has_walked
@@ -185,8 +191,8 @@ def follow(
 ) -> list[Mover]:
     """The movers after a new scan from ``origin``. The given ``movers`` are updated in place.
 
-    ``hits`` (h, 2) lie on no wall and no teammate. ``cells`` is the grid at them, and ``mapped`` (h,) says which the
-    map explains.
+    ``hits`` (h, 2) are the scan's hits, without those on walls and teammates. ``cells`` has the state of the local grid
+    at each hit. ``mapped`` (h,) is true for each hit on an obstacle that the map shows.
     """
     is_fresh = cells.was_empty | ~(cells.is_fixed | mapped)
     if ahead_of := [one.expected(time_s) for one in movers if not one.stands or one.may_return(time_s)]:
@@ -223,7 +229,11 @@ def follow(
 
 
 def find_emerged(movers: list[Mover], origin: Point, hits: Floats, hidden: Floats, time_s: float) -> list[Mover]:
-    """New walkers for the hits (h, 2) that belong to no mover, and lie beside ``hidden`` walkers (p, 2)."""
+    """Make a new walker for each person who reappears after being too near for the scanner to see.
+
+    ``hidden`` (p, 2) has the possible positions of such people. The new walkers are made of those ``hits`` (h, 2) that
+    lie near one of these positions and belong to no mover.
+    """
     if not len(hidden):
         return []
     hits = hits[find_near(hits, hidden, WALKED_M)]
@@ -292,7 +302,10 @@ def find_teammates(hits: Floats, origin: Point, team: TeamBodies, walkers: list[
 
 
 def find_legs(hits: Floats, others: Floats, origin: Point) -> Bools:
-    """Which hits (h, 2) may lie on the legs of somebody who stands. The ``others`` (o, 2) may extend their runs."""
+    """Which hits (h, 2) may lie on the legs of somebody who stands still, judging by the width of their run.
+
+    ``others`` (o, 2) are further hits of the same scan. They count towards the width of a run, but get no result.
+    """
     points = np.vstack([hits, others])
     is_leg = np.zeros(len(points), np.bool_)
     for rows in split(points, JOINED_M, slice(len(hits))) if len(hits) else ():

@@ -198,7 +198,7 @@ class ScanView(ScanMemory):
     def _find_blind(self, sweep: Sweep, body: SteeredBody) -> Floats:
         """Floor (b, 2) where the scanner has no working rays. A real scanner's field may be narrower than stated."""
         is_narrower = sweep.field_rad < math.tau - BLIND_RAD and self._robot.has_driver
-        # A driver that takes paths turns by itself, so a sector without rays need not stay where it is.
+        # A driver that follows paths turns by itself, so a sector without rays need not stay where it is.
         return find_blind(sweep, body) if (sweep.has_dead or is_narrower) and body.takes == "velocities" else NOWHERE
 
     def scene(self, reading: ScanReading, persons: Collection[Mover], now_s: float) -> ScanScene | None:

@@ -83,7 +83,7 @@ class ScannedPerson:
     ) -> Mover | None:
         """The only body that has walked, lies in the set, and fits the robot's last range; None otherwise.
 
-        ``age_s`` is the age of the set ``region``. Once found, a body stays the person for as long as it fits.
+        ``age_s`` is the age of the set ``region``. Once found, a body stays the person while it fits.
         ``beyond`` is None on a level floor. Near stairs it has the points (k, 2) of the set's outline beyond a *gate*:
         the first or the last step of a flight. Steps hide a person now and then. So near stairs, a very near body need
         not have walked, and it is enough that it moves.

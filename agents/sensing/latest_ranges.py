@@ -36,7 +36,7 @@ class LatestRanges(NamedTuple):
 
     ranges: tuple[ReadRange, ...] = ()
     prove_sight: bool = True
-    """Whether the ranges prove a line of sight. They do as long as no range is known to have passed a wall."""
+    """Whether the ranges prove a line of sight. They do while no range is known to have passed a wall."""
 
     @property
     def anchors(self) -> tuple[Point, ...]:

@@ -11,12 +11,17 @@ bound is widened by this distance. Answers later than :data:`LATE_S` are ignored
 
 An asker that does not know exactly where it is widens the bound by its pose error, too.
 
-This simulated radio is called the *built-in radio*. In virtual time it reads the distance directly from the simulated
-world (:mod:`agents.simulated.person_ranges`). A request is sent only during a fault of the person's process or link. A
-live run on one machine also reads the simulated world directly, as long as answers come late.
+This simulated radio is called the *built-in radio*. It often skips the request, and reads the distance directly from
+the simulated world (:mod:`agents.simulated.person_ranges`):
 
-With each request the built-in radio also ranges a team member (:mod:`agents.sensing.radio_checks`). Such a range is a
-*check*. It shows the radio's errors, and is sent with the next range.
+- In virtual time, reading directly is the rule. A request is sent only during a fault of the person's process or link,
+  because such a fault has to act on real messages.
+- In a live run on one machine, the radio reads directly for some seconds after each late answer. A busy machine would
+  not delay a real radio.
+
+Whenever the built-in radio ranges the person, it also ranges a team member (:mod:`agents.sensing.radio_checks`). That
+distance is known, so the second range shows the radio's error. It is called a *check*, and is shared with the team
+together with the next range to the person.
 
 A real radio measures by itself and reports through :meth:`agents.driver.RobotDriver.ranges`; the requests then remain
 unanswered.
@@ -44,9 +49,9 @@ LATE_S: Final = 0.3
 """Answers that take longer than this are ignored."""
 
 AHEAD: Final = 0.25
-"""All peers range at the same moments, so that their ranges enter the feasible set together. Those moments are this
-share of a period before each multiple of the period. So the ranges are ready when the leader plans, which it does at
-some of those multiples."""
+"""All peers range at the same moments, so that their ranges enter the feasible set together. These moments are
+(n − AHEAD) · period, for whole numbers n. The leader plans at whole multiples of the period, so the newest ranges are
+ready just before each plan."""
 
 MOST_OPEN: Final = 8
 """Greatest number of requests that wait for an answer."""
@@ -134,7 +139,7 @@ class Ranger:
         self._is_answered = False
 
     def member_to_range(self, now_s: float) -> tuple[str, Point] | None:
-        """The team member that the built-in radio should range now; None if no request is due, or no member stands."""
+        """The member that the built-in radio should range now; None if no range is due or no member stands still."""
         is_due = now_s >= self.next_s - EARLY_S
         return self._checks.next_member() if self._checks is not None and is_due else None
 

@@ -9,7 +9,7 @@ between them. On stairs that turn, a few metres of walking put a ceiling between
 counts as failed while the barometers put the person at the far end of such stairs.
 
 A robot that nobody hears may be cut off because its own radio sends nothing. Its lack of ranges then does not prove
-that the person is hidden. So that robot relies on the ranges of the other peers, as long as they have any.
+that the person is hidden. So that robot relies on the ranges of the other peers, if they have any.
 
 Ranges also end when the peers that measured them are cut off. That happens when the robot next to the person hurries
 through a door. Such silence says nothing of the person's radio, and the robots behind have to drive on to close the

@@ -1,4 +1,4 @@
-"""Finds the route from the base station to a person, and the robots and routers that every route needs.
+"""Finds the radio route from the base station to a person, and the robots and routers that every route needs.
 
 A link's measurement decides whether it holds, and the map decides where nothing is measured. A link that is in doubt
 does not count. Persons relay nothing, so each person is judged without the others. Only the peer that publishes the

@@ -153,7 +153,7 @@ class PersonWatch:
 
         probed = None
         if self._probes is not None:
-            # A router answers no probe. It counts as long as this peer reaches it.
+            # A router answers no probe. It counts while this peer reaches it.
             peers = [peer for peer in self._peers if peer in self._routers or self._probes.came_back(peer, now_s)]
             probed = Probed(
                 peers, self.name in self._peers, self._team_links is not None and self._team_links.is_routed
@@ -231,7 +231,7 @@ class PersonWatch:
         return bool(self.chain.holds) and self.name not in self._peers
 
     def connect(self, believed: BelievedLinks, now_s: float) -> Connection:
-        """How the person is joined to the base station. The route prefers its previous links and the planned links."""
+        """The radio route from the base station to the person. It prefers its previous links and the planned links."""
 
         def link_of(peer: str, place: Point) -> LinkFinding:
             return self._measured(peer, self.name, now_s) or LinkFinding(self._in_view.seen_from(peer, place, now_s))

@@ -342,7 +342,7 @@ class SituationReports:
         return states
 
     def _connect(self, places: Mapping[str, Point], now_s: float) -> dict[str, Connection]:
-        """Each person who is in contact → the route, and the robots and routers that contact depends on."""
+        """Each person who is in contact → the radio route, and the robots and routers that contact depends on."""
         in_contact = [watch for watch in self._inside if watch.chain.holds]
         team_links = self._team_links
         if not in_contact or self._base not in places:

@@ -50,7 +50,7 @@ class Bays(NamedTuple):
 
 @lru_cache(maxsize=16)
 def list_bays(routes: GeodesicMap, building: Building, gate: Gate, clear_m: float) -> Bays:
-    """The bays at a gate, for a robot with these routes and this clearance. No bay is on a flight."""
+    """The bays at a gate, for a robot with these shortest paths and this clearance. No bay is on a flight."""
     foot = routes.nearest(gate.at(gate.storey, -clear_m))
     steps = np.arange(-FARTHEST_M, FARTHEST_M, GRID_SPACING_M)
     grid = foot + np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2)

@@ -41,11 +41,12 @@ class Options(NamedTuple):
     speeds_m_s: Floats
     """(n,): the requested speeds."""
     turnings_rad_s: Floats
-    """(n,): the turning rates, for a body that takes velocities."""
+    """(n,): the turning rates, for a body that accepts velocity commands."""
     headings_rad: Floats
     """(n,): the headings, for an ideal disc, which moves in straight steps."""
     paths: Floats
-    """(n, m, 2): the paths, for a driver that takes paths. They begin at the state from :meth:`Commander.foresee`."""
+    """(n, m, 2): the paths, for a driver that accepts paths as commands. They begin at the state from
+    :meth:`Commander.foresee`."""
 
 
 class Command(NamedTuple):
@@ -71,7 +72,7 @@ class Commander:
 
     Args:
         log: records each command.
-        handed: the driver's current path; None unless the driver takes paths.
+        handed: the driver's current path; None unless the driver accepts paths as commands.
     """
 
     def __init__(self, log: CommandLog, handed: HandedPath | None) -> None:
@@ -153,7 +154,7 @@ class Commander:
         return stand._replace(drive=drive, track=verdict.track_of(stand.row))
 
     def _hand_path(self, handed: HandedPath, scene: Scene, options: Options, now_s: float) -> Command:
-        """The command for a driver that takes paths.
+        """The command for a driver that accepts paths as commands.
 
         The candidates are the paths of the options and, in the last row, the driver's current path.
         """

@@ -290,7 +290,7 @@ class DriverSeat:
         return drive, structs.replace(report, mode="retreating") if retreats else report
 
     def _fit(self, wheels: WheelLimits | None) -> None:
-        """Reset all that depends on the body. ``wheels`` is None unless the driver takes velocities."""
+        """Reset all that depends on the body. ``wheels`` is None unless the driver accepts velocity commands."""
         body = self._body_with(wheels)
         self._wheels = wheels
         self._lateness = LatenessWatch(body.period_s)

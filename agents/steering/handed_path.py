@@ -1,4 +1,4 @@
-"""Manages the path that a robot has handed to a driver that takes paths instead of velocities.
+"""Manages the path that a robot has handed to a driver that accepts paths as commands, not velocities.
 
 A *driver* is the software that moves the robot's body. Such a driver turns, accelerates and brakes by itself. These
 rules keep it safe, and spare it needless new goals:

@@ -1,8 +1,8 @@
 """Detects jammed wheels, by comparing a robot with a model that has the stated dynamics and gets the same commands.
 
-The comparison uses the farthest distance and the widest turn that the model has reached. The present poses are not
-suitable. While a body swings to and fro, a small error in its latency can give any ratio between its motion and the
-model's.
+The comparison uses the farthest distance and the widest turn that the model has reached. Comparing the present poses
+would give false alarms. A body that oscillates may be back at its start while the model is not, just because its
+latency differs a little from the model's.
 """
 
 from __future__ import annotations
@@ -34,8 +34,8 @@ LAG_S: Final = 0.8
 """A body counts as jammed only after it has been behind the model for this long. It may just obey later than usual."""
 
 TURNS_RAD_S: Final = 0.5
-"""A driver that takes paths may first turn towards its path, by half a circle at most. It is assumed to turn at least
-at this rate."""
+"""Least turning rate that is assumed for a driver that accepts paths as commands. Such a driver may first turn towards
+its path, by half a circle at most. The time for that turn is added to ``STUCK_S``."""
 
 _STAND: Final = Drive((0.0, 0.0), math.inf)
 
@@ -56,7 +56,8 @@ class _Model:
     def advance(self, from_s: float, until_s: float, heading_rad: float | None) -> tuple[complex, float]:
         """The model's displacement (complex metres, map frame) and its turn (radians) between two times.
 
-        The model drives along the robot's true heading, so that it cannot drift.
+        If the body accepts velocities as commands and ``heading_rad`` is known, the model drives along that heading, so
+        that its direction cannot drift from the robot's. Otherwise the model drives in the commanded direction.
         """
         commands = self._commands
         step = 0j
@@ -151,7 +152,8 @@ class JamWatch:
         trial.farthest_m = max(trial.farthest_m, abs(trial.step))
         due_m = STUCK_SHARE * trial.farthest_m
         moved_m = math.dist(position, trial.place)
-        # The speed of a path is only a limit, and a controller may stay far below it in a bend.
+        # The speed that is sent with a path is only an upper limit, and the driver may go much slower in a bend.
+        # So in a bend any measurable distance counts as far enough.
         is_in_bend = bool(told.way) and trial.body_sweep.turn(0.0) >= JUDGED_RAD
         if moved_m >= max(0.0 if is_in_bend else due_m, JUDGED_M + self._pose_error_m):
             self._trial = _Trial(position)
@@ -162,7 +164,8 @@ class JamWatch:
         if heading_rad is not None and before_rad is not None:
             due_rad = STUCK_SHARE * trial.model_sweep.turn(turn_rad)
             swept_rad = trial.body_sweep.turn(math.remainder(heading_rad - before_rad, math.tau))
-        if told.wheels and swept_rad >= max(due_rad, JUDGED_RAD):  # this turn must not hide a later jam
+        if told.wheels and swept_rad >= max(due_rad, JUDGED_RAD):
+            # The body has turned as commanded. Measure both angles anew, or this turn would hide a later jam.
             trial.model_sweep, trial.body_sweep = _Sweep(), _Sweep()
 
         lacks_distance = due_m > max(moved_m, JUDGED_M) + self._pose_error_m

@@ -46,7 +46,7 @@ WALKING_SHARE: Final = 0.3
 
 JUMP_MAJORITY = 6
 """The likeliest path jumps to another position only if that position has this many more paths. Otherwise an escort
-would turn to and fro between two rooms that are about equally likely, and look into neither."""
+would keep turning between two rooms that are about equally likely, and look into neither."""
 
 SAME_M = 1.5
 """The start of the likeliest path may move by this distance on one storey or flight without counting as a jump."""

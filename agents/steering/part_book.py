@@ -24,7 +24,7 @@ of an earlier book is never taken for an answer to this book."""
 
 
 class PartBook:
-    """The book of one voter, for as long as that voter is the leader or the acting leader.
+    """The book of one voter, while that voter is the leader or the acting leader.
 
     Args:
         keeper: the name of that voter.

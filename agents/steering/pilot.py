@@ -9,8 +9,8 @@ guard (the collision monitor) permits now. The wish has to ignore the reserved a
 so it would otherwise never wish to move. Nothing in this module keeps the robot safe.
 
 An *escort* follows a person, and the first escort is the nearest to them. A first escort searches in every control
-period. So does a robot near a person, a narrow door or stairs. Other robots that take velocities search in every third
-period, or as soon as the guard slows them.
+period. So does a robot near a person, a narrow door or stairs. Other robots that accept velocity commands search in
+every third period, or as soon as the guard slows them.
 """
 
 from __future__ import annotations
@@ -117,7 +117,8 @@ CLAIM_PITCH_M: Final = 0.3
 """Spacing of the points of a claim, and the least length that a robot wants to claim."""
 
 SETS_OFF_M = 0.3
-"""A driver that takes paths is told the greatest speed on the first part of its rollout. That part has this length."""
+"""A driver that accepts paths as commands is told the greatest speed on the first part of its rollout. That part has
+this length."""
 
 SETS_OFF_S = 0.4
 """Least duration of the first part of a rollout that :data:`SETS_OFF_M` describes."""

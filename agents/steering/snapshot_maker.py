@@ -154,7 +154,7 @@ class SnapshotMaker:
     def _met(self, unfolding: Unfolding, silent: Floats) -> Floats:
         """The capsules ``silent``, unfolded onto the robot's storey or flight.
 
-        The result stays the same array while nothing changes, so that the robot's route is not computed again.
+        The result stays the same array while nothing changes, so that the robot's driving route is not computed again.
         """
         met = np.concatenate([silent[:0], *(unfolding.met(one[None], GATE_M) for one in silent)])
         if self._silent is None or self._silent[0] is not silent or not np.array_equal(met, self._silent[1]):

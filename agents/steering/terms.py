@@ -264,7 +264,7 @@ def _find_wedged(rollouts: Rollouts, left_m: Floats) -> list[int]:
 
 
 def _pace_m_s(rollouts: Rollouts) -> float:
-    """The speed that the robot can reach on its route.
+    """The speed that the robot can reach on its route, the planned path to its goal.
 
     If progress were judged by the top speed, a robot that has to crawl would gain too little by moving at all.
     """
@@ -315,7 +315,7 @@ def swerving(rollouts: Rollouts) -> Floats | None:
 
 
 def facing(rollouts: Rollouts) -> Floats | None:
-    """The cost of facing away from the direction to the goal, for a robot that takes velocities.
+    """The cost of facing away from the direction to the goal, for a robot that accepts velocity commands.
 
     With ``turns``, which runs from 0 (towards the goal) to 2 (away from it)::
 

@@ -13,8 +13,8 @@ Each ∝ is normalised over all goals. ``errands`` is the share of short walks (
 from −1 to 1, is the distance gained towards the goal for each metre walked. The forecast paths lead to a few goals that
 represent all goals.
 
-A person who announces a path walks that path first, and may go anywhere from its end. A robot's route is less certain:
-the robot may stop on it at any time, for example because it is told to wait.
+A person who announces a path walks that path first, and may go anywhere from its end. A robot's driving route is less
+certain: the robot may stop on it at any time, for example because it is told to wait.
 """
 
 from __future__ import annotations

@@ -23,8 +23,8 @@ from planning.arrays import Floats
 from planning.links.link_model import LinkModel
 
 MISSED_LIKELIHOOD: Final = 0.1
-"""Likelihood that a peer in sight of the person misses one answer. All peers that have missed two answers count as a
-single peer, because their silence may have a common cause."""
+"""Probability that a peer gets no answer to one request, although it has a link to the person. If several peers have
+each missed two answers, only one of these peers counts, because their silence may have a common cause."""
 
 OVERDUE_PERIODS: Final = 1.3
 """Number of ranging periods after which a peer's next range counts as missing."""
@@ -39,13 +39,13 @@ during a silence of this duration. A single missing answer is weak evidence, bec
 some time."""
 
 ANSWERED_S: Final = 2.0 * TAG_SILENCE_S
-"""The answers of a worn tag within this time count as one measurement. If a distant tag answers at all, it is probably
-in sight."""
+"""That a worn tag answers at all is evidence: a distant tag that answers is probably in sight. But successive answers
+are not independent. So all answers to one radio within this time count as one such piece of evidence."""
 
 HIDDEN_S: Final = 2.0
-"""For a track that includes the person's steps, a silence of this duration counts as one measurement. The cloud of such
-a track is narrow and may be a metre off. So a corner may hide the person a moment sooner than expected. With more
-weight on silence, the track would lose its heading at each such corner."""
+"""For a track that uses the person's counted footsteps, a silence of this duration counts as one measurement. The
+particles of such a track lie close together, and may all be a metre off. So a corner may hide the person a moment
+sooner than expected. With more weight on silence, the track would lose its heading at each such corner."""
 
 LEAST_SCATTER_M: Final = 0.1
 """Least standard deviation that is assumed for a range. The particles are too few to follow sharper ranges."""
@@ -59,7 +59,7 @@ class RangingModel(NamedTuple):
     period_s: float
     """Time between two ranges of one peer."""
     tag: Tag | None = None
-    """Where the person wears the tag; None: the errors of the ranges are unbiased."""
+    """Where on the body the person wears the tag. None selects the simple model, in which ranges are unbiased."""
 
     def list_evidence(self, heard: LatestRanges, silent: Floats) -> list[Evidence]:
         """The evidence of the latest ranges, and of the peers at ``silent`` (k, 2) that have missed two answers."""
@@ -75,8 +75,11 @@ class Ranges(NamedTuple):
 
         exp(−½ off²) + UNLIKELY / (1 + (off / FAR_OFF_SIGMAS)²),   off = (lengths_m − range_m) / σ
 
-    σ is half of the range's error bound, but at least ``LEAST_SCATTER_M``, or ``FIX_M`` for a track with steps. If
-    ranges prove a line of sight, a particle that is hidden at a peer's last range gets the further factor ``UNLIKELY``.
+    σ is half of the range's error bound, but at least ``LEAST_SCATTER_M``. For a track that uses counted footsteps, σ
+    is at least ``FIX_M``.
+
+    While ``heard.prove_sight`` holds, an answer also shows that the person was in sight. This is tested for the newest
+    range of each peer: the likelihood of a particle that was hidden from the peer is multiplied by ``UNLIKELY``.
     """
 
     model: RangingModel
@@ -104,7 +107,7 @@ class Silence(NamedTuple):
 
     The likelihood of a particle is MISSED_LIKELIHOOD^lost. ``lost`` is 2 if any peer in ``silent`` has a link to the
     particle, and otherwise 0. Each peer that has missed just one answer adds 1 if it has a link to the particle. For a
-    track with steps, the exponent is scaled by min(lasts_s / HIDDEN_S, 1).
+    track that uses counted footsteps, the exponent is scaled by min(lasts_s / HIDDEN_S, 1).
     """
 
     model: RangingModel

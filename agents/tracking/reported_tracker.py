@@ -1,4 +1,4 @@
-"""Tracks an agent that is a robot, and reports its own pose and perhaps a route (thesis §1.1).
+"""Tracks an agent that is a robot, and reports its own pose and perhaps a driving route (thesis §1.1).
 
 Each report is a *fix*: a direct measurement of position and velocity. The fixes make the same kind of track that a
 ranged person has, so the planners treat the robot like a person. A route only sharpens the forecast. While no reports

@@ -21,7 +21,7 @@ class Target:
 
     A person who announces a path has :attr:`announced_path`. A person who is only ranged has :attr:`region` and
     :attr:`track` from the first range on. A robot that reports its pose has :attr:`track`, and a path that is only its
-    position unless it reports a route. A meeting place is a path of one point that nobody stands at yet.
+    position unless it reports a driving route. A meeting place is a path of one point that nobody stands at yet.
     """
 
     name: str

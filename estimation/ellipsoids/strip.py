@@ -1,8 +1,8 @@
 """A strip: the points between two parallel hyperplanes, which agree with a linear measurement of bounded error.
 
-Thesis §2.1.2: a measurement z = H x with |error| ≤ ε has as pre-image the degenerate ellipsoid of rank 1 between two
-hyperplanes. In the form (h, low, high) a strip may also be open to one side. It is then a half-space, which no
-ellipsoid can describe.
+A measurement z = h·x + error, with |error| ≤ ε, says that the state x satisfies z − ε ≤ h·x ≤ z + ε. The thesis
+(§2.1.2) treats this strip as a degenerate ellipsoid of rank 1. Here a strip is stored as low ≤ h·x ≤ high, so it may
+also be open to one side. It is then a half-space, which no ellipsoid can describe.
 """
 
 from __future__ import annotations
@@ -51,7 +51,7 @@ class Strip:
 
     @property
     def middle(self) -> float:
-        """Middle m of the interval; infinite for a half-space."""
+        """Middle m of the interval. A half-space has none: the result is inf if high = inf, and NaN if low = -inf."""
         return self.low + 0.5 * (self.high - self.low)
 
     @property

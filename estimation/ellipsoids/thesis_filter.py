@@ -1,26 +1,45 @@
-"""The thesis' own range filter (§2.2.2, §2.3, eq. 5), kept unchanged for comparison. Do not navigate by it.
+"""The range filter of the thesis (§2.2.2, §2.3, eq. 5) with its faults, for comparison. Do not navigate by it.
 
-The state is (x, y, s = x² + y²) in one fixed frame, the set ε(x₀, E) with the matrix E itself, fully degenerate at the
-start, ε(0, 0). Every range is a strip, and is fused by the λ of least volume. A strip has rank one, so everything about
-λ follows from two numbers, with ĥ = h/w of the strip |h·x* − m| ≤ w:
+The filter holds an ellipsoid of possible states. Each measured range confines the state to a *strip*, the points
+between two parallel hyperplanes. The filter fuses ellipsoid and strip into a new ellipsoid. The symbols are::
 
-    g = ĥᵀE⁻¹ĥ,  ν = m/w − ĥ·x₀,  β(λ) = λ + (1 − λ)g,  N(λ) = β − λ(1 − λ)ν²,
-    k = N / β,  det E_new = det E · λ^(r−1) β^(r+1) / N^r,
+    x*      the state (x, y, s) with s = x² + y², in one fixed frame
+    x₀, E   centre and matrix of the ellipsoid (x* − x₀)ᵀ E (x* − x₀) ≤ 1; both are 0 at the start
+    r       the rank of E
+    z, ε    the measured range, and the bound of its error
+    h, m, w direction, middle and half width of the strip m − w ≤ h·x* ≤ m + w
+    ĥ       h / w
+    λ       the weight of the old ellipsoid, in [0, 1]; the strip has the weight 1 − λ
+    X, k    the weighted sum of both matrices, and the number by which that sum is divided
 
-r the rank of E, everything within its range. The volume is stationary (Ros et al., theorem 3) where (r − 1)βN + (r +
-1)λβ'N − rλβN' = 0, a cubic. With fewer than three independent strips, a new one that crosses the others gets λ = r / (r
-+ 1) and k = 1: the rule of :mod:`estimation.ellipsoids.fusion` for what the thesis leaves undefined.
+One fusion computes::
 
-*What is kept, faults included.* Where the strip misses the set, k < 0 and E = X / k is negative definite, then
-indefinite: no set at all. The thesis continues to fuse (figs. 12, 13), and so does this filter. The volume then has no
-minimum. So λ is the stationary point with the greatest |det E|, or an end of [0, 1] if no stationary point exists. For
-a real ellipsoid, this rule gives the least volume. The filter shows what the thesis reports: |E| below zero, small λ
-that throw the bad estimate away, and a determinant that recovers but does not reach its old value. The determinant is
-negative only for an odd number of negative eigenvalues, but ``definite`` detects any number. In a fixed frame E also
-loses its digits with the square of the distance to the origin: some kilometres away the target falls out of the set
-because of rounding errors.
+    g = ĥᵀE⁻¹ĥ,   ν = m/w − ĥ·x₀
+    β(λ) = λ + (1 − λ)g,   N(λ) = β − λ(1 − λ)ν²,   k = N / β
+    X = λE + (1 − λ)ĥĥᵀ,   E_new = X / k,   det E_new = det E · λ^(r−1) β^(r+1) / N^r
 
-Corrected: the lower end of the range interval, max(0, z − ε).
+If r < 3, the inverse and the determinant are taken within the column space of E. The filter chooses the λ that gives
+the least volume. The volume is stationary at the roots of this cubic (Ros et al., theorem 3), in which a prime marks
+the derivative by λ::
+
+    (r − 1)βN + (r + 1)λβ'N − rλβN' = 0
+
+*The faults that are kept.* If the strip misses the ellipsoid, k is negative. E then becomes negative definite, and
+later indefinite, so it describes no ellipsoid. The thesis continues to fuse (figs. 12, 13), and so does this filter. It
+shows what the thesis reports: det E falls below zero, small values of λ discard the bad estimate, and det E recovers
+without reaching its old value. The sign of det E reveals only an odd number of negative eigenvalues, but ``definite``
+detects any number.
+
+The fixed frame causes another fault. The rounding errors of E grow with the square of the distance to the origin. Some
+kilometres from the origin, they make the ellipsoid lose the target.
+
+*What is added to the thesis, or differs from it.*
+
+- The least distance that a range allows is max(0, z − ε). The thesis uses z − ε even if that is negative.
+- The thesis does not define how to fuse a strip that bounds a new direction while r < 3. Such a strip gets
+  λ = r / (r + 1) and k = 1, as in :mod:`estimation.ellipsoids.fusion`.
+- If E describes no ellipsoid, the volume has no minimum. So λ is always the stationary point with the greatest absolute
+  value of det E_new, or an end of [0, 1] if no such point exists. For a real ellipsoid, this gives the least volume.
 """
 
 from __future__ import annotations
@@ -127,7 +146,7 @@ class ThesisRangeFilter:
         return weight
 
     def _fuse(self, direction: Floats, middle: float) -> tuple[float, float]:
-        """Eq. 5 for a strip within the range of E; returns λ and k."""
+        """Apply eq. 5 to a strip whose direction lies in the column space of E; returns λ and k."""
         within = self._spanned.T @ self.inverse_shape @ self._spanned
         solved = np.linalg.lstsq(within, self._spanned.T @ direction)[0]
         pull = self._spanned @ solved

@@ -1,9 +1,9 @@
 """Learns the error bounds of radios: notices that they break the stated bound, and finds a bound that holds.
 
 *Checks.* A check is a range to a known position. It shows the radio's error: the range minus the true distance. These
-checks travel with the ranges to the target (:class:`estimation.measurements.range_log.TimedRange`). As long as their
-errors are within the stated bound, nothing changes. If the errors break the bound, that radio gets a *span*: an
-interval around the errors seen. Its errors are then assumed to lie in the span, which is at least as wide as the stated
+checks travel with the ranges to the target (:class:`estimation.measurements.range_log.TimedRange`). While their errors
+are within the stated bound, nothing changes. If the errors break the bound, that radio gets a *span*: an interval
+around the errors seen. Its errors are then assumed to lie in the span, which is at least as wide as the stated
 interval. So a radio that reads 0.35 m long is corrected, and one that scatters gets a wider bound.
 
 *Walls.* A radio can also be right in the open and wrong behind walls. It is not known beforehand whether its signal

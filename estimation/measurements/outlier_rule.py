@@ -47,8 +47,8 @@ class Operations(Protocol[SetT]):
 class Relaxation:
     """q-relaxed intersection: at most q ranges in every block are corrupt.
 
-    Unlike rejection, this keeps the target inside even if a corrupt range leaves the set nonempty, as long as no more
-    than q ranges of a block are corrupt. An empty set shows that more were, and the set restarts.
+    Unlike rejection, this keeps the target inside even if a corrupt range leaves the set nonempty, provided that no
+    more than q ranges of a block are corrupt. An empty set shows that more were, and the set restarts.
 
     Source: L. Jaulin, "Robust set-membership state estimation", doi:10.1016/j.automatica.2008.06.013.
 

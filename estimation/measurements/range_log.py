@@ -1,9 +1,9 @@
 """A grow-only log of time-stamped ranges, which peers merge with few bytes.
 
 A peer numbers its ranges 0, 1, 2, …, and their times never fall; peer and number together name a range. Merging logs is
-a union, so it is commutative, associative and idempotent: loss, duplicates, delays and reordering do no harm as long as
-something gets through in the end. A log summarises the ranges of each peer as "all numbers below n, and these further
-numbers". A peer that reads this summary sends exactly the missing ranges, at about 40 bytes each.
+a union, so it is commutative, associative and idempotent: loss, duplicates, delays and reordering do no harm, provided
+that something gets through in the end. A log summarises the ranges of each peer as "all numbers below n, and these
+further numbers". A peer that reads this summary sends exactly the missing ranges, at about 40 bytes each.
 
 The *canonical order* is by (time, peer, number). Peers that replay equal logs in it get equal sets.
 """

@@ -1,4 +1,4 @@
-"""The motion model of a target whose route is unknown, for Kalman filters of its position and velocity."""
+"""The motion model of a target whose path is unknown, for Kalman filters of its position and velocity."""
 
 from __future__ import annotations
 

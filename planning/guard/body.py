@@ -73,8 +73,8 @@ class Body:
     """Radius of the disc that the robot needs around each point of its stopping track, errors included. The disc has to
     lie within the area that the leader has reserved for the robot."""
     outline: Box | None = None
-    """The box around the footprint. None if the guard treats the body as a disc. A body that takes paths or steps is
-    always treated as a disc."""
+    """The box around the footprint. None if the guard treats the body as a disc. A body that accepts paths or steps as
+    commands is always treated as a disc."""
     backs_m_s: float = 0.0
     """Speed at which the robot may back out blindly, without a view to the rear. It is 0 if the robot has that view, or
     cannot reverse."""

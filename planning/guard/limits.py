@@ -195,8 +195,8 @@ LIMITS: Final[tuple[Callable[[Scene, StoppingTracks], Iterator[Permit]], ...]] =
 def door_margin(body: Body, full_m: float, slack_m: float) -> Margin:
     """A body's margin in a door, which is smaller by ``slack_m`` at a crawl.
 
-    For a body that takes velocities, the margin grows linearly from a crawl to the top speed. Any other body needs the
-    full margin above a crawl.
+    For a body that accepts velocity commands, the margin grows linearly from a crawl to the top speed. Any other body
+    needs the full margin above a crawl.
     """
     top_m_s = float(body.top_m_s) if body.takes == "velocities" else CRAWL_M_S
     return Margin(float(full_m), float(slack_m), CRAWL_M_S, top_m_s)

@@ -138,6 +138,6 @@ class Commands(NamedTuple):
     speeds_m_s: Floats
     """(n,): the requested speed of each command."""
     turnings_rad_s: Floats
-    """(n,): the requested turning rates, for a body that takes velocities."""
+    """(n,): the requested turning rates, for a body that accepts velocity commands."""
     paths: Floats | None = None
-    """(n, m, 2), m ≥ 2: the paths from the body's position on, for a body that takes no velocities."""
+    """(n, m, 2), m ≥ 2: the paths from the body's position on, for a body that accepts no velocity commands."""

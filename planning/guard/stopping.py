@@ -131,7 +131,7 @@ def stop_on_wheels(
     endings_s: Floats,
     has_corners: bool,
 ) -> tuple[Floats, Floats, Floats, Floats, Floats]:
-    """The fields of :class:`StoppingTracks` for a body that takes velocities.
+    """The fields of :class:`StoppingTracks` for a body that accepts velocity commands.
 
     The body is in ``state`` after ``late_s``. It then obeys each command for each of the times ``endings_s`` (e,), and
     brakes. A body that slides sideways loses that speed at its braking deceleration.

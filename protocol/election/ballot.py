@@ -20,7 +20,7 @@ CAUTION: Final = 0.9
 
 Let the clocks of all peers run at 1 - d to 1 + d seconds per second. With a slow clock, the leader's lease ends at most
 ``CAUTION * lease / (1 - d)`` after its request. With a fast clock, a voter's promise runs at least ``lease / (1 + d)``
-after it heard the request. The lease ends first as long as d <= (1 - CAUTION) / (1 + CAUTION), which is 5.2 %.
+after it heard the request. The lease ends first if d <= (1 - CAUTION) / (1 + CAUTION), which is 5.2 %.
 """
 
 CLOCK_DRIFT: Final = 0.05

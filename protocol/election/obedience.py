@@ -110,7 +110,7 @@ class Obedience:
     def take(self, kind: str, authority: Authority, term: Term, warrant: Warrant, now_s: float) -> OrderRefusal:
         """Check an order, this peer's own included.
 
-        An accepted order is in force as long as its term is :meth:`obeyed`.
+        An accepted order is in force while its term is :meth:`obeyed`.
 
         Args:
             kind: of the message. A newer order replaces older ones of its kind; orders of different kinds may overtake

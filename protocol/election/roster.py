@@ -69,10 +69,10 @@ class Roster:
         return self.reached_by_majority(dict.fromkeys(voters, 0.0)) == 0.0
 
     def reached_by_majority(self, numbers: Mapping[str, float]) -> float:
-        """The greatest number that all voters of some majority have reached.
+        """The greatest value v such that the voters with a value of at least v form a majority.
 
-        ``numbers`` maps voters to a time or a sequence number. The result is minus infinity if those voters are no
-        majority.
+        ``numbers`` maps voters to their values: times or sequence numbers. For three voters with 5, 7 and 9, the result
+        is 7. The result is minus infinity if all voters in ``numbers`` together are no majority.
         """
         ignored = self._ignored
         counted = sorted((number for voter, number in numbers.items() if voter != ignored), reverse=True)

@@ -142,7 +142,7 @@ class DoorCheck:
         return spares if spares and sum(map(self._count_relays_soon, targets)) < len(able) else []
 
     def _count_relays_soon(self, target: Target) -> int:
-        """The most relays that a person needs on their announced route. Without a route: anywhere they can soon be."""
+        """The most relays that a person needs on their announced walking path, or else anywhere they can soon be."""
         if target.is_foretold:
             spots = _sample(np.array(target.announced_path))
         else:
@@ -178,7 +178,7 @@ class DoorCheck:
                 return
 
     def _has_link(self, spot: Point, request: PlanRequest, plan: Plan) -> bool:
-        """Whether a position has a reliable link to a member of the planned chain or of a measured route."""
+        """Whether a position has a reliable link to a member of the planned chain or of a measured radio route."""
         names = {self._team.base, *(one.robot for one in plan.relays), *_find_forwarders(request)}
         names -= {one.robot for one in request.in_mode(Mode.CHECKING_DOOR)}
         members = (at for name, at in request.onset.places.items() if name in names)
@@ -220,7 +220,7 @@ class DoorCheck:
 
 
 def _find_forwarders(request: PlanRequest) -> set[str]:
-    """The peers that forward messages on a measured route to another peer."""
+    """The peers that forward messages on a measured radio route to another peer."""
     return {name for route in request.margins.fewest_hops.values() for name in route[:-1]}
 
 

@@ -54,8 +54,8 @@ With such a post, the person has to walk back."""
 
 DOUBT_S_DB: Final = 1.0
 """Driving time that counts as much as one decibel of doubt about the link across the gap. A closer stops as soon as its
-route is good. So a surer post farther in the same direction costs no extra time. But a link that fails costs a second
-drive."""
+radio route is good. So a surer post farther in the same direction costs no extra time. But a link that fails costs a
+second drive."""
 
 BESIDE_S: Final = SETS_OFF_S + 1.0
 """Tolerance for deciding whether a robot's drive to a stop passes the point where a link breaks. The drive passes that

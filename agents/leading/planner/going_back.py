@@ -1,4 +1,4 @@
-"""Sends the robots of a failed route back to where they were when that route was last good.
+"""Sends the robots of a failed radio route back to where they were when that route was last good.
 
 A *route* is the measured chain of links from the base station to a robot or a person (an *agent*). Both sides of a
 break go back by their own belief, so they restore the link without exchanging messages. Going back is of no use if a

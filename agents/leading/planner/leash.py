@@ -56,13 +56,13 @@ def hold_on_leash(
         ahead = _look_ahead(roadmap, request, task)
         trial = links.try_steps(task.robot, ahead, carries=task.is_first_escort)
         uncovers = np.zeros(len(ahead), bool)
-        # A router serves a person only while it has a route.
+        # A router serves a person only while it has a radio route to the base station.
         others = ((rows < len(names)) | (trial.routes_db >= FAILING_DB)) & (rows != names.index(task.robot))
         for person, cover in () if task.escorts else zip(persons, covers, strict=True):
             kept = np.maximum((others[:, :, None] * cover).max(axis=1), belief.cover(ahead, person)).mean(axis=1)
             uncovers |= kept < kept[0] - LOST_COVER
 
-        # The robot waits before the first step that is not permitted, or where a person's only route would end.
+        # The robot waits before the first step that is not permitted, or where a person's only radio route would end.
         steps = trial.count_permitted(uncovers)
         tie_end = links.find_tie_end(task.robot, _find_goal(request, task), task.escorts)
         if tie_end is not None and tie_end[0] < steps:

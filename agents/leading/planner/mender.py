@@ -114,7 +114,7 @@ def close_gap(robot: str, post: Point, *, insists: bool) -> Assignment:
 
 
 def finish_closing(request: PlanRequest, tasks: Sequence[Assignment]) -> tuple[Assignment, ...]:
-    """The tasks, changed so that closers drive on until their routes are good.
+    """The tasks, changed so that closers drive on until their radio routes are good.
 
     The first packet arrives some metres before the route is good, and the policy would then give other goals.
     """

@@ -4,8 +4,8 @@ Each person gets an *escort*: a robot that follows the person. The escort is the
 that the policy does not need elsewhere. Further robots that the policy leaves near the person follow in single *file*.
 All other robots drive to their goals.
 
-A person who announces routes needs an escort only while walking, and only if links are by sight. No escort is needed
-either if the policy itself places robots beside the person.
+A person who announces their walking paths needs an escort only while walking, and only if links are by sight. No escort
+is needed either if the policy itself places robots beside the person.
 """
 
 from __future__ import annotations

@@ -183,7 +183,7 @@ def check_door(planner: TeamPlanner, draft: Draft) -> Draft:
 
 
 def return_to_route(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Sends the robots of a failed route back. A robot that goes to charge is not sent back."""
+    """Sends the robots of a failed radio route back. A robot that goes to charge is not sent back."""
     if not _are_links_checked(planner.roadmap, draft):
         return draft
     return draft.with_tasks(go_back(planner.roadmap, draft.request, draft.result.tasks))
@@ -201,7 +201,7 @@ def hold_back(planner: TeamPlanner, draft: Draft) -> Draft:
 
 
 def finish_mending(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Lets a robot that has closed a gap drive on until its route is good, unless the robot goes to charge."""
+    """Lets a robot that has closed a gap drive on until its radio route is good, unless the robot goes to charge."""
     if not _are_links_checked(planner.roadmap, draft):
         return draft
     return draft.with_tasks(finish_closing(draft.request, draft.result.tasks))

@@ -125,7 +125,7 @@ MOST_EXCHANGE_COST: Final = 0.15
 """An exchange of posts may raise the total cost by at most this amount."""
 
 DISTANCE_COST_PER_M: Final = 0.002
-"""Cost of each metre between a post and the person. If a robot covers nothing yet, this cost draws it nearer."""
+"""Cost of each metre between a post and the person. If a robot covers nothing yet, this cost pulls it nearer."""
 
 WEAK_DISTANCE_COST_PER_M: Final = 0.015
 """Cost of each metre between a post and the person after the person's link has been weak. A shorter link then helps,
@@ -239,9 +239,9 @@ class Covering:
     def _needs_all(self, request: PlanRequest, robots: int, *, has_begun: bool) -> bool:
         """Whether this number of fast robots is too small for a chain that ends with an escort beside a person.
 
-        If the chain needs exactly all robots, the range of the links decides. Following the person is better while
-        links are long. Once the leash holds a robot, the links have proved short, and posts make better use of them. A
-        single robot has no chain to prepare, so it follows.
+        If the chain needs exactly all robots, the choice depends on how far the links reach. Following the person is
+        better while links are long. Once the leash holds a robot, the links have proved short, and posts make better
+        use of them. A single robot has no chain to prepare, so it follows.
         """
         tables = self._tables_of(request)
         places = [one.likely_position for one in request.targets if one.likely_position]
@@ -384,8 +384,8 @@ class Covering:
     def _find_leaving(self, tie: Tie, stops: Floats, own: int) -> Bools:
         """At which stops (s, 2) a tied robot would have left its person.
 
-        A robot is *tied* if it is on the person's only measured route. The first ``own`` stops are the base station,
-        the robots' positions and their previous posts. The remaining stops are the candidate posts.
+        A robot is *tied* if it is on the person's only measured radio route. The first ``own`` stops are the base
+        station, the robots' positions and their previous posts. The remaining stops are the candidate posts.
         """
         near_m = measure_away_m(self._roadmap, tie.place, stops[:own])
         far_m = np.minimum(self._roadmap.graph.distances_from(tie.place)[self._rows], NO_WAY_M)

@@ -35,7 +35,7 @@ LEAST_COVER_CHANCE: Final = 0.1
 
 
 def read_tree(team: Team, request: PlanRequest, demands: Mapping[str, Demand], goals: Mapping[str, Point]) -> Plan:
-    """The plan with these goals, whose chains are the routes that will lose the fewest packets.
+    """The plan with these goals, whose chains are the radio routes that will lose the fewest packets.
 
     ``goals`` are metres in the map frame. A robot that has to charge stays a relay at its current position until
     another robot can replace it.

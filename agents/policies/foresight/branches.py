@@ -40,7 +40,7 @@ NEVER_S: Final = 600.0
 """The driving time that is assumed for a stop that a robot cannot reach."""
 
 PERSON_LINK_COST: Final = 1000.0
-"""Cost of a link to a person, in relays. It is high, so that each person is a leaf and no chain runs over them."""
+"""Cost of a link to a person, in relays. It is high, so that each person is a leaf and never serves as a relay."""
 
 
 class BranchDemand(NamedTuple):

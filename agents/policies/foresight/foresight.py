@@ -21,7 +21,7 @@ meeting place       a target that stands and is not ranged
 far person          goals that make no chain yet; the robots are sent there anyway
 too few robots      the chain aims at the farthest position towards the person that it reaches
 unexplored space    a cost term
-person who stands   a cost term that draws robots to posts with good angles
+person who stands   a cost term that attracts robots to posts with good angles
 worn tag            a cost term that spreads the robots around the person
 several persons     a scene for each person, whose costs the robots of that branch pay
 large floor         the fine lattice exists only around the robots

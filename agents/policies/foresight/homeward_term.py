@@ -1,4 +1,4 @@
-"""The cost term that draws a robot to its charging position."""
+"""The cost term that attracts a robot to its charging position."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
-"""The cost term that draws spare robots after a person who walks towards unexplored space.
+"""The cost term that makes spare robots follow a person who walks towards unexplored space.
 
-The *frontier* is the border of the explored floor. The other terms see no corner beyond it, so they would leave the
-spares behind a person who walks there.
+The *frontier* is the border of the explored floor. The map has no walls beyond the frontier, so the other cost terms
+expect no loss of contact there. With those terms alone, the spares would stay back while the person walks on.
 """
 
 from __future__ import annotations
@@ -34,11 +34,11 @@ COST_PER_M: Final = 0.6
 class LookAhead(CostTerm):
     """The cost of a spare's distance from a person who may be about to leave the explored floor.
 
-        beyond_m = max(path length from the goal to the person - FIRST_SPARE_M - rank · NEXT_SPARE_M, 0)
+        beyond_m = max(path length from the goal to focus - FIRST_SPARE_M - rank · NEXT_SPARE_M, 0)
         cost = exposure · COST_PER_M / (1 + rank / 4) · (beyond_m - least beyond_m of all moves)
 
-    ``exposure`` is the chance that the person comes near to the frontier. The nearest spare has ``rank`` 0. If there is
-    no spare, the last relay takes its role.
+    ``focus`` is the person's forecast position shortly after the move. ``exposure`` is the chance that the person comes
+    near to the frontier. The nearest spare has ``rank`` 0. If there is no spare, the last relay takes its role.
     """
 
     name = "look_ahead"

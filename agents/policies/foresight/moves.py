@@ -32,8 +32,8 @@ ROWS: Final = 3.75
 """Number of lattice rows that a robot crosses in one move. So a robot has about fifty moves, at any speed."""
 
 EXTRA_ROWS: Final = 0.7
-"""Number of lattice rows by which goals may lie beyond the distance that a robot drives in one move. Without these
-rows, the robot would zigzag to whichever goal is just in reach."""
+"""Goals may lie this many lattice rows farther away than a robot can drive in one move. Otherwise only a few directions
+would have a goal at the full distance, and the robot would zigzag between these directions."""
 
 SAME_M: Final = 1e-6
 """Two positions or lengths that differ by less than this tolerance count as equal."""
@@ -42,7 +42,8 @@ MOST_DETOUR_M: Final = 1.0
 """Robots that block a passage may force a detour. A goal is dropped if its detour is at least this long."""
 
 TURN_DELAY_FACTOR: Final = 0.5 + 0.25 * np.pi
-"""A robot on wheels loses this multiple of its braking time when it turns to set off."""
+"""A robot on wheels needs time to turn towards a new goal. So each drive is assumed to start late, by this factor times
+the braking time of the robot."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -142,7 +143,8 @@ class MoveModel:
         """How long after the plan the moves begin."""
         later_s = self.move_s + np.array(FORESIGHT_COSTS.later_s)
         self.forecast_times_s = self.lead_s + np.concatenate([[0.0], self._times_s, later_s])
-        """Seconds after the plan for which a forecast is needed: the start of the moves, their moments, later ones."""
+        """The times for which the person's position must be forecast, in seconds after the plan. The start of the moves
+        comes first, then each moment of a move, and then some times after the moves have ended."""
         self._fleet = fleet or {}
         self._widest_m = max((kind.clear_radius_m for kind in self._fleet.values()), default=0.5 * apart_m)
         self._usual = RobotKind(speed_m_s, self._widest_m, braking_s, graph)
@@ -257,8 +259,9 @@ class MoveModel:
         waits_s = self._expect_waits(goals[0], tracks, paths, chances, waits_m)
         left_m = (np.maximum(arrives_s - self.move_s, 0.0) + waits_s) * kind.speed_m_s
 
-        # Map each stop to its column of lengths_m, or to -1 if the robot cannot take it. Far from a robot the
-        # placements are fine enough, so it takes no lattice point of another robot.
+        # Map each stop to its column in lengths_m (below), or to -1 if this robot cannot use the stop. The robot uses
+        # only its own goals and the placements. It needs no goals of other robots, because the placements are dense
+        # enough for positions that are far from it.
         columns = np.full(len(taken), -1)
         columns[stop_rows[is_free]] = placements + np.flatnonzero(is_free)
         columns[first_placement:] = np.where(taken[first_placement:], -1, np.arange(placements))

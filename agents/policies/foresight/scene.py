@@ -66,7 +66,7 @@ class MoveScene:
     ranging: Ranging
     """Tells how far ranges may be off."""
     standing_routers: frozenset[str]
-    """Names of the routers that the standing chain runs over."""
+    """Names of the routers that the standing chain uses as relays."""
     rows: Sequence[int]
     """The rows of the robots that serve this person: the branch."""
     is_aim_person: bool = True

@@ -40,7 +40,7 @@ RETRACES_S: Final = 3.0
 A relay may have failed."""
 
 RESUMES_S: Final = 1.0
-"""The device sends the person back until a radio link has worked for this long. At the edge of its range, a link
+"""The device sends the person back until a radio link has worked for this long. At the limit of its reach, a link
 flickers."""
 
 LONG_WAIT_S: Final = 60.0

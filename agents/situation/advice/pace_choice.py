@@ -1,9 +1,9 @@
 """Chooses the person's pace from the foreseen breaks of contact. The leader runs these pure functions as a job.
 
 The person may walk at the fastest pace at which almost no break is expected. If even a slow pace leads to a break, the
-person waits, as long as waiting helps. Waiting does not help if a robot is right behind the person and no other robot
-is coming. Robots keep their distance from a standing person, and follow through a door only after the person has passed
-that door.
+person waits, provided that waiting helps. Waiting does not help if a robot is right behind the person and no other
+robot is coming. Robots keep their distance from a standing person, and follow through a door only after the person has
+passed that door.
 
 The *expected break* is the expected time without contact, in seconds (:meth:`BreaksAhead.expect_s`). A *pace* is a
 share of the person's full speed.
@@ -98,7 +98,7 @@ def choose_pace(breaks: BreaksAhead, request: AdviceRequest, before: Counsel, lo
         distance_m(robot, position) <= FOLLOWED_M and request.links.direct(robot, position) for robot in robots
     )
 
-    # The person waits as long as the robots would not cover the position at which contact was just lost.
+    # The person waits while the robots would not cover the position at which contact was just lost.
     if lost_at is not None and not is_followed:
         there = replace(request, person=Target(name=request.person.name, announced_path=(lost_at,)))
         if breaks.expect_s(there, (Stride(0.0, 0.0),))[0] > MENDED_S:

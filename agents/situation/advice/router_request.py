@@ -8,7 +8,7 @@ The *gain* of a router at a spot s is the expected number of sampled positions t
 
     gain(s) = Σ chance(path) · cover(s, x)
 
-The sum runs over the likely paths, and over the positions x on each path at the distances ``GAIN_DISTANCES_M``. A
+The sum is taken over the likely paths, and over the positions x on each path at the distances ``GAIN_DISTANCES_M``. A
 position counts only if the team's best margin there is below ``GOOD_DB``. ``cover`` is the probability that the router
 reaches a person at x.
 """

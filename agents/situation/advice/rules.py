@@ -53,7 +53,7 @@ SLOWED_S: Final = 2.0
 """A person with a measured link keeps walking slowly for this long after the last cause to slow down."""
 
 RESTLESS_SLOWED_S: Final = 6.0
-"""Replaces ``SLOWED_S`` while the advice changes often. A link at the edge of its range comes and goes with every
+"""Replaces ``SLOWED_S`` while the advice changes often. A link at the limit of its reach comes and goes with every
 step."""
 
 IDLE_S: Final = 1.5
@@ -76,8 +76,8 @@ FAILURE_OVER_S: Final = 3.0
 long."""
 
 STRANDED_S = 15.0
-"""A person who still stands at the team's limit after this time is *stranded*: they may have no other route. If their
-link has failed there only briefly, they may try that position again."""
+"""A person who still stands at the team's limit after this time is *stranded*: they may have no other path to walk. If
+their link has failed there only briefly, they may try that position again."""
 
 RETRY_S = 6.0
 """Time that a stranded person gets to reach the position where their link has failed."""

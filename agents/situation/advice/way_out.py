@@ -27,7 +27,7 @@ AHEAD_S: Final = 1.0
 """The person's velocity is extrapolated for this time to see where they are heading."""
 
 AHEAD_M: Final = 1.0
-"""An announced route is followed for this distance to see where the person is heading."""
+"""An announced walking path is followed for this distance to see where the person is heading."""
 
 TURNED_M: Final = 3.0
 """A person has left the way out if its length has grown by more than this distance plus the error of their position."""
