@@ -113,7 +113,7 @@ def test_check_answers_bad_input_in_a_sentence(write, more, box_at, said):
 
 
 def test_a_reach_that_does_not_suffice_for_far_places_is_a_warning(write):
-    with pytest.warns(UserWarning, match=r"some positions on this map need [34] robots \(with radio.max_link_m = 8 "):
+    with pytest.warns(UserWarning, match=r"some positions on this map need [34] robots, .*radio.max_link_m greater"):
         simulate_scenario(write("[radio]\nmax_link_m = 8.0"), duration_s=1.0)
 
 

@@ -3,20 +3,25 @@
 from __future__ import annotations
 
 import math
+from collections import Counter
 from collections.abc import Callable
 from pathlib import Path
 from typing import Final
+
+from numpy.typing import ArrayLike
 
 from agents.mission import Mission, brief
 from agents.policies.roadmap import Roadmap
 from launcher.describe.scenario_file.door_remedies import offer_door_margin
 from launcher.describe.scenario_file.ground import Ground, named
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
-from launcher.describe.scenario_file.team_reach import count_carried, describe_share
-from launcher.wording import counted, text_of
+from launcher.describe.scenario_file.team_reach import count_carried
+from launcher.wording import counted, table_of, text_of
 from planning.environment.narrow_doors import find_reach
 from planning.trees.deployment import NO_CHAIN
 from protocol.messages import Point
+
+_UNRANGED: Final = "a carried router relays there, but measures no ranges; set steps = true in [{table}]"
 
 LEAST_RADII: Final = 4.0
 """Least length of a link, in clear radii. Otherwise two robots have no room to move at its ends."""
@@ -43,6 +48,7 @@ def check_robots_suffice(
 ) -> tuple[str, ...]:
     """Return a warning if some places need more robots than there are, or ``announce`` that routers make up for them.
 
+    A router that a person carries counts as a relay to their goals, if the team locates that person without ranges.
     If the team ``explores``, nothing is said of places that no chain on the known floor reaches.
 
     Raises:
@@ -57,13 +63,20 @@ def check_robots_suffice(
     there_are = f"there {'is' if count == 1 else 'are'} {count}"
     is_limited = brief(mission).radio.planned_reach_m < math.inf
     at_reach, or_longer = (f" ({_describe_reach(mission)})", f", {_longer(mission)}") if is_limited else ("", "")
+
     places: dict[str, Point] = {}
-    for table, person in scenario.person_tables.items():
-        places |= {f"{table}.start": person.start} | named(f"{table}.goals", person.goals)
+    goals_of: dict[str, str] = {}
+    for name, person in scenario.persons.items():
+        goals = named(f"{table_of(name)}.goals", person.goals)
+        places |= {f"{table_of(name)}.start": person.start} | goals
+        goals_of |= dict.fromkeys(goals, name)
     if explores:
         places = {place: point for place, point in places.items() if roadmap.world.free.contains([point])[0]}
     relays = roadmap.relays_needed([*places.values()]).tolist() if places else []
+
+    own_routers = _count_own_routers(scenario, roadmap)
     beyond = ""
+    remedy = ""
     for (place, point), needed in zip(places.items(), relays, strict=True):
         where = f"{place} {text_of(point, roadmap.world.free.building)}"
         if needed == NO_CHAIN and explores:
@@ -86,7 +99,11 @@ def check_robots_suffice(
                 f"{at_reach}; move it{or_longer}, or make robots.radius_m smaller"
             )
         if needed > count and not is_refused:
-            beyond = beyond or f"{where} needs {counted(needed, 'robot')}"
+            name = goals_of.get(place, "")
+            is_relayed = name in own_routers and _count_by_radio(roadmap, [point]) <= count + own_routers[name]
+            if not beyond and not (is_relayed and _needs_no_ranges(roadmap, name)):
+                beyond = f"{where} needs {counted(needed, 'robot')}"
+                remedy = _UNRANGED.format(table=table_of(name)) if is_relayed else ""
         elif needed > most_relays:
             enough = math.ceil(needed / (1 + scenario.robots.nodes))
             raise ScenarioFault(
@@ -94,25 +111,50 @@ def check_robots_suffice(
                 f"{mission.naming.noun}{at_reach}, and {there_are}; make robots.count at least {enough}{or_longer}, "
                 "or choose a position nearer to the base station"
             )
+
     most = roadmap.most_relays_needed()
+    if most > most_relays and all(name in own_routers and _needs_no_ranges(roadmap, name) for name in scenario.persons):
+        most = _count_by_radio(roadmap, roadmap.graph.probes)
+
+    noun = mission.naming.noun
     apart = sum(not person.stays_with for person in scenario.persons.values())
     if not beyond and most <= count < most * apart:
         return (
-            f"{apart} {mission.naming.noun}s who go their own ways can need up to "
-            f"{counted(most * apart, 'robot')}{at_reach}, and {there_are}: if these are too few, "
-            f"the team keeps the {mission.naming.noun}s of higher priority",
+            f"{apart} {noun}s who go their own ways can need {counted(most * apart, 'robot')}, and {there_are}: "
+            f"the team then keeps the {noun}s of higher priority",
         )
     if not beyond and most <= count:
         return ()
     if not beyond and most <= most_relays:
         announce(f"The farthest positions need {counted(most, 'relay')}, so the team counts on carried routers there.")
         return ()
+
     beyond = beyond or f"some positions on this map need {counted(most, 'robot')}"
     unless = ", unless carried routers are put down in time" * (most_relays > count)
-    return (
-        f"{beyond}{at_reach}, and {there_are}: the team reaches {describe_share(roadmap)}, and the chain "
-        f"will break if {mission.naming.the} goes farther{unless}",
+    longer = f"; {_longer(mission)}" if is_limited and _is_by_key(mission) else ""
+    return (f"{beyond}, and {there_are}: {remedy or f'the chain will break there{unless}{longer}'}",)
+
+
+def _count_own_routers(scenario: Scenario, roadmap: Roadmap) -> Counter[str]:
+    """Person → the routers that they carry, will put down when asked, and can have as the last hop to their device."""
+    carriers = [router.carried_by for router in roadmap.team.routers.values()] if roadmap.has_default_policy else []
+    return Counter(
+        name
+        for name, person in scenario.persons.items()
+        for carrier in carriers
+        if carrier == name and name in roadmap.team.peers and person.manners.puts_routers_down
     )
+
+
+def _needs_no_ranges(roadmap: Roadmap, name: str) -> bool:
+    """Whether the team knows as much of a person's position beyond a router, which measures no ranges, as it needs."""
+    person = roadmap.team.persons[name]
+    return person.announces or person.has_steps or not person.is_located
+
+
+def _count_by_radio(roadmap: Roadmap, points: ArrayLike) -> int:
+    """The relays that the farthest of some positions (n, 2), metres, needs if no relay has to see the person."""
+    return int(roadmap.relays_needed(points, is_ranged=False).max())
 
 
 def name_barring_door(ground: Ground, mission: Mission, towards: Point | None = None) -> str:

@@ -363,7 +363,7 @@ def test_too_few_robots_for_a_goal_say_how_many_it_needs(write: Write) -> None:
     # From (1, 1) the point (16, 5.5) is seen through the door, but not all of its cell from all of the base's.
     text = GOOD.replace("[12, 1]", "[16, 5.5]").replace("count = 3", "count = 1")
     (warning,) = prepared(write(text + CELLS)).warnings
-    assert re.search(r"agent\.goals\[1\].* needs \d robots.* reaches about \d+ % of the floor", warning)
+    assert re.fullmatch(r"agent\.goals\[1\].* needs \d robots, and there is 1: the chain will break there", warning)
     assert prepared(write(text)).casting.planner().relays_needed((16.0, 5.5)) == 0
 
 
