@@ -29,8 +29,11 @@ LONGEST_S = 86400.0
 BAD_INPUT = 2
 """Exit status of a command that cannot do what it was asked."""
 
-EVENT_WIDTH = 120
-"""Most characters in the line of an event on a terminal."""
+EVENT_WIDTH = 100
+"""Most characters in a line that a live run prints."""
+
+HEADING_WIDTH = 10
+"""Least number of characters that the heading of an event takes."""
 
 _PIPE_WIDTH = 10_000
 
@@ -70,14 +73,36 @@ def tell(text: str, console: Console = out, style: str = "") -> None:
     console.print(text, style=style, markup=False, emoji=False, highlight=False, soft_wrap=True)
 
 
-def tell_event(now_s: float, heading: str, text: str, console: Console) -> None:
-    """Print an event of a live run after its mission time. A pipe gets one whole line, and a terminal wraps it."""
-    begin = f"{now_s:6.1f} s  {heading:10} "
-    lines = [begin + printable(text)]
-    if console.is_terminal:
-        lines = textwrap.wrap(lines[0], EVENT_WIDTH, subsequent_indent=" " * len(begin), break_on_hyphens=False)
+def tell_wrapped(text: str, console: Console = out, style: str = "", indent: int = 2) -> None:
+    """Print a text in lines of at most :data:`EVENT_WIDTH` characters. Further lines are indented, and nothing is cut.
+
+    A word that is longer than a line, such as a path, stays whole.
+    """
+    lines = textwrap.wrap(
+        printable(text), EVENT_WIDTH, subsequent_indent=" " * indent, break_long_words=False, break_on_hyphens=False
+    )
     for line in lines:
-        tell(line, console)
+        tell(line, console, style)
+
+
+def warn(text: str, console: Console = err) -> None:
+    """Print a warning, in lines of at most :data:`EVENT_WIDTH` characters."""
+    tell_wrapped(f"Warning: {text}", console, "yellow")
+
+
+def tell_event(now_s: float, heading: str, text: str, console: Console) -> None:
+    """Print an event of a live run after its mission time. A text that is too long goes on in indented lines."""
+    begin = _begin_event(now_s, heading)
+    tell_wrapped(begin + text, console, indent=len(begin))
+
+
+def event_text_width(now_s: float, heading: str) -> int:
+    """Number of characters that the line of an event has left for its text."""
+    return EVENT_WIDTH - len(_begin_event(now_s, heading))
+
+
+def _begin_event(now_s: float, heading: str) -> str:
+    return f"{now_s:6.1f} s  {heading:{HEADING_WIDTH}} "
 
 
 def print_table(table: RenderableType, console: Console = out) -> None:

@@ -14,9 +14,9 @@ from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.review.judging.figures_in_words import tell_figures
 from launcher.run.live.observer import TeamView
-from launcher.run.live.status_facts import list_facts
 from launcher.watch.tak.events import describe_status
 from protocol.messages import MeasuredLink
+from tests.terminal_text import rows_of
 
 CORRIDOR = """
 map = "office"
@@ -66,7 +66,7 @@ def test_terminal_review_and_tak_name_the_router_and_no_position(walk):
     mission, said, metrics = walk
     status = status_at(walk, 10.0)
     assert {one.body.center for _, one in said if one.kind == "estimate"} == {None}
-    assert re.fullmatch(AT_HALL, next(one.text for one in list_facts(status, mission, 10.0) if one.heading == "Person"))
+    assert rows_of(status, mission, 10.0)["Person"] == "Position unknown. Heard best by hall in North corridor."
     assert re.fullmatch(AT_HALL, metrics.maydays[0].where)
     events = map(fromstring, describe_status(status, mission, GeographicAnchor(latitude_deg=0, longitude_deg=0), 0.0))
     labels = {event.get("uid"): event.find("detail/contact").get("callsign") for event in events}

@@ -11,7 +11,7 @@ import typer
 from launcher.commands.device import CertificateFile, KeyFile
 from launcher.commands.options import ScenarioName
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
-from launcher.terminal import busy, out, plainly, tell
+from launcher.terminal import busy, out, plainly, tell, warn
 
 
 def prepare(
@@ -51,7 +51,7 @@ def prepare(
         with busy("Checking ..."):
             preparation = check(file, tell, read)
         for warning in (*preparation.warnings, *warn_of_doors(preparation)):
-            tell(f"Warning: {warning}", style="yellow")
+            warn(warning, out)
         mission = on_network(file, preparation)
         if not network.address:
             check_guessed_address(mission)

@@ -27,7 +27,7 @@ from launcher.simulate.sizing.router_sentences import (
     state_coverage,
 )
 from launcher.simulate.sizing.weak_walk import with_weak_walk
-from launcher.terminal import busy, err, tell
+from launcher.terminal import busy, err, tell, warn
 
 if TYPE_CHECKING:
     from launcher.describe.starter.kinds import OfferedKind
@@ -106,7 +106,7 @@ def write_first_files(named: str, folder: Path, team: WantedTeam, *, walks: bool
     for remark in remarks:
         tell(f"  {remark}")
     for warning in preparation.warnings:
-        tell(f"Warning: {warning}", err, "yellow")
+        warn(warning)
     if team.has_routers:
         from launcher.simulate.sizing.router_picture import draw_routers
 

@@ -48,6 +48,13 @@ def places_in(text: str) -> str:
     return "" if re.match("Last on|In or near|Nothing|Position unknown", places) else places or "anywhere"
 
 
+def first_place_in(text: str) -> str:
+    """The likeliest place of an answer with its chance, which is all that the terminal names; empty without chances."""
+    places = places_in(text.replace("Probably within ", "Within "))
+    is_list = re.match("In |On |Probably |Track lost", places)
+    return "" if is_list else re.split(r", or |\. ", places)[0]
+
+
 def watch(file: Path, duration_s: float | None = None) -> Shown:
     """What each view of a scenario has shown."""
     ready = prepare(file, lambda _: None)
@@ -66,7 +73,7 @@ def watch(file: Path, duration_s: float | None = None) -> Shown:
 
         team.network.attach("observer", hear, operator=True, kinds=HEARD_KINDS)
         for name in labels:
-            shown[f"where {name} is", "terminal"] = []
+            shown[f"where {name} is", "TAK"] = []
         for step in range(1, round(until_s / STEP_S) + 1):
             team.time.run_until(now_s := step * STEP_S)
             status = view.status(now_s)
@@ -84,7 +91,8 @@ def watch(file: Path, duration_s: float | None = None) -> Shown:
                 if person.place.mark is not None:
                     remarks = mark.findtext("detail/remarks")
                     said = panel[person.name if mission.crew else "Person"].splitlines()[-1]
-                    shown[where, "terminal"].append((now_s, places_in(said)))
+                    shown[f"the room of {person.name}", "terminal"].append((now_s, first_place_in(said)))
+                    shown[f"the room of {person.name}", "TAK"].append((now_s, first_place_in(remarks)))
                     shown[where, "TAK"].append((now_s, places_in(remarks)))
         return until_s
 

@@ -24,7 +24,8 @@ def test_all_views_agree_in_a_building_while_the_base_station_dies_and_comes_bac
     assert [text for text, agree in compare(shown) if not agree] == []
     for view in ("terminal", "TAK", "console", "recording"):
         assert {True, False} <= {holds for _, holds in shown["the contact with agent", view]}, view
-    for view in ("terminal", "TAK", "messages", "recording"):
+    assert any(words.startswith("Ground storey, Stair hall") for _, words in shown["the room of agent", "terminal"])
+    for view in ("TAK", "messages", "recording"):
         assert any(words.startswith("Ground storey, Stair hall") for _, words in shown["where agent is", view]), view
 
 
@@ -33,7 +34,8 @@ def test_all_views_name_the_room_of_a_person_with_steps_in_a_team_without_a_kit(
     (file := tmp_path / "walk.toml").write_text(ROUTERS_ALONE)
     shown = watch(file)
     assert [text for text, agree in compare(shown) if not agree] == []
-    for view in ("terminal", "TAK", "messages", "console", "recording"):
+    assert any(words.startswith("North corridor (") for _, words in shown["the room of agent", "terminal"])
+    for view in ("TAK", "messages", "console", "recording"):
         assert any(words.startswith("North corridor (") for _, words in shown["where agent is", view]), view
 
 

@@ -56,7 +56,7 @@ def test_both_sides_act_and_the_gap_closes(run):
         log = (run.files / "logs" / "base.log").read_text()
         return log.rfind("robot3 is present") > log.rfind("lost contact with robot3") > log.find("acting as") > 0
 
-    run.says("First deployment obeyed")
+    run.says("all follow the leader's orders")
     assert run.sightline_here("fault", "trial", "kill", "robot2").exit_code == 0
     wait_for(has_heard_the_far_side_again, "the gap to close")
     run.launcher.send_signal(signal.SIGINT)

@@ -104,7 +104,7 @@ def await_run(folder: Path, launchers: dict[str, subprocess.Popen[bytes]]) -> No
     def has_begun() -> bool:
         for name, launcher in launchers.items():
             assert launcher.poll() is None, output_of(folder, name)
-        return "Processes: " in output_of(folder)
+        return "Ctrl-C stops them" in output_of(folder)
 
     wait_for(has_begun, "the run to begin", PATIENT_S)
 
@@ -162,7 +162,7 @@ def test_a_team_on_four_hosts_in_a_row_gets_over_a_cut(
     program = sys.executable, "-m", "tests.processes.talking_program", mission.team
     start(1, "at_base", *program, mission.entry("base").endpoint, tmp_path / "keys", "launcher")
     person = start(4, "at_person", *program, mission.entry("agent").endpoint, tmp_path / "keys", "ada")
-    wait_for(lambda: "First deployment obeyed" in said() and "4/4 up" in said(), "a deployment")
+    wait_for(lambda: "all follow the leader's orders" in said() and "4/4 up" in said(), "a deployment")
     wait_for(lambda: contact() == (True, "measurements") and heard("at_person", "/capacity/"), "contact")
 
     network.link(2, holds=False)

@@ -207,7 +207,7 @@ def review_as_printed(run: Run, in_contact: float) -> None:
 
 def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest.FixtureRequest) -> None:
     run = start()
-    run.says("First deployment obeyed")  # by all robots, so all know where they are
+    run.says("all follow the leader's orders")  # by all robots, so all know where they are
     Page(run).close()  # the console has begun
     peers = processes_of(run.folder)
     assert set(peers) == {"base", "agent", "robot1", "robot2", "console", RADIO, FORKS}

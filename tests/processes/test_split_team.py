@@ -114,7 +114,7 @@ def test_each_kind_of_split_parts_the_base_station_from_the_far_robot(run: Run) 
         ends = ("base", "robot3"), ("robot3", "base")
         wait_for(lambda: all(hears(run, *pair) is joined for pair in ends), f"the ends to be joined: {joined}")
 
-    run.says("First deployment obeyed")
+    run.says("all follow the leader's orders")
     run.says("robot3 (the escort) is stuck")
     for words, answer in (
         (("radio", "relay"), "robot2 (the relay) has lost its radio."),

@@ -127,8 +127,8 @@ def order_of_key(key: str, robots: Sequence[str]) -> FaultOrder | None:
 
 
 KEYS: Final = (
-    f"Keys: k kills the leader and c cuts it off, for {KEYS_FOR_S:g} s each; p pauses it for {PAUSE_S:g} s; "
-    f"h heals all links; 1 to 9 kills that robot for {KEYS_FOR_S:g} s."
+    f"Keys: k kills the leader and c cuts it off, for {KEYS_FOR_S:g} s each; p pauses it for {PAUSE_S:g} s.",
+    f"      1 to 9 kills that robot for {KEYS_FOR_S:g} s; h heals all links.",
 )
 
 

@@ -22,7 +22,7 @@ from launcher.run.hosts.meeting import LOOK_S, Meeting
 from launcher.run.hosts.places import elsewhere, hosts_of
 from launcher.run.hosts.sounding import Sounding
 from launcher.run.hosts.team_reach import cut_off
-from launcher.terminal import tell
+from launcher.terminal import tell_wrapped, warn
 from planning.environment import Environment
 from protocol.buses.link_faults import LinkTable
 
@@ -86,11 +86,11 @@ def _wait(mission: Mission, meeting: Meeting, sounding: Sounding, console: Conso
             text = f"Waiting, because {': '.join(describe_deaf(mission, unheard))}"
         if text != told:
             told = text
-            tell(text, console)
+            tell_wrapped(text, console)
         if now_s > knocks_s:
             knocks_s = math.inf
             for found in (knock(mission, name) for name in missing if name not in refused):
-                tell(f"{found.what}: {found.text}; {found.remedy}", console)
+                tell_wrapped(f"{found.what}: {found.text}; {found.remedy}", console)
         time.sleep(LOOK_S)
 
 
@@ -109,9 +109,9 @@ class _Reception:
                 continue
             self._greeted.add(guest.report.joined)
             text, odd = describe_guest(self._mission, guest)
-            tell(f"{text}.", self._console)
+            tell_wrapped(f"{text}.", self._console)
             if odd:
-                tell(f"Warning: {name}: {odd}", self._console, "yellow")
+                warn(f"{name}: {odd}", self._console)
         return self._greeted.issuperset(guest.report.joined for guest in guests.values())
 
 

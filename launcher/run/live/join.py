@@ -60,7 +60,7 @@ from launcher.run.hosts.sounding import Sounding
 from launcher.run.hosts.uplink import Uplink
 from launcher.run.live.fork_server import ForkServer
 from launcher.run.live.guest_team import GuestTeam
-from launcher.terminal import busy, tell
+from launcher.terminal import busy, tell_wrapped
 from protocol.buses.zenoh_settings import BusUnavailable
 
 if TYPE_CHECKING:
@@ -128,9 +128,9 @@ def _load_casting(home: Path, mission: Mission, names: Sequence[str], console: C
 
     use_kernels(home)
     _check_plug_ins(home, mission, names)
-    warm_up(lambda text: tell(text, console), MAP_PARTS)
+    warm_up(lambda text: tell_wrapped(text, console), MAP_PARTS)
     parts = parts_of_host(mission, load_floors(home, mission)[0], names)
-    compile_lacking(home, parts, lambda text: tell(text, console))
+    compile_lacking(home, parts, lambda text: tell_wrapped(text, console))
     with busy("Preparing ..."):
         casting = Casting.load(mission, home)
         if parts != MAP_PARTS:  # else no peer here ever plans
@@ -354,4 +354,4 @@ class _Guest:
         """Print a line, unless it is the last one again."""
         if text != self._said:
             self._said = text
-            tell(text, self._console)
+            tell_wrapped(text, self._console)

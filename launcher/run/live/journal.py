@@ -12,7 +12,7 @@ from agents.mission import Mission
 from agents.peer.recording.recorder import RerunRecorder
 from agents.records import Mishap
 from launcher.describe.scenario_file.run_folder import RECORDINGS
-from launcher.terminal import tell, tell_event
+from launcher.terminal import tell_event, tell_wrapped, warn
 from protocol.credentials.holders import LAUNCHER
 
 OBSERVER: Final = LAUNCHER
@@ -42,7 +42,7 @@ class Journal:
 
     def tell(self, text: str) -> None:
         """Print a message that the recording does not need."""
-        tell(text, self._console)
+        tell_wrapped(text, self._console)
 
     def crashed(self, peer: str, text: str) -> None:
         """Note that a process has crashed."""
@@ -61,7 +61,7 @@ class Journal:
                 self._recorder = self._open()
             self._recorder.record(now_s, self._name, mishap)
         except (OSError, RuntimeError) as problem:  # rerun has no exceptions of its own
-            tell(f"Warning: this event could not be recorded: {problem}", self._console, "yellow")
+            warn(f"this event could not be recorded: {problem}", self._console)
 
     def close(self) -> None:
         """Close the file, if there is one."""

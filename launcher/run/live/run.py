@@ -46,7 +46,6 @@ from launcher.run.live.guest_watch import GuestWatch
 from launcher.run.live.journal import OBSERVER, Journal
 from launcher.run.live.lasting_objects import lasting_objects
 from launcher.run.live.observer import HEARD_KINDS, Status, TeamView
-from launcher.run.live.processes import age_s
 from launcher.run.live.puppeteer import Puppeteer
 from launcher.run.live.radio_process import RADIO_LOG, RadioProcess
 from launcher.run.live.real_time_factor import choose_factor, simulator_domain, unfollowed_simulator
@@ -55,7 +54,7 @@ from launcher.run.live.status import shown
 from launcher.run.live.supervisor import PeerProcesses, Supervisor
 from launcher.run.live.true_roles import TrueRoles
 from launcher.run.live.watching import watch_team
-from launcher.terminal import busy, tell, tell_event
+from launcher.terminal import busy, tell, tell_event, tell_wrapped, warn
 from launcher.wording import counted
 from planning.environment.named_rooms import Room
 from protocol.buses.bus import Bus, Refused
@@ -74,8 +73,6 @@ class RunOutcome:
     """What came of a run."""
 
     folder: RunFolder
-    obeyed_after_s: float | None = None
-    """From the command until all robots first followed a deployment."""
     interrupted: bool = False
     failure: str = ""
     """Why the run had to end early; empty if it did not."""
@@ -112,11 +109,11 @@ def run(
     check_real_time(read[0], f"{file}: ")
     check_network_table(file, read[0])
     with busy("Checking ..."), lasting_objects():
-        preparation = prepare(file, lambda text: tell(text, console), read)
+        preparation = prepare(file, lambda text: tell_wrapped(text, console), read)
         import_all()  # before mission time begins
         load(kernel_parts(preparation.mission, preparation.environment))
     for warning in (*preparation.warnings, *warn_of_doors(preparation)):
-        tell(f"Warning: {warning}", console, "yellow")
+        warn(warning, console)
     mission = on_network(file, preparation)
     network = preparation.scenario.network
     here = [entry.name for entry in mission.processes if entry.name not in elsewhere(mission)]
@@ -126,18 +123,19 @@ def run(
     mission = structs.replace(mission, duration_s=duration_s or mission.duration_s, real_time_factor=factor)
     if factor < 1.0 and real_time_factor is None:
         text = f"{counted(len(here), 'peer')} share {cores:g} core{'s' * (cores != 1)}, so mission time passes"
-        tell(f"{text} at {100.0 * factor:.0f} % of real time. For real time, add --real-time-factor 1.", console)
+        tell(f"{text} at {100.0 * factor:.0f} % of real time.", console)
+        tell("For real time, add --real-time-factor 1.", console)
     if (domain := simulator_domain(mission)) is not None:
         tell("Mission time follows the simulator's /clock.", console)
     elif unfollowed := unfollowed_simulator(mission):
-        tell(f"Warning: {unfollowed}", console, "yellow")
+        warn(unfollowed, console)
     faults = _faults(file, preparation, timetable)
     for fault in faults:
         if mission.duration_s is not None and fault.at_s >= mission.duration_s:
             text = f"the run is over at {mission.duration_s:g} s, before {describe(fault)} at {fault.at_s:g} s"
-            tell(f"Warning: {text}", console, "yellow")
+            warn(text, console)
     if scarce := check_room(RUNS if RUNS.is_dir() else Path(), len(here), mission.duration_s):
-        tell(f"Warning: {scarce}", console, "yellow")
+        warn(scarce, console)
     folder = RunFolder.create(name, mission.team)
     meeting, forks = _gather(mission, preparation, folder, console) if network.hosts else (None, None)
     mission = structs.replace(mission, epoch_unix_s=time.time())
@@ -146,15 +144,6 @@ def run(
     if domain is not None:  # before others can find the run
         simulator = ClockProcess(domain, folder.path, Puppeteer(mission, casting.truth, folder.path))
     folder.write(file, mission, preparation.environment, casting.true_floor, casting.scenery, scenario_text)
-    persons = [
-        mission.naming.call(entry.name, article="") for entry in mission.processes if entry.role == "tracked_agent"
-    ]
-    counts = {"robot": len(mission.robots), "router": len(mission.router_traits)}
-    team = ", ".join(("base station", *persons, *(counted(count, what) for what, count in counts.items() if count)))
-    tell(
-        f"Starting {len(here)} process{'es' * (len(here) != 1)} ({team}) for {folder.path}; Ctrl-C stops them.",
-        console,
-    )
     outcome = RunOutcome(folder)
     names = [entry.name for entry in mission.roster]
     bodies = BodyPlaces(folder.path / BODIES, mission.bodies, create=True)
@@ -182,7 +171,8 @@ def run(
     is_modelled = mission.radio.model != "ideal" and not network.hosts
     radio = RadioProcess(casting.truth, mission, folder.path) if is_modelled else None
     _launch(supervisor, stop)
-    tell("Processes: " + ", ".join(f"{peer.name} {peer.pid}" for peer in supervisor.peers.values()), console)
+    tell(f"Started {len(here)} process{'es' * (len(here) != 1)} ({_list_team(mission)}); Ctrl-C stops them.", console)
+    tell(f"Folder     {folder.path}", console)
     peers = supervisor if meeting is None else AllPeers(supervisor, meeting)
     replacements = Replacements(mission, preparation.open_ground, peers, bodies.get)
     roles = TrueRoles(mission, casting)
@@ -197,11 +187,7 @@ def run(
             simulator.stop()
             tell(f"{clock.now_s():.1f} s of the simulator's time passed in {clock.real_s():.1f} s.", console)
         if radio is not None and not radio.stop():
-            tell(
-                f"Warning: the simulated radio stopped, so no link changed: see {folder.path / RADIO_LOG}.",
-                console,
-                "yellow",
-            )
+            warn(f"the simulated radio stopped, so no link changed: see {folder.path / RADIO_LOG}.", console)
         journal.close()
     return outcome
 
@@ -225,6 +211,14 @@ class RunningTeam:
     """With the other hosts, if there are any."""
     simulator: ClockProcess | None
     """Writes mission time, if the team follows a simulator."""
+
+
+def _list_team(mission: Mission) -> str:
+    """The members of a team by their kind: "base station, person, 2 robots, 1 router"."""
+    persons = len(mission.person_traits)
+    followed = mission.naming.noun if persons == 1 else counted(persons, mission.naming.noun)
+    counts = {"robot": len(mission.robots), "router": len(mission.router_traits)}
+    return ", ".join(("base station", followed, *(counted(count, what) for what, count in counts.items() if count)))
 
 
 def _faults(file: Path, preparation: Preparation, timetable: Path | None) -> tuple[LiveFault, ...]:
@@ -291,6 +285,7 @@ async def _accompany(
     mission_time = team.clock.now_s
     inbox: Inbox[None] = Inbox()
     bus: Bus | None = None
+    is_deployed = False
 
     def leader() -> str | None:
         return view.leader(mission_time())
@@ -306,7 +301,7 @@ async def _accompany(
         team.journal.note,
         team.clock.sleep,
     )
-    room = RoomWatch(outcome.folder.path, lambda text: tell(f"Warning: {text}", console, "yellow"))
+    room = RoomWatch(outcome.folder.path, lambda text: warn(text, console))
     guests = None
     if team.meeting is not None:
         guests = GuestWatch(
@@ -324,12 +319,13 @@ async def _accompany(
                 now_s = mission_time()
                 for event in inbox.wait(0.0):
                     if isinstance(event, Refused):
-                        tell(f"Warning: refused a message under {event.key}: {event.why}", console, "yellow")
+                        warn(f"refused a message under {event.key}: {event.why}", console)
                     elif event is not None:
                         view.handle(event, now_s)
                 status = view.status(now_s)
                 show(status, now_s)
-                _note_obedience(status, mission, outcome, console)
+                if not is_deployed and (is_deployed := _do_all_obey(status, mission)):
+                    tell_event(now_s, "Robots", "all follow the leader's orders", console)
                 room.look()
                 _note_step(team)
                 if guests is not None:
@@ -352,7 +348,7 @@ async def _accompany(
             if closing is not None:
                 await closing
             if text := await dismissing:
-                tell(f"Warning: {text}", console, "yellow")
+                warn(text, console)
 
 
 async def _take_orders(
@@ -367,22 +363,21 @@ async def _take_orders(
     def press(key: str) -> None:
         order = order_of_key(key, robots)
         if order is not None and not (answer := carry_out(order)).done:
-            tell(answer.text[:1].upper() + answer.text[1:], console)
+            tell_wrapped(answer.text[:1].upper() + answer.text[1:], console)
 
     try:
         await stack.enter_async_context(listening(folder, carry_out))
     except OSError as problem:
-        tell(f"Warning: `sightline fault` will not reach this run: {problem.strerror}", console, "yellow")
+        warn(f"`sightline fault` will not reach this run: {problem.strerror}", console)
     if console.is_terminal and stack.enter_context(hearing_keys(press)):
-        tell(KEYS, console)
+        for line in KEYS:
+            tell(line, console)
 
 
-def _note_obedience(status: Status, mission: Mission, outcome: RunOutcome, console: Console) -> None:
-    """Print once how long it took until all robots followed a deployment."""
+def _do_all_obey(status: Status, mission: Mission) -> bool:
+    """Whether the team has robots, and all of them follow a deployment."""
     robots = {entry.name for entry in mission.robots}
-    if robots and outcome.obeyed_after_s is None and all(peer.obeying for peer in status.peers if peer.name in robots):
-        outcome.obeyed_after_s = age_s()
-        tell(f"First deployment obeyed {outcome.obeyed_after_s:.1f} s after the command.", console)
+    return bool(robots) and all(peer.obeying for peer in status.peers if peer.name in robots)
 
 
 def _note_step(team: RunningTeam) -> None:

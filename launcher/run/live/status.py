@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import contextlib
+import textwrap
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from typing import Final
 
 from rich.console import Console
@@ -15,15 +17,21 @@ from rich.text import Text
 from agents.mission import Mission
 from launcher.run.live.observer import Status
 from launcher.run.live.status_facts import Fact, list_facts
-from launcher.terminal import EVENT_WIDTH, tell_event
+from launcher.terminal import EVENT_WIDTH, event_text_width, tell_event
 from launcher.wording import printable
 from planning.environment.named_rooms import Room
 
 CALM_S: Final = 2.0
-"""Least time between two lines on the same subject, unless it is urgent."""
+"""Time for which a change has to last before it is told, unless it is urgent."""
 
-MOST_TROUBLES: Final = 4
-"""Greatest number of the panel's rows that need attention, besides the maydays."""
+WAVERING_S: Final = 10.0
+"""Time for which a person has to be back in the room before, until that is told."""
+
+START_S: Final = 10.0
+"""Mission time until which a team may start in silence. What is still missing then is told."""
+
+MOST_ROWS: Final = 4
+"""Greatest number of the panel's rows that need attention, and of its rows on routers. Maydays are not limited."""
 
 
 @contextlib.contextmanager
@@ -43,11 +51,23 @@ def shown(mission: Mission, console: Console, rooms: Sequence[Room] = ()) -> Ite
     yield say
 
 
+@dataclass(slots=True)
+class _Told:
+    """The last line on a subject. Times are mission time."""
+
+    fact: Fact
+    at_s: float
+    held_s: float
+    """When the line was last true, as far as is known."""
+    before: Fact | None
+    """The line before it."""
+
+
 class News:
     """Remembers which facts have been told."""
 
     def __init__(self) -> None:
-        self._told: dict[Hashable, tuple[Fact, float]] = {}
+        self._told: dict[Hashable, _Told] = {}
 
     def forget(self, subjects: Iterable[Hashable]) -> None:
         """Do not tell the end of these troubles, because they go on as a part of another."""
@@ -57,26 +77,50 @@ class News:
     def among(self, facts: Sequence[Fact], now_s: float) -> Iterator[tuple[str, str]]:
         """Heading and text of each fact that is new or has changed, and of each trouble that is over."""
         for fact in facts:
-            before, told_s = self._told.get(fact.subject, (None, now_s))
-            if before is None or (
-                fact.gist != before.gist and (fact.is_urgent or before.is_urgent or now_s >= told_s + CALM_S)
-            ):
-                self._told[fact.subject] = fact, now_s
+            told = self._told.get(fact.subject)
+            if told is not None and (fact.is_quiet or fact.gist == told.fact.gist):
+                told.held_s = now_s
+            elif _is_news(fact, told, now_s):
+                self._told[fact.subject] = _Told(fact, now_s, now_s, None if told is None else told.fact)
                 yield fact.heading, fact.text
+
         present = {fact.subject for fact in facts}
-        for fact, told_s in list(self._told.values()):
-            if fact.is_trouble and fact.subject not in present and now_s >= told_s + CALM_S:
-                del self._told[fact.subject]
-                yield fact.heading, f"no longer reported: {fact.text}"
+        for told in list(self._told.values()):
+            if told.fact.is_trouble and told.fact.subject not in present and now_s >= told.at_s + CALM_S:
+                del self._told[told.fact.subject]
+                yield told.fact.heading, _describe_end(told.fact, now_s)
+
+
+def _describe_end(trouble: Fact, now_s: float) -> str:
+    """The line on a trouble that is over. It quotes as much of the earlier line as fits, and a mayday whole."""
+    text = f"no longer reported: {trouble.text}"
+    if trouble.heading == "MAYDAY":
+        return text
+    return textwrap.shorten(printable(text), event_text_width(now_s, trouble.heading), placeholder=" …")
+
+
+def _is_news(fact: Fact, told: _Told | None, now_s: float) -> bool:
+    """Whether a fact gets a line now. It differs from the last line on its subject, if there is one."""
+    if told is None:
+        return not fact.is_quiet and (not fact.is_usual_at_start or now_s >= START_S)
+    if fact.is_urgent or told.fact.is_urgent:
+        return True
+
+    is_return = fact.can_waver and told.before is not None and fact.gist == told.before.gist
+    return now_s >= told.held_s + (WAVERING_S if is_return else CALM_S)
 
 
 def draw(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] = ()) -> Panel:
     """The team as a panel."""
     facts = list_facts(status, mission, now_s, rooms)
-    hidden = [fact for fact in facts if fact.heading == "Attention"][MOST_TROUBLES:]
+    hidden: list[Fact] = []
+    for limited in ("Routers", "Attention"):
+        hidden += [fact for fact in facts if fact.heading == limited][MOST_ROWS:]
+
     rows = Table.grid(padding=(0, 2))
     above = ""
     rows.add_column(min_width=len("Attention"), no_wrap=True)
+    rows.add_column(overflow="fold")
     for fact in facts:
         if fact not in hidden:
             # As Text, because rich takes brackets in a string for markup, and users' words may have any.
@@ -86,5 +130,6 @@ def draw(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] =
             above = fact.heading
     if hidden:
         rows.add_row("", f"and {len(hidden)} more; `sightline console` shows all")
+
     length = f" of {mission.duration_s:g} s" if mission.duration_s is not None else " s, Ctrl-C ends the run"
     return Panel(rows, title=Text(f"{mission.team} at {now_s:.0f}{length}"), title_align="left", width=EVENT_WIDTH)

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.terminal import tell
+from launcher.terminal import tell_wrapped
 from launcher.watch.console.browser import open_browser
 from launcher.watch.console.door import LOOPBACK, Door, open_door
 from launcher.watch.console.serving import serve_until_told
@@ -68,4 +68,5 @@ def protect(door: Door, keep: Path | None = None) -> tuple[ssl.SSLContext | None
 def tell_fingerprint(fingerprint: str) -> None:
     """Print how to recognise the page's certificate, if it has one."""
     if fingerprint:
-        tell(f"Browsers warn about the page's certificate. Continue if its fingerprint (SHA-256) is {fingerprint}")
+        text = f"Browsers warn about the page's certificate. Continue if its fingerprint (SHA-256) is {fingerprint}"
+        tell_wrapped(text)

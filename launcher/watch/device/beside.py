@@ -12,7 +12,7 @@ from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.hosts.places import address_of, elsewhere
 from launcher.run.hosts.services.scripts import HOTSPOT
-from launcher.terminal import err, tell
+from launcher.terminal import warn
 from launcher.watch.console.door import LOOPBACK, is_own_address
 from launcher.watch.device.phone_door import PhoneDoor
 from launcher.wording import in_prose
@@ -47,11 +47,11 @@ def serve_device(folder: RunFolder, certificate: CertificateBundle | None = None
             name = person.name
             host = _choose_address(mission, person)
             if mission.network_kind == "ad-hoc" and host not in (HOTSPOT, LOOPBACK):
-                tell(f"Warning: {_NO_HOTSPOT}", err, "yellow")
+                warn(_NO_HOTSPOT)
             try:
                 stack.enter_context(page_served(PhoneDoor(folder, mission.team, name, host, number), None, certificate))
             except (ScenarioFault, KeyFault, OSError) as problem:
-                tell(f"Warning: {in_prose(name)} has no page: {problem}; `sightline device` serves it", err, "yellow")
+                warn(f"{in_prose(name)} has no page: {problem}; `sightline device` serves it")
         yield
 
 

@@ -15,7 +15,7 @@ from msgspec import structs
 
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.terminal import err, tell
+from launcher.terminal import tell, warn
 from launcher.watch.console.door import Door, open_door
 from launcher.watch.console.showing import protect, tell_fingerprint
 from launcher.watch.device.qr_codes import print_code
@@ -122,7 +122,7 @@ class PhoneDoor:
                 check_dates(kept, str(file))
                 return names_for(kept, self.host)
             except KeyFault as problem:
-                tell(f"Warning: {problem.fault}, so it is not used; give a new one with --certificate", err, "yellow")
+                warn(f"{problem.fault}, so it is not used; give a new one with --certificate")
         return ()
 
     def _listen(self, port: int | None) -> tuple[Door, socket.socket]:
@@ -138,7 +138,7 @@ class PhoneDoor:
             if port is not None:
                 raise
             door, listener = open_door(self.host)  # it is not noted, so the next run tries the usual port again
-            tell(f"Warning: the page's usual port {usual} is taken, so it has another address", err, "yellow")
+            warn(f"the page's usual port {usual} is taken, so it has another address")
             return door, listener
 
         door = door if known is None else structs.replace(door, secret=known.secret)

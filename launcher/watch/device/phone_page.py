@@ -16,7 +16,7 @@ from agents.peer.phone_inlet import hand_over, inlet_address
 from agents.peer.team_identity import identity_of
 from agents.situation.map_report import describe_building
 from launcher.describe.scenario_file.run_folder import RunFolder
-from launcher.terminal import err, tell
+from launcher.terminal import warn
 from launcher.watch.console.companion import companion
 from launcher.watch.console.door import Door
 from launcher.watch.console.saved_map import read_saved_building
@@ -47,14 +47,10 @@ def page_served(
     """
     log_name = "device" if place.person == AGENT else f"device_{place.person}"
 
-    def warn(status: int) -> None:
+    def warn_of_end(status: int) -> None:
         log = place.folder.path / "logs" / f"{log_name}.log"
         whose = in_prose(place.person)
-        tell(
-            f"Warning: the page server of {whose} ended with status {status}, and starts again: see {log}",
-            err,
-            "yellow",
-        )
+        warn(f"the page server of {whose} ended with status {status}, and starts again: see {log}")
 
     door, listener = place.open(port, certificate)
     with (
@@ -67,7 +63,7 @@ def page_served(
             descriptors=(listener.fileno(),),
             log_name=log_name,
             environment={DOOR: msgspec.json.encode(door).decode()},
-            revived=warn,
+            revived=warn_of_end,
         ),
     ):
         yield

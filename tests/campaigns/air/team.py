@@ -109,7 +109,7 @@ class Team:
         """Begin the run, and return once the team has reported contact."""
         launcher = self._start(0, "run", "team.toml", "--name", "air")
         until_s = time.time() + 240.0
-        while "Processes: " not in (printed := (self.folder / "base.txt").read_text()):
+        while "Ctrl-C stops them" not in (printed := (self.folder / "base.txt").read_text()):
             assert launcher.poll() is None, printed
             assert time.time() < until_s, printed
             time.sleep(0.1)

@@ -39,7 +39,7 @@ def conclude(outcome: Outcome) -> list[str]:
         mistakes.append(f"the person's two texts and their mayday are {states}")
     if sum(one.cause == "router" for one in list_breaks(outcome.truth)) < 2:
         mistakes.append("the router's two failures have not both broken the contact")
-    if "the track begins at their start" not in outcome.base_printed:
+    if "the track begins at their start" not in " ".join(outcome.base_printed.split()):
         mistakes.append("the base station has not said that the track begins late")
     wheres = [call.where for call in outcome.metrics.maydays]
     print(f"The mayday came from {outcome.office}. The team says: {wheres}")

@@ -36,7 +36,8 @@ def test_a_break_and_the_status_name_the_room(given: str) -> None:
     assert any(text.endswith(f" s, in {name}") for text in page.texts)
     peers = tuple(PeerStatus(entry.name, True, "holding", (1.0, 1.0), True) for entry in mission.processes)
     assert f" in {name}:" in " ".join(line[INDENT:] for line in lay_out(tell_verdict({1: metrics})))
-    assert name in " ".join(panel_of(Status(peers, (1.0, 1.0), None, None, None, None), mission, 1.0, floor.rooms))
+    panel = " ".join(panel_of(Status(peers, (1.0, 1.0), None, None, None, None), mission, 1.0, floor.rooms))
+    assert name in panel or (len(name) > 20 and name[:15] + "…" in panel), "a long name is cut to fit the line"
 
 
 def test_a_picture_takes_no_name_for_a_formula(tmp_path: Path) -> None:

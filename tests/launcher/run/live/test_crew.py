@@ -29,7 +29,7 @@ def status() -> Status:
 def test_the_panel_has_each_person_and_the_batteries(status: Status) -> None:
     rows = rows_of(status, CREW, 20.0)
     assert rows["Contact"].startswith("NO CONTACT since 13.0 s")
-    assert rows["anna"].endswith("Within 0.5 m of (6.0, 6.0). Last range 0.1 s ago.")
+    assert rows["anna"].endswith("Within 0.5 m of (6.0, 6.0).")
     assert rows["ben"].startswith("NO CONTACT since 13.0 s") and "(given up)\nWithin 3.0 m of (8.5, 3.5)" in rows["ben"]
     assert "outside" in rows.values() and rows["Batteries"] == status.relief.text
 

@@ -270,7 +270,7 @@ def test_the_panel_has_contact_the_route_the_person_and_the_team(view: TeamView,
     assert rows_of(view.status(0.1), mission, 0.1)["Team"] == "3/4 up, no leader", "they will elect one of them"
 
 
-def test_a_pipe_gets_each_alarm_and_its_end_once_in_a_whole_line_and_the_panel_stays_small(view, mission) -> None:
+def test_a_pipe_gets_each_alarm_and_its_end_once_and_the_panel_stays_small(view, mission) -> None:
     with shown(mission, Console(file=(pipe := io.StringIO()))) as show:
         for step in range(20):
             now_s = 0.5 * step
@@ -281,9 +281,9 @@ def test_a_pipe_gets_each_alarm_and_its_end_once_in_a_whole_line_and_the_panel_s
             if step == 5:
                 panel = panel_of(view.status(now_s), mission, now_s, width=80)
     lines = pipe.getvalue().splitlines()
-    assert len(lines) == 4 + 9 + 9 and all(line.isprintable() for line in lines)
-    assert all(line.split().count("long") == 20 for line in lines[4:])
-    assert lines[-1].startswith("   5.0 s  Attention  no longer reported: [/b]")
+    assert len(lines) == 2 * 9 + 9 and all(line.isprintable() and len(line) <= 100 for line in lines)
+    assert " ".join(lines[: 2 * 9]).split().count("long") == 20 * 9, "one clause is wrapped, and not cut"
+    assert lines[-1].startswith("   5.0 s  Attention  no longer reported: [/b]") and lines[-1].endswith("long …")
     assert panel[-1].startswith("and 5 more") and "".join(panel).count("help") == 4 and "".join(panel).isprintable()
 
 
@@ -296,7 +296,7 @@ def test_a_pipe_tells_of_a_dead_relay_once_and_does_not_call_its_effects_over(vi
             report = AlarmReport(epoch=1, alarms=(dead, *effects) if step else (split,))
             view.handle(said("base", report, sequence=step), step)
             show(view.status(step), step)
-    assert [line.split("Attention  ")[1] for line in pipe.getvalue().splitlines()[4:]] == ["split", "dead"]
+    assert [line.split("Attention  ")[1] for line in pipe.getvalue().splitlines()] == ["split", "dead"]
 
 
 @pytest.mark.parametrize("dies", [True, False])

@@ -225,7 +225,7 @@ def test_the_users_certificate_names_the_address_and_is_kept_until_it_expires(
         read_certificate(*expired)
     (tmp_path / ".device" / "127.0.0.1.own.pem").write_bytes(b"".join(file.read_bytes() for file in expired))
     assert address_in_a_new_run(tmp_path).startswith("http://127.0.0.1:")
-    assert "give a new one with --certificate" in capsys.readouterr().err
+    assert "give a new one with --certificate" in " ".join(capsys.readouterr().err.split())
 
 
 @pytest.mark.long

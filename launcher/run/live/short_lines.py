@@ -1,0 +1,118 @@
+"""Short forms of the team's texts, for one line of the terminal. The console shows the long forms. Pure."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from msgspec import structs
+
+from agents.situation.likely_disc import LikelyDisc
+from agents.situation.whereabouts import (
+    A_GUESS,
+    NEAR_M,
+    OLD_S,
+    PersonDisc,
+    describe_disc,
+    describe_likely,
+    tell_where,
+)
+from protocol.messages import LikelyRoom, NearestRadio
+
+NAME_LENGTHS: Final = (math.inf, 20, 12)
+"""Names are cut to the first of these numbers of characters with which a text fits."""
+
+KEPT_END: Final = 4
+"""Number of characters that a cut name keeps of its end, because names often differ only there."""
+
+
+@dataclass(frozen=True, slots=True)
+class ShortLines:
+    """Words facts within a width."""
+
+    width: int
+    """Greatest number of characters of a text."""
+    names: Collection[str] = ()
+    """The names of peers, rooms and storeys. They are cut if a text does not fit otherwise."""
+
+    def fit(self, *texts: str) -> str:
+        """The first of some wordings that fits, if need be with cut names. If none fits, the last wording, whole."""
+        for length in NAME_LENGTHS:
+            for text in texts:
+                if len(short := self._cut_names(text, length)) <= self.width:
+                    return short
+        return texts[-1]
+
+    def fit_clauses(self, text: str) -> str:
+        """As many of a text's clauses as fit. Semicolons part them, and the first may also end at its colon."""
+        clauses = text.split("; ")
+        beginnings = ("; ".join(clauses[:count]) for count in range(len(clauses), 0, -1))
+        return self.fit(*beginnings, clauses[0].partition(": ")[0])
+
+    def describe_route(self, stops: Sequence[str], ending: str = "") -> str:
+        """The stops of a route, and an ending. The relays next to the base station are counted if they do not fit."""
+        routes = [stops, *([stops[0], f"{count} relays", *stops[1 + count :]] for count in range(2, len(stops) - 1))]
+        return self.fit(*(" → ".join(route) + ending for route in routes))
+
+    def describe_mark(self, mark: PersonDisc | LikelyDisc) -> str:
+        """The likeliest room with its chance, and one radius.
+
+        For example: "Lab (80 %). Within 3.2 m of (10.0, 9.0)." The radius of a track is no guarantee, so it reads
+        "Probably within". If no room stands out, the text lists the rooms, or names none if the list is too long.
+        """
+        is_track = isinstance(mark, LikelyDisc)
+        circle = _circle_of(mark)
+        bound = _sentence("probably " * is_track + describe_disc(circle))
+
+        if likeliest_room(mark) is not None:
+            # Without a chance the other rooms are not named, but they still show that the map has named rooms.
+            others = (structs.replace(room, chance=0.0) for room in mark.likely[1:])
+            whole = tell_where(PersonDisc(circle.center, circle.radius_m, likely=(mark.likely[0], *others)))
+            room = whole.rpartition("Within ")[0]
+            texts = [room + bound, room.rstrip()]
+        else:
+            texts = [_sentence(describe_likely(mark) if isinstance(mark, LikelyDisc) else describe_disc(mark))]
+
+        return next((text for text in map(self.fit, texts) if 0 < len(text) <= self.width), bound)
+
+    def describe_lost_track(self, disc: PersonDisc | None) -> str:
+        """The words for a lost track, with the disc in which the person must be, if there is one."""
+        if disc is None:
+            return "Track lost. Ask the person where they are, and give the order locate."
+        return self.fit(*(f"Track lost. {_sentence(describe_disc(one))}" for one in (disc, _circle_of(disc))))
+
+    def describe_nearest(self, nearest: NearestRadio | None) -> str:
+        """The radio that hears a person best, which is all that a team without ranges and steps knows."""
+        if nearest is None:
+            return "Position unknown."
+
+        how = "Heard by" if nearest.signal_dbm is None else "Heard best by"
+        room = f" in {nearest.room}" if nearest.room else ""
+        age = f", {nearest.age_s:.0f} s ago" if nearest.age_s >= OLD_S else ""
+        return self.fit(*(f"Position unknown. {how} {nearest.name}{place}{age}." for place in (room, "")))
+
+    def _cut_names(self, text: str, length: float) -> str:
+        for name in sorted((name for name in self.names if len(name) > length), key=lambda name: (-len(name), name)):
+            text = text.replace(name, f"{name[: int(length) - KEPT_END - 1]}…{name[-KEPT_END:]}")
+        return text
+
+
+def likeliest_room(mark: PersonDisc | LikelyDisc) -> LikelyRoom | None:
+    """The room with the greatest chance; None if that chance is a mere guess, or the estimate is too old for it."""
+    if mark.likely and mark.likely[0].chance >= A_GUESS and mark.walked_m <= NEAR_M:
+        return mark.likely[0]
+    return None
+
+
+def _circle_of(mark: PersonDisc | LikelyDisc) -> PersonDisc:
+    """A mark without rooms and storeys, with its centre in the building's frame."""
+    if isinstance(mark, LikelyDisc):
+        storeys = tuple(filter(None, (mark.storey, *(room.storey for room in mark.likely))))
+        mark = PersonDisc(mark.center, mark.radius_m, storeys=storeys, middle_x_m=mark.middle_x_m)
+    return PersonDisc(mark.in_frame, mark.radius_m)
+
+
+def _sentence(words: str) -> str:
+    return f"{words[:1].upper()}{words[1:]}."
