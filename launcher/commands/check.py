@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from launcher.commands.options import ScenarioOrMap, open_and_tell
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.terminal import busy, err, plainly, tell
+from launcher.terminal import busy, err, plainly, tell, warn
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -33,17 +33,17 @@ def check(scenario: ScenarioOrMap) -> None:
         with busy("Checking ..."):
             preparation = prepare(file, lambda text: tell(text, err), read)
         for warning in preparation.warnings:
-            tell(f"Warning: {warning}", err, "yellow")
+            warn(warning)
         on_network(file, preparation)
         split_rule = describe_split_rule(preparation.mission)
         reach = f"A chain of this team is expected to reach {describe_share(preparation.casting.roadmap)}."
         if warn_of_doors(preparation):
             reach += " That includes what its links reach behind doors that stop the robots."
-        if carried := describe_carried(preparation.casting.roadmap):
-            reach += f" {carried}"
-        if preparation.scenario.map and (why := explain_share(read[0].radio, read[0].robot_count)):
-            reach += f" The reach {why}, so it differs from the coverage that `sightline map` and `place` give."
-        for line in (*describe_reach(preparation), reach, *split_rule, _verdict(file, preparation)):
+        caveat = explain_share(read[0].radio, read[0].robot_count) if preparation.scenario.map else ""
+        carried = describe_carried(preparation.casting.roadmap)
+
+        lines = *describe_reach(preparation), reach, caveat, carried, *split_rule, _verdict(file, preparation)
+        for line in filter(None, lines):
             tell(line)
 
 

@@ -102,9 +102,10 @@ def describe_share(roadmap: Roadmap) -> str:
 
 
 def explain_share(radio: Radio, robots: int) -> str:
-    """How :func:`describe_share` differs from the expected coverage, as a predicate; empty if it does not."""
-    reasons = ["counts only links that have a reserve"] * (radio.links == "radio")
-    return ", and ".join(reasons + ["assumes that the robots have arrived"] * (robots > 0))
+    """A sentence on how :func:`describe_share` differs from the expected coverage; empty if it does not."""
+    reasons = ["counts only links with a reserve"] * (radio.links == "radio")
+    reasons += ["assumes that the robots have arrived"] * (robots > 0)
+    return f"Unlike coverage, reach {', and '.join(reasons)}." if reasons else ""
 
 
 def describe_carried(roadmap: Roadmap) -> str:

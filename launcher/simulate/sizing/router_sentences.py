@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Final
 
 from agents.wording import describe_position
 from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
-from launcher.describe.scenario_file.team_reach import explain_share
 from launcher.simulate.sizing.sentences import percent
 from launcher.wording import counted, text_of
 
@@ -31,14 +30,13 @@ def state_coverage(plan: RouterPlan, floor: Environment) -> str:
 
 
 def explain_team(plan: RouterPlan, scenario: Scenario) -> Iterator[str]:
-    """What the coverage of a scenario's own team leaves out, and why the reach of its chain differs."""
+    """What the coverage of a scenario's own team leaves out."""
     if unjoined := len(scenario.placed_routers) - plan.routers:
         yield f"That leaves out {counted(unjoined, 'router')} without a reliable route to the base station."
     if any(one.position is None for one in scenario.routers.values()):
         yield "Carried routers do not count."
     if plan.robots and plan.coverage > plan.chances.mean():
         yield _discount_robots(plan)
-    yield from _tell_from_reach(plan, scenario)
 
 
 def locate_routers(proposal: RouterProposal, plan: RouterPlan, floor: Environment) -> Iterator[str]:
@@ -59,11 +57,6 @@ def describe_walk(scenario: Scenario, floor: Environment) -> str:
 def _discount_robots(plan: RouterPlan) -> str:
     alone = percent(float(plan.chances.mean()))
     return f"Without robots, it is {alone}. Floor that needs robots counts less, because they may be late."
-
-
-def _tell_from_reach(plan: RouterPlan, scenario: Scenario) -> Iterator[str]:
-    if why := explain_share(scenario.radio, plan.robots):
-        yield f"The reach of a static chain, which `sightline check` gives, differs because it {why}."
 
 
 def explain_proposal(
@@ -87,7 +80,6 @@ def explain_proposal(
             yield _discount_robots(plan)
         if building is not None and not scenario.robots.climbs:
             yield "The robots take no stairs, and are taken to stay on the storey of the base station."
-    yield from _tell_from_reach(plan, scenario)
     wanted = MOST_ROUTERS * (proposal.coverage < aim / 100.0) if asked is None else asked
     if len(proposal.routers) < wanted and has_sites:
         yield "Further routers would add nothing, or find no position by a wall that has a link."

@@ -83,7 +83,9 @@ def test_new_map_and_place_give_one_figure_for_one_team(robots: int) -> None:
     assert coverage_in(run("map rooms.toml")) == figure
     placed = run("place rooms.toml --routers 1")
     assert coverage_in(placed) == figure and ("sensors.wifi = {}" in placed) == (robots == 0)
-    assert "only links that have a reserve" in run("check rooms.toml")
+
+    said = told, placed, run("check rooms.toml")
+    assert [text.count("with a reserve") + text.count("have a reserve") for text in said] == [0, 0, 1]
 
 
 @pytest.mark.long
