@@ -17,7 +17,7 @@ from typer.core import TyperCommand
 from launcher.commands.ending import REPORT, conclude_with_report, print_failures, print_verdict
 from launcher.commands.options import DurationOption, FaultFile, ScenarioOrMap, Verbose, WithConsole, open_and_tell
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
-from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, print_table, tell
+from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, print_table, tell, tell_wrapped
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.run_folder import RunFolder
@@ -244,8 +244,8 @@ def _run(
         from launcher.run.live.real_time_factor import LEAST
 
         check_option("--real-time-factor", factor, LEAST, 1)
-        tell(f"Checking {named if is_bare_map(named) else find_scenario(named)} ...")
-        opened = open_and_tell(named)
+        tell_wrapped(f"Checking {named if is_bare_map(named) else find_scenario(named)} ...")
+        opened = open_and_tell(named, tell_wrapped)
         from launcher.run.live.run import run as run_team
 
     @contextlib.contextmanager

@@ -22,7 +22,7 @@ from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.sizing.router_facts import state_proposal, write_tables
-from launcher.terminal import busy, check_option, err, plainly, print_json, read_point, tell
+from launcher.terminal import busy, check_option, err, plainly, print_json, read_point, tell, warn
 from launcher.wording import text_of
 
 if TYPE_CHECKING:
@@ -81,7 +81,7 @@ def place(
         for caveat in opened.ground.describe_caveats():
             tell(f"{Path(team.map).name}: {caveat}", err)
         if robots and (door := _name_barring_door(opened)):
-            tell(f"Warning: {door}", err, "yellow")
+            warn(door)
         if as_json:
             print_json(proposal, {"picture": str(picture)})
             return

@@ -29,7 +29,7 @@ from launcher.commands.options import (
     open_and_tell,
 )
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, print_table, tell
+from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, print_table, tell, warn
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -156,7 +156,7 @@ def _simulate(
         preparation = prepare(file, lambda text: tell(text, err), opened.read)
     check_virtual(file, preparation.mission)
     for warning in (*preparation.warnings, *warn_of_doors(preparation)):
-        tell(f"Warning: {warning}", err, "yellow")
+        warn(warning)
     mission = preparation.mission
     environment = preparation.environment
     peers = [entry.name for entry in mission.processes]

@@ -30,7 +30,7 @@ from launcher.commands.options import (
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.describe.starter.radios import RADIOS, RadioName
-from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, read_point, tell
+from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, read_point, tell, warn
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -108,7 +108,7 @@ def size(
         team = search.opened.scenario
         mission = make_mission(team, (team.base.position,) * team.robot_count, None, {}, None)
         if team.map and not as_lines and (door := name_barring_door(opened.ground, mission)):
-            tell(f"Warning: {door}", err, "yellow")
+            warn(door)
         space = search.reach.floor.space
 
         def print_line(answer: SizeAnswer) -> None:

@@ -279,18 +279,17 @@ def test_simulate_ends_with_a_verdict_and_writes_the_page_of_its_first_mission(
     missions = json.loads(sightline(*words, "--json").stdout)["missions"]
     held = [100.0 * mission["since_first_deployment"]["chain_connected"] for mission in missions]
     assert lines[0].startswith(f"Contact    {sum(held) / len(held):.1f} % of the time")
-    assert len(lines) <= 10 and f"Report     {page}" in lines
+    assert len(lines) <= 20 and f"Report     {page}" in lines
     assert "simulated for 3.0 s with seed 3." in page.read_text() and f"{held[0]:.1f} %" in page.read_text()
 
 
-def test_a_verdict_stays_short_however_much_fails(scenario: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_verdict_stays_short_and_no_failure_is_cut(scenario: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     collisions = [Overlap(peers=("robot1", "robot2"), episodes=number, seconds=0.4) for number in range(1, 21)]
     monkeypatch.setattr("launcher.review.judging.report.find_overlaps", lambda *_: iter(collisions))
     result = sightline("simulate", str(scenario), "--duration", "1")
     assert result.exit_code == 1
-    assert len(result.stdout.strip().splitlines()) <= 10 and len(result.stderr.strip().splitlines()) <= 5
-    assert "Failures   20" in result.stdout and "and 18 more failures" in result.stderr
-    assert sightline("simulate", str(scenario), "--duration", "1", "--verbose").stderr.count("overlapped") == 20
+    assert len(result.stdout.strip().splitlines()) <= 20
+    assert "Failures   20" in result.stdout and result.stderr.count("overlapped") == 20
 
 
 @pytest.mark.parametrize(("options", "shown"), [([], True), (["--console"], True), (["--no-console"], False)])

@@ -39,17 +39,12 @@ def true_position(trace: MissionTrace, call: MaydayCall) -> Point | None:
 
 
 def _summary(trace: MissionTrace, environment: Environment, metrics: Metrics) -> Iterator[MissionEvent]:
-    """The longest break and the last mayday, at both ends of the list. Brief breaks would scroll them out of view."""
-    lines = []
-    if breaks := list_breaks(metrics):
-        longest = max(breaks, key=lambda one: one.shown.lasted_s)
-        lines.append(f"The longest break: {word_break(longest, trace.naming).headline}.")
+    """The last mayday, at both ends of the list. Other events would scroll it out of view."""
     if metrics.maydays:
         call = metrics.maydays[-1]
         believed = f"The team believed: {call.where_later or call.where}"
-        lines.append(f"Mayday at {call.at_s:.1f} s. {_tell_true_place(trace, environment, call) or believed}")
-    if lines:
-        yield from (MissionEvent(at_s, "summary", "warning", "\n".join(lines)) for at_s in (0.0, trace.duration_s))
+        text = f"Mayday at {call.at_s:.1f} s. {_tell_true_place(trace, environment, call) or believed}"
+        yield from (MissionEvent(at_s, "summary", "warning", text) for at_s in (0.0, trace.duration_s))
 
 
 def _faults(trace: MissionTrace) -> Iterator[MissionEvent]:

@@ -168,8 +168,8 @@ def _lost_peers(trace: MissionTrace) -> Iterator[Setback]:
         last_s = float(trail.times_s[-1]) if len(trail.times_s) else None
         radio = [(at_s, one.over) for at_s, one in mishaps if one.kind == "radio" and one.who[0] == name]
         charges = [(at_s, one.charge) for at_s, peer, one in trace.charges if peer == name]
+        is_injected = find_silencing(injected, name, trace.duration_s) is not None
         if last_s is None:
-            is_injected = find_silencing(injected, name, trace.duration_s) is not None
             yield Setback(kind="peer_lost", who=name, text=f"{name} has recorded nothing", is_injected=is_injected)
             continue
         if last_s < trace.duration_s - GONE_S:
@@ -187,7 +187,6 @@ def _lost_peers(trace: MissionTrace) -> Iterator[Setback]:
             continue
 
         text = f"{what} at {at_s:.1f} s, and did not come back"
-        is_injected = find_silencing(injected, name, at_s) is not None
         yield Setback(kind="peer_lost", who=name, at_s=at_s, text=text, is_injected=is_injected)
 
 

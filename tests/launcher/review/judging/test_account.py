@@ -13,8 +13,6 @@ from agents.peer.recording.recorder_legend import list_entries
 from agents.records import Advised, MaydaySent, Mishap, Told
 from agents.situation.advice.advice_words import INTERRUPTED
 from launcher.review.judging.account import record_account
-from launcher.review.judging.break_words import word_break
-from launcher.review.judging.contact_breaks import Break
 from launcher.review.judging.report import measure
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
@@ -72,8 +70,7 @@ def test_a_dead_relay_is_an_event_with_its_cause_and_who_mended_it(tmp_path):
     assert back[0] == pytest.approx(5.9, abs=0.11) and back[1] == "Break 1 ended: robot2 moved."
     assert again[1].startswith(f"Break 2 at {last.at_s:.1f} s")
     assert not events(file, "setback"), "a peer that was killed on purpose is no incident"
-    longest = f"The longest break: {word_break(Break(true=(first,))).headline}."
-    assert events(file, "summary") == [(0.0, longest), (10.0, longest)]
+    assert not events(file, "summary"), "each break is listed once"
     assert events(file, "fault")[0] == (3.1, "Fault: robot1 is killed.")
 
     changes_s, states = zip(*texts(file, "/contact/person"), strict=True)

@@ -119,7 +119,13 @@ def test_the_page_leads_with_the_measured_contact_and_shows_the_break_on_the_gra
     run = review(*a_walk(is_real=is_real))
     source = RunPage("walk", run, complete=True).write()
     page = WholePage(source)
-    assert re.findall("<dd>(.*?)</dd>", source) == ["80.0 %", *["78.0 %"] * (not is_real), "2.0 s", "1"]
+    assert re.findall("<dd>(.*?)</dd>", source) == [
+        "80.0 %",
+        *["78.0 %"] * (not is_real),
+        "2.0 s",
+        "1",
+        *["3.5 m"] * (not is_real),
+    ]
     assert re.findall(r'class="margin (\w+)"', source) == ["ample", "weak", "failing", "ample"]
     assert source.count('class="cross"') == source.count("<article") == 1 and {*page.links} == {"break1"} <= {*page.ids}
     assert "on the route for 8 s; median -60 dBm, weakest -78 dBm" in page.texts

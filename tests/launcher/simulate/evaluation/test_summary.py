@@ -119,7 +119,7 @@ def test_the_page_is_whole_loads_nothing_and_takes_names_for_text() -> None:
     assert WholePage(page).links == []
     worst = min((one for one in found if one.policy == "foresight"), key=lambda one: one.chain)
     assert f"<h3>{100 * worst.chain:.0f} %" in page
-    assert "the person went out of sight of robot1; robot1 was 1.5 m from" in page
+    assert "the person went out of sight of robot1. In truth, robot1 was 1.5 m from" in page
     ours = [one.chain for one in found if (one.policy, one.team) == ("foresight", "k")]
     assert f"<b>{100 * np.mean(ours):.1f}</b> ({100 * min(ours):.0f})" in page
 
