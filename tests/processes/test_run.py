@@ -221,7 +221,12 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
         shown = subprocess.Popen(state, stdout=output, stderr=subprocess.STDOUT)
     request.addfinalizer(shown.wait)
     request.addfinalizer(shown.kill)
-    subscribe_as_printed(run, "README.md", "True ['base', ")
+    with (run.folder / "chain.txt").open("wb") as output:
+        program = [sys.executable, "-c", read_programs("README.md")[0]]
+        subscriber = subprocess.Popen(program, cwd=run.folder, stdout=output)
+    request.addfinalizer(subscriber.wait)
+    request.addfinalizer(subscriber.kill)
+    wait_for(lambda: "True ['base', " in (run.folder / "chain.txt").read_text(), "the README's program to print")
     subscribe_as_printed(run, "docs/guides/program.md", "person within ")
     refused = run.sightline("goal", "8.5,5")
     assert refused.returncode == 2
@@ -285,6 +290,7 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
 
     with closing(Page(run)) as page:
         page.hear("mission")
+        assert subscriber.poll() is None, "the README's program outlasts the loss of the leader"
         run.launcher.send_signal(signal.SIGINT)
         while (ended := page.hear("ended")["text"]) != "The mission is over.":
             assert ended == "No peer of the team is reachable."
@@ -292,7 +298,9 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     assert TERMINATE_S <= 2.0, "all are gone 3 s after Ctrl-C: this long for an orderly end, then SIGKILL"
     assert run.launcher.wait(PATIENCE_S) == 130, run.output
     verdict = run.output.rpartition("\n\n")[2]
-    assert len(verdict.splitlines()) <= 10 and "Report     runs/trial/report.html" in verdict
+    assert len(verdict.splitlines()) <= 20 and max(map(len, verdict.splitlines())) <= 100
+    assert subscriber.wait(PATIENCE_S) == 0, "the README's program ends with the mission"
+    assert "Report     runs/trial/report.html" in verdict
     assert f"Leader     {leader} was lost at " in verdict
     assert "Traceback" not in run.output
     for file in ("run.rrd", "mission.json", "scenario.toml", "map.json", "versions.json", "metrics.json"):
