@@ -152,7 +152,7 @@ def describe_tracks(missions: Sequence[TrackFigures], *, is_brief: bool = False)
         parts += metres((one.radius_median_m for one in missions), "median radius {}")
         parts += percent((one.within_radius for one in missions), "which held the person {} of the time")
     if any(one.lost for one in missions):
-        parts += percent((one.lost for one in missions), "lost {} of the time")
+        parts += percent((one.lost for one in missions), "track lost {} of the time")
     last = missions[0].last if len(missions) == 1 else None
     return ", ".join(parts) + ("" if last is None else f"; {_describe_last(last)}")
 

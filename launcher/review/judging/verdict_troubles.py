@@ -22,8 +22,8 @@ MOST_NOTED: Final = 2
 
 _REMEDIES: Final[Mapping[SetbackKind, str]] = {
     "peer_lost": "check its power and its radio, and read its log",
-    "stall": "put a router or a robot near that place; --verbose says what the robots waited for",
-    "sent_back": "put a router near that place, or add a robot",
+    "stall": "put a router where the advice said to wait; --verbose says what the robots waited for",
+    "sent_back": "put a router where the advice said to go back, or add a robot",
     "person_stuck": "clear the passages; `sightline check` names the doors that are too narrow",
     "robot_gave_up": "free that robot, and check its scanner and its link to the leader",
     "outside_set": "raise the scenario's bounds on the errors of ranges and on the walking speed",

@@ -79,7 +79,7 @@ def test_the_verdict_names_the_last_room(scene):
     assert metrics.estimate is None
     assert "which held the person 75 %" in dict(tell_figures(metrics))["track by steps"]
     text = dict(tell_verdict({0: metrics}))["Located"]
-    assert text.endswith("lost 25 % of the time; last named Hall (80 %), rightly")
+    assert text.endswith("track lost 25 % of the time; last named Hall (80 %), rightly")
 
 
 @pytest.mark.parametrize(
@@ -104,7 +104,7 @@ def test_a_real_person_has_the_figures_that_need_no_truth(scene):
     found = measure_tracks(replace(trace, persons={"agent": replace(trace.persons["agent"], is_known=False)}), floor)
     assert (found.right_room, found.error_p95_m, found.within_radius, found.last.is_right) == (None,) * 4
     assert describe_tracks([found], is_brief=True) == (
-        "by steps to a median radius of 2.0 m, lost 25 % of the time; last named Hall (80 %)"
+        "by steps to a median radius of 2.0 m, track lost 25 % of the time; last named Hall (80 %)"
     )
 
 
