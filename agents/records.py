@@ -449,6 +449,8 @@ class Mishap(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
     """``relay`` or ``escort`` if a fault begins that has found its robot by this role."""
     is_planned: bool = False
     """Whether a fault begins that the scenario's timetable has ordered."""
+    lost_share: float = 0.0
+    """The share of the messages that the fault drops or corrupts at random."""
 
 
 AnyRecord: TypeAlias = (

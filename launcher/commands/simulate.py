@@ -29,7 +29,18 @@ from launcher.commands.options import (
     open_and_tell,
 )
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, print_table, tell, warn
+from launcher.terminal import (
+    LONGEST_S,
+    busy,
+    check_option,
+    err,
+    plainly,
+    print_json,
+    print_table,
+    tell,
+    tell_wrapped,
+    warn,
+)
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -153,7 +164,7 @@ def _simulate(
 
     file = opened.file
     with busy("Checking ..."):
-        preparation = prepare(file, lambda text: tell(text, err), opened.read)
+        preparation = prepare(file, lambda text: tell_wrapped(text, err), opened.read)
     check_virtual(file, preparation.mission)
     for warning in (*preparation.warnings, *warn_of_doors(preparation)):
         warn(warning)

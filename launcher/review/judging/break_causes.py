@@ -28,7 +28,7 @@ CAUSE_CLAUSES: Final[Mapping[Cause, str]] = {
     "pose_missing": "{agent} reported no pose",
     "robot_stuck": "{who} was stuck",
     "robot_called_away": "{who} was called away",
-    "obstacle": "an obstacle blocked a good link",
+    "obstacle": "something seems to have blocked the link",
     "advice_ignored": "{agent} ignored the advice to stop",
     "robots_behind": "{who} came too late",
     "out_of_reach": "{agent} went beyond the team's reach",

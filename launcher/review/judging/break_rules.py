@@ -305,12 +305,13 @@ def _at(seen: BreakEvidence, peer: str) -> str:
 
 
 def _add_router(seen: BreakEvidence) -> str:
-    places = []
-    for end in seen.ends or [seen.trace.first_person]:
-        position = seen.position(end)
-        coordinates = "" if position is None else f" {tell_position(position, seen.trace.space, unit='')}"
-        places.append(seen.trace.naming.call(end) + coordinates)
-    return f"put a router {'between' if seen.ends else 'near'} {' and '.join(places)}"
+    """The remedy of a router at the break. The break itself says where the person was."""
+    ends = []
+    for end in seen.ends:
+        position = None if end == seen.trace.first_person else seen.position(end)
+        coordinates = "" if position is None else f" at {tell_position(position, seen.trace.space)}"
+        ends.append(seen.trace.naming.call(end) + coordinates)
+    return "put a router there" + f", between {' and '.join(ends)}" * bool(ends)
 
 
 def _add_radio(seen: BreakEvidence) -> str:

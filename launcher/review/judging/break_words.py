@@ -35,6 +35,8 @@ _INJECTIONS: Final = {
     "radio": "killed the radio of {}",
     "stuck": "blocked the wheels of {}",
     "slow": "slowed {}",
+    "loss": "dropped messages",
+    "corrupt": "corrupted messages",
 }
 
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from msgspec import structs
+
 from agents.team.probes import COUNTS_S
 from launcher.review.judging.chain_breaks import ChainBreak
 from launcher.review.judging.measured_breaks import MeasuredBreak
@@ -44,10 +46,13 @@ def list_breaks(metrics: Metrics) -> list[Break]:
         overlaps_s = [_overlap_s(true_break, other) for other in measured]
         if (most_s := max(overlaps_s, default=0.0)) > 0.0:
             covered[overlaps_s.index(most_s)].append(true_break)
-        else:
-            missed.append(true_break)
+        elif metrics.measured is None or true_break.at_s >= (metrics.contact_began_s or 0.0):
+            missed.append(true_break)  # before the team has measured any contact, it can miss no break
 
-    breaks = [Break(one, tuple(own), _basis(metrics, one.agent)) for one, own in zip(measured, covered, strict=True)]
+    breaks = []
+    for one, own in zip(measured, covered, strict=True):
+        fault = one.fault or (own[0].fault if own else None)  # the team may have blamed another link
+        breaks.append(Break(structs.replace(one, fault=fault), tuple(own), _basis(metrics, one.agent)))
     breaks += (Break(None, (one,), _basis(metrics, one.agent)) for one in missed)
     return sorted(breaks, key=lambda one: one.shown.at_s)
 

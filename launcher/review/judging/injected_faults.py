@@ -11,6 +11,7 @@ from typing import Final
 
 import msgspec
 
+from agents.peer.recording.recorder_file import FLUSH_PERIOD_S
 from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import NamedEdge
 
@@ -19,6 +20,9 @@ SILENCING: Final = ("kill", "pause", "radio")
 
 HAMPERING: Final = ("stuck", "slow")
 """The kinds of fault that keep a robot from getting to its goal."""
+
+HEAVY_SHARE: Final = 0.5
+"""Least share of lost messages for which a fault is taken for the cause of a break. A chain outlasts lighter losses."""
 
 _NOT_INJECTED: Final = ("crash", "driver", "order")
 
@@ -39,6 +43,8 @@ class InjectedFault(msgspec.Struct, frozen=True, kw_only=True):
     cut: tuple[NamedEdge, ...] = ()
     """The links over which it lets nothing pass."""
     text: str
+    lost_share: float = 0.0
+    """The share of the messages that it drops or corrupts on the links of ``who``, or on all links if that is empty."""
     is_planned: bool = False
     """Whether the scenario's timetable ordered it. False also if the recording does not tell."""
 
@@ -66,6 +72,7 @@ def list_injected_faults(trace: MissionTrace) -> tuple[InjectedFault, ...]:
             who=mishap.who,
             cut=mishap.cut,
             text=mishap.text,
+            lost_share=mishap.lost_share,
             is_planned=mishap.is_planned,
         )
         faults.append(fault)
@@ -91,11 +98,14 @@ def find_breaking_fault(
     """
     needed = {blamed, *(end for link in links for end in link)}
     time_s = at_s + 1.0 / trace.control_hz  # a true break is dated to the middle of a control period
+    unrecorded_s = FLUSH_PERIOD_S if trace.is_live else 0.0  # a process that is killed loses its last records
 
     for fault in reversed(list_injected_faults(trace)):
         silences = fault.kind in SILENCING and fault.who[0] in needed
         hampers = fault.kind in HAMPERING and fault.who[0] == blamed
         cuts = any((a, b) in fault.cut or (b, a) in fault.cut for a, b in links)
-        if fault.lasts_at(time_s) and (silences or hampers or cuts):
+        drops = fault.lost_share >= HEAVY_SHARE and (not fault.who or not needed.isdisjoint(fault.who))
+        is_in_time = fault.lasts_at(time_s) or (fault.kind == "kill" and fault.lasts_at(time_s + unrecorded_s))
+        if is_in_time and (silences or hampers or cuts or drops):
             return fault
     return None

@@ -74,7 +74,7 @@ def _explain(trace: MissionTrace, held: ChainReport, from_s: float, until_s: flo
     seen = replace(seen, link=next(_list_broken(seen, held), None))
     diagnosis = diagnose(seen)
 
-    links = [*pairwise(held.route), *filter(None, [seen.link])]
+    links = [*_list_carrying(held), *filter(None, [seen.link])]
     return MeasuredBreak(
         at_s=from_s,
         lasted_s=seen.lasted_s,
@@ -103,9 +103,14 @@ def _locate(
     )
 
 
+def _list_carrying(held: ChainReport) -> list[NamedEdge]:
+    """The links that carried the contact by a report. An old report has no route."""
+    return [*pairwise(held.route)] or [link.ends for link in held.links if link.holds]
+
+
 def _list_broken(seen: BreakEvidence, held: ChainReport) -> Iterator[NamedEdge]:
     """The links that had carried the contact, and then failed: first by their ends' records, then by the reports."""
-    carried = [*pairwise(held.route)] or [one.ends for one in held.links if one.holds]
+    carried = _list_carrying(held)
     from_s = seen.at_s
     until_s = seen.at_s + min(NOTICES_S, seen.lasted_s)
     for link in carried:

@@ -146,7 +146,7 @@ def describe_tracks(missions: Sequence[TrackFigures], *, is_brief: bool = False)
     parts += percent((one.right_storey for one in missions), "right storey {}")
     parts += metres((one.error_median_m for one in missions), "median error {}")
     if is_brief and not parts:
-        parts += metres((one.radius_median_m for one in missions), "by steps to a median radius of {}")
+        parts += metres((one.radius_median_m for one in missions), "by steps, to within {} in the median")
     elif not is_brief:
         parts += metres((one.error_p95_m for one in missions), "95 % within {}")
         parts += metres((one.radius_median_m for one in missions), "median radius {}")

@@ -255,7 +255,7 @@ def _unranged(trace: MissionTrace, name: str) -> Iterator[Setback]:
         text = f"the base station knew no {lacked} for {lasted_s:.0f} s, from {at_s:.1f} s on"
         if router := _find_serving_router(trace, name, at_s, at_s + lasted_s):
             has_track = any(one.track for _, one in trace.told_estimates if one.agent == name)
-            remedy = "measures none, so the track rested on their steps" if has_track else _NEEDS_ROBOT
+            remedy = "measures none, so their steps alone located them" if has_track else _NEEDS_ROBOT
             text += f": their link was to {router}, which {remedy}"
         yield Setback(kind="no_range", who=name, at_s=at_s, text=text)
 

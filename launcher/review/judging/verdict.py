@@ -43,22 +43,23 @@ def tell_verdict(missions: MeasuredMissions, most_lines: int | None = MOST_LINES
     urgent = [*tell_maydays(missions), *failures * has_failed, *tell_incidents(missions)]
     contact = [*tell_contact(missions)]
     person = [*tell_progress(missions), *tell_located(missions)]
-    faults = [*failures * (not has_failed), *tell_injected_faults(missions, is_whole=is_whole)]
+    no_failures = [] if has_failed else failures
     breaks = [*tell_breaks(missions, is_whole=is_whole)]
 
-    troubles = [*tell_errors(missions), *tell_drivers(missions), *tell_notes(missions), *tell_leader(missions)]
+    troubles = [*tell_injected_faults(missions, is_whole=is_whole), *tell_errors(missions)]
+    troubles += [*tell_drivers(missions), *tell_notes(missions), *tell_leader(missions)]
     crew = [*tell_crew(missions)]
     figures = [*tell_estimator(missions), *tell_batteries(missions)]
     if most_lines is None:
         figures += tell_further_figures(missions)
     else:
-        room = most_lines - len(lay_out([*contact, *person, *faults, *breaks]))
+        room = most_lines - len(lay_out([*contact, *person, *no_failures, *breaks]))
         troubles, room = _take(troubles, room)
         room -= len(lay_out(urgent))  # an urgent entry displaces figures, but no trouble
         crew, room = _take(crew, room)
         figures, room = _take(figures, room)
 
-    return [*urgent, *contact, *crew, *person, *figures, *faults, *troubles, *breaks]
+    return [*urgent, *contact, *crew, *person, *figures, *no_failures, *troubles, *breaks]
 
 
 def _take(entries: list[Entry], room: int) -> tuple[list[Entry], int]:

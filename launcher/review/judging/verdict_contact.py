@@ -16,7 +16,6 @@ from launcher.review.judging.measured_missions import (
     counted_shares,
     first_of,
     naming_of,
-    with_seed,
 )
 from launcher.review.judging.report_crew import PersonFigures, count_breaks
 from launcher.review.judging.verdict_layout import TEXT_WIDTH, first_clauses, lay_out
@@ -88,8 +87,8 @@ def _tell_start(missions: MeasuredMissions) -> str:
     """When contact began. The time before that counts as no break."""
     began_s = [metrics.contact_began_s for metrics in missions.values() if metrics.contact_began_s is not None]
     if never := len(missions) - len(began_s):
-        return "it never began" + f" in {never} of them" * (len(missions) > 1)
-    return f"it began {'by' if len(missions) > 1 else 'at'} {max(began_s):.1f} s"
+        return "no contact at all" + f" in {never} of them" * (len(missions) > 1)
+    return f"first contact {'by' if len(missions) > 1 else 'at'} {max(began_s):.1f} s"
 
 
 def tell_crew(missions: MeasuredMissions) -> Iterator[Entry]:
@@ -127,27 +126,28 @@ def tell_breaks(missions: MeasuredMissions, *, is_whole: bool = False) -> Iterat
     told = breaks
     if len(breaks) > MOST_BREAKS and not (is_whole and len(missions) == 1):
         told = sorted(breaks, key=lambda one: -one.lasted_s)[:MOST_BREAKS]
-    yield "Breaks", _count(breaks) + f"; the longest {len(told)}:" * (len(told) < len(breaks))
+    each = ", counted for each person" * (len(first_of(missions).persons) > 1)
+    yield "Breaks", _count(breaks, each) + f"; the longest {len(told)}:" * (len(told) < len(breaks))
 
     for seed, number, contact_break in told:
         words = word_break(contact_break, naming_of(missions))
-        heading = f"Break {number}"
-        headline = with_seed(missions, seed) + words.headline
+        heading = f"Break {number}" if len(missions) == 1 else f"Seed {seed}"
         if is_whole:
-            yield from ((heading, headline), ("  remedy", words.remedy), ("  details", " ".join(words.details)))
+            yield from ((heading, words.headline), ("  remedy", words.remedy), ("  details", " ".join(words.details)))
         else:
-            yield from _in_two_lines(heading, headline, words)
+            yield from _in_two_lines(heading, words)
 
 
-def _count(breaks: Sequence[_NumberedBreak]) -> str:
-    text = f"{len(breaks)}, {sum(one.lasted_s for one in breaks):.1f} s in total"
+def _count(breaks: Sequence[_NumberedBreak], how: str) -> str:
+    text = f"{len(breaks)}, {sum(one.lasted_s for one in breaks):.1f} s in total{how}"
     if missed := sum(one.contact_break.is_missed for one in breaks):
         text += f"; the team did not measure {'it' if len(breaks) == 1 else f'{missed} of them'}"
     return text
 
 
-def _in_two_lines(heading: str, headline: str, words: BreakWords) -> list[Entry]:
+def _in_two_lines(heading: str, words: BreakWords) -> list[Entry]:
     """The remedy has a line of its own, or else what a long headline leaves of its second line."""
+    headline = words.headline
     if len(headline) <= TEXT_WIDTH:
         return [(heading, headline), ("  remedy", first_clauses(words.remedy))]
 

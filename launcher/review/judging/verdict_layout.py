@@ -19,7 +19,7 @@ INDENT: Final = 11
 TEXT_WIDTH: Final = WIDTH - INDENT
 
 _UNIT: Final = re.compile(r"(?<=[\d)]) (?=(?:%|s|m|dB)(?!\w))")
-_CLAUSE_END: Final = re.compile(r"; |, or ")
+_CLAUSE_END: Final = re.compile(r"; |, or |, between ")
 _GLUE: Final = "\0"
 
 

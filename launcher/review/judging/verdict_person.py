@@ -24,29 +24,27 @@ def tell_progress(missions: MeasuredMissions) -> Iterator[Entry]:
     """How far the person got, and what the advice has cost them; the mean of the missions, and the sum of a crew."""
     every = missions.values()
     naming = naming_of(missions)
-    who = f"the {naming.noun}s" if len(first_of(missions).persons) > 1 else naming.the
     duration_s = fmean(metrics.duration_s for metrics in every)
     held_s = fmean(sum(own.held_s for own in metrics.holding.values()) for metrics in every)
     at_limit_s = fmean(sum(own.at_limit_s for own in metrics.holding.values()) for metrics in every)
     distance_m = _mean(metrics.agent_distance_m for metrics in every)
     pace = _mean(metrics.waiting.pace for metrics in every if metrics.waiting)
 
+    is_real = distance_m is None or bool(first_of(missions).real_robot_agents)
+    noun = "robot" if not naming.has_persons else naming.noun
+    who = f"the {'' if is_real else 'simulated '}{noun}{'s' * (len(first_of(missions).persons) > 1)}"
     if distance_m is None:
         clauses = [f"the distance that {who} {naming.walked} in {duration_s:.0f} s is unknown"]
     else:
         clauses = [f"{who} {naming.walked} {distance_m:.0f} m in {duration_s:.0f} s"]
 
-    is_real = distance_m is None or bool(first_of(missions).real_robot_agents)
     if pace is not None:
-        clauses[0] += f", at {100.0 * pace:.0f} % of the free pace"
+        clauses[0] += f", at {100.0 * pace:.0f} % of full pace"
     if held_s < NOTABLE_S:
         clauses += ["no advice to wait"] * any(metrics.holding for metrics in every)
-    elif pace is not None:
-        clauses.append(f"held by advice for {held_s:.0f} s")
-    elif is_real:
-        clauses.append(f"advised to wait for {held_s:.0f} s")
     else:
-        clauses.append(f"ignored {held_s:.0f} s of advice to wait")
+        is_unheeded = pace is None and not is_real
+        clauses.append(f"advised to wait for {held_s:.0f} s" + " (heeds = false)" * is_unheeded)
 
     if at_limit_s >= NOTABLE_S:
         clauses.append(f"the team was at the limit of its reach for {at_limit_s:.0f} s")

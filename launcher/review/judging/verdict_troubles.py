@@ -45,7 +45,7 @@ def tell_failures(missions: MeasuredMissions) -> Iterator[Entry]:
     if failures := sum(len(metrics.failures) for metrics in every):
         yield "Failures", str(failures)
     else:
-        yield "Failures", "none" + ", but see the incidents above" * any(metrics.incidents for metrics in every)
+        yield "Failures", "none: no collision, broken safety rule or exception was recorded"
 
 
 def tell_incidents(missions: MeasuredMissions) -> Iterator[Entry]:

@@ -229,7 +229,19 @@ class Chaos:
     def _tell(self, fault: Fault, text: str, *, over: bool = False, role: str = "", is_planned: bool = False) -> None:
         who = tuple(_touched(fault, self._names))
         cut = cut_pairs(fault, self._names)
-        self._note(Mishap(kind=fault.kind, who=who, over=over, text=text, cut=cut, role=role, is_planned=is_planned))
+        lost_share = fault.share if isinstance(fault, Loss) else 0.0
+        self._note(
+            Mishap(
+                kind=fault.kind,
+                who=who,
+                over=over,
+                text=text,
+                cut=cut,
+                role=role,
+                is_planned=is_planned,
+                lost_share=lost_share,
+            )
+        )
 
     def _write_pace(self, who: str) -> None:
         paces = [pace_of(fault) for fault in self._hampered if fault.who == who]

@@ -11,9 +11,9 @@ from msgspec import structs
 
 from agents.situation.likely_disc import LikelyDisc
 from agents.situation.whereabouts import (
-    A_GUESS,
-    NEAR_M,
+    LEAST_STATED_CHANCE,
     OLD_S,
+    SAME_ROOM_M,
     PersonDisc,
     describe_disc,
     describe_likely,
@@ -101,7 +101,7 @@ class ShortLines:
 
 def likeliest_room(mark: PersonDisc | LikelyDisc) -> LikelyRoom | None:
     """The room with the greatest chance; None if that chance is a mere guess, or the estimate is too old for it."""
-    if mark.likely and mark.likely[0].chance >= A_GUESS and mark.walked_m <= NEAR_M:
+    if mark.likely and mark.likely[0].chance >= LEAST_STATED_CHANCE and mark.walked_m <= SAME_ROOM_M:
         return mark.likely[0]
     return None
 

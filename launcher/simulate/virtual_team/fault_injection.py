@@ -214,8 +214,19 @@ class FaultInjection:
     def _tell(self, fault: Fault, *, over: bool, role: str = "", is_planned: bool = False) -> None:
         text = f"over: {describe(fault)}" if over else describe(fault, role)
         cut = cut_pairs(fault, self._peers)
-        who = _whom(fault)
-        self._note(Mishap(kind=fault.kind, who=who, text=text, over=over, cut=cut, role=role, is_planned=is_planned))
+        lost_share = fault.share if isinstance(fault, Loss | Corrupt) else 0.0
+        self._note(
+            Mishap(
+                kind=fault.kind,
+                who=_whom(fault),
+                text=text,
+                over=over,
+                cut=cut,
+                role=role,
+                is_planned=is_planned,
+                lost_share=lost_share,
+            )
+        )
 
 
 def _worsen(wrong: LinkFaults, fault: Fault) -> LinkFaults:

@@ -73,7 +73,7 @@ def test_a_break_has_its_link_its_margin_and_the_task_of_that_moment():
             "The link's last measured margin was 5 dB, 1.0 s before the break. "
             "robot1 was resting 6 m from the person (task from leash: keeps its own link). "
             'The advice had been "go on" for 3.0 s (margin). '
-            "Remedy: put a router between robot1 (1.0, 1.0) and the person (7.0, 1.0), or add a robot."
+            "Remedy: put a router there, between robot1 at (1.0, 1.0) m and the person, or add a robot."
         )
     ]
     assert "margin was 5 dB" in dict(tell_verdict({1: metrics}, None))["  details"]
@@ -96,7 +96,7 @@ def test_a_break_has_its_link_its_margin_and_the_task_of_that_moment():
         ({"source": "posts", "signal_dbm": -71.0, "delivery": 0.5}, "out_of_reach", "add a robot"),
         ({"source": "posts", "signal_dbm": -70.0, "walks_m_s": 0.0}, "obstacle", "keep the doors there open"),
         ({"source": "posts", "activity": "driving", "goal": (5.0, 1.0)}, "robots_behind", "walk more slowly"),
-        ({"source": "posts", "signal_dbm": None}, "unknown", "robot1 (1.0, 1.0) and the person (7.0, 1.0)"),
+        ({"source": "posts", "signal_dbm": None}, "unknown", "robot1 at (1.0, 1.0) m and the person"),
     ],
 )
 def test_the_cause_and_the_remedy_fit_the_evidence(run, cause, remedy):
@@ -110,7 +110,7 @@ def test_nobody_is_told_to_walk_more_slowly_for_a_robot_that_is_two_minutes_away
     trace = real_run(source="posts", activity="driving", goal=(31.0, 1.0), advice=advice)
     (found,) = find_measured_breaks(replace(trace, trails=tuple(replace(one, speed_m_s=0.25) for one in trace.trails)))
     assert found.diagnosis.evidence == "At its top speed, robot1 needed at least 120 s more to arrive."
-    assert found.diagnosis.remedy.endswith("the person (7.0, 1.0), or use faster robots")
+    assert found.diagnosis.remedy.endswith("and the person, or use faster robots")
 
 
 @pytest.mark.parametrize(("alarm_s", "cause"), [(9.0, "out_of_reach"), (0.0, "unknown")])

@@ -44,7 +44,7 @@ def test_all_views_agree(said, began_s, radio):
         mission, [*walks(base=BASE, agent=(3.0, 1.0)), *((at_s, "base", Told(body=one)) for at_s, one in reports)]
     )
     events = list_events(run.trace, run.environment, run.metrics)
-    assert dict(tell_verdict({1: run.metrics}))["Contact"].endswith(f"it began at {began_s} s")
+    assert dict(tell_verdict({1: run.metrics}))["Contact"].endswith(f"first contact at {began_s} s")
     assert dict(tell_figures(run.metrics))["contact began"] == f"at {began_s} s"
     assert [one.at_s for one in events if "began" in one.text] == pytest.approx([began_s])
     assert RunPage("walk", run, complete=True).write().count(f"at {began_s} s") == 1 + bool(radio)

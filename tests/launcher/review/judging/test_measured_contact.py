@@ -97,8 +97,8 @@ def test_a_team_that_never_had_contact():
 
 def test_a_simulation_has_the_verdict_of_a_real_walk_with_the_truth_beside_it():
     real, simulated = (dict(tell_verdict({1: review(*a_walk(is_real=one)).metrics}, None)) for one in (True, False))
-    assert real["Contact"] == "80.0 % of the time, measured by probes; it began at 0.0 s"
-    assert simulated["Contact"] == "80.0 % of the time, measured by probes; in truth 78.0 %; it began at 0.0 s"
+    assert real["Contact"] == "80.0 % of the time, measured by probes; first contact at 0.0 s"
+    assert simulated["Contact"] == "80.0 % of the time, measured by probes; in truth 78.0 %; first contact at 0.0 s"
     assert real["Breaks"] == simulated["Breaks"] == "1, 2.0 s in total"
     assert real["Break 1"].startswith("4.0 s, for 2.0 s, near (4.5, 1.0) m: ")
     assert "within 2.0 m of (4.5, 1.0) m" in real["  details"]

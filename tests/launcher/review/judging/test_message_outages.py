@@ -50,7 +50,10 @@ def test_a_deaf_base_station_qualifies_the_share_of_contact():
             "messages failed for 5.0 s although the simulated links allowed contact, from 10.0 s on: "
             "the base station did not hear the person",
         ),
-        ("Contact", "100.0 % of the time by the simulated links, but messages failed for 5.0 s; it began at 0.0 s"),
+        (
+            "Contact",
+            "100.0 % of the time by the simulated links, but messages failed for 5.0 s; first contact at 0.0 s",
+        ),
     ]
     several = dict(tell_verdict({0: metrics, 1: judge(team(), 40.0)}))
     assert "but messages failed in 1 mission" in several["Contact"]

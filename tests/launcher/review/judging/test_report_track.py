@@ -104,7 +104,7 @@ def test_a_real_person_has_the_figures_that_need_no_truth(scene):
     found = measure_tracks(replace(trace, persons={"agent": replace(trace.persons["agent"], is_known=False)}), floor)
     assert (found.right_room, found.error_p95_m, found.within_radius, found.last.is_right) == (None,) * 4
     assert describe_tracks([found], is_brief=True) == (
-        "by steps to a median radius of 2.0 m, track lost 25 % of the time; last named Hall (80 %)"
+        "by steps, to within 2.0 m in the median, track lost 25 % of the time; last named Hall (80 %)"
     )
 
 

@@ -30,7 +30,7 @@ def setbacks(records, **settings):
 
 def test_a_mission_that_goes_well_has_none():
     verdict = tell_verdict({1: judge([*team(robot1=20.0), *tracks("robot1", (1.0, 1.0), 25.0, 40.0)], 40.0)})
-    assert verdict[0][0] == "Contact" and ("Failures", "none") in verdict
+    assert verdict[0][0] == "Contact" and dict(verdict)["Failures"].startswith("none")
 
 
 def test_lost_contact_comes_before_the_dead_robot_and_is_no_failure():

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import numpy as np
 import pytest
 from msgspec import structs
@@ -17,6 +19,8 @@ from launcher.review.trace.maydays import MaydayCall
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment.named_rooms import Room
 from tests.agents.conftest import make_mission
+from tests.launcher.review.judging.test_break_diagnosis import real_run
+from tests.launcher.review.judging.test_measured_contact import a_walk, review
 from tests.launcher.review.judging.test_report import CORNER, decide, judge, tracks
 
 BEHIND_THE_CORNER = [*tracks("base", (2.0, 9.0)), *tracks("agent", (9.0, 2.0)), decide(0.5, 1, ())]
@@ -32,10 +36,10 @@ def test_the_worst_comes_first_and_then_contact_since_the_person_was_found() -> 
         ("INCIDENT", "contact with the person broke at 8.0 s, and did not come back in the last 2.0 s"),
         ("INCIDENT", "robot2 has recorded nothing"),
         ("  remedy", "check its power and its radio, and read its log"),
-        ("Contact", "75.0 % of the time since the person was found; it began at 2.0 s"),
-        ("Progress", "the person walked 0 m in 10 s"),
+        ("Contact", "75.0 % of the time since the person was found; first contact at 2.0 s"),
+        ("Progress", "the simulated person walked 0 m in 10 s"),
         ("Located", "by the position that the person reported"),
-        ("Failures", "none, but see the incidents above"),
+        ("Failures", "none: no collision, broken safety rule or exception was recorded"),
         ("Breaks", "1, 2.0 s in total"),
         ("Break 1", "8.0 s, for 2.0 s, at (9.0, 2.0) m: robot1 was down"),
         ("  remedy", "check the power and the radio of robot1"),
@@ -46,11 +50,11 @@ def test_a_mission_that_never_finds_the_person_lowers_the_mean_and_is_named() ->
     entries = tell_verdict({1: judge(BEHIND_THE_CORNER), 2: relayed(2.0, 8.0), 3: relayed(2.0, 6.0)})
     verdict = dict(entries)
     assert verdict["Contact"] == (
-        "41.7 % of the time since the person was found (mean of 3 missions); it never began in 1 of them"
+        "41.7 % of the time since the person was found (mean of 3 missions); no contact at all in 1 of them"
     )
     assert verdict["Worst"] == "0.0 % with seed 1"
     assert verdict["Breaks"] == "2, 6.0 s in total"
-    assert ("Break 1", "with seed 3, 6.0 s, for 4.0 s, at (9.0, 2.0) m: robot1 was down") in entries
+    assert ("Seed 3", "6.0 s, for 4.0 s, at (9.0, 2.0) m: robot1 was down") in entries
 
 
 def test_a_chain_that_was_never_made_is_not_called_unbroken() -> None:
@@ -116,7 +120,7 @@ def test_a_verdict_with_much_to_say_fits_twenty_lines_of_a_hundred_characters(ro
     lines = lay_out(tell_verdict(dict.fromkeys(range(seeds), structs.replace(metrics, driver_troubles=troubles))))
 
     assert len(lines) == 20 and max(map(len, lines)) <= 100
-    begins = [row for row, line in enumerate(lines) if line.startswith("Break ")]
+    begins = [row for row, line in enumerate(lines) if line.startswith(("Break ", "Seed "))]
     assert begins == [14, 16, 18]
 
 
@@ -153,6 +157,37 @@ def test_a_fault_on_purpose_is_the_cause_of_its_break_and_no_incident(kind: str,
     assert ("power" in str(entries)) == ("INCIDENT" in dict(entries)) == is_accident
     assert ("Fault" in dict(entries)) != is_accident
     assert [one.kind for one in metrics.setbacks] == ["peer_lost"], "programs find it in `--json` as before"
+
+
+def test_a_live_kill_is_the_cause_although_the_process_has_lost_its_last_records() -> None:
+    killed = Mishap(kind="kill", who=("robot1",), text="robot1 is killed")
+    records = [*BEHIND_THE_CORNER, *tracks("robot1", (1.0, 1.0), 0.0, 3.5), (4.0, "launcher", killed)]
+    trace = MissionTrace.of(records, make_mission(), 10.0)
+    assert [
+        bool(measure(replace(trace, is_live=is_live), CORNER).chain_breaks[0].fault) for is_live in (True, False)
+    ] == [
+        True,
+        False,
+    ]
+
+
+@pytest.mark.parametrize(
+    ("share", "who", "is_blamed"), [(0.95, (), True), (0.1, (), False), (0.95, ("robot2",), False)]
+)
+def test_a_heavy_loss_on_the_route_is_the_cause_of_a_measured_break(share, who, is_blamed) -> None:
+    mission, records = a_walk(is_real=True)
+    loss = Mishap(kind="loss", who=who, text="lost", is_planned=True, lost_share=share)
+    verdict = dict(tell_verdict({1: review(mission, [*records, (3.2, "launcher", loss)]).metrics}))
+    assert verdict["Break 1"].endswith("the scenario dropped messages") == is_blamed
+
+
+def test_a_break_on_the_stairs_keeps_to_two_lines() -> None:
+    metrics = measure(real_run(), CORNER)
+    (found,) = metrics.measured.breaks
+    found = structs.replace(found, position=(118.0, 28.6), storey="stairs from basement to ground")
+    measured = structs.replace(metrics.measured, breaks=(found,))
+    *_, first, second = lay_out(tell_verdict({1: structs.replace(metrics, measured=measured)}))
+    assert first.startswith("Break 1") and second.endswith("Remedy: put a router there")
 
 
 def test_a_fault_that_is_over_or_elsewhere_is_not_blamed() -> None:

@@ -20,7 +20,7 @@ import { hatching } from "./palette.js";
 const BEHIND_TRACK = 0.45;
 
 /** A room with a lesser chance is not named, as in the team's sentences. */
-const A_GUESS = 0.2;
+const LEAST_STATED_CHANCE = 0.2;
 
 /** @type {Sign} */
 export const REGION = {
@@ -176,7 +176,7 @@ function describePlace(person, isCrew) {
 
 /** Such as "probably in Laboratory, within 2.1 m". @param {Track} track @param {boolean} isShort */
 function describeTrack({ likely: [first], radius_m, age_s }, isShort) {
-  const isNamed = first?.name && first.chance >= A_GUESS;
+  const isNamed = first?.name && first.chance >= LEAST_STATED_CHANCE;
   const near = age_s < FRESH_S ? "in" : "near";
   const room = !isNamed ? "" : first.is_flight ? "on the stairs" : `${near} ${shortened(first.name, 24)}`;
   return `probably ${[room, isShort && room ? "" : `within ${within(radius_m)}`].filter(Boolean).join(", ")}`;
