@@ -18,8 +18,7 @@ from tests.figures.making import MEASUREMENTS, RATIOS, WRITTEN, make_tables
 from tests.figures.table import Size
 from tests.figures.trees import ONE_THREAD
 from tests.places import ROOT, SHARED
-from tests.yardstick.kept import RESULTS
-from tests.yardstick.tables import WRITTEN_SEEDS, write_headline
+from tests.yardstick.tables import WRITTEN_SEEDS
 
 
 def main() -> int:
@@ -44,8 +43,6 @@ def main() -> int:
     failed = make_tables(
         {name: MEASUREMENTS[name] for name in names}, Size(options.scale), None if options.print else ROOT
     )
-    if "thesis" in names and not options.print:
-        write_headline(ROOT, RESULTS)
     yardstick = [sys.executable, "-m", "tests.yardstick", f"--seeds={WRITTEN_SEEDS}"]
     yardstick += ["--fetched"] * (SHARED / "maps").is_dir() + ["--write"] * (not options.print)
     if "yardstick" in asked and subprocess.run(yardstick, cwd=ROOT, check=False).returncode:

@@ -13,7 +13,7 @@ from tests.places import ROOT
 MEASUREMENTS_PAGE = "docs/reference/measurements.md"
 
 THESIS_PAGE = "docs/guides/thesis.md"
-"""It has the table of the thesis' maps, which the README repeats."""
+"""It has the table of the thesis' maps."""
 
 
 def blocks(text: str) -> dict[str, str]:

@@ -8,8 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from statistics import mean
 
-from launcher.wording import counted
-from tests.figures.page import MEASUREMENTS_PAGE, THESIS_PAGE, blocks, write_block
+from tests.figures.page import MEASUREMENTS_PAGE, blocks, write_block
 from tests.figures.table import Table
 from tests.yardstick.kept import DEATH_S, Result, read_results
 from tests.yardstick.rows import DRIVEN_ROWS, HEADLINE_ROWS, NO_STEPS, PLAIN_ROWS, ROWS, STEP_ROWS, by_row, is_fetched
@@ -58,16 +57,15 @@ ADVICE = {
     "goals given up": column("goals_given_up", sum, "d"),
     "longest stall, s": column("longest_stall_s", max, ".0f"),
     "changes of advice in the worst minute": column("most_changes", max, "d"),
+    "further goals given up at a limit, without a step": column("goals_at_limit", sum, "d"),
 }
-ADVICE_IN_FULL = ADVICE | {"further goals given up at a limit, without a step": column("goals_at_limit", sum, "d")}
+PACE = {"pace, % of walking freely": column("pace", form=".0%")}
 HEADLINE = {
-    "walks": _count_walks,
     "time in contact, %": column("contact", form=".1%"),
-    "with dropped radios instead of robots, %": column("breadcrumbs", form=".1%"),
-    **ADVICE,
+    "longest break, s": column("longest_break_s", max, ".0f"),
+    **PACE,
     "right room, % of the time": column("right_room", form=".0%"),
-    "person's progress towards goals, m/min": column("progress_m_min", form=".0f"),
-    "contact lost when a relay fails, s": column("lost_s", form=".0f"),
+    "contact with dropped radios instead, %": column("breadcrumbs", form=".1%"),
 }
 CONTACT = {
     "simulated walks": _count_walks,
@@ -81,6 +79,7 @@ CONTACT = {
 }
 PERSON = {
     "person's progress towards goals, m/min": column("progress_m_min"),
+    **PACE,
     "longest hold-up by a robot, s": column("hold_up_s", max),
     "right room, % of the time": column("right_room", form=".1%"),
     "median position error, m": column("error_median_m", form=".2f"),
@@ -93,6 +92,7 @@ DRIVEN = {
     "longest loss of contact, s": column("longest_break_s", max),
     "with the base station alone, %": column("no_relays", form=".1%"),
     "progress towards goals, m/min": column("progress_m_min", form=".0f"),
+    **PACE,
 }
 DEATHS = {
     "walks with failures of a relay": _count_walks,
@@ -111,6 +111,7 @@ LOCATED = {
     "track lost, %": column("lost", form=".1%"),
     "time in contact, %": column("contact", form=".1%"),
     "progress, m/min": column("progress_m_min", form=".0f"),
+    **PACE,
     "processor time of a walk, s": column("simulation_s", form=".0f"),
 }
 
@@ -128,24 +129,63 @@ def list_failures(results: Results) -> list[str]:
 
 
 def show_headline(root: Path, folder: Path) -> str:
-    """The README's table: its rows on our floors, and the thesis' maps, as the pages below ``root`` show them."""
-    kept = of_rows(read_results(folder, find_commit(root)), HEADLINE_ROWS)
+    """The README's table of the headline rows, and its sentences on all rows, of the commit that the manual names."""
+    kept = read_results(folder, find_commit(root))
     results = _pick(kept, lambda name: not is_fetched(name) and NO_STEPS not in name)
-    failed = sum(bool(one.all_failures) for one in results.values())
-    failures = [f"{failed} of the {len(results)} walks; the full tables say why."] if failed else []
-    thesis = blocks((root / THESIS_PAGE).read_text(encoding="utf-8")).get("thesis", "")
-    return _tabulate(HEADLINE, results, _list_thesis_rows(thesis), notes=_note_refusals(results), failures=failures)
+    shown = of_rows(results, HEADLINE_ROWS)
+    failed = sum(bool(one.all_failures) for one in shown.values())
+    failures = [f"{failed} of the {len(shown)} walks; the full tables say why."] if failed else []
+    table = _tabulate(HEADLINE, shown, notes=_note_refusals(shown), failures=failures)
+
+    walks = " or ".join(dict.fromkeys(map(_count_walks, _by_line(shown).values())))
+    rows = list(_by_line(results).values())
+    lead = f"Each row has {walks}. Over all {len(rows)} measured rows, some with slower robots and narrower doors:"
+    sentences = filter(None, (_tell_advice(rows), _tell_deaths(rows), _tell_dropped_radios(rows)))
+    return "\n".join((table, "", lead, "", *(f"- {text}" for text in sentences)))
 
 
-def _list_thesis_rows(table: str) -> list[tuple[str, ...]]:
-    """The README's rows for the manual's table of the thesis' maps, whose last column is the time in contact."""
-    walks = re.search(r"Missions on each map: (\d+)", table)
-    return [
-        (f"{counted(int(robots), 'robot')} on the thesis' map {name}, line-of-sight links",)
-        + (walks[1] if walks else "–", contact)
-        + ("–",) * (len(HEADLINE) - 2)
-        for name, robots, contact in re.findall(r"^\| (`\w+`) \| \d+ \| (\d+) \|.* (\S+) \|$", table, re.MULTILINE)
-    ]
+def _span(rows: Sequence[Results], field: str) -> str:
+    """The least and the greatest mean of a share among some rows, in per cent."""
+    cells = sorted({int(column(field, form=".0%")(row)) for row in rows})
+    return f"{cells[0]} to {cells[-1]} %" if len(cells) > 1 else f"{cells[0]} %"
+
+
+def _tell_advice(rows: Sequence[Results]) -> str:
+    heeding = [row for row in rows if any(one.held is not None and one.pace is not None for one in row.values())]
+    if not heeding:
+        return ""
+    return (
+        f"**Advice costs pace:** where it is followed, it holds the person or robot for {_span(heeding, 'held')} of "
+        f"the time, and leaves {_span(heeding, 'pace')} of the pace."
+    )
+
+
+def _tell_deaths(rows: Sequence[Results]) -> str:
+    """What a dead relay costs with each kind of link. Only walks by radio have a figure for the base station alone."""
+    walks = [one for row in rows for one in row.values() if one.deaths]
+    if not walks:
+        return ""
+
+    kinds = {
+        "with radio links": [one.lost_s for one in walks if one.no_relays is not None],
+        "with line-of-sight links": [one.lost_s for one in walks if one.no_relays is None],
+    }
+    costs = " and ".join(f"{mean(lost_s):.0f} s {kind}" for kind, lost_s in kinds.items() if lost_s)
+    deaths = [death for one in walks for death in one.deaths]
+    unhealed = sum(not death.is_healed for death in deaths)
+    healing = f"all {len(deaths)} failures healed within {DEATH_S:.0f} s"
+    if unhealed:
+        healing = f"{unhealed} of {len(deaths)} failures had not healed after {DEATH_S:.0f} s, and count until then"
+    return f"**A dead relay costs contact:** on average {costs}; {healing}."
+
+
+def _tell_dropped_radios(rows: Sequence[Results]) -> str:
+    compared = [[one for one in row.values() if one.breadcrumbs is not None] for row in rows]
+    leads = [mean(one.breadcrumbs - one.contact for one in walks) for walks in compared if walks]
+    if not leads:
+        return ""
+    wins = sum(lead > 0.0 for lead in leads)
+    return f"**Dropped radios keep more contact than the team in {wins} of the {len(leads)} rows** with radio links."
 
 
 def write_headline(root: Path, folder: Path) -> None:
@@ -162,16 +202,16 @@ def show_in_full(results: Results) -> str:
     tables = []
     if plain := of_rows(results, PLAIN_ROWS):
         tables.append(_tabulate(CONTACT, plain, notes=_note_refusals(plain), failures=list_failures(plain)))
-        tables.append(_tabulate(ADVICE_IN_FULL, plain))
+        tables.append(_tabulate(ADVICE, plain))
         tables.append(_tabulate(PERSON, plain))
     if with_deaths := {name: one for name, one in plain.items() if one.deaths}:
         tables.append(_tabulate(DEATHS, with_deaths))
     if located := of_rows(results, STEP_ROWS):
         tables.append(_tabulate(LOCATED, located, notes=_note_refusals(located), failures=list_failures(located)))
-        tables.append(_tabulate(ADVICE_IN_FULL, located))
+        tables.append(_tabulate(ADVICE, located))
     if driven := of_rows(results, DRIVEN_ROWS):
         tables.append(_tabulate(DRIVEN, driven, notes=_note_refusals(driven), failures=list_failures(driven)))
-        tables.append(_tabulate(ADVICE_IN_FULL, driven))
+        tables.append(_tabulate(ADVICE, driven))
     return "\n\n".join(tables)
 
 
@@ -187,11 +227,9 @@ def write_manual(root: Path, results: Results, commit: str) -> None:
         write_block(root / MEASUREMENTS_PAGE, block, f"\n{show_in_full(own)}\n\n{origin}, on {machines}.\n")
 
 
-def _tabulate(
-    columns: Mapping[str, Column], results: Results, more: Sequence[Sequence[str]] = (), **below: list[str]
-) -> str:
+def _tabulate(columns: Mapping[str, Column], results: Results, **below: list[str]) -> str:
     rows = [(title, *(cell(tours) for cell in columns.values())) for title, tours in _by_line(results).items()]
-    return Table(("team and conditions", *columns), [*rows, *more], **below).markdown()
+    return Table(("team and conditions", *columns), rows, **below).markdown()
 
 
 def _by_line(results: Results) -> dict[str, Results]:

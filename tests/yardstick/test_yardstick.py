@@ -9,6 +9,7 @@ from statistics import mean
 import numpy as np
 import pytest
 import shapely
+from msgspec import structs
 from PIL import Image
 
 from agents.records import Advised, Aimed, Obeyed, Track
@@ -24,8 +25,6 @@ from planning.paths.geodesic import GeodesicMap
 from protocol.messages import RobotTask
 from tests.figures.furnishing import walled
 from tests.figures.page import MEASUREMENTS_PAGE, THESIS_PAGE, blocks
-from tests.figures.table import Table
-from tests.figures.thesis import TITLES as THESIS_TITLES
 from tests.launcher.review.judging.test_holding import advised, judge_mission
 from tests.places import ROOT
 from tests.yardstick import __main__ as command
@@ -243,7 +242,7 @@ def run(tmp_path, monkeypatch):
 
 @pytest.fixture
 def read_documents(tmp_path):
-    for name in (*DOCUMENTS, THESIS_PAGE):
+    for name in DOCUMENTS:
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text("".join(f"<!-- figures: {one} -->\n<!-- end -->\n" for one in BLOCKS))
     return lambda: [(tmp_path / name).read_text() for name in DOCUMENTS]
@@ -259,7 +258,8 @@ def test_an_interrupted_run_goes_on_and_its_tables_are_written_from_what_is_kept
     assert run("abc", [result()] * (len(WRITTEN) - len(list_tours())), "--seeds", "1") == 0
     assert run("def", [], "--stored", "abc", "--write") == 0
     manual, readme = read_documents()
-    assert re.search(r"sight links \| 4 × 240 s \| 70.0 \|[ –|]*\| 60 \| 3 \|", readme)
+    assert re.search(r"sight links \| 70.0 \|", readme)
+    assert "on average 3 s with line-of-sight links" in readme
     assert "refuses the team in 1 of the 4 walks of row 3" in readme
     assert "refuses the team in 1 of the 4 walks of row 8" in manual
     assert manual.count("at commit abc") == len(BLOCKS)
@@ -277,8 +277,23 @@ def test_walks_on_other_floors_or_without_steps_have_their_own_lines_and_stay_ou
         assert blocks(manual)["steps"].count(line) == len(STEP_ROWS)
     assert f"{ROWS['jackals'].title} | 4 × 240 s | 90.0 |" in manual
     assert f"{ROWS['jackals'].title}; other people's floors | 2 × 240 s | 50.0 |" in manual
-    assert readme.count("| 4 × 240 s | 90.0 |") == readme.count("| 90 |") == len(HEADLINE_ROWS)
+    assert readme.count("| 90.0 |") == readme.count("| 90 |") == len(HEADLINE_ROWS)
     assert [row for row in ROWS if f"| {ROWS[row].title} |" in readme] == HEADLINE_ROWS
+
+
+def test_the_readme_says_what_advice_and_dead_relays_cost_and_where_dropped_radios_win(run, read_documents):
+    deaths = (Death(at_s=9.0, lost_s=4.0, is_healed=True), Death(at_s=99.0, lost_s=60.0, is_healed=False))
+    by_row = {
+        "jackals": result(0.9, 30.0, free_m_min=60.0, held=0.4, no_relays=0.2, breadcrumbs=0.95),
+        "driven": result(0.9, 45.0, free_m_min=50.0, held=0.1, no_relays=0.2, breadcrumbs=0.8),
+        "large": structs.replace(result(0.9, 70.0, free_m_min=70.0, no_relays=0.2), deaths=deaths),
+    }
+    run("abc", [by_row.get(tour.row, result()) for tour in WRITTEN], "--seeds", "1", "--write")
+    _, readme = read_documents()
+
+    assert "for 10 to 40 % of the time, and leaves 50 to 90 % of the pace" in readme
+    assert "on average 32 s with radio links; 4 of 8 failures had not healed after 60 s" in readme
+    assert "more contact than the team in 1 of the 2 rows" in readme
 
 
 def test_one_line_names_a_missing_picture_and_its_source_before_anything_runs(run, maps):
@@ -303,7 +318,7 @@ def test_a_fetched_walk_of_the_jackals_needs_only_the_picture_of_its_floor(maps)
 def test_walks_that_were_measured_shorter_keep_their_duration_in_the_documents(run, read_documents):
     run("abc", [result(duration_s=70.0)] * len(WRITTEN), "--seeds", "1", "--write")
     for document in read_documents():
-        assert "| 4 × 70 s |" in document and "240" not in document
+        assert " 4 × 70 s" in document and "240" not in document
 
 
 def test_fresh_seeds_are_pooled_with_the_tours_that_missed(run):
@@ -326,15 +341,6 @@ def test_each_row_of_the_documents_has_at_least_four_walks():
     thesis = blocks((ROOT / THESIS_PAGE).read_text(encoding="utf-8"))["thesis"]
     assert int(re.search(r"Missions on each map: (\d+)", thesis)[1]) >= 4
     assert min(sum(tour.row == row for tour in WRITTEN) for row in ROWS) >= 4
-
-
-def test_the_readme_repeats_the_contact_on_the_maps_of_the_thesis(run, read_documents, tmp_path):
-    table = Table(THESIS_TITLES, [("`maze`", "74", "2", "79", "93.7", "92.3")], ["Missions on each map: 4."]).markdown()
-    (tmp_path / THESIS_PAGE).write_text(f"<!-- figures: thesis -->\n{table}\n<!-- end -->")
-    run("abc", [result()] * len(WRITTEN), "--seeds", "1", "--write")
-    header, *_, line = blocks(read_documents()[-1])["yardstick"].strip().splitlines()
-    assert line.startswith("| 2 robots on the thesis' map `maze`, line-of-sight links | 4 | 92.3 | – |")
-    assert line.count("|") == header.count("|")
 
 
 def staged(folder, shape, text):
