@@ -139,7 +139,9 @@ def show_headline(root: Path, folder: Path) -> str:
 
     walks = " or ".join(dict.fromkeys(map(_count_walks, _by_line(shown).values())))
     rows = list(_by_line(results).values())
-    lead = f"Each row has {walks}. Over all {len(rows)} measured rows, some with slower robots and narrower doors:"
+    lead = (
+        f"Walks in each row: {walks}. Over all {len(rows)} measured rows, some with slower robots and narrower doors:"
+    )
     sentences = filter(None, (_tell_advice(rows), _tell_deaths(rows), _tell_dropped_radios(rows)))
     return "\n".join((table, "", lead, "", *(f"- {text}" for text in sentences)))
 
@@ -175,7 +177,7 @@ def _tell_deaths(rows: Sequence[Results]) -> str:
     unhealed = sum(not death.is_healed for death in deaths)
     healing = f"all {len(deaths)} failures healed within {DEATH_S:.0f} s"
     if unhealed:
-        healing = f"{unhealed} of {len(deaths)} failures had not healed after {DEATH_S:.0f} s, and count until then"
+        healing = f"{unhealed} of {len(deaths)} failures had not healed after {DEATH_S:.0f} s, where the count stops"
     return f"**A dead relay costs contact:** on average {costs}; {healing}."
 
 

@@ -91,7 +91,7 @@ def test_a_break_has_its_link_its_margin_and_the_task_of_that_moment():
         ({"activity": "stuck", "advice": "wait"}, "robot_stuck", "free robot1"),
         ({"advice": "wait"}, "advice_ignored", "follow the advice"),
         ({"advice": "wait", "walks_m_s": 0.0}, "out_of_reach", "add a robot"),
-        ({"source": "posts", "signal_dbm": -55.0}, "obstacle", "put a router between robot1"),
+        ({"source": "posts", "signal_dbm": -55.0}, "obstacle", "put a router there, between robot1"),
         ({"source": "posts", "signal_dbm": -67.0, "delivery": 0.5}, "out_of_reach", "add a robot"),
         ({"source": "posts", "signal_dbm": -71.0, "delivery": 0.5}, "out_of_reach", "add a robot"),
         ({"source": "posts", "signal_dbm": -70.0, "walks_m_s": 0.0}, "obstacle", "keep the doors there open"),
