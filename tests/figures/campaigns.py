@@ -71,8 +71,6 @@ def hold_ups(size: Size, _folder: Path) -> Table:
 def chase(size: Size, _folder: Path) -> Table:
     """Floors of the yardstick, and the scenario files that SIGHTLINE_CHASE lists with colons between them."""
     further = [Path(name) for name in os.environ.get("SIGHTLINE_CHASE", "").split(os.pathsep) if name]
-    if not further:
-        print("SIGHTLINE_CHASE names no scenarios, so the table lacks the two offices.", flush=True)
     if missing := [file for file in further if not file.is_file()]:
         raise MissingInput(f"there is no {missing[0]}; correct SIGHTLINE_CHASE")
     return measure_chases([*SCENARIOS, *further], size.seconds(80.0), _seeds(1, 1, size))

@@ -55,7 +55,7 @@ def test_no_text_of_a_mission_that_loses_its_robot_speaks_of_a_person() -> None:
     records = [msgspec.to_builtins(record) for _, _, record in stream_records(Path("lost.rrd"))]
     recorded = "\n".join(set(sentences_in(records)))
     assert "contact with the agent broke" in done.stdout
-    assert "What may help" in page
+    assert "Remedy:" in page
     assert "have the agent wait, or go towards" in recorded
     assert not OF_PERSONS.findall(f"{done.output}\n{page}\n{recorded}")
 
@@ -73,7 +73,7 @@ def test_in_a_crew_with_a_person_only_her_advice_speaks_of_a_person() -> None:
     records = [msgspec.to_builtins(record) for _, _, record in stream_records(Path("crew.rrd"))]
     recorded = set(sentences_in([one for one in records if one.get("agent") != "anna"]))
     assert any(text.startswith("have rover wait, or go towards") for text in recorded)
-    assert "for rover" in done[1].output
+    assert re.search(r"^Break 1 .* s, rover ", done[1].output, re.MULTILINE)
     assert not re.findall(r".{0,40}\b[Pp]ersons?\b.{0,40}", "\n".join((*(one.output for one in done), page, *recorded)))
 
 

@@ -103,8 +103,8 @@ def test_verdict_and_report_bound_where_a_walking_person_truly_was(announces):
     for call in metrics.maydays:
         truth = [np.interp(call.at_s, track.times_s, axis) for axis in track.positions.T]
         assert math.dist(truth, call.center) <= call.within_m + 1e-3 < 2.0  # reports are in millimetres
-    heading, text = tell_verdict({1: metrics})[0]
-    assert heading == "MAYDAY"
-    assert re.fullmatch(r"the person called at 5\.\d s; .* Within .* m of .* the last of 3 calls since 2\.\d s\.", text)
+    for (heading, text), call in zip(tell_verdict({1: metrics})[:3], metrics.maydays, strict=True):
+        assert heading == "MAYDAY"
+        assert re.fullmatch(rf"the person called at {call.at_s:.1f} s; .* Within .* m of .* “<b>Help</b>”", text)
     page = RunPage("run", MeasuredRun(mission, room, trace, metrics), complete=True).write()
     assert page.partition("</header>")[0].count("&lt;b&gt;Help") == 3
