@@ -126,7 +126,7 @@ def tell_breaks(missions: MeasuredMissions, *, is_whole: bool = False) -> Iterat
     told = breaks
     if len(breaks) > MOST_BREAKS and not (is_whole and len(missions) == 1):
         told = sorted(breaks, key=lambda one: -one.lasted_s)[:MOST_BREAKS]
-    each = ", counted for each person" * (len(first_of(missions).persons) > 1)
+    each = f", counted for each {naming_of(missions).noun}" * (len(first_of(missions).persons) > 1)
     yield "Breaks", _count(breaks, each) + f"; the longest {len(told)}:" * (len(told) < len(breaks))
 
     for seed, number, contact_break in told:
