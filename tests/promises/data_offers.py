@@ -21,14 +21,19 @@ from launcher.describe.scenario_file.scenario import Scenario
 from launcher.plan.plan_facts import RedeploymentFacts, RelayDemand, TreeFacts
 from launcher.plan.team_demand import TeamDemand
 from launcher.review.judging.report import Metrics
+from launcher.simulate.evaluation.outcomes import Outcome
 from launcher.simulate.sizing.answer import SizeAnswer
+from launcher.simulate.sizing.router_facts import RouterProposal
+from launcher.simulate.studies.scans.findings import Findings
 from protocol.messages import BODIES, BODY_MESSAGES, Envelope
 
 PRINTED = {
     "map": (MapFacts, MapDemand),
+    "place": (RouterProposal,),
     "plan": (RelayDemand, TreeFacts, RedeploymentFacts),
     "review": (Metrics,),
     "size": (SizeAnswer,),
+    "study.scans": (Findings,),
 }
 """Command → the structs whose fields its ``--json`` prints. ``simulate`` prints those of ``review`` per mission."""
 
@@ -41,6 +46,7 @@ def data_offers() -> Iterator[Line]:
     yield from _keys("scenario", "top", Scenario)
     yield from _keys("stored", "mission", Mission)
     yield from _keys("stored", "record", AnyRecord)
+    yield from _keys("stored", "outcome", Outcome)
     yield "message", "envelope", list(_fields(Envelope).values())
     for kind, body in BODIES.items():
         yield from _keys("message", kind, body, is_named=True)

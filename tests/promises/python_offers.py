@@ -17,8 +17,8 @@ from tests.places import ROOT
 
 PACKAGES = ("agents", "estimation", "launcher", "maps", "planning", "protocol")
 
-WHOLE_MODULES = ("agents.driver", "agents.records", "agents.policies.request")
-"""The manual sends its readers to these: for drivers, for the journal, and for ``PlanRequest``."""
+WHOLE_MODULES = ("agents.driver", "agents.records", "agents.policies.request", "agents.simulator")
+"""The manual sends its readers to these: for drivers, for the journal, for ``PlanRequest``, and for simulators."""
 
 
 def python_offers() -> Iterator[tuple[str, str, list[str]]]:

@@ -7,6 +7,8 @@ Those of e0890404 also have a carried router and a placed one, which is killed. 
 
 The person of e8502518 also has steps. In that commit's rover run, the agent is the robot of ``examples/own_robot.py``.
 In its survey run, a person with steps walks round two walls, and the team has a router but no robot.
+
+The team of 389ad7c7 plans by the estimator in ``range_ekf.py``, and loses contact for the last seconds.
 """
 
 from __future__ import annotations
@@ -25,7 +27,7 @@ from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review import read_records
 from launcher.review.judging.recordings import merge
 from launcher.watch.console.recorded_film import RecordedFilm
-from tests.promises.commits import FOLDERS, RUNS, WITH_RUNS
+from tests.promises.commits import FOLDERS, RUNS
 from tests.promises.stored_json import without_news
 
 RECORDS = {
@@ -37,6 +39,7 @@ RECORDS = {
     "e8502518": {"track", "decision", "office", "estimate", "measured", "told", "stepped", "order_received"},
     "e8502518-rover": {"track", "decision", "office", "measured", "told"},
     "e8502518-survey": {"track", "office", "measured", "told", "stepped"},
+    "389ad7c7": {"track", "decision", "office", "estimate", "measured", "told"},
 }
 """Some kinds of records that each run has."""
 
@@ -46,7 +49,11 @@ RESTED = {"342f85a7": ("person", 0.322663, 0.028446), "afe5d3ba": ("ground", 0.0
 RIGHT_ROOMS = {"342f85a7": 13 / 19}
 """This commit judged the room by the records of all peers. Of the 19 published estimates, 13 are right."""
 
-REPORTED = {"e8502518-rover": "by the poses that the agent reported", "e8502518-survey": "By the survey of this run"}
+REPORTED = {
+    "e8502518-rover": "by the poses that the agent reported",
+    "e8502518-survey": "By the survey of this run",
+    "389ad7c7": "robot2 came too late",
+}
 """Words in the report of each run that has no takeover."""
 
 
@@ -108,7 +115,7 @@ def test_a_review_finds_the_stored_figures_and_writes_the_report(name: str, run:
     assert without_news(_rounded(done.stdout), stored) == stored
 
     report = (tmp_path / "report.html").read_text(encoding="utf-8")
-    assert (stored["takeovers"][0]["what"] if name in WITH_RUNS else REPORTED[name]) in report
+    assert (REPORTED.get(name) or stored["takeovers"][0]["what"]) in report
 
 
 def test_the_console_replays_it_to_the_end(run: RunFolder) -> None:

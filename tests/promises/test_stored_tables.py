@@ -1,4 +1,4 @@
-"""``review --csv`` writes the tables that commit e8502518 wrote of its runs. It may add columns."""
+"""``review --csv`` writes the tables that earlier commits wrote of their runs. It may add columns."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def read_table(file: Path) -> list[dict[str, str]]:
         return list(csv.DictReader(lines))
 
 
-@pytest.mark.parametrize("name", ["e8502518", "e8502518-rover"])
+@pytest.mark.parametrize("name", ["e8502518", "e8502518-rover", "389ad7c7"])
 def test_each_table_has_its_stored_rows_columns_and_values(name: str, tmp_path: Path) -> None:
     done = CliRunner().invoke(app, ["review", str(RUNS[name]), "--csv", str(tmp_path)])
     assert done.exit_code == 0, done.output
