@@ -351,9 +351,10 @@ class Heeded(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
 
 
 class Hindered(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="hindered"):
-    """The simulated person begins to wait for a robot that bars the way, or no longer waits."""
+    """Robots begin to hold the simulated person up, or no longer do (:mod:`agents.simulated.person.barred_way`)."""
 
     waits: bool
+    """True from the first wait on, also while the person steps back."""
     position: Point
     """The person's position; metres, map frame."""
     location: Location | None = None

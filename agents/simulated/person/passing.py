@@ -73,7 +73,8 @@ class Passing:
         self._beside_m = 2.0 * person.radius_m
         self._environment = environment
         self._free = free
-        self._touch_m = team.envelope.radius_m + person.radius_m
+        self.robot_apart_m = team.envelope.radius_m + person.radius_m + person.manners.personal_distance_m
+        """The distance that the person keeps from a robot's centre."""
         self._manners = person.manners
         self._base = team.base
         self._robots: dict[str, tuple[State, float]] = {}
@@ -87,6 +88,10 @@ class Passing:
     def team(self) -> list[Point]:
         """Where base station and robots were when they were heard last, seen or not."""
         return [state.position for state, _ in self._robots.values()]
+
+    def robots(self) -> list[Point]:
+        """Where the robots were when they were heard last, seen or not."""
+        return [state.position for name, (state, _) in self._robots.items() if name != self._base]
 
     def hear(self, robot: str, state: State, now_s: float) -> None:
         """Note where a robot is."""
@@ -130,7 +135,7 @@ class Passing:
         """The distance kept from somebody's centre."""
         if other in self._persons:
             return self._beside_m
-        return self._touch_m + self._manners.personal_distance_m
+        return self.robot_apart_m
 
     def _seen(self, position: Point, now_s: float) -> list[Point]:
         """The positions of the robots and other persons that this person sees."""

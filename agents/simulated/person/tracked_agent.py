@@ -29,6 +29,7 @@ from agents.records import Aimed, Hindered, LogLine
 from agents.rhythm import EARLY_S
 from agents.role import Drive, Effect, Event, Heard, Publish, Record, Woken
 from agents.sensing.lying_watch import AGAIN_S
+from agents.simulated.person.barred_way import BarredWay
 from agents.simulated.person.heeding import Heeding
 from agents.simulated.person.passing import Passing
 from agents.simulated.person.postures import is_on_floor, pace_at
@@ -131,6 +132,9 @@ class TrackedAgent:
         """The goal that the person goes on to after walking back on a whim."""
         self._waits = False
         """Whether the person waited for a robot at the last step."""
+        self._barred = BarredWay(free, routes)
+        self._is_held_up = False
+        """Whether the last record says that robots hold the person up."""
         self.called_to: Point | None = None
         """Where the person has to stand for a moment, whatever their goal and the advice; None: nowhere."""
         self._aside = PathFollower(routes, person.speed_m_s, free.building)
@@ -190,6 +194,7 @@ class TrackedAgent:
         self._follower = self._follow(routes)
         self._aside = PathFollower(routes, self._person.speed_m_s, free.building)
         self._called = None
+        self._barred = BarredWay(free, routes)
         self._trail = WayCome(routes, self._person.speed_m_s, free.building)
         if self._mode == "moving" and goal is not None:
             self._go(position, goal, now_s)
@@ -226,7 +231,6 @@ class TrackedAgent:
     def _live(self, now_s: float, position: Point) -> Sequence[Effect]:
         self._whims.note(position, now_s)
         self._decide(now_s, position)
-        waited = self._waits
         self._waits = False
         self._leg = self._step(position, now_s)
         rides_to = None
@@ -242,8 +246,7 @@ class TrackedAgent:
         if self._announces and is_on_floor(self._person.manners.postures, now_s) and now_s >= self._tells_s:
             self._tells_s = now_s + AGAIN_S  # nobody ranges them, so only their device can tell
             self._logs.append(Publish(LyingReport(agent=self._name, why="low_tag", since_s=now_s)))
-        if self._waits != waited:
-            self._logs.append(Record(Hindered(waits=self._waits, position=position)))
+        self._record_hold_up(position, now_s)
         if self._mode == "moving" and self._follower.arrived:
             if self._turned_from is None:
                 self._rest(position, now_s)
@@ -315,7 +318,16 @@ class TrackedAgent:
     def _steer(self, follower: PathFollower, position: Point, now_s: float) -> Leg:
         leg = self._passing.steer(follower, position, now_s)
         self._waits = self._passing.waits_for_robot
+        if self._waits:
+            self._barred.wait(follower.remaining(position))
         return leg
+
+    def _record_hold_up(self, position: Point, now_s: float) -> None:
+        if self._barred.holds_up and not self._waits:
+            self._barred.look(position, self._passing.robots(), self._passing.robot_apart_m, now_s)
+        if self._barred.holds_up != self._is_held_up:
+            self._is_held_up = self._barred.holds_up
+            self._logs.append(Record(Hindered(waits=self._is_held_up, position=position)))
 
     def _decide(self, now_s: float, position: Point) -> None:
         """Begin an operator's goal at once, and the next one when the person is idle and has rested.

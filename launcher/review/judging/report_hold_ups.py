@@ -22,7 +22,7 @@ IN_THE_WAY_M: Final = 1.0
 
 
 class PersonHoldUp(msgspec.Struct, frozen=True, kw_only=True):
-    """A time in which robots kept a simulated person at one position (:mod:`launcher.review.trace.hold_ups`)."""
+    """A time in which robots barred a simulated person's way (:mod:`launcher.review.trace.hold_ups`)."""
 
     agent: str
     """The person's name."""

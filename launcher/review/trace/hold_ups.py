@@ -19,7 +19,7 @@ AGAIN_S: Final = 10.0
 
 
 class HoldUp(NamedTuple):
-    """A time in which robots kept the person at one position."""
+    """A time in which robots kept the person from getting past one position."""
 
     at_s: float
     """Mission time at which it began."""
@@ -29,7 +29,7 @@ class HoldUp(NamedTuple):
 
 
 def find_hold_ups(trace: MissionTrace) -> list[HoldUp]:
-    """All hold-ups of all persons, by time. Waits at about one position count as one, with the time between.
+    """All hold-ups of all persons, by time. Those at about one position count as one, with the time between.
 
     A hold-up that has not ended lasts until the end of the trace. A person who replays a track is never held up.
     """
@@ -55,5 +55,5 @@ def _hold_ups_of(person: PersonTrace, end_s: float, space: Space) -> list[HoldUp
 
 
 def longest_hold_up_s(trace: MissionTrace) -> float:
-    """The longest time for which robots kept the person at one position, seconds; 0 if they never did."""
+    """The longest time for which robots held the person up, seconds; 0 if they never did."""
     return max((hold_up.lasted_s for hold_up in find_hold_ups(trace)), default=0.0)

@@ -1,0 +1,96 @@
+"""Decides for how long robots hold the simulated person up.
+
+A hold-up begins when the person has to wait for a robot. It ends when the person walks on from there, or when they
+could get past the robots. A person who steps back, or gives up their goal, is thus still held up.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from typing import Final
+
+import numpy as np
+import shapely
+
+from agents.hardware.path_follower import Routes
+from planning.arrays import Floats
+from planning.environment import Environment
+from planning.paths.polyline import length, walk
+from protocol.messages import Point
+
+BEYOND_M: Final[Floats] = np.array([3.2, 2.8, 2.4, 2.0])
+"""The way is clear if the person can get to one of these distances along the path on which they were stopped. One robot
+cannot cover them all."""
+
+DETOUR_M: Final = 2.0
+"""A way round the robots has to stay within this distance of the shortest path."""
+
+WALKS_ON_M: Final = 0.05
+"""A person walks on when they have got this much farther than where they waited."""
+
+LOOK_S: Final = 0.2
+"""Time between two searches for a way round the robots."""
+
+
+class BarredWay:
+    """Remembers the path on which robots have stopped one person. Positions are metres in the map frame.
+
+    Args:
+        free: where the person's centre can be.
+        routes: the shortest paths in ``free``.
+    """
+
+    def __init__(self, free: Environment, routes: Routes) -> None:
+        self._free = free
+        self._routes = routes
+        self._beyond: list[Point] = []
+        """Positions behind the robot, the farthest first. The list is empty while the person is not held up."""
+        self._left_m = math.inf
+        """The least path length from a position at which the person has waited to the first of ``_beyond``."""
+        self._look_s = -math.inf
+
+    @property
+    def holds_up(self) -> bool:
+        """Whether robots hold the person up."""
+        return bool(self._beyond)
+
+    def wait(self, path: Sequence[Point]) -> None:
+        """Note that the person waits for a robot, and wants to walk along a path that begins at their position."""
+        if not self._beyond:
+            self._beyond = [(x, y) for x, y in walk(path, np.minimum(BEYOND_M, length(path))).tolist()]
+            self._left_m = math.inf
+
+        if (way := self._find_way(path[0], self._beyond[0])) is not None:
+            self._left_m = min(self._left_m, length(way))
+        self._look_s = -math.inf
+
+    def look(self, position: Point, robots: Sequence[Point], apart_m: float, now_s: float) -> None:
+        """End the hold-up of a person who does not wait, if it is over. They keep ``apart_m`` from robots' centres."""
+        if not self._beyond or now_s < self._look_s:
+            return
+        self._look_s = now_s + LOOK_S
+
+        ways = [way for end in self._beyond if (way := self._find_way(position, end)) is not None]
+        walks_on = not ways or length(ways[0]) < self._left_m - WALKS_ON_M
+        if walks_on or any(self._leads_past(way, robots, apart_m) for way in ways):
+            self._beyond = []
+
+    def _find_way(self, start: Point, end: Point) -> Floats | None:
+        try:
+            return self._routes.path(start, end)
+        except ValueError:
+            return None
+
+    def _leads_past(self, way: Floats, robots: Sequence[Point], apart_m: float) -> bool:
+        """Whether the person can get round the robots from one end of a path (m, 2) to the other, on each level."""
+        radii_m = [min(apart_m, math.dist(one, way[0]) - 0.01) for one in robots]
+        discs = shapely.union_all(shapely.buffer(shapely.points(np.reshape(robots, (-1, 2))), radii_m))
+
+        for piece in self._free.space.split(way):
+            near = self._free.free_part(shapely.LineString([*piece, piece[-1]]).buffer(DETOUR_M))
+            parts = shapely.get_parts(shapely.difference(near, discs))
+            has_ends = shapely.dwithin(parts[:, None], shapely.points(piece[[0, -1]]), 1e-3)
+            if not has_ends.all(axis=1).any():
+                return False
+        return True
