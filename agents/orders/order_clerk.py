@@ -80,6 +80,7 @@ class OrderClerk:
         notary: checks run and signature of an order.
         team_map: has the map in force.
         position_of: returns where a robot is, this one too; None if it is not heard.
+        object_to_sending: returns why a robot's battery does not let it be sent anywhere at a mission time, or nothing.
     """
 
     hears = frozenset({"order", "ledger"})
@@ -93,6 +94,7 @@ class OrderClerk:
         notary: Notary,
         team_map: TeamMap,
         position_of: Callable[[str], Point | None],
+        object_to_sending: Callable[[str, float], str],
     ) -> None:
         self._team = briefing.team
         self._planning = briefing.planning
@@ -102,6 +104,7 @@ class OrderClerk:
         self._notary = notary
         self._map = team_map
         self._position_of = position_of
+        self._object_to_sending = object_to_sending
         self._requests: dict[str, _Request] = {}
         self._dropped = DroppedOrders()
         self._open_until_s = -math.inf
@@ -164,6 +167,8 @@ class OrderClerk:
         if (signed := heard.signed) is not None:
             proof = OrderProof(operator=heard.envelope.sender, payload=signed.payload, seal=signed.seal)
         request.refusal = self._object(order, proof)
+        if not request.refusal and order.what == "go" and order.robot is not None:
+            request.refusal = self._object_to_sending(order.robot, now_s)
         if request.refusal:
             return
         given = self._notary.date(order, heard.envelope.sent_at_s, proof, now_s)

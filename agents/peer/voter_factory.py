@@ -217,6 +217,11 @@ class VoterBuilder:
         self.direction = direction = Direction(
             team, allegiance, orders, self.silences, now_s, drives_in_parts=briefing.drives_in_parts
         )
+        self.batteries = BatteryWatch(team.robots, name)
+        rooms = self.tables().nominal_links.sight.rooms
+        self.relief = ReliefDesk(
+            team, allegiance, orders, self.batteries, self.position_of, lambda: self.tables().roadmap, rooms, direction
+        )
         self.part_map = PartMap(self.team_map, direction)
         self.knowing: list[Part] = [allegiance, orders, reports]
         self.knowing += [self.carried] if self.carried.carriers else []
@@ -434,11 +439,6 @@ class VoterBuilder:
             parts.append(auctioneer)
         crew = CrewTracker(team.persons, {person: one.guide for person, one in self.senses.items()}, self.attendance)
         requests = RequestMaker(team, radio, lambda: tables().world, crew, self.link_watch, self.margins, self.carried)
-        batteries = BatteryWatch(team.robots, name)
-        rooms = tables().nominal_links.sight.rooms
-        relief = ReliefDesk(
-            team, allegiance, orders, batteries, self.position_of, lambda: tables().roadmap, rooms, self.direction
-        )
         leadership = Leadership(
             briefing,
             allegiance,
@@ -450,10 +450,10 @@ class VoterBuilder:
             auctioneer,
             self.robot,
             self.now_s,
-            relief,
+            self.relief,
             motion=self._motion(),
         )
-        parts += [self.map_maker, batteries, relief] if self.steers else []
+        parts += [self.map_maker, self.batteries, self.relief] if self.steers else []
         if radio.links_by_radio:
             survey = RadioSurvey(
                 team,
@@ -498,7 +498,9 @@ class VoterBuilder:
         }
         return [
             LedgerKeeper(briefing, allegiance, self.orders.book, notary, team_map.has_closed_areas),
-            OrderClerk(briefing, allegiance, self.orders, notary, team_map, self.position_of),
+            OrderClerk(
+                briefing, allegiance, self.orders, notary, team_map, self.position_of, self.relief.object_to_sending
+            ),
             *([PersonLocator(self.orders.book, tracks, notary.began_s)] if tracks else []),
         ]
 

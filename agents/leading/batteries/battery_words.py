@@ -1,4 +1,4 @@
-"""The texts that operators read about batteries: the forecast, the lines of the log, and the alarms."""
+"""The texts that operators read about batteries: the forecast, the lines of the log, a refusal, and the alarms."""
 
 from __future__ import annotations
 
@@ -32,6 +32,13 @@ def describe_duty(one: RobotDuty) -> str:
     return f"{one.robot} {does} ({one.charge:.0%} charge)".replace("%", " %")
 
 
+def describe_refusal(one: RobotDuty) -> str:
+    """Why the team refuses to send a robot somewhere whose charge suffices at most for the drive home."""
+    if one.duty == "empty":
+        return f"the battery of {one.robot} is empty: send another robot"
+    return f"{one.robot} has only {100.0 * one.charge:.0f} % charge, and has to charge first: send another robot"
+
+
 def no_relief(robot: str, leaves_in_s: float, naming: Naming = PERSONS) -> Concern:
     """The alarm for a relay that has to leave its position to charge, although no robot has taken over."""
     when = f"in about {describe_time(round(leaves_in_s))}" if leaves_in_s >= 1.0 else "now"
@@ -45,6 +52,12 @@ def held_low(robot: str) -> Concern:
     """The alarm for a robot that has to charge, but is held by an operator's order."""
     text = f"{robot} has to drive home to charge, but an operator's order keeps it where it is"
     return Concern("battery_low", text, "order it to go on, or fetch it later", robot, 0.0)
+
+
+def order_suspended(robot: str) -> Concern:
+    """The alarm for a robot that an operator has sent somewhere, and that has to charge instead."""
+    text = f"{robot} has to charge, and returns to the position to which it was sent only when its battery is full"
+    return Concern("battery_low", text, "order it to go on, and send another robot there", robot, 0.0)
 
 
 def not_charging(robot: str, position: Point, rooms: Sequence[Room] = ()) -> Concern:

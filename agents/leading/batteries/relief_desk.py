@@ -101,6 +101,8 @@ class ReliefDesk:
         self._epoch = 0
         self._duties: dict[str, RobotDuty] = {}
         """Robot → its duty as last published by any leader."""
+        self._known_orders: set[str] = set()
+        """The ids of the orders ``go`` that were in force when these duties were given."""
         self._posts: deque[int] = deque(maxlen=RECENT_ROLLS)
         """The number of relays that were needed at each of the last rolls."""
         self._were: dict[str, Point] = {}
@@ -123,6 +125,7 @@ class ReliefDesk:
             if term is None and report.epoch >= self._epoch:
                 self._epoch = report.epoch
                 self._duties = {one.robot: one for one in report.robots if one.robot in self._team.robots}
+                self._known_orders = {*self._list_sent().values()}
         elif isinstance(event, JobDone) and event.job == SURVEYING:
             self._is_surveying = False
             if term is not None and not event.failure:
@@ -140,25 +143,41 @@ class ReliefDesk:
         has sent. A robot that is in both lists waits until the new relays are at their posts.
 
         An *overdue* robot has just enough charge left to drive home. It is listed in ``sent`` and ``recalled``, but not
-        in ``homeward``. So it drives home even if links break.
+        in ``homeward``. So it drives home even if links break. Any other robot obeys an operator's new order.
         """
         if not any(one.place for one in self._duties.values()):
             return request
 
         why = None if request.previous is None else request.previous.why
         weighs = self._roadmap().abilities.batteries and not (why is not None and why.searches)
-        homeward = {}
-        sent = dict(request.sent)
-        for name, duty in self._duties.items():
-            if duty.place is None:
-                continue
-            if name not in self._rota.overdue and name not in sent:
-                homeward[name] = duty.place
-            if not weighs or name not in homeward:
-                sent[name] = duty.place
+        overdue = self._rota.overdue
+        obeying = self._list_newly_sent() - overdue
+        homes = {name: one.place for name, one in self._duties.items() if one.place and name not in obeying}
 
-        recalled = frozenset(name for name, one in self._duties.items() if one.place and name not in homeward)
-        return replace(request, homeward=homeward, sent=sent, recalled=recalled, must_arrive=bool(self._rota.overdue))
+        # A robot that has left an operator's goal to charge was overdue, though a new leader may not know that.
+        recalled = frozenset(name for name in homes if name in overdue or name in request.sent)
+        homeward = {name: place for name, place in homes.items() if name not in recalled}
+        sent = {**request.sent, **{name: place for name, place in homes.items() if name in recalled or not weighs}}
+        return replace(request, homeward=homeward, sent=sent, recalled=recalled, must_arrive=bool(overdue))
+
+    def object_to_sending(self, robot: str, now_s: float) -> str:
+        """Why a robot's battery does not let an operator send it anywhere; empty if it does, or if it is unknown."""
+        duty = self._duties.get(robot)
+        if duty is None or robot not in self._heard:
+            return ""
+
+        reserve = self._reserve(robot, self._heard[robot], duty.home_s or 0.0, now_s)
+        is_too_low = robot in self._rota.overdue or reserve.leaves_in_s <= 0.0
+        return words.describe_refusal(duty) if is_too_low else ""
+
+    def _list_sent(self) -> dict[str, str]:
+        """Robot that an operator has sent somewhere → the id of that order."""
+        standing = self._orders.book.ledger.standing
+        return {order.robot: entry.order.correlation for order, entry in standing if order.robot and order.place}
+
+    def _list_newly_sent(self) -> set[str]:
+        """The robots that operators have sent somewhere since the duties were given."""
+        return {name for name, order in self._list_sent().items() if order not in self._known_orders}
 
     def _positions(self) -> dict[str, Point]:
         return {name: position for name in self._team.robots if (position := self._position_of(name)) is not None}
@@ -174,24 +193,26 @@ class ReliefDesk:
 
         homes_s = {name: length_m / self._team.robots[name].speed_m_s for name, length_m in found.lengths_m.items()}
         reserves = {name: self._reserve(name, heard[name], homes_s.get(name, 0.0), now_s) for name in heard}
-        sent = {one.robot for one in instructions if one.robot and one.place}
+        sent = self._list_sent()
         posts = order.relays_needed if order is not None and order.decision else len(positions)
         if order is not None and order.decision:
             self._posts.append(posts)
 
         roll = Roll(
             reserves={name: one for name, one in reserves.items() if name not in held | empty | found.stranded},
-            others=len(positions.keys() - (heard.keys() - (found.stranded - empty)) - held - sent),
+            others=len(positions.keys() - (heard.keys() - (found.stranded - empty)) - held - sent.keys()),
             relays=() if order is None else {relay.robot for relay in order.relays},
             at_home={name for name in heard if self._is_home(name, positions[name])},
             driving={name for name, at in positions.items() if math.dist(at, self._were.get(name, at)) > MOVED_M},
-            sent=sent,
+            sent=sent.keys(),
+            newly_sent=self._list_newly_sent(),
             posts=posts,
             recent_posts=max(self._posts, default=0),
             most_posts=found.most_relays,
         )
         self._rota.update(roll)
         self._were = positions
+        self._known_orders = {*sent.values()}
 
         before = self._duties
         self._duties = {}
@@ -214,6 +235,7 @@ class ReliefDesk:
 
         # An instruction that names no robot holds all robots.
         halted = reserves.keys() if None in held else held - {one.robot for one in instructions if one.what != "hold"}
+        unplugged = self._find_unplugged(now_s)
         self.concerns = [
             *(words.empty(name, positions[name], self._rooms) for name in sorted(empty)),
             *(
@@ -226,7 +248,8 @@ class ReliefDesk:
                 for name, reserve in reserves.items()
                 if name in halted and reserve.due_in_s <= 0.0 and name not in {*empty, *roll.at_home}
             ),
-            *(words.not_charging(name, positions[name], self._rooms) for name in self._find_unplugged(now_s)),
+            *(words.not_charging(name, positions[name], self._rooms) for name in unplugged),
+            *(words.order_suspended(name) for name in places if name in sent and name not in {*halted, *unplugged}),
         ]
         yield Publish(self._report(roll, positions.keys() - heard.keys()))
 

@@ -15,6 +15,8 @@ The rules, the strongest first:
    (:mod:`agents.leading.batteries.turns`). Of the standing robots, the robot that is due first leaves. This staggers
    robots that have started together with full batteries. A standing robot without a post also leaves once its battery
    is half empty, since that disturbs no chain.
+
+Only rule 1 overrules an operator who has sent a robot somewhere. That robot charges fully, and then goes there again.
 """
 
 from __future__ import annotations
@@ -53,6 +55,8 @@ class Roll:
     """The robots that are driving. The planner needs them somewhere, so they are not sent home early."""
     sent: Collection[str] = ()
     """The robots that operators have sent somewhere. They relieve no robot, and stay until they are overdue."""
+    newly_sent: Collection[str] = ()
+    """Those of ``sent`` whose order has come since the last roll. The order ends their turn at the charger."""
     posts: int = 0
     """The fewest relays that the persons need now."""
     recent_posts: int = 0
@@ -129,7 +133,8 @@ class Rota:
         """The duty that follows from where the robot is."""
         duty = self.duties.get(name, "in_use")
         is_home = name in roll.at_home
-        if duty not in AWAY or (is_home and roll.reserves[name].charge >= FULL):
+        is_full = is_home and roll.reserves[name].charge >= FULL
+        if duty not in AWAY or is_full or name in roll.newly_sent:
             return "ready" if is_home and name not in roll.relays else "in_use"
         return self._away_duty(name, roll)
 

@@ -359,12 +359,11 @@ class TeamPlanner:
         """What the policy is told, and the goals of the robots that operators have sent somewhere."""
         fleet = self.roadmap.fleet
         positions = request.onset.places
-        asked = {
-            name: nearest_free(fleet[name].graph, goal)
-            for name, goal in request.sent.items()
-            if name in positions and name in fleet
-        }
-        sent = {name: goal for name, goal in asked.items() if goal is not None}
+        sent: dict[str, Point] = {}
+        for name, goal in request.sent.items():
+            if name in positions and name in fleet:
+                x, y = fleet[name].graph.geodesics.nearest(goal).tolist()  # an obstacle may have covered the goal since
+                sent[name] = (x, y)
 
         robots = {name: position for name, position in positions.items() if name not in {self._team.base, *sent}}
         obstacles = [*sent.values(), *((x, y) for path in request.lost.values() for x, y in path.tolist())]

@@ -119,3 +119,48 @@ def test_a_robot_that_an_operator_has_sent_away_comes_home_in_time():
         trial.run(1.0)
         farthest_m = max(farthest_m, math.dist(trial.places()["robot1"], (1.5, 11.0)))
     assert math.dist(trial.places()["robot1"], (1.5, 11.0)) < 4.0 < farthest_m
+
+
+@pytest.mark.long
+def test_a_robot_that_has_gone_to_charge_early_obeys_an_operator():
+    trial = Trial(start_after_s=99.0, robot_speed_m_s=1.0, battery_s=200.0, charge_s=600.0, charge=0.45)
+    trial.run(8.0)
+    assert trial.task_of("robot1").source == "battery"
+
+    assert trial.ask("a", what="go", robot="robot1", place=(1.5, 3.0)).accepted
+    trial.run(12.0)
+    assert trial.task_of("robot1").source == "operator"
+    assert trial.places()["robot1"] == pytest.approx((1.5, 3.0), abs=0.1)
+
+
+@pytest.mark.long
+def test_a_sent_robot_that_has_to_charge_is_reported_refuses_orders_and_returns_when_it_is_full():
+    trial = Trial(start_after_s=99.0, robot_speed_m_s=2.0, battery_s=100.0, charge_s=15.0, charge=0.24)
+    assert trial.ask("a", what="go", robot="robot1", place=(1.5, 2.0)).accepted
+
+    def wait_for(source):
+        for _ in range(60):
+            trial.run(0.5)
+            if trial.task_of("robot1").source == source:
+                return
+        pytest.fail(f"robot1 gets no task from {source}")
+
+    wait_for("operator")
+    wait_for("battery")
+    refused = trial.ask("b", what="go", robot="robot1", place=(1.5, 4.0))
+    assert not refused.accepted
+    assert refused.reason.endswith("% charge, and has to charge first: send another robot")
+
+    left_s = trial.team.time.now_s
+    wait_for("operator")
+    assert trial.team.time.now_s - left_s > 0.7 * 15.0, "it has charged from a fifth to full"
+    assert trial.task_of("robot1").goal == (1.5, 2.0)
+    assert any("returns to the position to which it was sent" in text for text in trial.alarms)
+
+
+def test_a_robot_with_an_empty_battery_is_sent_nowhere():
+    trial = Trial(start_after_s=99.0, battery_s=100.0, charge_s=1e9, charge=0.0)
+    trial.run(3.0)
+    refused = trial.ask("a", what="go", robot="robot3", place=(1.5, 2.0))
+    assert not refused.accepted
+    assert refused.reason.endswith("send another robot")

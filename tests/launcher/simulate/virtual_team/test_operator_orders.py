@@ -12,7 +12,18 @@ from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from planning.environment import Environment
 from protocol.buses.bus import BusEvent, Received
 from protocol.keys import Address
-from protocol.messages import DeploymentOrder, Envelope, OperatorOrder, OrderReply, Point, State, decode, encode
+from protocol.messages import (
+    AlarmReport,
+    DeploymentOrder,
+    Envelope,
+    OperatorOrder,
+    OrderReply,
+    Point,
+    RobotTask,
+    State,
+    decode,
+    encode,
+)
 from tests.missions import make_mission
 
 CORNER = Environment([(0, 0), (12, 0), (12, 3), (3, 3), (3, 12), (0, 12)], name="corner")
@@ -38,6 +49,8 @@ class Trial:
         self.replies: list[tuple[str, OrderReply]] = []
         self.order: DeploymentOrder | None = None
         self.modes: dict[str, str] = {}
+        self.alarms: set[str] = set()
+        """The texts of all alarms so far."""
         self._bus = self.team.network.attach("visitor", self._hear, operator=True)
         self._sequence = 0
 
@@ -49,6 +62,8 @@ class Trial:
                     self.replies.append((envelope.sender, envelope.body))
                 case DeploymentOrder():
                     self.order = envelope.body
+                case AlarmReport(alarms=alarms):
+                    self.alarms |= {one.text for one in alarms}
                 case State(mode=mode):
                     self.modes[envelope.sender] = mode
 
@@ -70,6 +85,10 @@ class Trial:
 
     def run(self, for_s: float) -> None:
         self.team.time.run_until(self.team.time.now_s + for_s)
+
+    def task_of(self, robot: str) -> RobotTask:
+        assert self.order is not None
+        return next(task for task in self.order.tasks if task.robot == robot)
 
     def places(self) -> dict[str, Point]:
         return {name: peer.place for name, peer in self.team.peers.items() if name.startswith("robot")}
@@ -166,6 +185,17 @@ def test_a_robot_goes_where_it_is_sent_and_stays_while_the_others_hold_the_chain
         == "robot3 has already been sent to that position"
     )
     assert "no robot can reach (6.0, 6.0) m" in trial.ask("c", what="go", robot="robot2", place=(6.0, 6.0)).reason
+
+
+@pytest.mark.long
+def test_a_robot_stays_sent_when_its_goal_is_closed() -> None:
+    trial = Trial(start_after_s=99.0)
+    assert trial.ask("a", what="go", robot="robot3", place=(11.0, 1.5)).accepted
+    assert trial.ask("b", what="close", area=((9.5, -1.0), (13.0, -1.0), (13.0, 4.0), (9.5, 4.0))).accepted
+    trial.run(3.0)
+    task = trial.task_of("robot3")
+    assert task.source == "operator"
+    assert task.goal == pytest.approx((9.25, 1.5), abs=0.25)
 
 
 def test_a_robot_is_not_sent_through_a_door_that_is_too_narrow_for_it() -> None:
