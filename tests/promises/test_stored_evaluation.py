@@ -17,6 +17,7 @@ from typer.testing import CliRunner
 from agents.plug_ins import EstimatorChoice
 from launcher.cli import app
 from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.floor_rooms import FloorRooms
 from launcher.simulate.evaluation.figures import LOCATING
 from launcher.simulate.evaluation.outcomes import Outcome, OutcomeFile
 from launcher.simulate.evaluation.range_tap import describe_sites
@@ -52,7 +53,7 @@ def test_a_replay_of_the_stored_ranges_finds_the_stored_errors(estimator: str, o
     rows = {int(row["seed"]): row for row in read_table(STORED / "replays.csv") if row["estimator"] == estimator}
 
     for outcome in outcomes:
-        replayed = Replay(outcome, choice, describe_sites(ready), ready.true_floor).run()
+        replayed = Replay(outcome, choice, describe_sites(ready), FloorRooms(ready.environment)).run()
         assert replayed.failures == ()
         for figure in LOCATING:
             if figure.column.startswith("error"):
@@ -66,6 +67,8 @@ def test_an_evaluation_in_the_stored_folder_keeps_its_missions_and_columns(folde
     assert done.exit_code == 0, done.output
 
     assert (folder / "missions.jsonl").read_bytes().startswith((STORED / "missions.jsonl").read_bytes())
+    assert "Reused  0 of 2 missions" in done.output, "their share in the right room has another meaning"
+    assert [row["missions"] for row in read_table(folder / "cells.csv")] == ["2"]
     for table in ("cells.csv", "comparison.csv", "missions.csv", "replays.csv"):
         columns = [*read_table(STORED / table)[0]]
         assert [*read_table(folder / table)[0]][: len(columns)] == columns

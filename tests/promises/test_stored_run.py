@@ -46,8 +46,20 @@ RECORDS = {
 RESTED = {"342f85a7": ("person", 0.322663, 0.028446), "afe5d3ba": ("ground", 0.006955, 0.265885)}
 """These commits counted a resting robot's limit as waiting. Each has that limit, its right share, and that of rest."""
 
-RIGHT_ROOMS = {"342f85a7": 13 / 19}
-"""This commit judged the room by the records of all peers. Of the 19 published estimates, 13 are right."""
+CORRECTED = {
+    "342f85a7": {"estimate": {"right_room": 13 / 19}},
+    "afe5d3ba": {"estimate": {"right_room": None}},
+    "2c477553": {"estimate": {"right_room": None}},
+    "e0890404": {"estimate": {"right_room": None}},
+    "e8502518": {"estimate": {"right_room": 15 / 23}, "track": {"right_room": 15 / 23}},
+    "e8502518-survey": {"track": {"right_room": 87 / 93}},
+    "389ad7c7": {"locating": {"right_room": 13 / 15, "error_median_m": 0.728693, "error_p95_m": 1.837268}},
+}
+"""The right values of figures that were stored wrong.
+
+342f85a7 judged the room by the records of all peers. The later commits took named rooms without a door between them for
+one room, and gave a figure to a floor of one room. 389ad7c7 compared a plug-in's answer with the truth of a later time.
+"""
 
 REPORTED = {
     "e8502518-rover": "by the poses that the agent reported",
@@ -110,12 +122,21 @@ def test_a_review_finds_the_stored_figures_and_writes_the_report(name: str, run:
         driving, (limit, waiting, resting) = stored["driving"], RESTED[name]
         assert waiting + resting == pytest.approx(driving["waiting"][limit] + driving["resting"])
         driving["waiting"][limit], driving["resting"] = waiting, resting
-    if name in RIGHT_ROOMS:
-        stored["estimate"]["right_room"] = round(RIGHT_ROOMS[name], 6)
+    for key, figures in _rounded(json.dumps(CORRECTED.get(name, {}))).items():
+        stored[key] |= figures
     assert without_news(_rounded(done.stdout), stored) == stored
 
     report = (tmp_path / "report.html").read_text(encoding="utf-8")
     assert (REPORTED.get(name) or stored["takeovers"][0]["what"]) in report
+
+
+def test_the_report_of_a_team_with_a_plug_in_says_whose_each_error_is(tmp_path: Path) -> None:
+    done = CliRunner().invoke(app, ["review", str(RUNS["389ad7c7"]), "--report", str(tmp_path / "report.html")])
+    assert done.exit_code == 0, done.output
+
+    report = (tmp_path / "report.html").read_text(encoding="utf-8")
+    assert "<dd>0.73 m</dd><dt>median error of the estimator range_ekf:RangeEkf" in report
+    assert "<dd>0.18 m</dd><dt>median error of the built-in track" in report
 
 
 def test_the_console_replays_it_to_the_end(run: RunFolder) -> None:

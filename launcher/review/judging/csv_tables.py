@@ -14,6 +14,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Final, TypeAlias
 
+from agents.estimators.checked_estimator import region_of
 from agents.mission import Mission
 from agents.peer.recording.recorder import REFEREE
 from agents.records import AnyRecord, Connectivity, Told, Track
@@ -24,14 +25,15 @@ from launcher.review.judging.recordings import read_setting, stream_records
 from launcher.review.judging.referee import judge
 from launcher.review.trace.contact_spells import LASTS_S
 from planning.space import Space
-from protocol.messages import ChainReport, EstimateReport, LikelyRoom, Point
+from protocol.messages import ChainReport, EstimateReport, EstimatorReport, LikelyRoom, Point
 
 COLUMNS: Final = {
     "contact": ("agent", "true_contact", "reported_contact"),
     "estimates": (
         "agent", "sender", "epoch", "x_m", "y_m", "storey", "within_m", "area_m2", "age_s", "room", "room_chance",
         "track_x_m", "track_y_m", "track_storey", "track_radius_m", "track_room", "track_room_chance", "track_is_lost",
-        "text",
+        "text", "estimator", "estimator_x_m", "estimator_y_m", "estimator_storey", "estimator_radius_m",
+        "estimator_area_m2", "estimator_age_s",
     ),
     "tracks": ("peer", "role", "x_m", "y_m", "storey", "velocity_x_m_s", "velocity_y_m_s", "heading_rad", "mode"),
 }  # fmt: skip
@@ -112,7 +114,18 @@ def _estimate_cells(sender: str, estimate: EstimateReport, space: Space) -> Sequ
         tracked = (*_locate(track.position, space), track.radius_m, *_likeliest(track.likely), track.is_lost)
     area_m2 = None if estimate.center is None else estimate.area_m2
     region = (*_locate(estimate.center, space), estimate.within_m, area_m2, estimate.age_s)
-    return estimate.agent, sender, estimate.epoch, *region, *_likeliest(estimate.likely), *tracked, estimate.text
+    built_in = (*region, *_likeliest(estimate.likely), *tracked, estimate.text)
+    return estimate.agent, sender, estimate.epoch, *built_in, *_answer_cells(estimate.estimator or None, space)
+
+
+def _answer_cells(answer: EstimatorReport | None, space: Space) -> Sequence[Cell]:
+    """The answer of the scenario's estimator."""
+    if answer is None:
+        return (None,) * sum(column.startswith("estimator") for column in COLUMNS["estimates"])
+
+    region = region_of(answer)
+    area_m2 = None if region is None else region.area
+    return answer.name, *_locate(answer.position, space), answer.radius_m, area_m2, answer.age_s
 
 
 def _locate(position: Point | None, space: Space) -> Sequence[Cell]:

@@ -13,7 +13,6 @@ from launcher.review.judging.measured_contact import describe_contact
 from launcher.review.judging.report import Metrics, Shares
 from launcher.review.judging.report_alarms import describe_alarm
 from launcher.review.judging.report_crew import PersonFigures, tell_person
-from launcher.review.judging.report_estimate import EstimateFigures
 from launcher.review.judging.report_hold_ups import describe_person_hold_up
 from launcher.review.judging.report_lateness import LatenessFigures
 from launcher.review.judging.report_locating import describe_locating
@@ -143,8 +142,9 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         ("tree", describe_trees(metrics.trees)),
         *_describe_driving(metrics),
         *_describe_planners_off(metrics),
-        *_describe_estimate(metrics.estimate, "persons" if metrics.persons else "person"),
+        *_describe_estimate(metrics),
         *([("estimator", describe_locating(own))] if (own := metrics.locating) and own.estimator != TRACK else []),
+        *([("built-in estimator", describe_locating(metrics.built_in_locating))] if metrics.built_in_locating else []),
         *([("track by steps", describe_tracks([metrics.track]))] if metrics.track else []),
         *((title.lower(), text) for title, text in tell_storeys([metrics])),
         ("leaders", _describe_leaders(metrics.reigns)),
@@ -275,10 +275,13 @@ def _describe_motion(metrics: Metrics) -> str:
     return f"{text}, together with {metrics.naming.the}'s predicted trajectory {100 * certified.agent:.1f} %"
 
 
-def _describe_estimate(figures: EstimateFigures | None, who: str) -> list[tuple[str, str]]:
-    """Rows about the estimate; none if the agent announces its place."""
-    if figures is None:
+def _describe_estimate(metrics: Metrics) -> list[tuple[str, str]]:
+    """Rows about the peers' built-in estimates; none if the agent announces its place."""
+    if (figures := metrics.estimate) is None:
         return []
+
+    who = "persons" if metrics.persons else "person"
+    whose = "built-in estimate" if metrics.built_in_locating else "estimate"
     equal = (
         "" if figures.equal is None else f"; all peers had the same ranges {100.0 * figures.equal:.1f} % of the time"
     )
@@ -294,11 +297,11 @@ def _describe_estimate(figures: EstimateFigures | None, who: str) -> list[tuple[
         inside += f"; the longest miss lasted {figures.longest_miss_s:.1f} s"
     return [
         (
-            f"estimate of the {who}",
+            f"{whose} of the {who}",
             f"{off}median area {figures.area_median_m2:.1f} m², 95 % within {figures.area_p95_m2:.1f} m²; "
             f"95 % no older than {figures.age_p95_s:.1f} s",
         ),
-        (f"{who} inside the estimate", f"{inside}{equal}"),
+        (f"{who} inside the {whose}", f"{inside}{equal}"),
         ("ranges", f"{figures.ranges} measured{shared}"),
     ]
 

@@ -16,6 +16,7 @@ from msgspec import structs
 
 from agents.mission import FIRST_RULES, SECOND_RULES
 from agents.naming import Naming
+from agents.plug_ins import TRACK
 from agents.team.motion_level import AGENT, CHAIN, TEAM, certified_level
 from agents.team.self_report import silence_s
 from launcher.review.judging.bystander_contacts import (
@@ -215,6 +216,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """None unless a person has ``steps``."""
     locating: LocatingFigures | None = None
     """Of the estimator by which the team planned. None unless a simulated person is located."""
+    built_in_locating: LocatingFigures | None = None
+    """The same for the built-in track, if the team planned by another estimator."""
     reigns: tuple[TermInterval, ...]
     """Intervals in which peers led, by time."""
     takeovers: tuple[Takeover, ...]
@@ -436,7 +439,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         maydays=list_maydays(trace, environment.rooms),
         estimate=measure_estimates(trace, environment),
         track=measure_tracks(trace, environment),
-        locating=measure_locating(trace, environment),
+        locating=measure_locating(trace, environment, trace.estimator),
+        built_in_locating=None if trace.estimator == TRACK else measure_locating(trace, environment, TRACK),
         reigns=trace.leader_terms.led,
         takeovers=trace.leader_terms.takeovers,
         acting=trace.leader_terms.acted,

@@ -58,7 +58,7 @@ class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
     """The longest time for which one peer's sets did not contain the person. None unless the person is simulated and
     wears a tag."""
     right_room: float | None = None
-    """See :mod:`launcher.review.judging.right_room`. None for a real person."""
+    """See :mod:`launcher.review.judging.right_room`. None for a real person, and on a floor of one room."""
     right_storey: float | None = None
     """Share of sets that named the person's storey first, from 0 to 1, while the person was not on stairs. None on a
     single floor, like the next three, and for a real person, like the last two."""
@@ -75,8 +75,8 @@ def measure_estimates(
 ) -> EstimateFigures | None:
     """Compute the figures; None if nobody recorded an estimate while the person was present.
 
-    The right room is judged on the true floor, or else on ``floor``, the team's map. Storeys are judged if that map,
-    or else ``building``, has any.
+    The right room is judged if ``floor``, the team's map, is given. Storeys are judged if that map, or else
+    ``building``, has any.
     """
     building = building if floor is None else floor.building
     trails = {trail.peer: trail for trail in trace.trails if trail.role == "tracked_agent"}

@@ -1,11 +1,12 @@
-"""Compares the answers of the estimator by which a team plans with where each person truly was.
+"""Compares an estimator's answers with where each person truly was.
 
+All estimators are judged by the answers that the team published, each against the truth at the time that it is for.
 The built-in estimator's answer is the published ``track`` with its radius, or else ``center`` with ``outline``.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from statistics import fmean
 from typing import Final
 
@@ -15,7 +16,8 @@ import shapely
 
 from agents.estimators.checked_estimator import region_of
 from agents.plug_ins import TRACK
-from launcher.review.judging.right_room import list_published, share_in_one_room
+from launcher.review.judging.floor_rooms import FloorRooms
+from launcher.review.judging.right_room import list_published, true_positions
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import printable
 from planning.environment import Environment
@@ -36,27 +38,41 @@ class LocatingFigures(msgspec.Struct, frozen=True, kw_only=True):
     """The distance in space from the answer's position to the person."""
     error_p95_m: float | None = None
     right_room: float | None = None
-    """The share of the answers whose position lay in the person's room."""
+    """The share of the answers whose position lay in the person's room. None on a floor of one room."""
     contained: float | None = None
     """The share of the stated regions and radii that held the person. None, like the next: none was stated."""
     area_median_m2: float | None = None
     """The area of those regions and discs."""
 
 
-def measure_locating(trace: MissionTrace, floor: Environment) -> LocatingFigures | None:
+def measure_locating(trace: MissionTrace, floor: Environment, estimator: str) -> LocatingFigures | None:
     """The figures of the published answers; None unless the team has ranged a person whose true position is known.
 
-    Rooms are divided on the true floor, or else on ``floor``, the team's map.
+    Args:
+        trace: of the mission.
+        floor: the team's map.
+        estimator: the name of the mission's estimator, or that of the built-in track, which always runs.
     """
-    published = [(report, truth) for report, truth in list_published(trace) if report.outline or report.track]
-    if not published:
-        return None
+    answers = [*_list_answers(trace, estimator)]
+    return judge_answers(estimator, answers, FloorRooms(floor, trace.true_floor)) if answers else None
 
-    if trace.estimator == TRACK:
-        answers: list[tuple[EstimatorReport | None, Point]] = [(answer_of(one), truth) for one, truth in published]
-    else:
-        answers = [(report.estimator or None, truth) for report, truth in published]
-    return judge_answers(trace.estimator, answers, trace.true_floor or floor)
+
+def list_moments(trace: MissionTrace) -> Iterator[tuple[float, EstimateReport, Point]]:
+    """The moments at which estimators are judged: mission time, published estimate and true position."""
+    for time_s, report, truth in list_published(trace):
+        if report.outline or report.track:
+            yield time_s, report, truth
+
+
+def _list_answers(trace: MissionTrace, estimator: str) -> Iterator[tuple[EstimatorReport | None, Point]]:
+    trails = {trail.peer: trail for trail in trace.trails}
+    for time_s, report, truth in list_moments(trace):
+        if estimator == TRACK:
+            yield answer_of(report), truth
+        elif not report.estimator:
+            yield None, truth
+        elif truths := true_positions(trails[report.agent], time_s - report.estimator.age_s, trace.control_hz):
+            yield report.estimator, truths[0]
 
 
 def answer_of(report: EstimateReport) -> EstimatorReport | None:
@@ -69,21 +85,21 @@ def answer_of(report: EstimateReport) -> EstimatorReport | None:
 
 
 def judge_answers(
-    estimator: str, answers: Sequence[tuple[EstimatorReport | None, Point]], floor: Environment
+    estimator: str, answers: Sequence[tuple[EstimatorReport | None, Point]], rooms: FloorRooms
 ) -> LocatingFigures:
     """The figures of at least one moment.
 
     Args:
         estimator: its name.
         answers: for each moment, the answer or None, and the person's true position in metres in the map frame.
-        floor: has the rooms and the storeys.
+        rooms: of the mission's floor.
     """
     given = [(answer, truth) for answer, truth in answers if answer is not None]
     if not given:
         return LocatingFigures(estimator=estimator, answered=0.0)
 
     pairs = [(answer.position, truth) for answer, truth in given]
-    median_m, p95_m = np.percentile([floor.space.distance_m(*pair) for pair in pairs], (50, 95)).tolist()
+    median_m, p95_m = np.percentile([rooms.space.distance_m(*pair) for pair in pairs], (50, 95)).tolist()
 
     stated = [(region, truth) for answer, truth in given if (region := region_of(answer)) is not None]
     held = [bool(shapely.dwithin(region, shapely.Point(truth), SAMPLED_M)) for region, truth in stated]
@@ -93,7 +109,7 @@ def judge_answers(
         answered=len(given) / len(answers),
         error_median_m=median_m,
         error_p95_m=p95_m,
-        right_room=share_in_one_room(floor, pairs),
+        right_room=rooms.share_right(pairs),
         contained=fmean(held) if stated else None,
         area_median_m2=float(np.median([region.area for region, _ in stated])) if stated else None,
     )
@@ -102,14 +118,12 @@ def judge_answers(
 def describe_locating(figures: LocatingFigures) -> str:
     """The figures in words, with the estimator's name."""
     name = printable(figures.estimator)
-    if figures.right_room is None:
+    if not figures.answered:
         return f"{name} never answered, so the built-in track stood in"
 
-    parts = [
-        f"right room {100.0 * figures.right_room:.0f} % of the time",
-        f"median error {figures.error_median_m:.2f} m",
-        f"95 % within {figures.error_p95_m:.2f} m",
-    ]
+    parts = [] if figures.right_room is None else [f"right room {100.0 * figures.right_room:.0f} % of the time"]
+    parts.append(f"median error {figures.error_median_m:.2f} m")
+    parts.append(f"95 % within {figures.error_p95_m:.2f} m")
     if figures.contained is not None:
         parts.append(f"the person inside its region {100.0 * figures.contained:.0f} % of the time")
     return f"{name} answered {100.0 * figures.answered:.0f} % of the time: {', '.join(parts)}"

@@ -44,8 +44,8 @@ class TrackFigures(msgspec.Struct, frozen=True, kw_only=True):
     lost: float
     """Share of tracks that said that they were lost."""
     right_room: float | None
-    """See :mod:`launcher.review.judging.right_room`. None, like the next four: the person is real, so the true position
-    is unknown."""
+    """See :mod:`launcher.review.judging.right_room`. None on a floor of one room. None, like the next four: the person
+    is real, so the true position is unknown."""
     error_median_m: float | None
     """Distance in space from the track's position to the person."""
     error_p95_m: float | None
@@ -68,7 +68,7 @@ class _Told(NamedTuple):
 def measure_tracks(trace: MissionTrace, floor: Environment) -> TrackFigures | None:
     """Compute the figures; None if the team has published no track while a person was present.
 
-    Rooms are divided on the true floor, or else on ``floor``, the team's map. Their names are those of that map.
+    ``floor`` is the team's map, which has the names of the rooms.
     """
     if not (told := [*_list_tracks(trace)]):
         return None

@@ -70,19 +70,19 @@ def tell_located(missions: MeasuredMissions) -> Iterator[Entry]:
         text = "" if right_room is None else f"right room {100.0 * right_room:.0f} % of the time, "
         if (right_storey := _mean(one.right_storey for one in estimates)) is not None:
             text += f"right storey {100.0 * right_storey:.0f} %, "
-        text += f"median error {_mean(one.error_median_m for one in judged):.1f} m"
+        decimals = 2 if first.built_in_locating else 1  # as in the estimator's entry
+        text += f"median error {_mean(one.error_median_m for one in judged):.{decimals}f} m"
     elif estimates:
         area_m2 = fmean(one.area_median_m2 for one in estimates)
         text = f"to a region of {area_m2:.0f} m² in the median; the true position is unknown"
     else:
         text = "never, because the team received neither ranges nor steps"
-    yield "Located", text
+    yield "Located", f"by the built-in track: {text}" if first.built_in_locating else text
 
 
 def built_in_answers(metrics: Metrics) -> LocatingFigures | EstimateFigures | None:
     """The figures of the positions that the team published by ranges; without any, those of the peers' estimates."""
-    is_built_in = metrics.locating is not None and metrics.locating.estimator == TRACK
-    return metrics.locating if is_built_in else metrics.estimate
+    return metrics.built_in_locating or metrics.locating or metrics.estimate
 
 
 def tell_estimator(missions: MeasuredMissions) -> Iterator[Entry]:

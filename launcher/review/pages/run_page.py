@@ -38,7 +38,7 @@ from launcher.review.pages.run_style import RUN_STYLE
 from launcher.review.pages.timeline import Timeline, name_evidence
 from launcher.review.pages.ways_picture import WaysPicture, colours_of
 from launcher.review.trace.maydays import describe_mayday
-from launcher.wording import counted
+from launcher.wording import counted, printable
 
 if TYPE_CHECKING:
     from launcher.review.judging.conclusion import MeasuredRun
@@ -141,10 +141,7 @@ class RunPage:
                 f"until {'everybody' if metrics.persons else metrics.naming.the} was found",
             )
         yield from self._break_tiles()
-        located = metrics.track or built_in_answers(metrics)
-        if located is not None and located.error_median_m is not None:
-            whose = f"{metrics.naming.a if metrics.persons else metrics.naming.the}'s"
-            yield f"{located.error_median_m:.1f} m", f"median error of {whose} estimated position"
+        yield from self._error_tiles()
         if metrics.estimate is not None and metrics.estimate.right_storey is not None:
             yield (
                 f"{100.0 * metrics.estimate.right_storey:.1f} %",
@@ -159,6 +156,21 @@ class RunPage:
             yield f"{max(took):.2f} s", "longest time from the loss of a leader until all followed the next"
         if metrics.robots:
             yield f"{metrics.total_distance_m:.0f} m", "driven by all robots"
+
+    def _error_tiles(self) -> Iterator[tuple[str, str]]:
+        """The median error of the positions. With an estimator of the scenario's, each tile says whose it is."""
+        metrics = self._metrics
+        if metrics.locating is not None and metrics.built_in_locating is not None:
+            own = f"the estimator {printable(metrics.locating.estimator)}"
+            for whose, figures in ((own, metrics.locating), ("the built-in track", metrics.built_in_locating)):
+                error = "no answer" if figures.error_median_m is None else f"{figures.error_median_m:.2f} m"
+                yield error, f"median error of {whose}"
+            return
+
+        located = metrics.track or built_in_answers(metrics)
+        if located is not None and located.error_median_m is not None:
+            whose = f"{metrics.naming.a if metrics.persons else metrics.naming.the}'s"
+            yield f"{located.error_median_m:.1f} m", f"median error of {whose} estimated position"
 
     def _contact_tiles(self) -> Iterator[tuple[str, str]]:
         """The measured contact, and beside it the true one, as far as either is known."""
@@ -259,7 +271,8 @@ class RunPage:
         if picture.tracks:
             yield "Dashed: the likely positions, by steps. Dashed circle: the last one's radius, 95 times in 100."
         elif picture.believed:
-            yield f"Dashed: {self._metrics.naming.the}'s estimated path."
+            whose = "" if self._run.mission.estimator is None else ", by the built-in track"
+            yield f"Dashed: {self._metrics.naming.the}'s estimated path{whose}."
         elif not self._trace.are_persons_known:
             yield "The person has no path here, because the team received neither steps nor ranges."
         if picture.believed and self._trace.chains:

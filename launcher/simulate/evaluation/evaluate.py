@@ -7,6 +7,7 @@ from itertools import chain, product, repeat
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from launcher.review.judging.floor_rooms import FloorRooms
 from launcher.simulate.evaluation.missions import Cell, choose_estimator, prepare_cell
 from launcher.simulate.evaluation.range_tap import describe_sites
 from launcher.simulate.evaluation.replay import Replay
@@ -91,7 +92,7 @@ class Batch:
         for outcome in outcomes if self._keeps_ranges else ():
             ready = self._cells[outcome.cell].preparation
             for choice in self._replayed[outcome.cell]:
-                yield Replay(outcome, choice, describe_sites(ready), ready.true_floor)
+                yield Replay(outcome, choice, describe_sites(ready), FloorRooms(ready.environment, ready.true_floor))
 
     def _sort(self, cell: Cell, seed: int) -> None:
         """Count a mission as reused or as missing."""

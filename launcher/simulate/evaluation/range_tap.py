@@ -5,8 +5,6 @@ A range that the radio never delivers is left out, so a replay gets no more than
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
 import msgspec
@@ -16,7 +14,7 @@ from agents.estimators.loading import describe_site
 from agents.estimators.range_queue import read_range
 from agents.mission import brief
 from agents.sensing.shared_estimate import SharedEstimate
-from launcher.review.judging.right_room import list_published
+from launcher.review.judging.report_locating import list_moments
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -62,7 +60,7 @@ class RangeTap:
             RangedWalk(
                 person=person,
                 arrivals=tuple((arrived_s, read_range(logged)) for logged, arrived_s in arrivals_s.items()),
-                moments=tuple(_list_moments(trace, person)),
+                moments=tuple((time_s, truth) for time_s, told, truth in list_moments(trace) if told.agent == person),
             )
             for person, arrivals_s in self._arrivals_s.items()
         )
@@ -81,11 +79,3 @@ def describe_sites(ready: Preparation) -> dict[str, RangingSite]:
     briefing = brief(ready.mission)
     floor = ready.casting.roadmap.world.free
     return {name: describe_site(briefing.ranging, person, floor) for name, person in briefing.team.persons.items()}
-
-
-def _list_moments(trace: MissionTrace, person: str) -> Iterator[tuple[float, Point]]:
-    """The moments at which :func:`launcher.review.judging.report_locating.measure_locating` judges the track."""
-    for time_s, report in trace.told_estimates:
-        if report.agent == person and (report.outline or report.track):
-            for _, truth in list_published(replace(trace, told_estimates=[(time_s, report)])):
-                yield time_s, truth

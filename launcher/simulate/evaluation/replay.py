@@ -17,9 +17,9 @@ from launcher.review.judging.report_locating import judge_answers
 if TYPE_CHECKING:
     from agents.estimators.estimator import RangingSite
     from agents.plug_ins import EstimatorChoice
+    from launcher.review.judging.floor_rooms import FloorRooms
     from launcher.simulate.evaluation.outcomes import Outcome
     from launcher.simulate.evaluation.range_tap import RangedWalk
-    from planning.environment import Environment
     from protocol.messages import EstimatorReport, Point
 
 
@@ -33,7 +33,7 @@ class Replay:
     """None: the built-in track, whose figures are those of the mission."""
     sites: Mapping[str, RangingSite]
     """By the names of the persons."""
-    true_floor: Environment
+    rooms: FloorRooms
 
     def run(self) -> Outcome:
         """The mission's outcome with the estimator's name, figures and first failure in place of its own."""
@@ -47,7 +47,7 @@ class Replay:
             answers += _answer(CheckedEstimator(self.choice, self.sites[walk.person]), walk, failures)
 
         name = self.choice.estimator
-        locating = judge_answers(name, answers, self.true_floor) if answers else None
+        locating = judge_answers(name, answers, self.rooms) if answers else None
         return structs.replace(bare, estimator=name, locating=locating, failures=tuple(failures[:1]))
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import math
 from datetime import UTC, datetime
 from pathlib import Path
 from statistics import fmean
@@ -18,7 +19,7 @@ from launcher.cli import app
 from launcher.review.judging.recorded_setting import SETTING, Setting
 from launcher.review.judging.referee import record_verdicts
 from launcher.review.trace.mission_trace import MissionTrace
-from protocol.messages import ChainReport, EstimateReport, LikelyRoom, TrackReport
+from protocol.messages import ChainReport, EstimateReport, EstimatorReport, LikelyRoom, TrackReport
 from tests.launcher.review.judging.two_storeys import FIRST, at, house, walks
 from tests.missions import make_mission
 from tests.promises.commits import FOLDERS
@@ -53,10 +54,11 @@ def test_a_simulation_in_a_building_has_its_storeys_and_users_text_stays_text(tm
     text = 'Küche, "alt"\nzwei'
     mission = make_mission((10.0, 5.0), (10.0, 6.0), [])
     track = TrackReport(position=upstairs, radius_m=2.0, likely=(LikelyRoom(name="=1+1", chance=0.9),))
+    answer = EstimatorReport(name="fit:Fit", position=at(9.0, 7.0, FIRST), radius_m=1.0, age_s=0.2)
     records = [
         *walks(base=(10.0, 5.0), agent=lambda time_s: (10.0, 6.0) if time_s < 2.5 else upstairs),
         (1.0, "base", Told(body=ChainReport(epoch=1, leader="base", holds=True, since_s=0.0, links=(), text=""))),
-        (4.0, "base", Told(body=EstimateReport(epoch=2, agent="agent", track=track, text=text))),
+        (4.0, "base", Told(body=EstimateReport(epoch=2, agent="agent", track=track, text=text, estimator=answer))),
     ]
     recorder = RerunRecorder(file := tmp_path / "house.rrd", team="team", recording_id="run", peer="simulation")
     recorder.attach(SETTING, Setting.of(mission, floor))
@@ -81,6 +83,13 @@ def test_a_simulation_in_a_building_has_its_storeys_and_users_text_stays_text(tm
         "track_room_chance": 0.9,
         "track_is_lost": 0,
         "text": text,
+        "estimator": "fit:Fit",
+        "estimator_x_m": 9.0,
+        "estimator_y_m": 7.0,
+        "estimator_storey": "first",
+        "estimator_radius_m": 1.0,
+        "estimator_area_m2": pytest.approx(math.pi, rel=0.01),
+        "estimator_age_s": 0.2,
     }
     last = [row for row in read(tmp_path, "tracks") if row["peer"] == "agent"][-1]
     assert (last["x_m"], last["y_m"], last["storey"]) == (10.0, 6.0, "first")

@@ -41,6 +41,13 @@ class Scripted:
         return PositionEstimate((9.0, 3.0 + max(time_s - 1.0, 0.0)), radius_m=0.2)
 
 
+class Truthful(Scripted):
+    """Repeats the person's script."""
+
+    def update(self, ranges, time_s):
+        return PositionEstimate((8.5, 3.0 + max(time_s - 1.0, 0.0)))
+
+
 class Broken(Scripted):
     def update(self, ranges, time_s):
         return super().update(ranges, time_s) if time_s < 4.0 else 1 / 0
@@ -100,6 +107,15 @@ def test_estimators_are_judged_by_the_truth_and_replayed_again_on_a_reused_missi
     (outcome,) = OutcomeFile(Path("runs/evaluation/missions.jsonl")).read().values()
     early = [time_s < 4.0 for time_s, _ in outcome.ranged[0].moments]
     assert float(read_table("replays.csv")[0]["answered"]) == pytest.approx(np.mean(early))
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("options", "table"), [((), "missions.csv"), (("--replay",), "replays.csv")])
+def test_a_plug_in_that_repeats_the_truth_has_no_error_in_a_team_and_in_a_replay(options, table):
+    assert evaluate("probes:Truthful", *options).exit_code == 0
+    truthful = read_table(table)[0]
+    assert truthful["estimator"] == "probes:Truthful"
+    assert float(truthful["error_p95_m"]) < 0.01  # an answer's age is published to 0.01 s
 
 
 def test_one_call_gives_ranges_that_agree_with_the_true_positions():
