@@ -17,6 +17,7 @@ from shapely.geometry.base import BaseGeometry
 from agents.blame import locate
 from agents.estimators.estimator import Estimator, PositionEstimate, Range, RangingSite
 from agents.estimators.loading import check_estimator
+from agents.estimators.region_outline import find_outline
 from agents.hardware.call_thread import CallThread
 from agents.plug_ins import EstimatorChoice
 from protocol.messages import EstimatorReport, Point
@@ -32,12 +33,6 @@ INTERRUPT_PERIOD_S: Final = 0.2
 
 FARTHEST_M: Final = 1e5
 """No coordinate or radius is greater. A filter that gives one has diverged."""
-
-MOST_CORNERS: Final = 200
-"""A region's outline is simplified until it has at most this many corners, so that it fits into a message."""
-
-FINEST_M: Final = 0.005
-"""The first tolerance of that simplification."""
 
 
 class FailedEstimator(ValueError):
@@ -116,7 +111,7 @@ class CheckedEstimator:
             name=self._choice.estimator,
             position=self._check_position(answer.position),
             radius_m=None if answer.radius_m is None else self._check_radius_m(answer.radius_m),
-            outline=() if answer.region is None else _outline(self._check_region(answer.region)),
+            outline=() if answer.region is None else find_outline(self._check_region(answer.region)),
         )
 
     def _check_position(self, position: object) -> Point:
@@ -151,19 +146,6 @@ def _read_numbers(value: object) -> list[float]:
     except (TypeError, ValueError):
         return []
     return [*numbers.tolist()] if (np.abs(numbers) <= FARTHEST_M).all() else []
-
-
-def _outline(region: shapely.Geometry) -> tuple[tuple[Point, ...], ...]:
-    """The open rings of a polygon that contains a region, and has at most :data:`MOST_CORNERS` corners."""
-    tolerance_m = FINEST_M
-    while True:
-        simple = shapely.simplify(shapely.buffer(region, tolerance_m, quad_segs=1), 0.5 * tolerance_m)
-        if shapely.get_num_coordinates(simple) <= MOST_CORNERS:
-            break
-        tolerance_m *= 2.0
-
-    rings = shapely.get_rings(shapely.get_parts(simple))
-    return tuple(tuple((x, y) for x, y in shapely.get_coordinates(ring)[:-1].round(3).tolist()) for ring in rings)
 
 
 def region_of(report: EstimatorReport) -> BaseGeometry | None:
