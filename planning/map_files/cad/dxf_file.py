@@ -103,20 +103,17 @@ def read_dxf(path: Path, wanted: str | None, containing: Floats | None) -> Envir
     chosen = _choose(path, drawn, layers)
     walls = _read_walls(path, drawn, chosen, _ARC_M / (unit_m or 0.001))
     said = f"walls: layer{'s' * (len(chosen) > 1)} {', '.join(chosen)}"
-    size = float(np.ptp(np.concatenate(walls), axis=0).max())
     if unit_m is None:
-        unit_m = 0.001 if size > _LARGEST_UNNAMED_M else 1.0
+        unit_m = 0.001 if _measure(walls) > _LARGEST_UNNAMED_M else 1.0
         if unit_m == 1.0:  # curves were taken as coarsely as for millimetres
             walls = _read_walls(path, drawn, chosen, _ARC_M)
         said += f", taken as in {_NAMES[unit_m]}, as it names no unit"
     else:
         said += f", in {_NAMES[unit_m]}"
+    size = _measure(walls)
+    width = f"in {_NAMES[unit_m]} it is {unit_m * size:,.3f} m wide"
     if not unit and not _SMALLEST_M <= unit_m * size <= _LARGEST_M:
-        likely = [name for name, metres in _UNITS.items() if _SMALLEST_M <= metres * size <= _LARGEST_UNNAMED_M]
-        raise UnreadableMap(
-            f"{path}: in {_NAMES[unit_m]} it is {unit_m * size:,.3f} m wide: give the unit in which it is drawn, as in "
-            f"{path.name}#unit={(likely or ['m'])[0]}, with one of {', '.join(_UNITS)}"
-        )
+        raise UnreadableMap(f"{path}: {width}: {_advise(path, drawn, chosen, size, unit_m, unit)}")
     lines = without_swings([unit_m * wall for wall in walls])
     try:
         solid = close_gaps(thicken(lines, _LINE_M / 2), GAP_M / 2)
@@ -125,9 +122,9 @@ def read_dxf(path: Path, wanted: str | None, containing: Floats | None) -> Envir
         check_corners(path, int(shapely.get_num_coordinates(space)), TOO_MANY)
         part = find_part(space, containing, least_width_m=GAP_M)
     except NoSpace:
+        remedy = _advise(path, drawn, chosen, size, unit_m, unit)
         raise UnreadableMap(
-            f"{path}: the walls on {', '.join(chosen)} enclose no floor, {unit_m * size:,.3f} m wide: name another "
-            f"unit or other layers, as in {path.name}#{chosen[0]},unit=cm{_name_missing(drawn)}"
+            f"{path}: the walls on {', '.join(chosen)} enclose no floor, and {width}: {remedy}"
         ) from None
     said += f"; gaps below {GAP_M:g} m closed"
     if swings := len(walls) - len(lines):
@@ -205,6 +202,39 @@ def _damage_named(path: Path) -> Iterator[None]:
         raise UnreadableMap(f"{path}: {fault}: delete it, or draw it again") from None
     except (ezdxf.DXFError, RecursionError, *_DAMAGE) as fault:
         raise UnreadableMap(f"{path}: this DXF is damaged ({_in_a_line(fault)}): save the plan again") from None
+
+
+def _measure(lines: list[Floats]) -> float:
+    """The greater of the width and the height of some lines (n, 2), in their unit."""
+    return float(np.ptp(np.concatenate(lines), axis=0).max())
+
+
+def _advise(path: Path, drawn: DrawnLines, chosen: list[str], size: float, unit_m: float, unit: str | None) -> str:
+    """The remedy for walls that make no building: further layers, another unit, or closed outer walls.
+
+    ``size`` is that of the walls in units of the drawing, and ``unit`` the unit that the user has named, if any.
+    """
+    others = [layer for layer in drawn.layers if layer not in chosen]
+    likely = [layer for layer in others if may_have_walls(layer)]
+    sizes = {
+        layer: _measure(lines) for layer in likely if (lines := _read_lines(path, drawn, [layer], _ARC_M / unit_m))
+    }
+    whole = max([size, *sizes.values()])
+
+    if not _SMALLEST_M <= unit_m * whole <= _LARGEST_M:
+        untried = [name for name, metres in _UNITS.items() if metres != unit_m]
+        fitting = [name for name in untried if _SMALLEST_M <= _UNITS[name] * size <= _LARGEST_UNNAMED_M]
+        example = f"{path.name}#unit={(fitting or untried)[0]}"
+        remedy = f"give the unit in which it is drawn, as in {example}, with one of {', '.join(_UNITS)}"
+    elif sizes:
+        named = [*chosen, max(sizes, key=sizes.__getitem__), *([f"unit={unit}"] if unit else [])]
+        remedy = f"name all layers with walls, as in {path.name}#{','.join(named)}"
+    else:
+        remedy = "draw the outer walls, or name the layers that have them"
+
+    if others:
+        remedy += f"; the walls are from {name_layers(chosen)}, without {name_layers(others)}"
+    return remedy + _name_missing(drawn)
 
 
 def _question_empty(path: Path, drawn: DrawnLines, chosen: list[str], floor: shapely.Polygon, unit_m: float) -> None:

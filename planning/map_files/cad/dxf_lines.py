@@ -163,12 +163,20 @@ def _outline(part: Any, distance: float) -> list[Floats]:
         paths = list(from_hatch(part)) if kind == "HATCH" else [make_path(part)]
     except (TypeError, ValueError):  # a curve without enough points
         return []
-    lines = [np.array([(p.x, p.y) for p in path.flattening(distance)], dtype=np.float64) for path in paths]
+    lines = [_flatten(path, distance) for path in paths]
     width = _width(part) if kind in {"LWPOLYLINE", "POLYLINE"} else 0.0
     if width == 0.0:
         return lines
     shape = shapely.LineString(lines[0]).buffer(width / 2, cap_style="flat", join_style="mitre")
     return [np.array(ring.coords) for it in shapely.get_parts(shape) for ring in (it.exterior, *it.interiors)]
+
+
+def _flatten(path: Any, distance: float) -> Floats:
+    """Corners (n, 2) of a polyline within a distance of a path. The library gives even a tiny spline 64 sides."""
+    corners = np.array([(p.x, p.y) for p in path.flattening(distance)], dtype=np.float64)
+    if not path.has_curves or len(corners) < 3 or not (np.abs(corners) < _FARTHEST).all():
+        return corners
+    return shapely.get_coordinates(shapely.simplify(shapely.LineString(corners), distance / 2, preserve_topology=False))
 
 
 def _width(polyline: Any) -> float:

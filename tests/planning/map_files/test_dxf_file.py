@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+import math
 from pathlib import Path
 from typing import Any
 
 import ezdxf
+import numpy as np
 import pytest
 import shapely
 
 from planning.environment import Environment
+from planning.map_files.cad.dxf_lines import DrawnLines
 from planning.map_files.text_file import UnreadableMap
 
 OUTER = [(0, 0, 5, 0.2), (6, 0, 12, 0.2), (0, 0, 0.2, 8), (0, 7.8, 12, 8), (11.8, 0, 12, 8)]
@@ -84,6 +87,52 @@ def test_a_plan_in_another_unit_than_it_names_is_told_the_right_one(tmp_path: Pa
     draw(file, 5, 1000.0)
     assert "or the unit is wrong: name it, as in hall.dxf#unit=mm" in Environment.load(file).assumptions[0]
     assert Environment.load(f"{file}#unit=mm").area == pytest.approx(ROOMS.area, abs=0.3)
+
+
+@pytest.mark.parametrize("named", ["", "#unit=cm", "#New wall"])
+def test_walls_that_make_no_building_are_told_the_layer_that_does(tmp_path: Path, named: str) -> None:
+    drawing: Any = ezdxf.new(units=5)
+    space = drawing.modelspace()
+    space.add_lwpolyline([(0, 0), (1400, 0), (1400, 800), (0, 800)], close=True, dxfattribs={"layer": "Existing"})
+    space.add_line((700, 0), (700, 350), dxfattribs={"layer": "New wall"})
+    space.add_circle((200, 200), 50, dxfattribs={"layer": "Basin"})
+    drawing.saveas(tmp_path / "hall.dxf")
+
+    with pytest.raises(UnreadableMap, match=r"from layer New wall, without layers Basin, Existing$") as refusal:
+        Environment.load(f"{tmp_path}/hall.dxf{named}")
+    assert "give the unit" not in str(refusal.value)
+    advised = str(refusal.value).partition("as in ")[2].partition(";")[0]
+    assert Environment.load(f"{tmp_path}/{advised}").area == pytest.approx(14.0 * 8.0, abs=0.5)
+
+
+@pytest.mark.parametrize("radius_m", [0.01, 0.3, 4.0])
+@pytest.mark.parametrize("kind", ["spline", "hatch", "arc"])
+def test_a_curve_gets_the_sides_that_its_size_needs(kind: str, radius_m: float) -> None:
+    """A chord that stays within e of a circle of radius r spans an angle of at most 2 acos(1 - e / r)."""
+    space: Any = ezdxf.new().modelspace()
+    quarter = [(radius_m, 0), (radius_m, radius_m), (0, radius_m)]
+    weights = [1.0, math.sqrt(0.5), 1.0]
+    if kind == "spline":
+        space.add_rational_spline(quarter, weights, degree=2)
+    elif kind == "hatch":
+        edges = space.add_hatch().paths.add_edge_path()
+        edges.add_spline(control_points=quarter, knot_values=[0, 0, 0, 1, 1, 1], weights=weights, degree=2)
+    else:
+        space.add_arc((0, 0), radius_m, 0, 90)
+
+    (corners,) = DrawnLines(space.doc).on("0", 0.01)
+    needed = math.ceil(0.5 * math.pi / (2.0 * math.acos(1.0 - 0.01 / radius_m)))
+    closing = 1 if kind == "hatch" else 0
+    assert len(corners) - 1 - closing <= 2 * needed
+    on_circle = radius_m * np.exp(1j * np.linspace(0.0, 0.5 * math.pi, 200))
+    assert shapely.distance(shapely.LineString(corners), shapely.points(on_circle.real, on_circle.imag)).max() <= 0.01
+
+
+def test_a_round_hall_without_a_unit_is_measured_in_metres(tmp_path: Path) -> None:
+    drawing: Any = ezdxf.new(units=0)
+    drawing.modelspace().add_circle((0, 0), 2.6)
+    drawing.saveas(tmp_path / "hall.dxf")
+    assert Environment.load(tmp_path / "hall.dxf").area == pytest.approx(math.pi * 2.6**2, rel=0.02)
 
 
 def test_layers_are_asked_for_if_none_is_named_after_walls(tmp_path: Path) -> None:
