@@ -13,6 +13,7 @@ from typing import Final
 import numpy as np
 
 from launcher.describe.logs.clock_texts import read_moments
+from launcher.wording import printable
 from planning.arrays import Floats, Ints
 from planning.map_files.text_file import NotText, decode
 
@@ -42,9 +43,29 @@ NAMES: Final = {
     "y": ("y", "pos_y", "position_y", "p_y", "py", "y_pos", "y_position", "p_rs_r_y", "ty"),
     "z": ("z", "pos_z", "position_z", "p_z", "pz", "z_pos", "z_position", "p_rs_r_z", "height", "tz"),
     "beacon": ("beacon", "anchor", "id", "beacon_id", "anchor_id", "name"),
-    "range": ("range", "distance", "dist", "r", "d", "measured"),
+    "range": (
+        "range",
+        "distance",
+        "dist",
+        "range_raw",
+        "raw_range",
+        "distance_raw",
+        "raw_distance",
+        "range_measured",
+        "measured_range",
+        "distance_measured",
+        "measured_distance",
+        "r",
+        "d",
+        "measured",
+    ),
 }
-"""What the columns that are needed may be called, besides a unit at the end, and fields of messages before it."""
+"""What the columns that are needed may be called, besides a unit at the end, and fields of messages before it.
+
+The surer names come first: a filter's log has ``R`` for the variance."""
+
+_RANGE_WORDS: Final = frozenset({"range", "distance", "dist"})
+"""A column with one of these words in its name may hold ranges."""
 
 UNITS: Final = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1.0, "mm": 1e-3, "cm": 1e-2, "m": 1.0}
 
@@ -98,6 +119,19 @@ class Table:
         index = self._find(key)
         assert index is not None, key
         return index
+
+    def describe_choice(self, key: str) -> str:
+        """Words on which column is taken for this, if others may hold it too; else empty. The column must be there."""
+        taken = self.index(key)
+        others = [
+            printable(title)
+            for index, (title, head) in enumerate(zip(self.titles, self.head, strict=True))
+            if index != taken
+            and (_whose(head) in NAMES[key] or (key == "range" and not _RANGE_WORDS.isdisjoint(head.split("_"))))
+        ]
+        if not others:
+            return ""
+        return f"{key} is taken from the column {printable(self.titles[taken])}, and not from {' or '.join(others)}"
 
     def unit(self, key: str) -> str:
         """The unit in the name of a column that is there; empty if it has none."""

@@ -50,7 +50,7 @@ class RangeData:
         places: (n, 2) float, metres: the moving node at those times, interpolated on its path.
         has_heights: whether antennas were at other heights than the beacons', and ranges were freed of it.
         guessed: units that no file says, but for metres and seconds, such as "ranges in mm".
-        changes: what was dropped, sorted or merged, in a few words each.
+        changes: what was dropped, sorted, merged or chosen, in a few words each.
     """
 
     name: str
@@ -85,7 +85,7 @@ def read_range_data(folder: Path) -> RangeData:
     heights = _heights(table)
     guessed = _guessed_time(table, path[:, 0], "the path")
     table = require(read_table(folder / "beacons.csv", unnamed=[("beacon", "x", "y")]), "beacon", "x", "y")
-    changes += _describe_header(table)
+    changes += _describe_columns(table, "beacon", "x", "y")
     places = np.column_stack([table.numbers("x"), table.numbers("y")])
     beacon_heights = _heights(table)
     is_fast = np.median(np.hypot(*np.diff(path[:, 1:], axis=0).T) / np.diff(path[:, 0])) > FASTEST_M_S
@@ -115,8 +115,12 @@ def read_range_data(folder: Path) -> RangeData:
     return _in_plane(data, unit * above)
 
 
-def _describe_header(table: Table) -> list[str]:
-    return [] if table.has_header else [f"{table.file.name}: the columns are taken as {', '.join(table.head)}"]
+def _describe_columns(table: Table, *keys: str) -> list[str]:
+    """Words on each guess at the columns: in a file without a header, or among several names for one of ``keys``."""
+    if not table.has_header:
+        return [f"{table.file.name}: the columns are taken as {', '.join(table.head)}"]
+    choices = (table.describe_choice(key) for key in keys if table.has(key))
+    return [f"{table.file.name}: {choice}" for choice in choices if choice]
 
 
 def _guessed_time(table: Table, times_s: Floats, of: str) -> list[str]:
@@ -176,13 +180,15 @@ def _read_ranges(
     guessed = []
     for written, beacon in logs:
         table = written.answered()
-        changes += _describe_header(table)
+        changes += _describe_columns(table, "t", "beacon", "range")
         if silent := len(written.rows) - len(table.rows):
             changes.append(f"{table.file.name}: {counted(silent, 'line')} without a range dropped")
         if not beacon:
             for row, name in enumerate(table.texts("beacon")):
                 if name not in beacons:
                     raise BadData(f"{table.place(row)}: beacon '{name}' has no line in beacons.csv; add it there")
+        if not table.rows and (choice := table.describe_choice("range")) and written.rows:
+            raise BadData(f"{table.file}: there is no range in it, as {choice}; call the right column range")
         if not table.rows:
             raise BadData(f"{table.file}: there is no range in it; give at least one line below the header")
         times.append(table.times(path_s))

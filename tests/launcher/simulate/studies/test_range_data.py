@@ -225,3 +225,30 @@ def test_logs_that_do_not_tell_their_beacon_are_refused(made):
     rewrite(made, "tag2.csv", ["t,range", "1,2"])
     with pytest.raises(BadData, match=r"tag2.csv: no beacon of beacons.csv has that name; name the file after one"):
         read_range_data(made)
+
+
+def with_variance(folder, name, variance):
+    """The ranges of a data set, after its log has got a filter's variance R, and another name for the range."""
+    ranges = read_range_data(folder).ranges
+    head, *lines = (folder / "ranges.csv").read_text().splitlines()
+    rewrite(folder, "ranges.csv", [f"R,{head.replace('range', name)}", *(f"{variance},{line}" for line in lines)])
+    return ranges
+
+
+@pytest.mark.parametrize("variance", [0.05, 0.0])
+@pytest.mark.parametrize("name", ["range_raw", "rawDistance", "measured_range_m"])
+def test_a_variance_is_not_taken_for_the_range(made, name, variance):
+    ranges = with_variance(made, name, variance)
+    data = read_range_data(made)
+    assert data.ranges == pytest.approx(ranges)
+    assert f"ranges.csv: range is taken from the column {name}, and not from R" in data.changes
+
+
+def test_a_doubtful_column_of_ranges_is_named_with_the_other_candidate(made):
+    with_variance(made, "uwb_range", 0.05)
+    said = "range is taken from the column R, and not from uwb_range"
+    assert f"ranges.csv: {said}" in read_range_data(made).changes
+
+    (made / "ranges.csv").write_text((made / "ranges.csv").read_text().replace("\n0.05,", "\n0,"))
+    with pytest.raises(BadData, match=f"no range in it, as {said}; call the right column range"):
+        read_range_data(made)
