@@ -8,9 +8,21 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain
 from typing import Final, Literal, NamedTuple, TypeAlias
 
 Sensor: TypeAlias = Literal["accelerometer", "gravity", "gyroscope", "compass"]
+
+AngleUnit: TypeAlias = Literal["millidegrees", "milliradians", "radians", "degrees", "counts", ""]
+
+_ANGLE_WORDS: Final[Mapping[AngleUnit, tuple[str, ...]]] = {
+    "millidegrees": ("mdps", "mdeg", "mdegs", "millideg", "millidegrees"),
+    "milliradians": ("mrad", "mrads", "millirad", "milliradians"),
+    "radians": ("rad", "rads", "radians"),
+    "degrees": ("deg", "degs", "degrees", "dps"),
+    "counts": ("lsb", "counts"),
+}
+"""How names of columns write each unit of an angle. *Counts* are a chip's own numbers, whose scale is unknown."""
 
 
 class Candidate(NamedTuple):
@@ -20,7 +32,7 @@ class Candidate(NamedTuple):
     """The lower, the surer the name is. A known app's name has 0."""
     columns: tuple[int, ...]
     """The indices of x, y and z, or of the bearing."""
-    angle_unit: Literal["degrees", "radians", ""]
+    angle_unit: AngleUnit
     """Empty if neither the name nor the app says it."""
 
 
@@ -66,7 +78,7 @@ GUESSES: Final[Mapping[Sensor, tuple[str, ...]]] = {
 """What other logs call each sensor, besides axis and unit. The surer names come first: ``g`` may be gravity,
 ``rotation`` an orientation, and ``bearing`` the course by satellites."""
 
-_UNIT: Final = re.compile(r"(_(in|per|g|2|m|s|s2|sec|ms|ms2|mps2|rad(s|ians)?|deg(s|rees)?|dps))*$")
+_UNIT: Final = re.compile(f"(_(in|per|g|2|m|s|s2|sec|ms|ms2|mps2|{'|'.join(chain(*_ANGLE_WORDS.values()))}))*$")
 
 
 def find_app(head: Sequence[str]) -> str:
@@ -137,8 +149,11 @@ def _match_axis(head: Sequence[str], guess: str, axis: str) -> Iterator[tuple[in
             yield index, found["stem"].rstrip("_"), _UNIT.sub("", found["suffix"])
 
 
-def _read_angle_unit(name: str, title: str) -> Literal["degrees", "radians", ""]:
+def _read_angle_unit(name: str, title: str) -> AngleUnit:
     words = set(name.split("_"))
-    if words & {"rad", "rads", "radians"}:
-        return "radians"
-    return "degrees" if "°" in title or words & {"deg", "degs", "degrees", "dps", GREEK_AXES[0]} else ""
+    for unit, spellings in _ANGLE_WORDS.items():
+        if not words.isdisjoint(spellings):
+            return unit
+    if "m°" in title:
+        return "millidegrees"
+    return "degrees" if "°" in title or GREEK_AXES[0] in words else ""

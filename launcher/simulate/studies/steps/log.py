@@ -72,7 +72,8 @@ class _Sensors:
 def read_motion_log(named: Path, *, inverts: bool = False) -> MotionLog:
     """Read a CSV file with all sensors, or a folder with one file for each.
 
-    ``inverts`` says that the force has an iPhone's sign. A folder from Sensor Logger says that itself.
+    ``inverts`` says that the force has an iPhone's sign. A folder from Sensor Logger says that itself, and phyphox
+    writes Android's sign on every phone.
 
     Raises:
         BadData: the log cannot be read, lacks gravity, has two candidates for a sensor that disagree, or is beyond the
@@ -94,10 +95,11 @@ def read_motion_log(named: Path, *, inverts: bool = False) -> MotionLog:
     forces = -force.values if inverts or sensors.is_inverted else force.values
     # A person who starts a recording looks at the screen, so the screen or the phone's top points up.
     is_upside_down = forces[: round(rate_hz), 1:].mean(axis=0).sum() < -0.5 * GRAVITY_M_S2
-    if is_upside_down and not inverts and sensors.is_inverted is None:
+    is_sign_stated = sensors.is_inverted or (sensors.is_inverted is not None and not inverts)
+    if is_upside_down and not is_sign_stated:
+        remedy = "leave out --invert" if inverts else "give --invert"
         sensors.notes.append(
-            "The screen or the top of the phone points down at first. If it did not, the turns are mirrored: give "
-            "--invert."
+            f"The screen or the top of the phone points down at first. If it did not, the turns are mirrored: {remedy}."
         )
 
     gyroscope = sensors.found.get("gyroscope")

@@ -31,7 +31,15 @@ LATE_READINGS: Final = 100
 GRAVITY_M_S2: Final = 9.81
 
 FASTEST_RAD_S: Final = 12.0
-"""A gyroscope that exceeds this in one reading of a hundred writes degrees."""
+"""A gyroscope that exceeds this in one reading of a hundred writes degrees, or an unknown unit if they do too."""
+
+_RADIANS: Final = {
+    "radians": 1.0,
+    "milliradians": 1e-3,
+    "degrees": math.radians(1.0),
+    "millidegrees": math.radians(1e-3),
+}
+"""The size of each unit of an angle."""
 
 AGREES: Final[dict[Sensor, float]] = {"accelerometer": 0.5, "gravity": 0.5, "gyroscope": 0.1, "compass": 15.0}
 """Two candidates agree if the root mean square of their difference is no greater; in m/s², rad/s and degrees."""
@@ -105,7 +113,8 @@ class SensorTable:
         An accelerometer without gravity counts only if the file has none with gravity.
 
         Raises:
-            BadData: a cell or the times cannot be read, or two equally sure candidates disagree.
+            BadData: a cell or the times cannot be read, an angle's unit is unknown, or two equally sure candidates
+                disagree.
         """
         table = self.table
         candidates = list_candidates(table.head, table.titles, sensor, is_own_file=self._is_own_file)
@@ -138,6 +147,11 @@ class SensorTable:
 
         times_s, firsts, time_unit = self._read_times(filled)
         values = values[filled[firsts]]
+        if _has_unknown_unit(sensor, candidate, values):
+            raise BadData(
+                f"{self.table.file}: the {sensor} in {columns} is neither in radians nor in degrees; convert it, or "
+                "end these names with its unit, such as [mdps] or [mrad]"
+            )
         factor, unit = _find_unit(sensor, candidate, times_s, values)
         values = factor * values
         if sensor == "compass":
@@ -208,6 +222,13 @@ def _object_to(sensor: Sensor, values: Floats) -> str:
     return ""
 
 
+def _has_unknown_unit(sensor: Sensor, candidate: Candidate, values: Floats) -> bool:
+    """Whether angles (n, k) are a chip's counts, or rates of turn without a unit that are too fast for degrees."""
+    if sensor in ("gyroscope", "compass") and candidate.angle_unit:
+        return candidate.angle_unit == "counts"
+    return sensor == "gyroscope" and np.quantile(np.linalg.norm(values, axis=1), 0.99) > math.degrees(FASTEST_RAD_S)
+
+
 def _find_unit(sensor: Sensor, candidate: Candidate, times_s: Floats, values: Floats) -> tuple[float, str]:
     """The factor that gives a sensor's values (n, k) the unit of :class:`Series`, and words for the file's unit."""
     sizes = np.linalg.norm(values, axis=1)
@@ -223,8 +244,8 @@ def _find_unit(sensor: Sensor, candidate: Candidate, times_s: Floats, values: Fl
     unit = candidate.angle_unit or guessed
     words = f"{'in' if candidate.angle_unit else 'taken as'} {unit}"
     if sensor == "gyroscope":
-        return math.radians(1.0) if unit == "degrees" else 1.0, f"{words} a second"
-    return math.degrees(1.0) if unit == "radians" else 1.0, words
+        return _RADIANS[unit], f"{words} a second"
+    return _RADIANS[unit] / _RADIANS["degrees"], words
 
 
 def _differ(one: Series, other: Series) -> float:

@@ -161,3 +161,26 @@ def test_an_empty_optional_file_is_left_out(tmp_path, name, content):
 def test_the_folder_of_a_phyphox_experiment_with_one_file_is_read(tmp_path):
     write(tmp_path / "Raw Data.csv", APPS["phyphox"])
     assert_is_the_walk(read_motion_log(tmp_path))
+
+
+def test_needless_inverting_is_noted(tmp_path):
+    assert "leave out --invert" in read_motion_log(write(tmp_path / "a.csv", APPS["phyphox"]), inverts=True).notes[0]
+
+    (tmp_path / "Metadata.csv").write_text("version,platform\n2,android")
+    assert "leave out --invert" in read_motion_log(sensor_logger(tmp_path), inverts=True).notes[0]
+
+
+@pytest.mark.parametrize(
+    ("unit", "per_rad"),
+    [("[mdps]", 180e3 / np.pi), ("(mdeg/s)", 180e3 / np.pi), ("(m°/s)", 180e3 / np.pi), ("[mrad/s]", 1e3)],
+)
+def test_a_gyroscope_may_name_thousandths(tmp_path, unit, per_rad):
+    log = read(tmp_path, {axes("gyro_{} " + unit): per_rad * RATE})
+    assert_is_the_walk(log)
+    assert ", in milli" in log.sources[-1]
+
+
+@pytest.mark.parametrize(("name", "per_deg"), [("gyro_{}", 1e3), ("gyro_{} [LSB]", 2.0)])
+def test_a_gyroscope_in_an_unknown_unit_is_refused(tmp_path, name, per_deg):
+    with pytest.raises(BadData, match=r"the gyroscope in gyro_x.* is neither in radians nor in degrees"):
+        read(tmp_path, {axes(name): per_deg * np.degrees(RATE)})
