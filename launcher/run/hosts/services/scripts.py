@@ -46,9 +46,17 @@ ip address show to {address} | grep -q LOWER_UP || sh "$here/services/mesh.sh" "
 """
 
 _STAY_AWAKE: Final = f"""\
+# Over SSH, a recent systemd would wait for a password, and then still refuse the lock on the lid.
+unasked=--no-ask-password
+systemd-inhibit $unasked --version >/dev/null 2>&1 || unasked=
 # The lock lasts as long as this process, which Sightline takes over.
-if {INHIBIT_SLEEP} true 2>/dev/null; then
-    ({INHIBIT_SLEEP} tail --pid=$$ -f /dev/null >/dev/null 2>&1 &)
+if {INHIBIT_SLEEP} $unasked true 2>/dev/null; then
+    ({INHIBIT_SLEEP} $unasked tail --pid=$$ -f /dev/null >/dev/null 2>&1 &)
+    version=$(systemd-inhibit --version | sed -n '1s/^systemd \\([0-9][0-9]*\\).*/\\1/p')
+    if [ "${{version:-0}}" -lt 257 ]; then
+        echo "A desktop may still suspend this host, as its systemd is older than version 257. If it has a desktop, \\
+switch automatic suspend off." >&2
+    fi
 else
     echo "Nothing keeps this host awake, as systemd refuses that over SSH, or is absent. If it is a laptop, leave \\
 its lid open and switch automatic suspend off, or call this script at its own keyboard." >&2

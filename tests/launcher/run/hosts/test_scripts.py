@@ -29,7 +29,13 @@ PROGRAMS = {
 *) echo "$@" >> "$HOME/calls"; [ "${3:-}" != "${FAILS:-nothing}" ] ;;
 esac""",
     "ip": 'for last; do :; done; [ "$last" != "${HAS:-}" ] || echo "3: wlan0: <${FLAGS:-UP,LOWER_UP}> inet $last/24"',
-    "systemd-inhibit": '[ -z "${SSH_CONNECTION:-}" ] && echo "$@" >> "$HOME/locks"',
+    "systemd-inhibit": r"""case "${SYSTEMD:=257} $*" in
+24?*--no-ask-password*) exit 1 ;;
+*--version) printf 'systemd %s (%s.4-1)\n+PAM +AUDIT\n' "$SYSTEMD" "$SYSTEMD"; exit ;;
+25[7-9]*--no-ask-password*) ;;
+25[7-9]*) [ -z "${SSH_CONNECTION:-}" ] || echo "Password:" >> "$HOME/calls" ;;
+esac
+[ -z "${SSH_CONNECTION:-}" ] && echo "$@" >> "$HOME/locks" """,
     "firewall-cmd": "",
     "ufw": "",
     "nmcli": r"""case "$*" in
@@ -115,6 +121,14 @@ def test_a_host_stays_awake_with_its_lid_shut_while_sightline_runs(tmp_path, mon
 def test_a_host_that_gets_no_lock_joins_with_a_warning(tmp_path):
     result, calls = call(tmp_path, prepare(tmp_path / "hall", make_team(), "hall"), SSH_CONNECTION="192.0.2.1")
     assert "leave its lid open" in result.stderr and calls[-1].startswith("sightline|join")
+    assert "Password:" not in calls
+
+
+@pytest.mark.parametrize(("version", "warns"), [("249", True), ("255", True), ("257", False)])
+def test_a_host_warns_if_its_systemd_lets_the_desktop_ignore_the_lock(tmp_path, version, warns):
+    result, calls = call(tmp_path, prepare(tmp_path / "hall", make_team(), "hall"), SYSTEMD=version)
+    assert ("A desktop may still suspend" in result.stderr) == warns
+    assert "Nothing keeps" not in result.stderr and calls[-1].startswith("sightline|join")
 
 
 def test_a_person_joins_even_without_a_hotspot(tmp_path):
