@@ -12,10 +12,13 @@ from typing import Annotated, Literal
 import typer
 
 from launcher.commands.options import AsJson, ProfileOption, choose_teller
+from launcher.commands.usage import PlainGroup
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_map
 from launcher.terminal import FARTHEST_M, plainly, print_json, progress_bar, tell
 
-app = typer.Typer(no_args_is_help=True, help="Run an experiment, and write its figures with their data as CSV files.")
+app = typer.Typer(
+    cls=PlainGroup, no_args_is_help=True, help="Run an experiment, and write its figures with their data as CSV files."
+)
 
 Output = Annotated[Path | None, typer.Option(help="Folder to write to; runs/studies/NAME if not given.")]
 Redeployments = Annotated[int, typer.Option(min=2, max=10_000, help="Redeployments of each map and team size.")]

@@ -20,7 +20,15 @@ _NUMBERS = {"int_parsing": "whole number", "int_from_float": "whole number", "fl
 
 
 class PlainGroup(TyperGroup):
-    """A group of commands that reports parsing faults in one sentence each."""
+    """A group of commands that reports parsing faults in one sentence each, and shows switches without a type."""
+
+    def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
+        """Parse the group's own options. typer's help would show ``--console <bool>``, though a value is refused."""
+        for command in (self, *self.commands.values()):
+            for parameter in command.get_params(ctx):
+                if getattr(parameter, "is_flag", False):
+                    parameter.metavar = ""
+        return super().parse_args(ctx, args)
 
     def main(self, *arguments: Any, **settings: Any) -> Any:
         """Parse and run a command line, then end the process."""

@@ -376,3 +376,10 @@ def test_seed_and_policy_act_as_they_do_in_the_file(tmp_path: Path) -> None:
 
     stated = driven_m('seed = 7\nplanning.policy = "convoy"')
     assert driven_m("", "--seed", "7", "--policy", "convoy") == stated != driven_m("seed = 7")
+
+
+@pytest.mark.parametrize("command", ["", "run", "keys", "keys add", "study", "study steps"])
+def test_the_help_shows_a_switch_without_a_type(command: str) -> None:
+    text = sightline(*command.split(), "--help").stdout
+    assert "--help" in text
+    assert "bool" not in text.lower()
