@@ -88,8 +88,8 @@ class ScanView(ScanMemory):
         self._door = DoorWatch()
         self._least_followed_m = WEARER_M if ranges_tag else FOLLOWED_M
         self._rate_hz = (robot.scanner_limits or BUILT_IN_SCANNER).rate_hz
-        self._read: tuple[Sweep, Floats, ScanReading] | None = None
-        """The cache of :meth:`read`: a sweep, the walls of a map, and their reading."""
+        self._read: tuple[Sweep, Floats, SteeredBody, ScanReading] | None = None
+        """The cache of :meth:`read`: a sweep, the walls of a map, a body, and their reading."""
         self._shared = NO_CAPSULES
         self._shared_s = -math.inf
 
@@ -166,9 +166,15 @@ class ScanView(ScanMemory):
         self._followed_m = max(self._least_followed_m, body.stopping_m(body.top_m_s) + walks_m + self.touch_m())
         if (sweep := self.latest) is None:
             return ScanReading(walls)
-        if self._read is None or self._read[0] is not sweep or self._read[1] is not walls:
-            self._read = sweep, walls, self._read_sweep(sweep, walls, body)
-        return self._read[2]
+
+        if self._read is not None:
+            read_sweep, read_walls, read_body, reading = self._read
+            if read_sweep is sweep and read_walls is walls and read_body == body:
+                return reading
+
+        reading = self._read_sweep(sweep, walls, body)
+        self._read = sweep, walls, body, reading
+        return reading
 
     def _read_sweep(self, sweep: Sweep, walls: Floats, body: SteeredBody) -> ScanReading:
         walls, slack_m, plug = self._door.look(walls, sweep.origin, sweep.hits[~sweep.known], body)

@@ -10,6 +10,7 @@ import pytest
 
 from agents.hardware.scanned import Scanned
 from agents.mission import brief
+from agents.scene.body import SteeredBody
 from agents.scene.command_log import CommandLog
 from agents.scene.passers_by import TeamBodies
 from agents.scene.scanned_person import ScannedPerson
@@ -154,3 +155,19 @@ def test_dead_reckoning_gives_the_chord_of_a_steady_curve():
     (log := CommandLog(BODY)).tell(0.5, 1.0, 1.2, 0.0)
     chord = 0.5 * complex(math.sin(2.0) - math.sin(1.5), math.cos(1.5) - math.cos(2.0))
     assert log.reckon(2.0, 0.7, 1.2) == pytest.approx(chord, abs=1e-3)
+
+
+def test_a_scan_is_read_anew_for_another_body_and_only_then():
+    told = brief(MISSION)
+    robot = told.team.robots["robot1"]
+    late = SteeredBody.of(robot, told.team.door_radii, told.rates, robot.wheel_limits, lasts_periods=5.0)
+    scan = Scanned((0.0, 0.0), np.linspace(0.0, math.tau, 360, endpoint=False), np.full(360, 2.0), reach_m=4.0)
+    used, fresh = make_view(), make_view()
+    feed(used, scan, 1.0)
+    feed(fresh, scan, 1.0)
+
+    before = used.read(NO_CAPSULES, BODY)
+    assert used.read(NO_CAPSULES, replace(BODY)) is before
+    reading, expected = used.read(NO_CAPSULES, late), fresh.read(NO_CAPSULES, late)
+    assert reading.sighted_m_s == expected.sighted_m_s < before.sighted_m_s
+    assert len(reading.hits) == len(expected.hits) > len(before.hits)
