@@ -51,7 +51,9 @@ class Strip:
 
     @property
     def middle(self) -> float:
-        """Middle m of the interval. A half-space has none: the result is inf if high = inf, and NaN if low = -inf."""
+        """Middle m of the interval. For a half-space, it is the infinite end."""
+        if self.low == -np.inf:
+            return self.low
         return self.low + 0.5 * (self.high - self.low)
 
     @property

@@ -37,17 +37,14 @@ class Roster:
     """Peers that only pass messages on. Election and membership ignore them."""
 
     def __post_init__(self) -> None:
-        for name, count in Counter(self.names).items():
+        for name, count in Counter((*self.names, *self.routers)).items():
             if not is_name(name):
                 raise RosterFault(
                     f"the roster's '{name}' cannot be a peer's name: use a lower-case letter, then up to 31 lower-case "
                     "letters, digits and '_'"
                 )
             if count > 1:
-                raise RosterFault(
-                    f"the roster lists {name} {count} times: give each peer a name of its own, or it would have more "
-                    "than one vote"
-                )
+                raise RosterFault(f"the roster lists {name} {count} times: give each peer a name of its own")
         if not self.voters:
             raise RosterFault("the roster has no voter, so no leader can be elected: list the base station or a robot")
 

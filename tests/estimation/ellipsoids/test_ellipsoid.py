@@ -309,3 +309,8 @@ def test_values_cannot_be_written() -> None:
 def test_bad_input_is_refused_in_a_sentence(make: object, error: type[ValueError], sentence: str) -> None:
     with pytest.raises(error, match=sentence):
         make()  # type: ignore[operator]
+
+
+def test_the_middle_of_a_half_space_is_its_infinite_end() -> None:
+    ends = [(-np.inf, 2.0), (2.0, np.inf), (2.0, 5.0)]
+    assert [Strip(np.ones(1), low, high).middle for low, high in ends] == [-np.inf, np.inf, 3.5]

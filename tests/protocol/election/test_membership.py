@@ -209,6 +209,12 @@ def test_rosters_that_no_team_can_have(voters: tuple[str, ...], others: tuple[st
         Roster(voters, others)
 
 
+@pytest.mark.parametrize(("router", "text"), [("robot1", "lists robot1 2 times"), ("No name/*", "cannot be a peer's")])
+def test_a_router_needs_a_valid_name_of_its_own(router: str, text: str) -> None:
+    with pytest.raises(RosterFault, match=text):
+        Roster(("base", "robot1"), routers=(router,))
+
+
 @pytest.mark.parametrize(("voters", "majority"), [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3), (6, 4), (9, 5)])
 def test_two_majorities_always_share_a_voter(voters: int, majority: int) -> None:
     roster = Roster(tuple(f"peer{number}" for number in range(voters)), ("agent",))
