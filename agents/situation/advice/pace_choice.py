@@ -14,7 +14,10 @@ for ``GOES_ON_S`` or ``SETS_OFF_S``::
     for_s = margin_s / pace + least_s      if the link has no measured margin
     for_s = (margin_s + least_s) / pace    if the link has a measured margin
 
-So with a measured link, the person walks the same distance at either pace if ``least_s`` is the same.
+The two differ because a slow pace helps in two ways. Without a measured margin, both paces are tested for the same
+``least_s``. A slow pace then also passes if the next advice can stop the person before a corner that breaks the link.
+With a measured margin, both paces are tested over the same distance. A slow pace then passes only if the robots gain
+enough by the extra time. That test is the stricter one, and a weak margin already slows the person without it.
 """
 
 from __future__ import annotations
