@@ -34,6 +34,7 @@ PUBLIC: Final = {
         " sees chain inside",
         "agents.policies:Situation": "agent way robots relays obstacles agent_location robot_locations notes request",
         "agents.policies.request:PlanRequest": "world links targets time_s previous homeward",
+        "planning.links.link_model:LinkModel": "direct between linked expected_margins_db",
         "agents.policies:Posts": ALL,
         "agents.policies:Abilities": ALL,
     },

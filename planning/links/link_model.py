@@ -142,9 +142,9 @@ class LinkModel:
         return found.reshape(starts.shape[:-1])
 
     def expected_margins_db(self, p: ArrayLike, q: ArrayLike) -> Floats:
-        """The median power above the sensitivity of links from p to q, dB; ``NOTHING_DB`` at least. Shapes broadcast.
+        """The median power above the sensitivity of links from p to q, dB. Shapes broadcast.
 
-        A link by sight has that least margin, or :data:`IN_SIGHT_DB`.
+        The least margin, about -4 dB, stands for no link. A link by sight has that margin, or 30 dB.
         """
         if self.radio is None:
             starts, ends = np.broadcast_arrays(np.asarray(p, dtype=np.float64), np.asarray(q, dtype=np.float64))
