@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import difflib
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final, Literal, cast, get_args
 
+from agents.optional_planners import OPTIONAL_PLANNERS
 from agents.plug_ins import TRACK
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
@@ -135,6 +137,19 @@ def read_policy(text: str) -> tuple[str, bool]:
     if plus + suffix not in ("", ALONE):
         raise ScenarioFault(f"--policies '{text}' has an unknown suffix; write {name}{ALONE} to let it steer alone")
     return name, bool(plus) or name == STILL
+
+
+def label_policy(policy: str, switched_off: Sequence[str]) -> str:
+    """The label of a policy as on the command line, which says without which of the leader's planners it runs."""
+    name, is_alone = read_policy(policy)
+    if is_alone or not switched_off:
+        return policy
+    return name + ALONE if {*switched_off} == {*OPTIONAL_PLANNERS} else f"{name} without {'/'.join(switched_off)}"
+
+
+def option_of(label: str) -> str:
+    """The policy as on the command line that has a label. Only its scenario can switch single planners off."""
+    return label.partition(" ")[0]
 
 
 def name_method(policy: str, estimator: str) -> str:

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from itertools import product
 from typing import Final
 
+from agents.plug_ins import TRACK
 from launcher.simulate.evaluation.axes import AS_STATED
 from launcher.simulate.evaluation.figures import CONTACT, LOCATING, STEERING, Figure
 from launcher.simulate.evaluation.outcomes import Outcome
@@ -41,16 +42,20 @@ class Comparison:
     @property
     def title(self) -> str:
         """What is judged, and what all methods have in common."""
-        own = next(iter(self.methods.values()))
-        first = own[0]
+        first = self.outcomes[0]
+        counts = [len(own) for own in self.methods.values()]
+        missions = counted(max(counts), "replay" if self.is_replay else "mission")
         subject = "Steering" if self.figures == STEERING else "Locating"
         is_one_policy = len(distinct(self.outcomes, "policy")) == 1
+        estimators = distinct(self.outcomes, "estimator")
+        hides_track = self.figures == LOCATING and TRACK in estimators and TRACK not in self.methods
         parts = [
-            f"{subject} in {counted(len(own), 'replay' if self.is_replay else 'mission')} each",
+            f"{subject} in {missions} each" if min(counts) == max(counts) else f"{subject} in up to {missions} each",
             self.maps and f"maps {self.maps}",
             first.behaviour != AS_STATED and f"behaviour {first.behaviour}",
             first.team != AS_STATED and f"team {first.team}",
             is_one_policy and first.policy not in self.methods and f"policy {first.policy}",
+            hides_track and f"estimator {TRACK}{'' if len(estimators) == 1 else ' unless another is named'}",
         ]
         return ", ".join(part for part in parts if part)
 

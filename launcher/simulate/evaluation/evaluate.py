@@ -63,7 +63,7 @@ class Batch:
         self.outdated: list[Outcome] = []
         self.resumable = 0
         self._missing: list[tuple[Cell, int]] = []
-        for cell in cells:
+        for cell in self._cells.values():  # two names of a policy may come to one label
             for seed in settings.seeds(cell.floor):
                 self._sort(cell, seed)
 

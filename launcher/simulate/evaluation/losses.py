@@ -13,7 +13,7 @@ from launcher.review.judging.break_words import word_break
 from launcher.review.judging.chain_breaks import LEAST_S
 from launcher.review.judging.contact_breaks import Break
 from launcher.review.pages.moment_picture import draw_moment, explain_moment
-from launcher.simulate.evaluation.axes import AS_STATED, LONGEST_S, SHORTEST_S
+from launcher.simulate.evaluation.axes import AS_STATED, LONGEST_S, SHORTEST_S, option_of
 from launcher.simulate.evaluation.summary import distinct, name_mission, short_policy
 from launcher.wording import counted
 
@@ -145,7 +145,7 @@ def repeat_command(one: Outcome, named: str) -> str:
             "evaluate",
             named,
             "--policies",
-            one.policy,
+            option_of(one.policy),
             "--estimators",
             one.estimator,
             "--robots",

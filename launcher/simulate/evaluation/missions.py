@@ -26,7 +26,7 @@ from launcher.describe.starter.storey_ways import on_wheels
 from launcher.review.judging.broken_moment import moment_at, rounded
 from launcher.review.judging.recorded_simulation import record_simulation
 from launcher.review.judging.report import sample
-from launcher.simulate.evaluation.axes import name_method, read_policy
+from launcher.simulate.evaluation.axes import label_policy, name_method, read_policy
 from launcher.simulate.evaluation.head_start import share_at_most
 from launcher.simulate.evaluation.hidden_agent import hide_agent
 from launcher.simulate.evaluation.hindsight import Hindsight
@@ -267,7 +267,7 @@ def prepare_cell(
     ready = prepare(floor.file, lambda _: None, (scenario, floor.ground))
     check_virtual(floor.file, ready.mission)
     ready.casting.team_planner()  # built here, to be shared
-    cell = Cell(floor, walk, policy, size, duration_s, ready)
+    cell = Cell(floor, walk, label_policy(policy, planning.switched_off), size, duration_s, ready)
     _ = cell.hindsight
     return cell
 

@@ -8,7 +8,7 @@ from itertools import product
 from typing import TYPE_CHECKING, Final
 
 from launcher.review.pages.page_style import HUES, STYLE
-from launcher.simulate.evaluation.axes import ALONE, read_walk
+from launcher.simulate.evaluation.axes import ALONE, option_of, read_policy, read_walk
 from launcher.simulate.evaluation.charts import MissionRow, draw_curves, draw_missions
 from launcher.simulate.evaluation.comparison import LEGEND, Comparison
 from launcher.simulate.evaluation.floor_picture import FLOOR_STYLE, describe_floor, draw_floor
@@ -120,7 +120,8 @@ class ReportPage:
 
     def _legend(self) -> Iterator[str]:
         """What a reader needs who has not typed the command."""
-        lines = [f"{policy}: {POLICIES[policy]}" for policy in self._policies if policy in POLICIES]
+        names = dict.fromkeys(read_policy(option_of(label))[0] for label in distinct(self._all, "policy"))
+        lines = [f"{name}: {POLICIES[name]}" for name in names if name in POLICIES]
         if any(ALONE in policy for policy in self._policies):
             lines.append(f"{ALONE}: the policy steers alone, because the planners that overrule it are switched off")
         if any("k" in team for team in self._teams):

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from agents.plug_ins import FORESIGHT, TRACK
-from launcher.simulate.evaluation.axes import AS_STATED, STILL, TeamSize, Walk, read_size, read_walk
+from launcher.simulate.evaluation.axes import ALONE, AS_STATED, STILL, TeamSize, Walk, read_size, read_walk
 from launcher.simulate.evaluation.benchmark import BENCHMARK_SEEDS
 from launcher.simulate.evaluation.floors import Floor
 from launcher.simulate.evaluation.missions import faults_by_role
@@ -138,7 +138,8 @@ def _choose_policies(options: Options, floors: Sequence[Floor], *, is_benchmark:
     A command that is about estimators runs only the first of these.
     """
     if options.policies is not None:
-        baselines = [FORESIGHT, STILL] if is_benchmark else []
+        alike = [FORESIGHT + ALONE] if any(policy.endswith(ALONE) for policy in options.policies) else []
+        baselines = [*alike, FORESIGHT, STILL] if is_benchmark else []
         return list(dict.fromkeys([*options.policies, *baselines]))
 
     stated = {floor.scenario.planning.policy for floor in floors}

@@ -14,6 +14,7 @@ from typing import Final
 
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.moment_picture import PEERS, RADIUS, draw_peers
+from launcher.simulate.evaluation.axes import ALONE
 from launcher.simulate.evaluation.outcomes import Outcome, Shift
 from launcher.simulate.evaluation.summary import distinct, mean_of, short_policy
 from launcher.wording import counted
@@ -24,6 +25,9 @@ PRINTED: Final = {"l457mod": (72, 0.68), "room3": (73, 0.81), "maze": (74, 0.79)
 
 WALK: Final = "wander+announces@1"
 """How the agent walks there."""
+
+POLICY: Final = "thesis"
+"""The robots only drive to each deployment there, so the thesis' method is this policy when it steers alone."""
 
 
 def is_of_thesis(name: str, walk: str) -> bool:
@@ -53,7 +57,11 @@ def compare_with_thesis(outcomes: Sequence[Outcome], environments: Mapping[str, 
             yield f"<td>{100.0 * mean_of(found).value:.0f}</td>" if found else "<td>–</td>"
         yield "</tr>"
     yield "</tbody></table></div>"
-    shown = "thesis" if "thesis" in policies else policies[0]
+    if POLICY in policies:
+        yield f"<p class='note'>In the column {POLICY}, Sightline's own planners overrule that policy. For the method "
+        yield f"of the thesis, run {POLICY}{ALONE}.</p>"
+
+    shown = next(policy for policy in (POLICY + ALONE, POLICY, *policies) if policy in policies)
     for name, (number, _) in PRINTED.items():
         missions = [one for one in ours if (one.map, one.method) == (name, shown)]
         if missions and name in environments:

@@ -79,6 +79,12 @@ def test_the_terminal_has_intervals_and_dashes_within_100_columns(capsys):
     assert still[1:5] == [f"{np.mean(shares):.1f}", f"±{half:.1f}", f"({min(shares):.0f})", "–"]
 
 
+def test_a_table_of_errors_says_whose_they_are():
+    found = outcomes()
+    assert list_comparisons(found)[1].title.endswith(", estimator track unless another is named")
+    assert list_comparisons([one for one in found if one.estimator == "track"])[1].title.endswith(", estimator track")
+
+
 def test_plots_and_report_name_each_method_and_figure_and_no_old_plot_stays(tmp_path):
     found = outcomes()
     comparisons = list_comparisons(found)
@@ -105,5 +111,6 @@ def test_the_benchmark_varies_links_and_advice_and_adds_the_baselines():
         return settings.policies, settings.estimators, settings.replayed, len(floors) * settings.missions_per_floor
 
     assert methods(["mine:Mine"]) == (["mine:Mine", "foresight", "still"], ["track"], [], 36)
+    assert methods(["mine:Mine+alone"])[0] == ["mine:Mine+alone", "foresight+alone", "foresight", "still"]
     assert methods(None, ["mine:Ekf"]) == (["foresight"], ["mine:Ekf", "track"], [], 24)
     assert methods(None, ["mine:Ekf"], replays=True) == (["foresight"], ["track"], ["mine:Ekf", "track"], 12)
