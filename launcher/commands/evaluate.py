@@ -326,6 +326,7 @@ def _print_comparison(comparison: Comparison) -> None:
     from launcher.simulate.evaluation.summary import describe_optimum
 
     rows = [*comparison.write_means()]
+    rows_of_means = len(rows)
     if differences := [*comparison.write_differences()]:
         rows.append([next(iter(comparison.methods)), *[""] * len(comparison.figures)])
         rows += [[f"  {label}", *cells] for label, *cells in differences]
@@ -339,7 +340,7 @@ def _print_comparison(comparison: Comparison) -> None:
     for title in titles:
         table.add_column(title, justify="right", no_wrap=True)
     for number, row in enumerate(rows):
-        if number == len(comparison.methods):
+        if number == rows_of_means:
             table.add_row()
         table.add_row(*(Text(printable(cell)) for cell in row))
 

@@ -7,7 +7,7 @@ from itertools import combinations
 from pathlib import Path
 
 from launcher.simulate.evaluation.benchmark import BENCHMARK, BENCHMARK_SEEDS
-from launcher.simulate.evaluation.comparison import list_comparisons, write_difference
+from launcher.simulate.evaluation.comparison import list_comparisons, write_difference, write_mean
 from launcher.simulate.evaluation.evaluate import Batch
 from launcher.simulate.evaluation.floors import read_floors
 from launcher.simulate.evaluation.outcomes import OutcomeFile
@@ -30,7 +30,10 @@ def measure(size: Size, folder: Path) -> Table:
     outcomes = batch.in_order(batch.run(OutcomeFile(folder / "missions.jsonl")))
     steering = list_comparisons(outcomes)[0]
 
-    rows = [(f"`{policy}`", *cells) for policy, (_, *cells) in zip(POLICIES, steering.write_means(), strict=True)]
+    rows = [
+        (f"`{policy}`", *(write_mean(steering.mean(policy, one), one) for one in steering.figures))
+        for policy in POLICIES
+    ]
     for policy, other in combinations(POLICIES, 2):
         cells = [write_difference(steering.difference(policy, other, one), one) for one in steering.figures]
         rows.append((f"`{policy}` minus `{other}`", *(cell.replace("*", r"\*") for cell in cells)))
@@ -41,5 +44,7 @@ def measure(size: Size, folder: Path) -> Table:
         rows,
         [f"Missions of each policy: {len(outcomes) // len(POLICIES)} of {duration_s:g} s."],
         failures=failures_of(outcomes),
-        aims=[judged("Standing still loses contact clearly", met=all(one.value > one.half for one in leads))],
+        aims=[
+            judged("Standing still loses contact clearly", met=all(one.value > 0.0 and one.is_clear for one in leads))
+        ],
     )

@@ -5,8 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from statistics import fmean
 
-from launcher.simulate.evaluation.summary import mean_of
+from launcher.simulate.evaluation.summary import half_width
 
 SHORTEST_S = 10.0
 """A shorter mission would end before the team has moved."""
@@ -79,8 +80,8 @@ def percent(share: float | None) -> str:
 
 def with_interval(shares: Iterable[float], sign: str = "") -> str:
     """The mean in percent, and half the width of its 95 % interval if there are several values."""
-    mean = mean_of(shares)
-    return f"{100.0 * mean.value:{sign}.1f}" + (f" ± {100.0 * mean.half:.1f}" if mean.number > 1 else "")
+    percents = [100.0 * share for share in shares]
+    return f"{fmean(percents):{sign}.1f}" + (f" ± {half_width(percents):.1f}" if len(percents) > 1 else "")
 
 
 def judged(aim: str, *, met: bool) -> str:

@@ -67,8 +67,9 @@ def draw_missions(rows: Sequence[MissionRow]) -> str:
                 f'<circle cx="{_x(share, least):.1f}" cy="{y:.1f}" r="3.2" fill="{row.colour}" fill-opacity=".38">'
                 f"<title>{escape(title)}</title></circle>"
             )
-        low, high = (_x(min(1.0, max(least, row.mean.value + side * row.mean.half)), least) for side in (-1, 1))
         x = _x(row.mean.value, least)
+        ends = row.mean.interval(least)
+        low, high = (x, x) if ends is None else (_x(end, least) for end in ends)
         parts.append(
             f'<path d="M{low:.1f} {middle:.1f}H{high:.1f}M{x:.1f} {middle - 10:.1f}v20" stroke="{row.colour}" '
             f'stroke-width="2.4" fill="none"/>'

@@ -12,14 +12,16 @@ from agents.plug_ins import TRACK
 from launcher.simulate.evaluation.axes import AS_STATED
 from launcher.simulate.evaluation.figures import CONTACT, LOCATING, STEERING, Figure
 from launcher.simulate.evaluation.outcomes import Outcome
-from launcher.simulate.evaluation.summary import Mean, compare, distinct, mark_failed, mean_of
+from launcher.simulate.evaluation.summary import FEWEST, Mean, compare, distinct, mark_failed, mean_of
 from launcher.wording import counted
 
 NOT_APPLICABLE: Final = "–"
 
 LEGEND: Final = (
     "Means over the missions, ± half of the 95 % interval, with the worst mission in brackets.",
-    f"*: the interval of a paired difference leaves out 0. {NOT_APPLICABLE}: the figure applies to no mission.",
+    f"Equal values get no interval. Neither do fewer than {FEWEST} missions, which are listed instead.",
+    "Where bad missions are rare, the interval of a mean is too narrow, so read the worst mission too.",
+    f"*: a paired difference is significant at 5 %. {NOT_APPLICABLE}: the figure applies to no mission.",
 )
 
 
@@ -69,10 +71,21 @@ class Comparison:
         return compare(self.methods[method], self.methods[other], lambda one: (one.map, one.seed), figure.read)
 
     def write_means(self) -> Iterator[list[str]]:
-        """A row of texts for each method: its label, and its mean of each figure."""
+        """A row of texts for each method: its label, and its mean of each figure. Too few missions follow in rows."""
         for method, own in self.methods.items():
             cells = [write_mean(self.mean(method, figure), figure) for figure in self.figures]
             yield [method + mark_failed(own), *cells]
+            yield from self._write_missions(own)
+
+    def _write_missions(self, own: Sequence[Outcome]) -> Iterator[list[str]]:
+        """The single values of each figure that has a mean of too few missions for an interval."""
+        few = [figure for figure in self.figures if 1 < len(figure.read_all(own)) < FEWEST]
+        has_maps = len(distinct(own, "map")) > 1
+        for one in own:
+            values = {figure: value for figure in few if (value := figure.read(one)) is not None}
+            if values:
+                label = f"  {one.map}, seed {one.seed}" if has_maps else f"  seed {one.seed}"
+                yield [label, *(_write(mean_of([values[it]]), it, "") if it in values else "" for it in self.figures)]
 
     def describe_counts(self) -> Iterator[str]:
         """A sentence for each figure whose means rest on fewer missions than the title says."""
@@ -126,7 +139,7 @@ def write_mean(mean: Mean | None, figure: Figure) -> str:
 
 
 def write_difference(mean: Mean | None, figure: Figure) -> str:
-    """A paired difference with its sign and its interval, and a star if that leaves out 0."""
+    """A paired difference with its sign and its interval, and a star if it is significant."""
     return NOT_APPLICABLE if mean is None else _write(mean, figure, "+") + "*" * mean.is_clear
 
 
@@ -137,7 +150,7 @@ def _write(mean: Mean, figure: Figure, sign: str) -> str:
     decimals = 0 if is_large else figure.decimals
 
     text = f"{value:{sign}z.{decimals}f}"
-    return text if math.isinf(half) else f"{text} ±{half:.{decimals}f}"
+    return text if math.isinf(half) else f"{text} ±{max(half, 10**-decimals):.{decimals}f}"  # never ±0
 
 
 def _by_method(outcomes: Sequence[Outcome]) -> dict[str, list[Outcome]]:

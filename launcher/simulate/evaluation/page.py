@@ -192,7 +192,7 @@ class ReportPage:
         yield from (f"<p>{escape(text)}</p>" for text in (*describe_crews(own), *describe_searches(own)))
         rows = list(self._rows(walk))
         yield f"<figure><div class='wide'>{draw_missions(rows)}</div><figcaption>A dot for each mission; the line is "
-        yield "the mean with its 95&nbsp;% interval. ◇ is the lower bound of the offline "
+        yield "the mean, with its 95&nbsp;% interval if there is one. ◇ is the lower bound of the offline "
         yield f"optimum.</figcaption></figure><figure><div class='wide'>{draw_curves(rows)}</div><figcaption>How many "
         yield "missions keep contact for at least a given share of the time. "
         keys = (
@@ -284,10 +284,10 @@ def _edge(place: int) -> str:
 
 def _percent(mean: Mean) -> str:
     title = f"{counted(mean.number, 'mission')}, 95 % interval {_interval(mean, 0.0, '.1f')}"
-    half = "" if mean.half > WIDEST else f"<i>±{100.0 * mean.half:.1f}</i>"
+    half = "" if mean.half > WIDEST else f"<i>±{max(100.0 * mean.half, 0.1):.1f}</i>"
     return f'<span title="{title}"><b>{100.0 * mean.value:.1f}</b> ({100.0 * mean.least:.0f}){half}</span>'
 
 
 def _interval(mean: Mean, lowest: float, form: str) -> str:
     ends = mean.interval(lowest)
-    return "–" if ends is None else " to ".join(format(100.0 * end, form) for end in ends)
+    return "unknown" if ends is None else " to ".join(format(100.0 * end, form) for end in ends)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Final
 import numpy as np
 
 from launcher.simulate.evaluation.figures import LOCATING, PERCENT, STEERING, Figure
+from launcher.simulate.evaluation.summary import FEWEST
 from launcher.simulate.studies.drawing import BASELINE, new_figure
 
 if TYPE_CHECKING:
@@ -67,7 +68,9 @@ def _write_plot(comparisons: Sequence[Comparison], columns: int, file: Path) -> 
             for axes, figure in zip(panels.flat, comparison.figures, strict=True):
                 _draw_panel(axes, comparison, figure)
 
-        sheet.supxlabel("Dots: missions. Diamond and bar: the mean with its 95 % interval.", fontsize=9)
+        sheet.supxlabel(
+            f"Dots: missions. Diamond: the mean. Bar: its 95 % interval, from {FEWEST} missions on.", fontsize=9
+        )
         sheet.savefig(file, format="svg", metadata={"Date": None})
 
 

@@ -6,15 +6,22 @@ import math
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from typing import TypeAlias
+from typing import Final, TypeAlias
 
 import numpy as np
+from numpy.typing import ArrayLike
 from scipy.special import stdtrit
 
 from launcher.simulate.evaluation.outcomes import Outcome
 from launcher.wording import counted
 
 MissionKey: TypeAlias = tuple[object, ...]
+
+FEWEST: Final = 5
+"""Fewer values get no interval. They can neither show their scatter, nor that they are about normally distributed."""
+
+EQUAL: Final = 1e-9
+"""Values that differ by less have no scatter from which to tell an interval."""
 
 
 @dataclass(frozen=True)
@@ -24,16 +31,18 @@ class Mean:
     number: int
     value: float
     half: float
-    """Half the width of its 95 % interval, by Student's t; infinite for a single value."""
+    """Half the width of its 95 % interval, by Student's t; infinite for too few values, and for equal ones."""
     least: float
 
     @property
     def is_clear(self) -> bool:
-        """Whether the interval leaves out 0."""
+        """Whether the mean differs from 0 at the 5 % level: by its interval, or by the sign test for equal values."""
+        if math.isinf(self.half):
+            return abs(self.value) > EQUAL and 2.0 * 0.5**self.number < 0.05
         return abs(self.value) > self.half
 
     def interval(self, lowest: float) -> tuple[float, float] | None:
-        """Its ends, cut to ``lowest`` (0 for shares, -1 for differences) and 1; None for a single value."""
+        """Its ends, cut to ``lowest`` (0 for shares, -1 for differences) and 1; None if there is no interval."""
         if math.isinf(self.half):
             return None
         return max(self.value - self.half, lowest), min(self.value + self.half, 1.0)
@@ -42,11 +51,16 @@ class Mean:
 def mean_of(values: Iterable[float]) -> Mean:
     """The mean of at least one value."""
     found = np.array(list(values), dtype=np.float64)
-    number = len(found)
-    half = math.inf
-    if number > 1:
-        half = float(stdtrit(number - 1, 0.975) * found.std(ddof=1) / math.sqrt(number))
-    return Mean(number, float(found.mean()), half, float(found.min()))
+    half = half_width(found) if len(found) >= FEWEST and np.ptp(found) > EQUAL else math.inf
+    return Mean(len(found), float(found.mean()), half, float(found.min()))
+
+
+def half_width(values: ArrayLike) -> float:
+    """Half the width of the 95 % interval of the mean of some values (n,), by Student's t; infinite for one value."""
+    number = np.size(values)
+    if number < 2:
+        return math.inf
+    return float(stdtrit(number - 1, 0.975) * np.std(np.asarray(values), ddof=1) / math.sqrt(number))
 
 
 def compare(

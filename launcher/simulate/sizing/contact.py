@@ -15,7 +15,7 @@ from typing import Final
 
 from scipy.special import gammaincinv
 
-from launcher.simulate.evaluation.summary import mean_of
+from launcher.simulate.evaluation.summary import half_width
 from launcher.simulate.sizing.answer import TeamContact, TeamGain, TourResult
 
 APART_S: Final = 5.0
@@ -38,9 +38,12 @@ def compare_teams(larger: Sequence[TourResult], smaller: Sequence[TourResult]) -
     gains = [one.contact - partners[one.tour] for one in larger if one.tour in partners]
     if not gains:
         return None
-    mean = mean_of(gains)
-    low, high = mean.interval(-1.0) or (-1.0, 1.0)
-    return TeamGain(over=smaller[0].robots, tours=mean.number, gain=mean.value, low=low, high=high)
+
+    gain = fmean(gains)
+    half = half_width(gains)
+    low = max(gain - half, -1.0)
+    high = min(gain + half, 1.0)
+    return TeamGain(over=smaller[0].robots, tours=len(gains), gain=gain, low=low, high=high)
 
 
 def compare_sizes(results: Sequence[TourResult], larger: int, smaller: int) -> TeamGain | None:

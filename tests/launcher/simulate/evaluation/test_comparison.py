@@ -12,11 +12,13 @@ from scipy import stats
 
 from launcher.commands.evaluate import _print_comparison
 from launcher.review.judging.report_locating import LocatingFigures
-from launcher.simulate.evaluation.comparison import list_comparisons
+from launcher.simulate.evaluation.comparison import list_comparisons, write_difference, write_mean
+from launcher.simulate.evaluation.figures import CONTACT
 from launcher.simulate.evaluation.floors import read_floor, read_floors
 from launcher.simulate.evaluation.page import ReportPage
 from launcher.simulate.evaluation.plots import write_plots
 from launcher.simulate.evaluation.settings import Options, Settings
+from launcher.simulate.evaluation.summary import mean_of
 from launcher.simulate.evaluation.tables import write_tables
 from tests.launcher.review.pages.whole_page import WholePage
 from tests.launcher.simulate.evaluation.test_summary import ONE
@@ -25,7 +27,7 @@ MINE = "a_laboratory.with_long_names.policies:LookAhead$1$<b>+alone"
 
 
 def outcomes():
-    """Two policies and two estimators. Advice holds a person only on odd seeds, and one estimator states no region."""
+    """Two policies and two estimators. Advice holds a person only on five seeds, and one estimator states no region."""
     chance = np.random.default_rng(5)
 
     def locating(estimator):
@@ -42,7 +44,7 @@ def outcomes():
             estimator=estimator,
             seed=seed,
             chain=chance.random(),
-            held=chance.random() if seed % 2 else None,
+            held=chance.random() if seed > 2 else None,
             locating=locating(estimator),
         )
         for policy in (MINE, "still")
@@ -58,11 +60,11 @@ def test_a_difference_pairs_the_missions_to_which_its_figure_applies(tmp_path):
         rows = [row for row in csv.DictReader(stream) if (row["policy"], row["minus_policy"]) == (MINE, "still")]
     tracked = {row["figure"]: row for row in rows if row["estimator"] == row["minus_estimator"] == "track"}
 
-    known = stats.ttest_rel([one.held for one in found[1:8:2]], [one.held for one in found[17:24:2]])
+    known = stats.ttest_rel([one.held for one in found[3:8]], [one.held for one in found[19:24]])
     mean = float(tracked["held"]["mean"])
     half = float(tracked["held"]["half_width"])
     assert (mean - half, mean + half) == pytest.approx(tuple(known.confidence_interval(0.95)), abs=1e-6)
-    assert (tracked["held"]["missions"], tracked["chain"]["missions"]) == ("4", "8")
+    assert (tracked["held"]["missions"], tracked["chain"]["missions"]) == ("5", "8")
     assert (tracked["progress_m_min"]["missions"], tracked["progress_m_min"]["mean"]) == ("0", "")
 
 
@@ -77,6 +79,39 @@ def test_the_terminal_has_intervals_and_dashes_within_100_columns(capsys):
     half = stats.t.ppf(0.975, 7) * stats.sem(shares)
     still = next(line.split() for line in lines if line.startswith("still  "))
     assert still[1:5] == [f"{np.mean(shares):.1f}", f"±{half:.1f}", f"({min(shares):.0f})", "–"]
+
+
+def test_too_few_missions_are_listed_and_get_neither_interval_nor_star(tmp_path):
+    shares = {"convoy": (0.556, 1.0), "still": (0.356, 0.802)}
+    found = [
+        structs.replace(ONE, policy=policy, seed=seed, chain=share)
+        for policy, own in shares.items()
+        for seed, share in enumerate(own)
+    ]
+    (comparison,) = list_comparisons(found)
+    assert [row[:2] for row in comparison.write_means()][:3] == [
+        ["convoy", "77.8 (56)"],
+        ["  seed 0", "55.6"],
+        ["  seed 1", "100.0"],
+    ]
+    assert next(comparison.write_differences())[1] == "+19.9"
+
+    write_tables(found, tmp_path, [comparison])
+    for table, column in (("comparison.csv", "half_width"), ("cells.csv", "chain_low")):
+        with (tmp_path / table).open() as stream:
+            assert {row[column] for row in csv.DictReader(stream)} == {""}
+
+
+@pytest.mark.parametrize("number", [2, 5, 6, 20])
+def test_equal_values_get_no_interval_and_a_star_only_by_the_sign_test(number):
+    mean = mean_of([0.1 * row + 0.25 - 0.1 * row for row in range(number)])  # equal but for rounding
+    star = "*" if stats.binomtest(number, number).pvalue < 0.05 else ""
+    assert write_difference(mean, CONTACT) == f"+25.0{star}"
+    assert write_difference(mean_of([0.0] * number), CONTACT) == "+0.0"
+
+
+def test_no_interval_is_rounded_to_nothing():
+    assert write_mean(mean_of([1.0] * 9 + [0.9999]), CONTACT) == "100.0 ±0.1 (100)"
 
 
 def test_a_table_of_errors_says_whose_they_are():

@@ -182,7 +182,8 @@ def test_missions_like_those_of_the_thesis_stand_beside_its_figures() -> None:
 
 
 def test_the_interval_of_a_share_is_one_of_shares(tmp_path: Path) -> None:
-    found = [ONE, structs.replace(ONE, seed=1, chain=0.2), structs.replace(ONE, team="k+1", failures=("no",))]
+    found = [structs.replace(ONE, seed=seed, chain=chain) for seed, chain in enumerate((0.0, 0.0, 0.5, 1.0, 1.0))]
+    found.append(structs.replace(ONE, team="k+1", failures=("no",)))
     write_tables(found, tmp_path)
     with (tmp_path / "cells.csv").open() as stream:
         cells = [(row["chain_low"], row["chain_high"], row["failed"]) for row in csv.DictReader(stream)]
