@@ -25,6 +25,9 @@ from protocol.messages import MeasuredLink, NamedEdge, Point
 FRESH_S: Final = 5.0
 """An older measurement says nothing of a break."""
 
+FADES_S: Final = 1.0
+"""For this time after a link has failed, its measured delivery still counts packets from before."""
+
 NOTICES_S: Final = 1.5
 """Longest time by which the ends of a link may report its failure after the team has missed the person."""
 
@@ -97,6 +100,16 @@ class BreakEvidence:
         """The ends of the link; empty if it is unknown."""
         return self.link or ()
 
+    @property
+    def is_cut_short(self) -> bool:
+        """Whether the mission ended before the peers could report which links had outlasted the break."""
+        return self.at_s + FADES_S + NOTICES_S > self.trace.duration_s
+
+    @property
+    def is_open(self) -> bool:
+        """Whether the break lasted until the mission's end, so that its whole length is unknown."""
+        return self.at_s + self.lasted_s >= self.trace.duration_s - 1.0 / self.trace.control_hz
+
     @cached_property
     def peers(self) -> dict[str, Trail]:
         """The members and routers that run Sightline, by name."""
@@ -139,10 +152,8 @@ class BreakEvidence:
 
     @cached_property
     def links_after(self) -> set[frozenset[str]]:
-        """The links that still delivered anything when the break had been noticed; all, if the run was over then."""
-        if self.at_s + 1.0 >= self.trace.duration_s:
-            return self.links_before
-        return self._list_links(self.at_s + 1.0, self.at_s + 1.0 + NOTICES_S, 0.0)
+        """The links that still delivered anything when the break had been noticed. See :attr:`is_cut_short`."""
+        return self._list_links(self.at_s + FADES_S, self.at_s + FADES_S + NOTICES_S, 0.0)
 
     def _list_links(self, from_s: float, until_s: float, share: float) -> set[frozenset[str]]:
         return {

@@ -54,11 +54,19 @@ class Finding(NamedTuple):
     who: str = ""
 
 
+_CUT_SHORT: Final = Finding(
+    "unknown", "The mission ended before the records could tell why.", "let the mission last longer, to see the cause"
+)
+
+
 def find_cause(seen: BreakEvidence, failed: Sequence[str] = ()) -> Finding:
     """The cause of a break. ``failed`` has the peers that are known to have failed, whatever their records say."""
     for peer in failed:
         if peer in seen.peers:
             return _silent(seen, peer, f"No message of {_device(seen, peer)} arrived any more.")
+    if seen.is_cut_short:  # every link would look dead, and no later rule holds unless a dead radio is ruled out
+        return next(_went_down(seen), _CUT_SHORT)
+
     unknown = Finding("unknown", "The records do not tell why.", _add_radio(seen))
     found = next((one for rule in _RULES for one in rule(seen)), unknown)
 
@@ -176,12 +184,16 @@ def _walked_on(seen: BreakEvidence) -> Iterator[Finding]:
     """The person was told to stop in time. After a late warning, it shows in their not coming back."""
     person = seen.trace.naming.call(seen.trace.first_person)
     warned_s = seen.advised_s("wait", "back")
-    is_in_time = warned_s >= (0.5 * REACTS_S if seen.lasted_s > RETURNS_S else REACTS_S)
-    if seen.trace.first_person in seen.ends and is_in_time and not seen.stands(seen.trace.first_person):
+    if seen.trace.first_person not in seen.ends or warned_s < 0.5 * REACTS_S or seen.stands(seen.trace.first_person):
+        return
+
+    if warned_s >= REACTS_S or seen.lasted_s > RETURNS_S:
         evidence = f"The advice to wait or go back came {warned_s:.1f} s before the break, and the link still faded."
         yield Finding(
             "advice_ignored", evidence, f"have {person} follow the advice; to reach farther, {_add_radio(seen)}"
         )
+    elif seen.is_open:
+        yield _CUT_SHORT
 
 
 def _just_behind(seen: BreakEvidence) -> Iterator[Finding]:

@@ -129,9 +129,37 @@ def test_a_robot_that_carried_the_link_is_not_called_a_spare():
     assert "(task from posts: was relaying, though not by plan)" in told(found)
 
 
-def test_the_end_of_a_run_is_not_taken_for_the_failure_of_all_links():
-    trace = real_run(source="posts", signal_dbm=-70.0)
-    assert "All links" not in find_cause(BreakEvidence(trace, 9.5, 0.5, ("robot1", "agent"))).evidence
+def ended(trace: MissionTrace, end_s: float) -> MissionTrace:
+    """The trace of a run that was stopped earlier."""
+    measured, chains = ([one for one in records if one[0] < end_s] for records in (trace.measured, trace.chains))
+    return replace(trace, duration_s=end_s, measured=measured, chains=chains)
+
+
+@pytest.mark.parametrize(
+    ("run", "cause"),
+    [
+        ({"source": "posts", "activity": "driving", "goal": (5.0, 1.0)}, "robots_behind"),
+        ({"source": "posts", "signal_dbm": -55.0}, "obstacle"),
+        ({"source": "leash", "signal_dbm": None}, "out_of_reach"),
+        ({"robot_until_s": 3.0}, "robot_silent"),
+    ],
+)
+def test_a_break_that_the_end_cuts_short_has_the_cause_that_it_would_have_had_or_none(run, cause):
+    for end_s in (5.2, 5.9, 6.0, 6.2, 6.9, 7.4, 7.6, 10.0):
+        seen = BreakEvidence(ended(real_run(**run), end_s), 5.0, min(end_s - 5.0, 3.0), ("robot1", "agent"))
+        found = find_cause(seen)
+        if end_s > 7.5 or cause == "robot_silent":
+            assert found.cause == cause
+        else:
+            assert (found.cause, found.remedy) == ("unknown", "let the mission last longer, to see the cause")
+
+
+@pytest.mark.parametrize(("end_s", "cause"), [(8.0, "unknown"), (10.0, "out_of_reach")])
+def test_a_late_warning_is_not_judged_before_the_person_could_be_back(end_s, cause):
+    trace = ended(real_run(), end_s)
+    warned = ((3.5, Advised(what="wait", text="", is_own=False, source="margin")),)
+    trace = replace(trace, persons={"agent": replace(trace.persons["agent"], advised=warned)})
+    assert find_cause(BreakEvidence(trace, 5.0, 3.0, ("robot1", "agent"))).cause == cause
 
 
 @pytest.mark.parametrize(
