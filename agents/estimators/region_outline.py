@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final
+from typing import Final, cast
 
 import numpy as np
 import shapely
@@ -26,7 +26,8 @@ MOST_PIECES: Final = 100
 
 def find_outline(region: shapely.Geometry) -> tuple[tuple[Point, ...], ...]:
     """The open rings of a polygon that contains a valid region, and has at most :data:`MOST_CORNERS` corners."""
-    boundary = shapely.multilinestrings(shapely.get_rings(shapely.get_parts(shapely.get_parts(region))))
+    polygons = shapely.get_parts(shapely.get_parts(region))  # a collection may hold a multipolygon
+    boundary = cast(shapely.MultiLineString, shapely.multilinestrings(shapely.get_rings(polygons)))
     if shapely.get_num_coordinates(shapely.simplify(boundary, FINEST_M, preserve_topology=False)) > INTRICATE_CORNERS:
         region = _cover(region, boundary)
 
@@ -41,7 +42,7 @@ def find_outline(region: shapely.Geometry) -> tuple[tuple[Point, ...], ...]:
     return tuple(tuple((x, y) for x, y in shapely.get_coordinates(ring)[:-1].round(3).tolist()) for ring in rings)
 
 
-def _cover(region: shapely.Geometry, boundary: shapely.Geometry) -> shapely.Geometry:
+def _cover(region: shapely.Geometry, boundary: shapely.MultiLineString) -> shapely.Geometry:
     """A plainer polygon that contains a region. Each piece is the convex hull of the edges in one cell of a grid."""
     edge_m = boundary.length / shapely.get_num_coordinates(boundary)
     points, rings = shapely.get_coordinates(
