@@ -8,6 +8,7 @@ from collections.abc import Iterable, Mapping
 from itertools import chain, islice, pairwise, takewhile
 
 import numpy as np
+import shapely
 
 from agents.blame import FailedPolicy, locate, name_policy
 from agents.policies.policy import Policy
@@ -29,7 +30,7 @@ def ask_policy(policy: Policy, site: Site, situation: Situation, *, moves_kept_g
     position when the person or another robot's goal comes near it.
 
     Raises:
-        UnfitPosts: the result has the wrong type, names a robot that is not available, has a position where no robot
+        UnfitPosts: the result has the wrong type, names an unavailable robot, has a goal off the map where no robot
             can stand, or has a relay without a link to the previous relay.
         FailedPolicy: the policy raises an exception.
     """
@@ -151,13 +152,18 @@ class _Check:
 
         inside = self._site.inside((x, y)) if math.isfinite(x + y) else (math.inf, math.inf)
         is_near = math.dist(inside, (x, y)) <= self._site.placements.radius_m
-        is_accepted = is_near or (math.isfinite(x + y) and self._site.may_be_floor((x, y)))
+        is_accepted = is_near or (math.isfinite(x + y) and self._is_on_map((x, y)))
         if not is_accepted:
             raise UnfitPosts(
                 f"{self._label} sends {name} to {self._name_place((x, y))}, where no robot can stand: choose a "
                 "placement, or a position that Site.inside returns"
             )
         return inside
+
+    def _is_on_map(self, place: Point) -> bool:
+        """Whether a position is within the bounds of a storey, if only in a wall. Others come from a wrong frame."""
+        bounds = shapely.envelope(shapely.get_parts(self._site.environment.polygon))
+        return bool(shapely.intersects_xy(bounds, *place).any()) or self._site.may_be_floor(place)
 
     def _name_place(self, place: Point) -> str:
         floor = self._site.environment

@@ -9,6 +9,7 @@ from itertools import pairwise
 
 import numpy as np
 import pytest
+import shapely
 from msgspec import structs
 
 import maps
@@ -101,6 +102,18 @@ def test_whoever_is_not_named_stays_and_nobody_stands_in_another() -> None:
     assert places["robot4"] == ROBOTS["robot4"]
     assert min(math.dist(a, b) for a in places.values() for b in places.values() if a != b) >= 0.5
     assert len(set(places.values())) == 5
+
+
+def test_a_goal_deep_in_a_wall_is_moved_to_the_nearest_floor() -> None:
+    goal = shapely.Point(20.0, 11.0)
+    radius_m = site().placements.radius_m
+    depth_m = site().environment.polygon.distance(goal)
+    assert depth_m > 5.0 * radius_m
+
+    placements = plan(Dictated(Posts({}, {"robot1": (goal.x, goal.y)})), (4.5, 10.0)).placements
+    moved = next(one.position for one in placements if one.robot == "robot1")
+    assert site().environment.contains([moved])[0]
+    assert goal.distance(shapely.Point(moved)) == pytest.approx(depth_m + radius_m, abs=0.1)
 
 
 @pytest.mark.parametrize(
