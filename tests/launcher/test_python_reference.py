@@ -20,7 +20,6 @@ DESCRIBED_ELSEWHERE = ("protocol.messages.", "agents.records.")
 UNLISTED = {
     "agents.mission.Mission": "programs only pass it on to send_order",
     "agents.tracking.target.Target": "the leader's own state in PlanRequest, whose entry links to the source",
-    "planning.links.link_model.LinkModel": "likewise",
     "planning.world.world.World": "likewise",
 }
 """The classes that programs can get and that the page lacks. Listing a class would promise all its members."""
