@@ -187,7 +187,7 @@ def roll_out_motions() -> None:
     from planning.guard.body import BodyState, Dynamics
     from planning.guard.outlines import Margin
     from planning.links.link_model import LinkModel
-    from planning.steering import costs, rollouts, routes, window
+    from planning.steering import costs, narrows, rollouts, routes, window
 
     standing = BodyState(1.0, 1.0, 0.0, 0.0, 0.0)
     wheels = Dynamics(1.5, 0.6, 3.0, 3.0, 3.0, 12.0, 0.1)
@@ -209,6 +209,9 @@ def roll_out_motions() -> None:
     costs.measure_nearness(tracks, others, ones, np.ones((1, rollouts.MOMENTS)))
     costs.measure_breaks(tracks, ones, others, others, ones, ones, links, links, links, 1, 1)
     costs.measure_depths(tracks, walls, 1)
+    costs.measure_off_lane(tracks, route, route)
+    narrows.find_barring(route, walls, 0.5, 0.2)
+    narrows.measure_strips(route, walls, 1.0)
     costs.measure_facing(tracks, ways, 1)
     costs.measure_driving(tracks, 1.0, 1.0)
     costs.measure_swerving(tracks, 1, 0.0)

@@ -87,9 +87,9 @@ MAY_USE = {
     " agents/tracking planning/environment planning/links planning/paths"
     " planning/placements planning/radio planning/trees planning/world protocol/election protocol/messages"
     " protocol/orders",
-    "agents/policies": "agents agents/sensing agents/team agents/tracking planning/environment"
+    "agents/policies": "agents agents/scene agents/sensing agents/team agents/tracking planning/environment"
     " planning/links planning/paths planning/placements planning/radio planning/readiness"
-    " planning/trees planning/world protocol/messages",
+    " planning/steering planning/trees planning/world protocol/messages",
     "agents/scene": "agents agents/hardware agents/sensing agents/tracking"
     " planning/environment planning/guard planning/mapping"
     " planning/local_grid planning/paths planning/world protocol/messages",

@@ -179,6 +179,8 @@ class Surveyor:
         self._added_s = now_s
         marks = np.isfinite(scan.ranges_m)
         on_bodies = known | (kinds.on_open_floor & self._bodies.on_unranged(scan.hits, now_s))
+        # A person who stands at a wall makes one long run of hits with it, so look again without the walls.
+        on_bodies[kinds.on_open_floor] |= self._bodies.on_person(scan.hits[kinds.on_open_floor], now_s, around)
         if len(door := self._view.shared_door(now_s)):
             on_bodies |= kinds.on_open_floor & ~find_clear(scan.hits, door, 0.0)
         marks[marks] = ~(on_bodies | on_walkers(scan.origin, scan.hits, kinds.on_open_floor, self._view.movers))

@@ -22,6 +22,7 @@ from agents.policies.fleet import Fleet, alike, each_its_own
 from agents.policies.loading import DEFAULT, abilities_of, policy_of
 from agents.policies.reachable_ways import ReachableWays
 from agents.policies.search_party import SearchParty
+from agents.scene.body import SteeredBody
 from agents.tracking.samples import spread
 from agents.tracking.search_map import SearchMaps
 from planning.arrays import Bools, Floats, Ints
@@ -34,6 +35,7 @@ from planning.placements.limited_links import limit_links
 from planning.placements.placement_graph import PlacementGraph
 from planning.placements.placement_points import HEXAGON, choose_spacing
 from planning.placements.router_links import link_over_routers
+from planning.steering.narrows import Narrows
 from planning.trees.deployment import NO_CHAIN
 from planning.world.door_mouths import DoorMouths
 from planning.world.world import World
@@ -112,6 +114,14 @@ class Roadmap:
     def mouths(self) -> DoorMouths:
         """The areas at doors in which no robot may park. The placements of :attr:`graph` lie outside them."""
         return DoorMouths(self.world.likely, self._robots.radius_m, self._robots.margin_m)
+
+    @cached_property
+    def narrows(self) -> Narrows:
+        """Where the widest robot bars a person's way."""
+        widest = max(self.team.robots.values(), key=lambda one: one.clear_radius_m, default=self._robots)
+        body = SteeredBody.of(widest, self.team.door_radii, self.briefing.rates, widest.wheel_limits)
+        walls = self.world.likely.walls.reshape(-1, 4)
+        return Narrows.of(np.column_stack([walls, np.zeros(len(walls))]), body, self.team.person_radius_m)
 
     @property
     def has_default_policy(self) -> bool:

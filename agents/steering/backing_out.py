@@ -1,4 +1,4 @@
-"""Computes the motion of a robot that backs out of a door.
+"""Computes the motion of a robot that backs out of a narrow place, such as a door.
 
 The robot has to stay close to a given path, which the pilot's random rollouts seldom do. So it steers by pure pursuit
 (R. C. Coulter, CMU-RI-TR-92-01). If the pursued point lies ``left_of_m`` to the left of the robot::
@@ -9,13 +9,17 @@ The robot has to stay close to a given path, which the pilot's random rollouts s
 from __future__ import annotations
 
 import cmath
+import math
 from typing import Final
 
 import numpy as np
 
 from agents.steering.commander import Options
+from agents.steering.snapshot import Snapshot
 from planning.arrays import Floats
 from planning.guard.body import Body, BodyState
+from planning.guard.limits import BACKS_M, ON_TRACK_M
+from planning.guard.scene import NOWHERE
 from planning.paths.polyline import length, walk_points
 from planning.steering.rollouts import STEP_S, STEPS
 
@@ -28,6 +32,25 @@ guard permits little turning."""
 
 NO_TURN_COST: Final = 0.02
 """Cost of the option that does not turn at all. The other options cost in proportion to the turn that they omit."""
+
+
+def list_behind(snapshot: Snapshot, body: Body) -> Floats:
+    """The points (n, 2) along which a robot can back out, the nearest first; metres, map frame.
+
+    A robot whose scanner does not look behind takes the path on which it came. Another robot with a footprint backs
+    straight. A round robot that sees behind needs no such path, because its rollouts reverse.
+    """
+    state = snapshot.state
+    ahead = np.array([math.cos(state.heading_rad), math.sin(state.heading_rad)])
+
+    if body.backs_m_s:
+        track = snapshot.scene.fresh_track
+        points = np.vstack([track, track[-1:] - ON_TRACK_M * ahead])
+    elif body.outline is not None and body.most_reverse_m_s:
+        points = state[:2] - np.outer(np.arange(ON_TRACK_M, BACKS_M, ON_TRACK_M), ahead)
+    else:
+        return NOWHERE
+    return np.asarray(points[(points - state[:2]) @ ahead < -0.5 * ON_TRACK_M])
 
 
 def back_out(body: Body, state: BodyState, way_back: Floats) -> tuple[Options, Floats]:

@@ -1,36 +1,34 @@
-"""Finds *bays*: positions at which robots wait while a person comes off a narrow flight of stairs.
+"""Finds *bays*: positions at which a robot waits while somebody passes a door, a corridor or a flight of stairs.
 
-A *gate* is the line across the first or the last step of a flight. Positions are metres on the storey at one gate.
+A bay is judged by the room that it *lacks* to be out of the way (:mod:`planning.steering.narrows`). Positions are
+metres in the map frame.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import lru_cache
 from typing import Final, NamedTuple
 
 import numpy as np
 
 from agents.steering.snapshot import Teammate
-from agents.steering.stairs import in_mouth_m
 from planning.arrays import Floats
-from planning.building import Building, Gate
 from planning.environment.certain_sight import pulled_inside
 from planning.paths.geodesic import GeodesicMap
+from planning.steering.narrows import Narrows
 from protocol.messages import Point
 
-GRID_SPACING_M = 0.4
-"""Spacing of the grid from which bays are chosen."""
+GRID_STEPS: Final = 12
+"""The grid from which bays are chosen has this many steps from its middle to each edge."""
 
-FARTHEST_M = 8.0
-"""Greatest path length from the gate to a bay."""
+SEARCHES_M: Final = (2.5, 7.5, 20.0, 50.0)
+"""The distances within which a robot looks for a bay, one after the other, until it has found a good one."""
 
-PASSES_M: Final = 0.7
-"""A person can pass a bay if there is a free position this far to its side, as seen from the gate."""
+BARS_M: Final = 2.0
+"""The room that a position lacks if a robot bars the way there."""
 
-BLOCKS_M: Final = 2.0
-"""If a person cannot pass a bay, at least this much is added to the room that the bay lacks. More is added near the
-gate."""
+ROOMY: Final = ((0.2, 0.2), (0.5, 0.1))
+"""Each pair has a spare width beside the robot, and the room that a bay lacks if it leaves the person less."""
 
 APART_M: Final = 0.3
 """The gap wanted between the reserved areas of two robots in their bays."""
@@ -40,49 +38,47 @@ MISSING_ROOM_WEIGHT: Final = 4.0
 
 
 class Bays(NamedTuple):
-    """The n positions near a gate or a door at which a robot can wait."""
+    """The n positions among which a robot chooses its bay."""
 
     places: Floats
-    """(n, 2), n ≥ 1: the positions."""
+    """(n, 2): the positions."""
     lacks_m: Floats
-    """(n,): the room that each bay lacks to be out of the person's way; 0 if it is out of the way."""
+    """(n,): the room that each lacks; 0 if it is well out of the way."""
 
 
-@lru_cache(maxsize=16)
-def list_bays(routes: GeodesicMap, building: Building, gate: Gate, clear_m: float) -> Bays:
-    """The bays at a gate, for a robot with these shortest paths and this clearance. No bay is on a flight."""
-    foot = routes.nearest(gate.at(gate.storey, -clear_m))
-    steps = np.arange(-FARTHEST_M, FARTHEST_M, GRID_SPACING_M)
-    grid = foot + np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2)
+def list_places(routes: GeodesicMap, middle: Floats, within_m: float) -> Floats:
+    """Positions (n, 2) on a grid round a middle (2,), at which a robot with these shortest paths can stand."""
+    spacing_m = within_m / GRID_STEPS
+    steps = spacing_m * np.arange(-GRID_STEPS, GRID_STEPS + 1)
+    grid = middle + np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2)
+
     places = pulled_inside(routes.environment, grid)  # a narrow corridor can lie between the grid's lines
-    places = places[(np.hypot(*(places - grid).T) < GRID_SPACING_M) & routes.environment.contains(places)]
-    places = np.vstack([foot, places[(building.settle_all(places) == places).all(axis=1)]])
-
-    walks_m = routes.lengths(foot, places)
-    places = places[walks_m <= FARTHEST_M]
-    walks_m = walks_m[walks_m <= FARTHEST_M]
-
-    # Two positions are beside each other if neither is much farther from the gate than the other.
-    apart_m = np.linalg.norm(places[:, None] - places, axis=2)
-    is_beside = (apart_m >= PASSES_M) & (apart_m < 2.0 * PASSES_M) & (abs(walks_m[:, None] - walks_m) < 0.5 * apart_m)
-    rows, others = np.nonzero(is_beside)
-    can_pass = np.isin(np.arange(len(places)), rows[routes.environment.line_of_sight(places[rows], places[others])])
-
-    lacks_m = np.max([in_mouth_m(one, places, clear_m) for one in building.gates_of[gate.storey]], axis=0)
-    return Bays(places, lacks_m + ~can_pass * (BLOCKS_M + 0.5 * (FARTHEST_M - walks_m)))
+    places = places[(np.hypot(*(places - grid).T) < spacing_m) & routes.environment.contains(places)]
+    return np.asarray(places[(routes.environment.space.settle_all(places) == places).all(axis=1)])
 
 
-def choose_bay(routes: GeodesicMap, bays: Bays, position: Point, ground_m: float, mates: Sequence[Teammate]) -> Point:
-    """The best bay for a robot at a position: near, out of the way, and clear of where its teammates want to be.
+def judge_places(places: Floats, narrows: Narrows) -> Bays:
+    """Positions (n, 2) with the room that each lacks to let a person pass."""
+    lacks_m = BARS_M * narrows.bars(places)
+    for spare_m, lack_m in ROOMY:
+        lacks_m += lack_m * narrows.bars(places, spare_m)
+    return Bays(places, lacks_m)
 
-    The cost of a bay is the path length to it, plus :data:`MISSING_ROOM_WEIGHT` times the room that it lacks.
+
+def price_bays(bays: Bays, drives_m: Floats, ground_m: float, mates: Sequence[Teammate]) -> Floats:
+    """The cost (n,) of each bay, in metres of driving. ``drives_m`` (n,) has the robot's path lengths to the bays.
+
+    A good bay is near, out of the way, and clear of where the robot's teammates want to be.
     """
     lacks_m = bays.lacks_m.copy()
     for mate in mates:
         apart_m = np.hypot(*(bays.places - mate.intention[-1]).T)
         lacks_m += np.maximum(ground_m + mate.ground_m + APART_M - apart_m, 0.0)
+    return np.asarray(drives_m + MISSING_ROOM_WEIGHT * lacks_m)
 
-    x, y = bays.places[
-        np.argmin(routes.lengths(routes.nearest(position), bays.places) + MISSING_ROOM_WEIGHT * lacks_m)
-    ].tolist()
+
+def choose_bay(routes: GeodesicMap, bays: Bays, position: Point, ground_m: float, mates: Sequence[Teammate]) -> Point:
+    """The cheapest of at least one bay, for a robot at a position."""
+    drives_m = routes.lengths(routes.nearest(position), bays.places)
+    x, y = bays.places[price_bays(bays, drives_m, ground_m, mates).argmin()].tolist()
     return x, y

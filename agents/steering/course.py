@@ -14,6 +14,7 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from agents.scene.body import SteeredBody
+from agents.steering.lanes import keep_to_lanes, leave_wall
 from agents.steering.snapshot import Snapshot
 from agents.steering.stairs import LocalPath, localise, nearest_goal
 from planning.arrays import Floats
@@ -72,6 +73,8 @@ class Course(NamedTuple):
     """(m, 2): the shortest path from where the robot was to the goal."""
     route: Floats
     """(r, 2): evenly spaced points of the path within the window, moved away from the walls, with round bends."""
+    inwards: Floats
+    """(r, 2): where the route keeps to a lane, the unit vector from the lane to the middle; elsewhere zero."""
     paces_m_s: Floats
     """(r,): the greatest speed at each point of the route."""
     clearances: Grid
@@ -128,7 +131,7 @@ class CourseKeeper:
             self._goal = goal
             self._made_s = snapshot.time_s
             self._barred = barred
-            course = self._plot(*self._find_path(snapshot, goal), clearances, obstacles)
+            course = self._plot(snapshot, *self._find_path(snapshot, goal), clearances, obstacles)
 
         self._course = course._replace(clearances=clearances)
         return self._course
@@ -195,10 +198,13 @@ class CourseKeeper:
                 return around
         return path
 
-    def _plot(self, whole: Floats, local: LocalPath, clearances: Grid, obstacles: Floats) -> Course:
+    def _plot(self, snapshot: Snapshot, whole: Floats, local: LocalPath, clearances: Grid, obstacles: Floats) -> Course:
         """Build the course along ``local``, which is the first part of the path ``whole``."""
+        body = self._body
+        clear_m = body.clear_m
+        if (leaving := leave_wall(local.points, snapshot, body)) is not None:
+            local = LocalPath(leaving, local.rest_m + length(local.points))
         path = local.points
-        clear_m = self._body.clear_m
 
         # Sample the part of the path that lies within the window.
         length_m = length(path)
@@ -211,23 +217,34 @@ class CourseKeeper:
         # Move the route away from the walls, and round its bends.
         route = centre_route(route, clearances, clear_m + ROOM_M)
         rest_m = local.rest_m + length_m - float(along_m[len(route) - 1])
-        body = self._body
         if body.takes != "steps":
             wanted_m = body.box.side_m + (clear_m - body.radius_m) + ROOM_M
             route = _spaced(relax_band(_spaced(route, KNOT_M), clearances, wanted_m, body.box.side_m), ROUTE_SPACING_M)
 
-        cell_m = min(WAY_CELL_M, body.door_m)
-        ways = measure_ways(clearances, cell_m, route, rest_m, clear_m, obstacles), *clearances[1:3], cell_m
-
-        # Find the clearance and the speeds that the route allows.
-        ahead_m = [interpolate(*clearances, x, y) for x, y in route[POINTS_AHEAD].tolist()]
-        room = room_of(body, is_at_door=min(ahead_m, default=math.inf) < clear_m)
+        # Find the speeds that the route allows. A lane is near its wall, but it is no door.
+        room = room_of(body, is_at_door=min(_measure_ahead_m(route, clearances), default=math.inf) < clear_m)
         paces_m_s = np.full(len(route), body.top_m_s)
         if body.takes != "steps":
             paces_m_s = pace_route(route, clearances, body.dynamics, room)
+
+        # Keep to the lanes. A goal in a narrow corridor moves onto its lane too.
+        inwards = np.zeros_like(route)
+        if leaving is None:
+            route, inwards = keep_to_lanes(route, snapshot, body, obstacles)
+        if inwards[-1].any() and rest_m < ROUTE_SPACING_M:
+            whole = np.vstack([whole[:-1], snapshot.floor.routes.nearest(route[-1])])
+
+        cell_m = min(WAY_CELL_M, body.door_m)
+        ways = measure_ways(clearances, cell_m, route, rest_m, clear_m, obstacles), *clearances[1:3], cell_m
         slimmer_m = max((1.0 - HEADING_ERROR_RAD) * body.radius_m - body.box.side_m, 0.0)
-        narrowest_m = max(min(ahead_m[:NEAREST_POINTS], default=math.inf) + slimmer_m, body.door_m)
-        return Course(whole, route, paces_m_s, clearances, ways, room, narrowest_m, local.waits_for)
+        least_m = min(_measure_ahead_m(route, clearances)[:NEAREST_POINTS], default=math.inf)
+        narrowest_m = max(least_m + slimmer_m, body.door_m)
+        return Course(whole, route, inwards, paces_m_s, clearances, ways, room, narrowest_m, local.waits_for)
+
+
+def _measure_ahead_m(route: Floats, clearances: Grid) -> list[float]:
+    """The clearance of the points :data:`POINTS_AHEAD` of a route (r, 2)."""
+    return [interpolate(*clearances, x, y) for x, y in route[POINTS_AHEAD].tolist()]
 
 
 def room_of(body: SteeredBody, *, is_at_door: bool) -> Room:

@@ -18,6 +18,8 @@ _ROOM_TERMS: Final = (
     terms.near_blind_corner,
     terms.parked_in_door,
     terms.caught_in_door,
+    terms.caught_in_corridor,
+    terms.off_lane,
     terms.behind_door,
 )
 """The cost terms that leave room to persons, passers-by and teammates."""

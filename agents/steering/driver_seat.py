@@ -140,7 +140,7 @@ class DriverSeat:
             robot: SteeredBody.of(traits, team.door_radii, rates, traits.wheel_limits)
             for robot, traits in team.robots.items()
         }
-        self.teammates = Teammates(name, {one: body.wall_m for one, body in bodies.items() if one != name})
+        self.teammates = Teammates(name, {one: body.ground_m for one, body in bodies.items() if one != name})
         self.scans = ScanView(own, self.space, needs_scans=needs_scans, ranges_tag=flanks)
         others = {one: its for one, its in team.robots.items() if one != name and briefing.drives_in_parts}
         self.strangers = Strangers(others, team.starts, self.scans)

@@ -1,9 +1,9 @@
 """Decides when a robot clears a narrow flight of stairs for a person, and where it waits meanwhile.
 
-A flight is *narrow* if a person cannot pass a robot in its middle. A person who is held up stands still, and then no
-forecast shows where they want to go. So a robot that has seen a person come remembers that. It leaves by the other end
-of the flight, and announces this. The robots in its way then leave too, in single file. Each waits in a *bay*, out of
-the way of anybody who comes off the flight (:mod:`agents.steering.bays`).
+A flight is *narrow* if a person cannot pass a robot in its middle. A robot that meets a person there
+(:mod:`agents.steering.meetings`) leaves by the other end of the flight, and announces this. The robots in its way then
+leave too, in single file. Each waits in a *bay*, out of the way of anybody who comes off the flight
+(:mod:`agents.steering.bays`).
 
 A *gate* is the line across the first or the last step. The *depth* of a position is its distance behind a gate, along
 the flight; it is negative in front of the gate (:func:`agents.steering.stairs.depths_m`). Positions are metres in the
@@ -20,36 +20,31 @@ from typing import Final
 import numpy as np
 
 from agents.scene.body import SteeredBody
-from agents.steering.bays import choose_bay, list_bays
+from agents.steering.bays import BARS_M, Bays, choose_bay, judge_places, list_places
+from agents.steering.meetings import HOLDS_S
 from agents.steering.snapshot import PersonForecast, Teammate
-from agents.steering.stairs import BEYOND_M, COMES_M, WAITS_M, Clearing, depths_m, direction_to
+from agents.steering.stairs import BEYOND_M, WAITS_M, Clearing, depths_m, direction_to, in_mouth_m
 from planning.building import Building, Gate
 from planning.paths.geodesic import GeodesicMap
+from planning.steering.narrows import LANE_SPARE_M, Narrows
 from planning.unfolding import Unfolding
 from protocol.messages import FlightCleared, Point
 
 NEAR_M: Final = 3.0
 """A person within this distance of a flight may want to take it. A robot within this distance may block its exit."""
 
-PATIENCE_S: Final = 5.0
-"""Time for which a robot that has left a flight waits for a person who does not come."""
-
-HOLDS_S: Final = 1.0
-"""A robot goes on clearing a flight for this long after its reason has ended, because a person's estimated position
-often jumps near stairs."""
-
-APPROACH_MOMENT: Final = 3
-"""Index of a time in a forecast. A person counts as coming if the forecast has them nearer at that time."""
-
 PRESENT_SHARE: Final = 0.25
 """A person counts as still on or near the flight if at least this share of their forecast paths begins there."""
 
-IN_BAY_M: Final = 0.4
-"""A robot has reached its bay, or the end of its straight drive off the flight, when it is within this distance."""
+ARRIVED_M: Final = 0.4
+"""A robot has reached the end of its straight drive off the flight when it is within this distance."""
 
 AT_GATE_M: Final = 0.8
 """A person on a storey wants a flight only if their path comes within this distance of its gate. Otherwise they walk
 past."""
+
+FARTHEST_M: Final = 8.0
+"""Greatest path length from the gate to a bay."""
 
 BAY_S: Final = 1.0
 """Time after which a robot chooses its bay again."""
@@ -62,8 +57,6 @@ class _Reason:
     gate: Gate
     """The gate by which the robot leaves."""
     who: str
-    until_s: float = -math.inf
-    """The robot has seen the person come, and expects them until this time."""
     seen_s: float = -math.inf
     """When the robot last found the person on or near the flight."""
     told_s: float = -math.inf
@@ -77,8 +70,6 @@ class FlightClearing:
         self._reason: _Reason | None = None
         self._bay: tuple[Point, float] | None = None
         """The robot's bay, and the time at which it was chosen."""
-        self._is_aside = True
-        """Whether the robot is in its bay, or needs none."""
 
     @property
     def who(self) -> str | None:
@@ -90,16 +81,18 @@ class FlightClearing:
         around: Unfolding,
         body: SteeredBody,
         routes: GeodesicMap,
+        narrows: Narrows,
         forecasts: Mapping[str, PersonForecast],
         teammates: Sequence[Teammate],
         now_s: float,
     ) -> Clearing | None:
         """The flight that the robot clears in this control period; None if it clears none.
 
-        The positions of forecasts and teammates are on their own storeys or flights, and not mirrored onto the robot's.
+        ``forecasts`` has the persons whom the robot meets. Their positions, and those of the teammates, are on their
+        own storeys or flights, and not mirrored onto the robot's.
         """
         for gate, depth_m in self._exits(around):
-            self._look(around.building, gate, depth_m, body, forecasts, now_s)
+            self._look(around.building, gate, depth_m, narrows, forecasts, now_s)
             self._listen(around.building, gate, depth_m, teammates, now_s)
 
         # Stop clearing when the reason has expired, or the robot is on another storey or flight.
@@ -111,14 +104,12 @@ class FlightClearing:
         ):
             self._reason = None
             self._bay = None
-            self._is_aside = True
             return None
 
         if self._bay is None or now_s >= self._bay[1] + BAY_S:
             here = around.position if around.layer == reason.gate.storey else reason.gate.at(reason.gate.storey)
-            bays = list_bays(routes, around.building, reason.gate, body.clear_m)
+            bays = list_bays(routes, narrows, around.building, reason.gate, body.clear_m)
             self._bay = choose_bay(routes, bays, here, body.ground_m, teammates), now_s
-        self._is_aside = math.dist(around.position, self._bay[0]) <= IN_BAY_M
 
         goal = _straight_on(routes, reason.gate, around) or self._bay[0]
         said = FlightCleared(direction=direction_to(around.building, reason.gate), person=reason.who)
@@ -136,36 +127,26 @@ class FlightClearing:
         building: Building,
         gate: Gate,
         depth_m: float,
-        body: SteeredBody,
+        narrows: Narrows,
         forecasts: Mapping[str, PersonForecast],
         now_s: float,
     ) -> None:
-        """Start or prolong the clearing for a person who comes or waits, at a greater depth than the robot."""
+        """Start or prolong the clearing for a person whom the robot meets, and who is at a greater depth."""
         flight = building.flight_of(gate.flight)
         assert flight is not None
-        for who, forecast in forecasts.items():
-            if flight.width_m >= 2.0 * (body.clear_m + 2.0 * forecast.radius_m):
-                continue
+        if flight.width_m >= 2.0 * (narrows.beside_m + LANE_SPARE_M):
+            return
 
-            # The person comes if most of their forecast paths lead along the flight towards the robot.
+        for who, forecast in forecasts.items():
             paths_m = depths_m(building, gate, forecast.paths.reshape(-1, 2)).reshape(len(forecast.paths), -1)
             now_m = paths_m[:, 0]
-            far_m = flight.length_m + NEAR_M
-            is_ahead = (now_m > depth_m) & (now_m < far_m)
+            passed_m = depth_m if depth_m > 0.0 else min(depth_m, -BEYOND_M)
+            is_there = (now_m > passed_m) & (now_m < flight.length_m + NEAR_M)
+            is_ahead = is_there & (now_m > 0.0)
             heads_on = (paths_m < flight.length_m + (AT_GATE_M if depth_m > 0.0 else 0.0)).any(axis=1)
-            comes = is_ahead & heads_on & (now_m > 0.0) & (paths_m[:, APPROACH_MOMENT] <= now_m - COMES_M)
-            reason = self._reason_for(gate, who) if comes.mean() > 0.5 else self._reason
-            if reason is None or (reason.gate, reason.who) != (gate, who):
-                continue
 
-            # Expect the person for longer while they come, or while the robot may be blocking them.
-            is_in_the_way = depth_m > 0.0 or not self._is_aside
-            may_be_held_up = is_in_the_way and now_s < reason.until_s and is_ahead.mean() >= PRESENT_SHARE
-            if comes.mean() > 0.5 or may_be_held_up:
-                reason.until_s = max(reason.until_s, now_s + (PATIENCE_S if depth_m > 0.0 else HOLDS_S))
-
-            is_there = (now_m > (min(depth_m, -BEYOND_M) if is_in_the_way else -BEYOND_M)) & (now_m < far_m)
-            if now_s < reason.until_s and is_there.mean() >= PRESENT_SHARE:
+            reason = self._reason_for(gate, who) if (is_ahead & heads_on).mean() > 0.5 else self._reason
+            if reason is not None and (reason.gate, reason.who) == (gate, who) and is_there.mean() >= PRESENT_SHARE:
                 reason.seen_s = now_s
 
     def _listen(
@@ -192,6 +173,20 @@ class FlightClearing:
         return self._reason if self._reason.gate == gate else None
 
 
+def list_bays(routes: GeodesicMap, narrows: Narrows, building: Building, gate: Gate, clear_m: float) -> Bays:
+    """The bays at a gate, for a robot with these shortest paths and this clearance. No bay is on a flight."""
+    foot = routes.nearest(gate.at(gate.storey, -clear_m))
+    places = np.vstack([foot, *(list_places(routes, foot, share * FARTHEST_M) for share in (0.4, 1.0))])
+    walks_m = routes.lengths(foot, places)
+    places, lacks_m = judge_places(places[walks_m <= FARTHEST_M], narrows)
+
+    # If every position bars the way, the robot at least keeps far from the gate.
+    lacks_m += (lacks_m >= BARS_M) * 0.5 * (FARTHEST_M - walks_m[walks_m <= FARTHEST_M])
+    return Bays(
+        places, lacks_m + np.max([in_mouth_m(one, places, clear_m) for one in building.gates_of[gate.storey]], 0)
+    )
+
+
 def _straight_on(routes: GeodesicMap, gate: Gate, around: Unfolding) -> Point | None:
     """The goal straight ahead of the flight, for a robot that has just come off it; None for any other robot.
 
@@ -201,5 +196,5 @@ def _straight_on(routes: GeodesicMap, gate: Gate, around: Unfolding) -> Point | 
     x, y = line[max(int(np.argmin([*routes.environment.contains(line), False])) - 1, 0)].tolist()
 
     inside_m, left_m = gate.measure(around.position, around.layer)
-    is_on_way = gate.measure((x, y), gate.storey)[0] + IN_BAY_M < inside_m and abs(left_m) < 0.5 * gate.width_m
+    is_on_way = gate.measure((x, y), gate.storey)[0] + ARRIVED_M < inside_m and abs(left_m) < 0.5 * gate.width_m
     return (x, y) if is_on_way and around.layer == gate.storey else None

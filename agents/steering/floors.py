@@ -34,4 +34,5 @@ def steered_floor(team: Team, radio: Radio, world: World, routes: GeodesicMap, *
     capsules = np.column_stack([walls, np.zeros(len(walls))])
     corners = list_corners(world.possible)
     doors = find_doors(world.likely)
-    return SteeredFloor(capsules, routes, links, mate_links, person_links, world.possible, corners, doors)
+    person_m = team.person_radius_m
+    return SteeredFloor(capsules, routes, links, mate_links, person_links, world.possible, corners, doors, person_m)

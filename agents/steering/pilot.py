@@ -173,7 +173,7 @@ class Manoeuvre(NamedTuple):
     defers: bool = False
     """Whether the robot holds back to keep a link, or to leave room to somebody."""
     cornered_by: str | None = None
-    """The person who has to step back before the robot can leave a door."""
+    """The person who has to step back before the robot can get out of their way."""
 
 
 class _Proposal(NamedTuple):
@@ -255,7 +255,14 @@ class Pilot:
         goal, enough_m = self._find_goal(snapshot, task if bay is None else RobotTask(robot=task.robot, goal=bay))
         course = self._courses.update(snapshot, goal, _standing_bodies(snapshot, body))
 
-        # A robot that backs out of a door needs no search.
+        # A robot that stands on its lane needs no search, nor does one that backs out.
+        if snapshot.yielding is not None and snapshot.yielding.stands:
+            heading_rad = snapshot.state.heading_rad
+            aims = np.array([(heading_rad, 0.0, heading_rad, 0.0, 0.0)])
+            tracks = self._roll_out(snapshot, course, aims)[0]
+            self._proposal = _Proposal(aims, tracks[0], course, 0.0, {}, True)
+            self._searched = _DUE
+            return Options(np.zeros(1), np.zeros(1), np.zeros(1), aims[:, 0], tracks[:, :, :2])
         if snapshot.yielding is not None and (way_back := snapshot.yielding.way_back) is not None:
             options, wish = back_out(body, snapshot.state, way_back)
             standing = np.outer(options.headings_rad, (1.0, 0.0, 1.0, 0.0, 0.0))
@@ -480,15 +487,15 @@ def _has_to_be_alert(snapshot: Snapshot) -> bool:
     scene = snapshot.scene
     walkers = (*snapshot.forecasts.values(), *snapshot.passers_by)
     is_at_stairs = scene.flights or scene.pace_m_s < math.inf
-    if (task.escorts and not task.behind) or scene.door_slack_m or is_at_stairs:
+    if (task.escorts and not task.behind) or scene.door_slack_m or is_at_stairs or snapshot.yielding:
         return True
     return any(math.dist(one.likely[0, :2], snapshot.position) < ALERT_M for one in walkers)
 
 
 def _find_bay(snapshot: Snapshot, body: SteeredBody) -> Point | None:
-    """The *bay*: where a robot waits while it clears a flight of stairs or a door.
+    """The *bay*: where a robot waits while somebody passes.
 
-    The result is None if the robot clears neither, or if its own goal is already out of the way.
+    The result is None if the robot makes way for nobody, or if its own goal is already out of the way.
     """
     if (clearing := snapshot.clearing) is None:
         return None if snapshot.yielding is None else snapshot.yielding.bay

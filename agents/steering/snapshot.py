@@ -22,6 +22,7 @@ from planning.guard.scene import Scene
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from planning.segments import NO_CAPSULES
+from planning.steering.narrows import Narrows
 from planning.steering.rollouts import MOMENTS
 from planning.world.doorways import Doors
 from protocol.messages import FlightCleared, Point, RobotTask
@@ -52,6 +53,13 @@ class SteeredFloor:
     corners: Floats
     """(r, 3, 2): the reflex vertices of ``possible``, each between its two neighbours."""
     doors: Doors
+    person_m: float
+    """The radius of the widest person."""
+
+    def find_path(self, start: Point | Floats, goal: Point | Floats) -> Floats:
+        """The shortest path (m, 2) between the free points nearest to two positions; of length 0 if there is none."""
+        first = self.routes.nearest(start)
+        return self.routes.path(first, self.routes.nearest(goal) if self.routes.joins(start, goal) else first)
 
     def as_measured(self, team_links: LinkModel) -> SteeredFloor:
         """A copy of this floor with new ``team_links``, whose measurements also go into the other two link models."""
@@ -91,18 +99,30 @@ class PersonForecast(NamedTuple):
     is_lost: bool = False
     """True if neither this robot nor any peer that it hears measures a range to the person."""
 
+    @property
+    def position(self) -> Floats:
+        """(2,): where the person most likely is now."""
+        return self.likely[0, :2]
+
+    @property
+    def top_m_s(self) -> float:
+        """The person's top speed."""
+        return self.likely.item(0, 6)
+
 
 class Yielding(NamedTuple):
-    """How a robot leaves a door free for a person or a teammate (:mod:`agents.steering.door_yielding`)."""
+    """How a robot makes way for a person (:mod:`agents.steering.making_way`), or for a teammate."""
 
     who: str | None
-    """The person; None for a teammate that the robot does not hear."""
+    """The person; None for a teammate."""
     bay: Point | None = None
     """Where the robot waits; None if it keeps its goal."""
     way_back: Floats | None = None
     """(m, 2): the path along which the robot first backs out, starting at the robot; None if it does not back out."""
     is_cornered: bool = False
-    """Whether the robot cannot leave the door until the person steps back."""
+    """Whether the robot cannot get out of the way until the person steps back."""
+    stands: bool = False
+    """Whether the robot stands still on its lane."""
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)
@@ -116,6 +136,8 @@ class Snapshot:
     scene: Scene
     """The scene by which the guard will judge the command."""
     floor: SteeredFloor
+    narrows: Narrows
+    """Where this robot bars a person's way."""
     base: Point
     task: RobotTask
     teammates: Sequence[Teammate] = ()

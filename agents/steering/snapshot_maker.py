@@ -17,21 +17,24 @@ from agents.scene.passers_by import DEPTH_M, Mover
 from agents.scene.scan_view import ScanView
 from agents.scene.scene_maker import GATE_M, MindedPerson, Surroundings
 from agents.scene.vicinity import Vicinity
-from agents.steering.door_yielding import COMES_M, DoorYielding, is_nimble
 from agents.steering.flight_clearing import FlightClearing
+from agents.steering.letting_pass import LettingPass
 from agents.steering.lookout import PersonLookout
+from agents.steering.making_way import MakingWay
+from agents.steering.meetings import COMES_M, Meetings
 from agents.steering.pilot import LEADING
 from agents.steering.snapshot import PersonForecast, Snapshot, SteeredFloor, Teammate
 from agents.steering.stairs import Stairs, is_in_the_way
+from agents.steering.taking_turns import TakingTurns
 from planning.arrays import Floats
 from planning.building import Gate
 from planning.environment.sight_across import LANDING_M
 from planning.guard.body import BodyState
 from planning.paths.geodesic_table import GeodesicTable
 from planning.space import Space
+from planning.steering.narrows import LANE_SPARE_M, Narrows
 from planning.steering.rollouts import STEP_S, STEPS, STEPS_PER_MOMENT
 from planning.unfolding import Unfolding
-from planning.world.doorways import is_in_door
 from protocol.messages import Point, RobotTask
 
 FORECAST_M: Final = 3.5
@@ -68,7 +71,10 @@ class SnapshotMaker:
         self._persons = persons
         self._lookouts = lookouts
         self._drives_in_parts = drives_in_parts
-        self._doors = DoorYielding()
+        self._meetings = Meetings()
+        self._making_way = MakingWay()
+        self._letting_pass = LettingPass()
+        self._turns = TakingTurns()
         self._silent: tuple[Floats, Floats] | None = None
         """The reserved areas of silent robots: as given, and as last unfolded onto the robot's storey or flight."""
 
@@ -103,21 +109,26 @@ class SnapshotMaker:
 
         # Forecast the persons who are near, or whom the robot follows.
         forecasts: dict[str, PersonForecast] = {}
+        narrows = Narrows.of(floor.walls, body, floor.person_m)
         within_m = FORECAST_M + _flight_ahead_m(near.unfolding, task)
-        if not is_nimble(body) and is_in_door(floor.possible, near.position):
+        if narrows.bars(near.position, 2.0 * LANE_SPARE_M)[0]:
             within_m = max(within_m, COMES_M)
         for name, person in self._persons.items():
-            is_followed = (task.escorts == name and task.behind < LEADING) or self._clearing.who == name
+            is_met = name in self._meetings.persons or self._clearing.who == name
+            is_followed = is_met or (task.escorts == name and task.behind < LEADING)
             if person.is_near(now_s) and (is_followed or person.hazards.may_be_within(within_m, near, now_s)):
                 forecast = self._lookouts[name].forecast(body, destinations, now_s)
                 forecasts |= {} if forecast is None else {name: forecast}
+
+        meetings = self._meetings.update(near.position, forecasts, teammates, narrows, destinations.geodesics, now_s)
 
         # In a building, decide about the stairs. Then bring all that is just beyond them onto the robot's level.
         stairs = clearing = None
         if (unfolding := near.unfolding) is not None:
             building = unfolding.building
             layer = unfolding.layer
-            clearing = self._clearing.update(unfolding, body, floor.routes, forecasts, teammates, now_s)
+            coming = {one.who: forecasts[one.who] for one in meetings}
+            clearing = self._clearing.update(unfolding, body, floor.routes, narrows, coming, teammates, now_s)
             stairs = Stairs(building, layer, _find_waits(unfolding, around.barred, forecasts))
             silent = self._met(unfolding, silent)
             if unfolding.gates_within(GATE_M):
@@ -132,6 +143,7 @@ class SnapshotMaker:
             state=state,
             scene=around.scene,
             floor=floor,
+            narrows=narrows,
             base=base,
             task=task,
             teammates=teammates,
@@ -146,9 +158,13 @@ class SnapshotMaker:
             wrecks=wrecks,
         )
 
-        yielding = self._doors.update(snapshot, body)
-        if (disc := self._doors.shared) is not None:
+        for_person = self._making_way.update(meetings if clearing is None else (), snapshot, body)
+        for_teammate = self._letting_pass.update(snapshot, body)
+        for_stranger = self._turns.update(snapshot, body)
+        if (disc := self._turns.shared) is not None:
             self._scans.share_door(disc, now_s)
+
+        yielding = None if clearing is not None else for_person or for_stranger or for_teammate
         return snapshot if yielding is None else replace(snapshot, yielding=yielding)
 
     def _met(self, unfolding: Unfolding, silent: Floats) -> Floats:

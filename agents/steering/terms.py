@@ -24,7 +24,7 @@ import numpy as np
 
 from agents.scene.body import SteeredBody
 from agents.steering.course import Course
-from agents.steering.door_yielding import STOPS_M
+from agents.steering.making_way import STOPS_M
 from agents.steering.snapshot import PersonForecast, Snapshot, standing_at
 from agents.tracking.expectation import is_expected_at
 from planning.arrays import Floats, Ints
@@ -33,6 +33,7 @@ from planning.guard.outlines import Margin
 from planning.guard.stopping import STANDS_M_S
 from planning.guard.tracks import AWAY
 from planning.paths.polyline import length
+from planning.segments import find_clear
 from planning.steering.costs import (
     find_entries,
     measure_breaks,
@@ -40,10 +41,12 @@ from planning.steering.costs import (
     measure_driving,
     measure_facing,
     measure_nearness,
+    measure_off_lane,
     measure_swerving,
     measure_wall_nearness,
     measure_way_left,
 )
+from planning.steering.narrows import WALL_SPARE_M
 from planning.steering.rollouts import MOMENT_S, MOMENTS, STEP_S
 from planning.steering.routes import Room
 from planning.steering.window import interpolate
@@ -103,6 +106,9 @@ turn."""
 SOON_STEPS = 6
 """Number of steps at the start of a rollout in which a crash has its full cost."""
 
+LANE_COST = 10.0
+"""Cost of each metre by which a robot is beside its lane, in the mean over a rollout."""
+
 TEAMMATE_M: Final = 0.25
 """The gap wanted between the reserved areas of two robots."""
 
@@ -154,6 +160,19 @@ CAUGHT_COST = 20.0
 LEAVES_DOOR_S = 1.4
 """Time that a robot needs to notice that the person has turned round, and to get from a door's middle out of the
 way."""
+
+CORRIDOR_COST = 3.0
+"""Cost of each metre by which a robot that bars a corridor would be too near the person to turn round."""
+
+NOTICES_S = 0.5
+"""Time that a robot needs to notice that the person has turned round, and to begin its own turn."""
+
+CAUGHT_STEPS: Final = ((12, 0), (-1, 12))
+"""Each pair has a step of a rollout, and the step of the person's forecast with which it is compared. The person's step
+is earlier, because they may stop while the robot is still driving."""
+
+ROUTE_STRIDE: Final = 8
+"""One in this many points of a route is tested for a narrow place."""
 
 VERY_NEAR_M = 0.7
 """Somebody who may be within this distance is *very near*. A robot that makes room has to drive away from them."""
@@ -356,9 +375,27 @@ def near_wall(rollouts: Rollouts) -> Floats:
     course = rollouts.course
 
     wanted_m = min(body.wall_m + WALL_M, course.narrowest_m + 0.5 * WALL_M)
+    if course.inwards[0].any():
+        wanted_m = min(wanted_m, body.wall_m + WALL_SPARE_M)
     lacks = measure_wall_nearness(rollouts.tracks, course.clearances, Room(body.box, Margin(wanted_m)), WALL_M)
     lacks *= body.top_m_s / course.paces_m_s.item(0)  # progress counts more on a slow route
     return np.asarray(WALL_COST * lacks + speeds_m_s * np.where(steps < SOON_STEPS, CRASH_COST, LATE_CRASH_COST))
+
+
+def off_lane(rollouts: Rollouts) -> Floats | None:
+    """The cost of being beside a lane, towards the corridor's middle: LANE_COST * mean distance from the lane.
+
+    The term does not apply while a robot turns round. It grows with ``haste`` while a person comes.
+    """
+    course = rollouts.course
+    if not course.inwards.any():
+        return None
+    may_turn = rollouts.body.outline is not None and length(course.route) > TO_TURN_M
+    if may_turn and measure_facing(rollouts.tracks[:1], course.ways, 0)[0] > 1.0:
+        return None
+
+    haste = 1.0 if rollouts.snapshot.yielding is None else rollouts.haste
+    return haste * LANE_COST * measure_off_lane(rollouts.tracks, course.route, course.inwards)
 
 
 def near_teammate(rollouts: Rollouts) -> Floats | None:
@@ -496,6 +533,37 @@ def caught_in_door(rollouts: Rollouts) -> Floats | None:
     )
 
 
+def caught_in_corridor(rollouts: Rollouts) -> Floats | None:
+    """The cost of barring a corridor too near the person to turn round, for an escort with a footprint.
+
+    With ``needs_m``, the distance at which the robot can still turn if the person turns round at once::
+
+        cost = CORRIDOR_COST * Σ max(needs_m - distance to the person, 0), over CAUGHT_STEPS where it bars the way
+
+    So the escort closes up only on a lane, or when the person is about to get out of its sight.
+    """
+    snapshot = rollouts.snapshot
+    body = rollouts.body
+    forecast = snapshot.forecasts.get(snapshot.task.escorts or "")
+    if body.outline is None or forecast is None or forecast.is_lost or snapshot.yielding:
+        return None
+    if not snapshot.narrows.bars(rollouts.course.route[::ROUTE_STRIDE], WALL_M).any():
+        return None
+    if not snapshot.floor.possible.line_of_sight(snapshot.position, forecast.likely[-1, :2]):
+        return None
+
+    needs_m = STOPS_M + forecast.top_m_s * (NOTICES_S + math.pi / body.dynamics.turning_rad_s)
+    mouths = snapshot.floor.doors.mouths(body.radius_m)
+    costs = np.zeros(len(rollouts.tracks))
+    for own_step, its_step in CAUGHT_STEPS:
+        places = rollouts.tracks[:, own_step, :2].copy()
+        lacks_m = np.maximum(needs_m - np.hypot(*(places - forecast.likely[its_step, :2]).T), 0.0)
+        lacks_m *= find_clear(places, mouths, 0.0)  # caught_in_door() judges doors
+        lacks_m[lacks_m > 0.0] *= snapshot.narrows.bars(places[lacks_m > 0.0])
+        costs += CORRIDOR_COST * lacks_m
+    return costs
+
+
 def behind_door(rollouts: Rollouts) -> Floats | None:
     """The cost of closing up to a teammate that is slow in a door near a person: DOORWAY_COST * depth.
 
@@ -526,8 +594,8 @@ def _leads_through(rollouts: Rollouts, middle: Floats, width_m: float) -> bool:
 def past_person(rollouts: Rollouts) -> Floats | None:
     """The cost of a start that does not lead away from somebody very near: haste * REFUSED_COST.
 
-    The term applies to a robot that clears a door. The guard would refuse such a start. So the robot first turns on the
-    spot.
+    The term applies to a robot that drives to a bay. The guard would refuse such a start. So the robot first turns on
+    the spot.
     """
     snapshot = rollouts.snapshot
     scene = rollouts.snapshot.scene
@@ -604,12 +672,14 @@ TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
     swerving,
     facing,
     near_wall,
+    off_lane,
     near_teammate,
     detour,
     near_person,
     in_doorway,
     parked_in_door,
     caught_in_door,
+    caught_in_corridor,
     behind_door,
     past_person,
     near_passer_by,

@@ -17,13 +17,14 @@ if TYPE_CHECKING:
 def check(scenario: ScenarioOrMap) -> None:
     """Check a scenario as `run` and `simulate` do: its keys, positions, drivers, network and team size.
 
-    Also say how far the team reaches, which doors are too narrow, and which robots drive on if the team splits.
+    Also say how far the team reaches, which doors and corridors are too narrow, and who drives on if the team splits.
     """
     with plainly():
         opened = open_and_tell(scenario)
         file = opened.file
         read = opened.read
         from launcher.describe.scenario_file.fleet_reach import describe_reach, warn_of_doors
+        from launcher.describe.scenario_file.narrow_corridors import warn_of_corridors
         from launcher.describe.scenario_file.preparation import prepare
         from launcher.describe.scenario_file.split_rule import describe_split_rule
         from launcher.describe.scenario_file.team_reach import describe_carried, describe_share, explain_share
@@ -32,7 +33,7 @@ def check(scenario: ScenarioOrMap) -> None:
         check_network_table(file, read[0])
         with busy("Checking ..."):
             preparation = prepare(file, lambda text: tell(text, err), read)
-        for warning in preparation.warnings:
+        for warning in (*preparation.warnings, *warn_of_corridors(preparation)):
             warn(warning)
         on_network(file, preparation)
         split_rule = describe_split_rule(preparation.mission)

@@ -127,6 +127,25 @@ def measure_wall_nearness(tracks: Floats, clearances: Grid, wanted: Room, spare_
 
 
 @kernel
+def measure_off_lane(tracks: Floats, route: Floats, inwards: Floats) -> Floats:
+    """The mean distance (c,) of each rollout from a route (r, 2), in the direction ``inwards`` (r, 2) of each point."""
+    off_m = np.zeros(len(tracks))
+    for c in range(len(tracks)):
+        for k in range(MOMENTS):
+            x = tracks[c, STEPS_PER_MOMENT * (k + 1), 0]
+            y = tracks[c, STEPS_PER_MOMENT * (k + 1), 1]
+            nearest = 0
+            least = math.inf
+            for r in range(len(route)):
+                square = (route[r, 0] - x) ** 2 + (route[r, 1] - y) ** 2
+                if square < least:
+                    nearest, least = r, square
+            aside_m = (x - route[nearest, 0]) * inwards[nearest, 0] + (y - route[nearest, 1]) * inwards[nearest, 1]
+            off_m[c] += max(aside_m, 0.0) / MOMENTS
+    return off_m
+
+
+@kernel
 def measure_nearness(tracks: Floats, others: Floats, wanted_m: Floats, weights: Floats) -> Floats:
     """The distance (c,) that each rollout lacks from some bodies (n, MOMENTS, 2), summed over moments and bodies.
 

@@ -93,7 +93,7 @@ class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tru
     """True if the robot has made no progress for 7 s or more, although it is neither staying to keep a link nor waiting
     for anybody."""
     cornered_by: Name | None = None
-    """The person who has come to a door that the robot cannot leave until they step back; null if there is none."""
+    """The person whose way the robot bars, and cannot clear until they step back; null if there is none."""
     source: Text = ""
     """The ``source`` of the task that the robot obeys; empty if it obeys none."""
     reason: Text = ""

@@ -3,10 +3,10 @@
     python -m tests.campaigns.corridors --widths 1.2 1.4 --robots jackal    # the staged scenes
     python -m tests.campaigns.corridors --drawn 20                          # corridors that are drawn at random
 
-A corridor leads out of a hall, and has one side room. The staged scenes are:
+A corridor leads out of a hall. The staged scenes are:
 
 =====  ==================================================================================================
-out    the person walks 20 m in, turns round, and walks out past the two robots that have followed
+out    the person walks 7 m in, turns round, and walks out past the two robots that have followed
 ahead  one robot stands in the corridor before the person, who walks to a second hall at its far end
 bend   the corridor turns a corner into a dead end, where the person turns round
 side   the person visits the side room, and steps back into the corridor beside the robots
@@ -67,6 +67,8 @@ class Scene(NamedTuple):
     links: str = "radio"
     seed: int = 1
     starts: Sequence[Point] = BEHIND
+    start: Point = START
+    """That of the person."""
     pause_s: float = 2.0
     agent: str = ""
     """Further keys of ``[agent]``."""
@@ -93,13 +95,13 @@ def draw_floor(line: Sequence[Point], width_m: float, *rooms: shapely.Polygon) -
 def stage(name: str, width_m: float, profile: str = "jackal", links: str = "radio", seed: int = 1) -> Scene:
     """One of the staged scenes."""
     room = shapely.box(13.5, -1, 17.5, 3.85 - 0.5 * width_m).union(shapely.box(15, 0, 15.9, 4))
-    straight = draw_floor([(5, 4), (31, 4)], width_m, room, shapely.box(30, 0, 36, 8))
-    bent = draw_floor([(5, 4), (20, 4), (20, 9)], width_m, room)
+    straight = draw_floor([(5, 4), (21, 4)], width_m, room, shapely.box(20, 0, 26, 8))
+    bent = draw_floor([(5, 4), (12, 4), (12, 9)], width_m)
     scene = {
-        "out": Scene("", straight, [(26.0, 4.0), EXIT], 55.0),
-        "ahead": Scene("", straight, [(34.0, 4.0)], 40.0, starts=[(9.0, 4.0), BEHIND[1]]),
-        "bend": Scene("", bent, [(20.0, 8.5), EXIT], 55.0),
-        "side": Scene("", straight, [(14.0, 2.0), EXIT], 40.0),
+        "out": Scene("", straight, [(13.0, 4.0), EXIT], 34.0),
+        "ahead": Scene("", straight, [(23.0, 4.0)], 22.0, starts=[(9.0, 4.0), BEHIND[1]]),
+        "bend": Scene("", bent, [(12.0, 8.5), EXIT], 44.0),
+        "side": Scene("", straight, [(14.0, 2.0), EXIT], 38.0),
     }[name]
     return scene._replace(name=f"{name} {width_m:g} m", profile=profile, links=links, seed=seed)
 
@@ -135,7 +137,7 @@ duration_s = {scene.duration_s}
 seed = {scene.seed}
 base = {{ position = [1.0, 4.0] }}
 [agent]
-start = {json.dumps(START)}
+start = {json.dumps(scene.start)}
 behaviour = "script"
 goals = {json.dumps(scene.goals)}
 pause_s = {scene.pause_s}

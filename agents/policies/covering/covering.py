@@ -138,7 +138,7 @@ HYSTERESIS_DB: Final = 3.0
 """The required margin is lower by this amount for links between the robots' current positions or posts."""
 
 DOOR_COST: Final = 0.15
-"""Cost of a post in line with a door."""
+"""Cost of a post in line with a door, on stairs, or in a corridor where nobody could pass the robot."""
 
 CORNER_COST: Final = 0.02
 """Cost of a post at a corner, where shortest paths pass."""
@@ -433,7 +433,7 @@ class Covering:
         """The cost (s,) of standing at each stop, for any robot; inf in the mouth of a door.
 
         The cost is ``cost_per_m`` times the distance to the person, plus ``CORNER_COST`` at a corner, plus
-        ``DOOR_COST`` where the robot would block a door or stairs.
+        ``DOOR_COST`` where the robot would block the way.
         """
         away_m = np.hypot(*self._roadmap.graph.free.space.offsets(demand.middle, stops).T)
         corners_m = cdist(stops, self._roadmap.world.likely.reflex_vertices).min(axis=1, initial=math.inf)

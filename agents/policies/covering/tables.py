@@ -29,10 +29,11 @@ REACHED_SHARE: Final = 0.9
 
 
 def find_in_the_way(roadmap: Roadmap, places: Floats) -> Bools:
-    """At which of ``places`` (n, 2) a robot would block a door or stairs."""
+    """At which of ``places`` (n, 2) a robot would block a door, stairs, or a corridor that has no lane."""
     lanes = find_doors(roadmap.world.likely).lanes(roadmap.team.envelope.clear_radius_m)
     is_clear = find_clear(np.array(places), np.ascontiguousarray(lanes), 0.0)
-    return np.asarray(~is_clear | roadmap.graph.free.space.are_on_steps(places))
+    is_on_steps = roadmap.graph.free.space.are_on_steps(places)
+    return np.asarray(~is_clear | is_on_steps | roadmap.narrows.bars_for_good(places))
 
 
 def choose_posts(roadmap: Roadmap) -> Ints:

@@ -138,8 +138,8 @@ class ForesightConstants:
     longest_gap_s: float = 60.0
     """Greatest duration of a gap that counts for ``standby``."""
     in_door: float = 2.0
-    """Cost of a goal in a door. Chosen: more than the cost of a step aside, and far less than the cost of a broken
-    link."""
+    """Cost of a goal in a door, or in a corridor without a lane. Chosen: more than the cost of a step aside, and far
+    less than the cost of a broken link."""
 
 
 @dataclass(frozen=True, slots=True)

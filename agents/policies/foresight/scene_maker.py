@@ -103,6 +103,7 @@ class SceneMaker:
             team=team,
             moves=moves,
             network=person.network,
+            narrows=self._roadmap.narrows,
             target=person.target,
             target_speed_m_s=self._speed_m_s(person.target),
             person=person.forecast.during(slice(1, MOVE_MOMENTS)),

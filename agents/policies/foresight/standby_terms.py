@@ -63,9 +63,11 @@ class Standby(CostTerm):
 
 
 class InDoor(CostTerm):
-    """The cost of a goal in a door. A robot that waits there blocks people, and a robot that fails blocks the team.
+    """The cost of a goal in a door, or in a corridor where nobody could pass the robot.
 
-    cost = FORBIDDEN if the robot would park in the mouth of a narrow door, in_door for any other goal in a door, else 0
+    A robot that waits there blocks people, and a robot that fails blocks the team.
+
+        cost = FORBIDDEN if the robot would park in the mouth of a narrow door, else in_door for any such goal
     """
 
     name = "in_door"
@@ -80,7 +82,8 @@ class InDoor(CostTerm):
         parks = model.mouths.contain(robot.goals) & (
             robot.lengths_m < PASSING_SHARE * model.move_s * robot.kind.speed_m_s
         )
-        return np.where(parks, FORBIDDEN, FORESIGHT_COSTS.in_door * ~find_clear(robot.goals, self._gaps, 0.0))
+        blocks = ~find_clear(robot.goals, self._gaps, 0.0) | self.scene.narrows.bars_for_good(robot.goals)
+        return np.where(parks, FORBIDDEN, FORESIGHT_COSTS.in_door * blocks)
 
 
 def _find_bridges(scene: MoveScene) -> list[Bools]:

@@ -87,10 +87,10 @@ STRANDED: Final = "link has not broken for long here"
 
 
 def door(now: AdviceSnapshot) -> Iterator[Advice]:
-    """A person who has cornered a robot in a door steps back."""
+    """A person who has cornered a robot in a door or a corridor steps back."""
     if now.cornered and now.request:
         way = find_step_back(now.request.links.sight, now.request.position, now.cornered)
-        yield make_advice("back", "a robot cannot leave a door", words.STEP_BACK, way=way)
+        yield make_advice("back", "a robot cannot get out of the way", words.STEP_BACK, way=way)
 
 
 def gap(now: AdviceSnapshot) -> Iterator[Advice]:

@@ -62,7 +62,7 @@ class AdviceSnapshot:
     goals: Sequence[Point] = ()
     """Where each robot will be when the late robots have arrived."""
     cornered: Point | None = None
-    """The position of a robot that cannot leave a door until the person steps back."""
+    """The position of a robot that cannot get out of the way until the person steps back."""
     climb_m_s: float | None = None
     """The speed of the robots on stairs; None if they cannot climb."""
     warning: str = ""

@@ -1,0 +1,98 @@
+"""Finds the corridors that a team's robots can enter, and in which a person cannot get past them."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Final, NamedTuple
+
+import numpy as np
+from scipy.sparse.csgraph import connected_components
+from scipy.spatial import KDTree
+
+from launcher.wording import counted
+from planning.arrays import Floats
+from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
+from planning.steering.narrows import Narrows
+from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from launcher.describe.scenario_file.preparation import Preparation
+
+SPACING_M: Final = 0.4
+"""Spacing of the grid on which the floor is measured."""
+
+TILE_M: Final = 8.0
+"""The grid is measured in tiles of this size, so that only the walls nearby are tested."""
+
+SHORTEST_M: Final = 1.5
+"""A shorter narrow place is left out. Robots clear it as they do a door."""
+
+MOST_NAMED: Final = 3
+"""Greatest number of corridors that a warning names."""
+
+
+class NarrowCorridor(NamedTuple):
+    """A stretch of corridor that has no room for a person beside a robot. Metres, map frame."""
+
+    length_m: float
+    """The diagonal of the box around it."""
+    width_m: float
+    """Its median width."""
+    middle: Point
+
+
+def find_narrow_corridors(floor: Environment, narrows: Narrows, drivable: Environment) -> list[NarrowCorridor]:
+    """The corridors without a lane, the longest first. ``drivable`` is where a robot's centre can be."""
+    found = [np.empty((0, 3))]
+    for tile in _list_tiles(floor):
+        places = tile[floor.contains(tile) & ~floor.space.are_on_stairs(tile)]
+        widths_m = narrows.find_lanes(places).widths_m
+        found.append(np.column_stack([places, widths_m])[widths_m < narrows.least_width_m])
+
+    samples = np.vstack(found)
+    samples = samples[np.hypot(*(pulled_inside(drivable, samples[:, :2]) - samples[:, :2]).T) < SPACING_M]
+    tree = KDTree(samples[:, :2])
+    count, labels = connected_components(tree.sparse_distance_matrix(tree, 1.5 * SPACING_M), directed=False)
+
+    corridors = (_measure(samples[labels == label]) for label in range(count))
+    return sorted((one for one in corridors if one.length_m >= SHORTEST_M), reverse=True)
+
+
+def _list_tiles(floor: Environment) -> list[Floats]:
+    """The points (n, 2) of the grid, tile by tile."""
+    steps_m = np.arange(0.5 * SPACING_M, TILE_M, SPACING_M)
+    tile = np.stack(np.meshgrid(steps_m, steps_m), axis=-1).reshape(-1, 2)
+    return [
+        tile + np.array([x, y])
+        for west, south, east, north in (layer.bounds for layer in floor.layers)
+        for x in np.arange(west, east, TILE_M)
+        for y in np.arange(south, north, TILE_M)
+    ]
+
+
+def _measure(samples: Floats) -> NarrowCorridor:
+    """The corridor of some samples (n, 3): x, y and width."""
+    places = samples[:, :2]
+    x, y = places[np.hypot(*(places - places.mean(axis=0)).T).argmin()].tolist()
+    return NarrowCorridor(float(np.hypot(*np.ptp(places, axis=0))), float(np.median(samples[:, 2])), (x, y))
+
+
+def warn_of_corridors(preparation: Preparation) -> tuple[str, ...]:
+    """A warning if the map has corridors in which nobody can pass the team's widest robot."""
+    roadmap = preparation.casting.roadmap
+    if preparation.scenario.map is None or not roadmap.team.robots:
+        return ()
+    widest = max(roadmap.team.robots, key=lambda name: roadmap.team.robots[name].clear_radius_m)
+    corridors = find_narrow_corridors(roadmap.world.likely, roadmap.narrows, roadmap.routes(widest).environment)
+    if not corridors:
+        return ()
+
+    roughly = preparation.ground.roughly
+    named = (f"{one.width_m:.2f} m wide at {roughly(one.middle)}" for one in corridors[:MOST_NAMED])
+    more = f", and {len(corridors) - MOST_NAMED} more" if len(corridors) > MOST_NAMED else ""
+    who = preparation.mission.naming.the
+    return (
+        f"{who} needs {roadmap.narrows.least_width_m:.2f} m to pass a robot, and cannot in "
+        f"{counted(len(corridors), 'corridor')}: {', '.join(named)}{more}. Robots drive out ahead of {who} there, "
+        f"who may have to step back first",
+    )
