@@ -40,7 +40,7 @@ from launcher.describe.scenario_file.scenario import (
     ScenarioFault,
     find_map,
     find_scenario,
-    packaged,
+    is_packaged,
     read_scenario,
 )
 from launcher.plan.placements import PlacementOptions, place, price
@@ -147,7 +147,7 @@ def show(
         sources = [context.get_parameter_source(option) for option in ABOUT_DETAILS]
         details = details or any(source is not None and source.name != "DEFAULT" for source in sources)
         # For other commands, the name of a packaged scenario means that scenario, and not its bare map.
-        named = str(file) if name in packaged() and not _is_scenario(file) else at_resolution(name, resolution_m)
+        named = str(file) if is_packaged(name) and not _is_scenario(file) else at_resolution(name, resolution_m)
         check_picture(picture)
         _check_saving(save, file)
         environment = _load(file, question, tolerance_m)
@@ -174,8 +174,8 @@ def _find_file(name: str) -> Path:
     """A map, or else a packaged scenario."""
     import maps
 
-    is_packaged = name in packaged() and name not in maps.names() and not Path(name).is_file()
-    return find_scenario(name) if is_packaged else find_map(name, Path())
+    is_scenario = is_packaged(name) and name not in maps.names() and not Path(name).is_file()
+    return find_scenario(name) if is_scenario else find_map(name, Path())
 
 
 def _is_scenario(file: Path) -> bool:

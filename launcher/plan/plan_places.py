@@ -18,7 +18,7 @@ from launcher.describe.scenario_file.scenario import (
     ScenarioFault,
     find_map,
     find_scenario,
-    packaged,
+    is_packaged,
     read_scenario,
 )
 from launcher.terminal import read_point
@@ -56,7 +56,7 @@ def read_places(named: str, base: str | None, agents: Sequence[str]) -> PlanPlac
     """
     given = _read_agents(agents)
     is_complete = base is not None and bool(agents)
-    if not named.endswith(".toml") and (named not in packaged() or (is_complete and named in maps.names())):
+    if not named.endswith(".toml") and (not is_packaged(named) or (is_complete and named in maps.names())):
         file = find_map(named, Path())
         if base is None or not agents:
             missing = "--base" if base is None else "--agent"

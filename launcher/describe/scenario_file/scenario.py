@@ -302,6 +302,11 @@ def packaged() -> list[str]:
     return sorted(file.stem for file in _PACKAGED.glob("*.toml"))
 
 
+def is_packaged(name: str) -> bool:
+    """Whether a name is that of a packaged scenario, or of one of the benchmark, such as ``benchmark/ring_radio``."""
+    return name in packaged() or name in (f"benchmark/{file.stem}" for file in _PACKAGED.glob("benchmark/*.toml"))
+
+
 def find_scenario(name_or_path: str) -> Path:
     """Find a scenario file: by path, or by the name of a packaged one.
 
@@ -311,7 +316,7 @@ def find_scenario(name_or_path: str) -> Path:
     path = Path(name_or_path)
     if stat.S_ISREG(_mode(path)):
         return path
-    if name_or_path in packaged():
+    if is_packaged(name_or_path):
         return _PACKAGED / f"{name_or_path}.toml"
     if stat.S_ISDIR(_mode(path)):
         raise ScenarioFault(f"{name_or_path} is a folder: name the scenario file (.toml) in it")

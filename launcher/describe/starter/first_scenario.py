@@ -18,7 +18,7 @@ from launcher.describe.scenario_file.scenario import (
     ScenarioFault,
     find_map,
     find_scenario,
-    packaged,
+    is_packaged,
     parse_scenario,
 )
 from launcher.describe.starter.kinds import FIELD_COUNT, GENERIC, WALKING_M_S, OfferedKind
@@ -95,7 +95,7 @@ def open_scenario(
 
 def is_bare_map(named: str) -> bool:
     """Whether a name on the command line stands for a map. Any file that is not named like a map is a scenario."""
-    if named in packaged():
+    if is_packaged(named):
         return False
     with contextlib.suppress(OSError, ValueError):  # what cannot be a file's name is refused as a scenario
         file = split_level(Path(named))[0]

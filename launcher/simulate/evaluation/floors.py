@@ -22,6 +22,7 @@ from launcher.describe.scenario_file.scenario import (
     ScenarioFault,
     find_map,
     find_scenario,
+    is_packaged,
     packaged,
 )
 from launcher.describe.scenario_file.starts import explores
@@ -174,10 +175,9 @@ def read_floor(named: str) -> Floor:
         ScenarioFault: there is no such file, or it is faulty.
         ValueError: the map cannot be read, or has no room.
     """
-    is_packaged = named in packaged() or named in benchmark_scenarios()
-    if is_packaged or named.endswith(".toml"):
-        file = benchmark_scenarios().get(named) or find_scenario(named)
-        kind = "packaged scenario" if is_packaged else "scenario"
+    if is_packaged(named) or named.endswith(".toml"):
+        file = find_scenario(named)
+        kind = "packaged scenario" if is_packaged(named) else "scenario"
         scenario, ground = read_with_map(file)
         for table, person in scenario.person_tables.items():
             if not person.simulated:
