@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from codecs import BOM_UTF8
+from collections.abc import Callable, Iterable
 from pathlib import Path
 
 import msgspec
@@ -15,6 +16,7 @@ from launcher.review.judging.report_faults import RoleFault
 from launcher.review.judging.report_locating import LocatingFigures
 from launcher.simulate.evaluation.axes import name_method
 from launcher.simulate.evaluation.range_tap import RangedWalk
+from launcher.wording import counted
 from protocol.messages import Point
 
 
@@ -118,55 +120,81 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OutcomeFile:
-    """Takes outcomes, a line each.
+    """Takes outcomes, a line each. No line is ever deleted or rewritten.
 
     Args:
         file: is made when the first comes.
+        announce: is told of each line that moves to another file.
     """
 
-    def __init__(self, file: Path) -> None:
+    def __init__(self, file: Path, announce: Callable[[str], None] = lambda _: None) -> None:
         self._file = file
+        self._announce = announce
 
     def read(self) -> dict[str, Outcome]:
-        """All outcomes by their state. A last line that was cut off is dropped, from the file too.
+        """All outcomes by their state. A last line that was cut off is moved to ``cut_off.txt`` in the same folder.
 
         Raises:
             ScenarioFault: the file holds something else.
         """
-        if not self._file.exists():
-            return {}
-        whole = self._file.read_bytes()
-        if not whole.endswith(b"\n"):
-            whole = whole[: whole.rfind(b"\n") + 1]
-            self._file.write_bytes(whole)
-        return {outcome.state: outcome for outcome in self._decode(whole)}
+        return {outcome.state: outcome for _, outcome in self._read_lines()}
 
     def add(self, outcome: Outcome) -> None:
         """Write an outcome at once."""
-        with self._file.open("ab") as stream:
-            stream.write(msgspec.json.encode(outcome) + b"\n")
+        _append(self._file, [msgspec.json.encode(outcome)])
 
     def set_aside(self, is_doubtful: Callable[[Outcome], bool]) -> None:
         """Move some outcomes to the end of the file ``set_aside.jsonl`` in the same folder, which nothing reads."""
-        outcomes = self.read().values()
-        doubtful = [*filter(is_doubtful, outcomes)]
+        lines = self._read_lines()
+        doubtful = [line for line, outcome in lines if is_doubtful(outcome)]
         if not doubtful:
             return
 
-        aside = OutcomeFile(self._file.with_name("set_aside.jsonl"))
-        for outcome in doubtful:
-            aside.add(outcome)
+        aside = self._file.with_name("set_aside.jsonl")
+        _append(aside, doubtful)
+        self._keep_only(line for line, outcome in lines if not is_doubtful(outcome))
+        self._announce(f"Moved {counted(len(doubtful), 'stored mission')} with your own code to {aside}.")
 
-        rest = self._file.with_suffix(".new")  # so that an interruption loses nothing
-        rest.write_bytes(b"".join(msgspec.json.encode(one) + b"\n" for one in outcomes if not is_doubtful(one)))
-        rest.replace(self._file)
+    def _read_lines(self) -> list[tuple[bytes, Outcome]]:
+        """Each line that is not empty, with its outcome."""
+        whole = self._file.read_bytes().removeprefix(BOM_UTF8) if self._file.exists() else b""
+        lines = whole.split(b"\n")
+        is_cut_off = bool(lines[-1].strip()) and not _is_json(lines[-1])
+        cut_off = [lines.pop()] if is_cut_off else []
+        found = [(line, self._decode(line, number)) for number, line in enumerate(lines, 1) if line.strip()]
 
-    def _decode(self, whole: bytes) -> Iterator[Outcome]:
-        for number, line in enumerate(whole.splitlines(), 1):
-            try:
-                yield msgspec.json.decode(line, type=Outcome)
-            except msgspec.DecodeError as problem:
-                raise ScenarioFault(
-                    f"{self._file}: line {number} is not an outcome of this version ({problem}); name another folder "
-                    "with --output, or remove the file"
-                ) from problem
+        if is_cut_off:
+            _append(rest := self._file.with_name("cut_off.txt"), cut_off)
+            self._keep_only(line for line, _ in found)
+            self._announce(f"Moved the last line of {self._file} to {rest}, because it is cut off.")
+        return found
+
+    def _keep_only(self, lines: Iterable[bytes]) -> None:
+        draft = self._file.with_suffix(".new")  # so that an interruption loses nothing
+        draft.write_bytes(b"".join(line + b"\n" for line in lines))
+        draft.replace(self._file)
+
+    def _decode(self, line: bytes, number: int) -> Outcome:
+        try:
+            return msgspec.json.decode(line, type=Outcome)
+        except (msgspec.DecodeError, UnicodeDecodeError) as problem:
+            raise ScenarioFault(
+                f"{self._file}: line {number} is not an outcome of this version ({problem}); name another folder "
+                "with --output, or remove that line"
+            ) from problem
+
+
+def _is_json(line: bytes) -> bool:
+    try:
+        msgspec.json.decode(line)
+    except (msgspec.DecodeError, UnicodeDecodeError):
+        return False
+    return True
+
+
+def _append(file: Path, lines: Iterable[bytes]) -> None:
+    """Add lines to a file, whose last line may lack its end."""
+    with file.open("a+b") as stream:
+        stream.seek(max(stream.tell() - 1, 0))
+        line_end = b"" if stream.read(1) in (b"", b"\n") else b"\n"
+        stream.write(line_end + b"".join(line + b"\n" for line in lines))
