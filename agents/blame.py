@@ -10,6 +10,10 @@ class FailedPolicy(ValueError):
     """A policy raised an exception, which is the cause of this one. The text names policy, file and line."""
 
 
+class PolicyEnded(FailedPolicy):
+    """A policy has called ``sys.exit``, has not returned in time, or has taken its process with it."""
+
+
 def name_policy(policy: type) -> str:
     """A policy as scenarios name it."""
     return f"{policy.__module__}:{policy.__qualname__}"

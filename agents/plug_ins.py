@@ -2,16 +2,22 @@
 
 from __future__ import annotations
 
+import difflib
+import inspect
 import platform
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import nullcontext
 from dataclasses import dataclass
+from functools import partial
 from importlib import import_module
+from types import ModuleType
 from typing import Any, Final
 
 import msgspec
 
-from agents.scenario_modules import look_beside
+from agents.mission_seed import seeded
+from agents.scenario_modules import OUR_PACKAGES, describe_hiding, is_installed, look_beside
 
 _NO_DDS_WHEEL: Final = "no wheel fits this machine, so build it (docs/reference/hosts.md#a-robots-computer)"
 _HAS_DDS_WHEEL: Final = platform.machine() == "x86_64" and sys.version_info < (3, 14)
@@ -21,6 +27,21 @@ EXTRAS: Final[Mapping[str, str]] = {
     "pytak": "pip install 'pytak>=7.6'",
 }
 """Modules that only some need, and the command that installs them."""
+
+IMPORT_SEED: Final = 0
+"""Seeds the global generators while the module of a policy or an estimator is imported."""
+
+LOADED: Final[dict[str, Callable[[], object]]] = {}
+"""Each module of a user's that this process has loaded → a call that loads it in another process.
+
+A process with any such module must not fork. The module may have started threads, as PyTorch and JAX do, and a fork
+would wait for them for ever."""
+
+
+def is_users(named: str) -> bool:
+    """Whether a scenario's name for a class stands for a user's code, and not for Sightline's."""
+    place, colon, _ = named.partition(":")
+    return bool(colon) and place.partition(".")[0] not in OUR_PACKAGES
 
 
 class DriverChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -93,13 +114,14 @@ class Socket:
     usual: Sequence[str] = ()
     """Short names that need no class."""
 
-    def load(self, named: str, folder: str, needed: Sequence[str]) -> type[Any]:
+    def load(self, named: str, folder: str, needed: Sequence[str], import_seed: int | None = None) -> type[Any]:
         """Import a class.
 
         Args:
             named: ``package.module:Class``, or a short name.
             folder: where modules are looked for after the Python path; empty: nowhere.
             needed: methods that it must have.
+            import_seed: of the global generators while a user's module is imported; None: they are left alone.
 
         Raises:
             UnfitPlugIn: there is no such module or class, importing it fails, or it lacks a method.
@@ -113,26 +135,81 @@ class Socket:
             raise UnfitPlugIn(f"names a file instead of a module; write {plain}:{name}")
         if folder:
             look_beside(folder)
-        try:
-            module = import_module(place)
-        except ModuleNotFoundError as problem:
-            if problem.name is not None and f"{place}.".startswith(f"{problem.name}."):
-                where = f"{folder or 'the folder of the scenario'} or on the Python path"
-                raise UnfitPlugIn(f"names a module that does not exist; put {problem.name} into {where}") from problem
-            lacking = (problem.name or "").partition(".")[0]
-            remedy = EXTRAS.get(lacking, "install that module")
-            raise UnfitPlugIn(f"cannot be imported, as it needs the module {lacking}; {remedy}") from problem
-        except (Exception, SystemExit) as problem:
-            raise UnfitPlugIn(f"cannot be imported ({_said(problem)}); fix {place}") from problem
+
+        is_new = is_users(named) and place not in sys.modules
+        with seeded(import_seed) if is_new and import_seed is not None else nullcontext():
+            module = _import(place, folder)
+        if is_users(named):
+            LOADED[place] = partial(self.load, named, folder, (), import_seed)
+
         found: object = getattr(module, name, None)
         if not isinstance(found, type):
-            classes = [key for key, value in vars(module).items() if _has(value, needed) and value.__module__ == place]
-            hint = f"choose {' or '.join(classes)}" if classes else f"define it in {module.__file__ or place}"
-            raise UnfitPlugIn(f"names a class that does not exist; {hint}")
+            raise UnfitPlugIn(describe_hiding(place, folder) or _describe_missing_class(module, needed))
         if not _has(found, needed):
             method = next(method for method in needed if not callable(getattr(found, method, None)))
             raise UnfitPlugIn(f"has no method {method}; {self.page}")
         return found
+
+    def load_method(self, kind: str, named: str, folder: str, needed: str) -> type[Any]:
+        """Import the class of a policy or an estimator, which is built from a site.
+
+        What its module draws at random during the import, such as a network's weights, is the same in each process.
+
+        Args:
+            kind: ``policy`` or ``estimator``.
+            named: as for :meth:`load`.
+            folder: as for :meth:`load`.
+            needed: the method that the class must have.
+
+        Raises:
+            UnfitPlugIn: the class cannot be loaded, or its constructor needs other arguments.
+        """
+        short = (*self.usual, *self.built_in)
+        is_unknown = ":" not in named and named not in short
+        if is_unknown and (near := difflib.get_close_matches(named, short, n=1)):
+            raise UnfitPlugIn(f"is not a known {kind}; did you mean '{near[0]}'")
+
+        found = self.load(named, folder, (needed,), IMPORT_SEED)
+        try:
+            inspect.signature(found).bind(None)
+        except TypeError as problem:
+            raise UnfitPlugIn(f"cannot be built from a site alone: {problem}; {self.page}") from problem
+        return found
+
+
+def _import(place: str, folder: str) -> ModuleType:
+    """Import a module. Raises UnfitPlugIn if that fails."""
+    try:
+        return import_module(place)
+    except ModuleNotFoundError as problem:
+        if problem.name is not None and f"{place}.".startswith(f"{problem.name}."):
+            where = f"{folder or 'the folder of the scenario'} or on the Python path"
+            missing = f"names a module that does not exist; put {problem.name} into {where}"
+            raise UnfitPlugIn(describe_hiding(place, folder) or missing) from problem
+        if hiding := describe_hiding(problem.name or "", folder):
+            raise UnfitPlugIn(f"cannot be imported, as it {hiding}") from problem
+        lacking = (problem.name or "").partition(".")[0]
+        remedy = EXTRAS.get(lacking, "install that module")
+        raise UnfitPlugIn(f"cannot be imported, as it needs the module {lacking}; {remedy}") from problem
+    except (Exception, SystemExit) as problem:
+        if isinstance(problem, ImportError) and (hiding := describe_hiding(problem.name or "", folder)):
+            raise UnfitPlugIn(f"cannot be imported, as it {hiding}") from problem
+        raise UnfitPlugIn(f"cannot be imported ({_said(problem)}); fix {place}") from problem
+
+
+def _describe_missing_class(module: ModuleType, needed: Sequence[str]) -> str:
+    """The end of a sentence about a class that a module lacks. It never advises to edit an installed file."""
+    place = module.__name__
+    file = getattr(module, "__file__", None)
+    if classes := [key for key, value in vars(module).items() if _has(value, needed) and value.__module__ == place]:
+        remedy = f"choose {' or '.join(classes)}"
+    elif place == "__main__":
+        remedy = "another process lacks the classes of a script or notebook, so move it into a module"
+    elif file is None or is_installed(file):
+        remedy = f"{place} has no such class, so name a module of your own"
+    else:
+        remedy = f"define it in {file}"
+    return f"names a class that does not exist; {remedy}"
 
 
 def _has(value: object, methods: Sequence[str]) -> bool:

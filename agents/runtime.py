@@ -101,6 +101,7 @@ def import_all(*, routers_only: bool = False) -> None:
     """Import everything that a peer needs, so that forks have it already. The recorder alone takes half a second."""
     for module in (
         *(() if routers_only else ("agents.peer.composition", "agents.peer.sliced_mind")),
+        "agents.call_board",
         "agents.peer.equipment",
         "agents.peer.live_relay",
         "agents.peer.peer_loop",
@@ -135,6 +136,7 @@ def live(
         casting: the team's, if one exists already; else the map is read from the folder.
         serve: has the main thread run the peer's worker.
     """
+    from agents.call_board import CALLS, post_calls
     from agents.hardware.simulated_battery import SimulatedBattery
     from agents.mind import Mind
     from agents.peer.equipment import Equipment
@@ -160,6 +162,7 @@ def live(
     # Imported modules stay for ever. To search them for garbage would stop everything for a fifth of a second, and copy
     # the memory that forks share.
     gc.freeze()
+    post_calls(folder / CALLS / name)
     clock = MissionClock(folder, mission.epoch_unix_s, mission.real_time_factor)
     now = clock.now_s
     identity = identity_of(mission, name, clock.unix_s)

@@ -2,9 +2,16 @@
 
 from __future__ import annotations
 
+import os
+import site
 import sys
+import sysconfig
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Final
+
+OUR_PACKAGES: Final = ("agents", "estimation", "launcher", "maps", "planning", "protocol")
+"""The packages of Sightline."""
 
 _added: set[str] = set()
 """The folders that :func:`look_beside` has put on the Python path."""
@@ -30,6 +37,37 @@ def look_beside(folder: str) -> None:
     packages = {name.partition(".")[0] for name, home in theirs if home in rivals}
     for name in [name for name in sys.modules if name.partition(".")[0] in packages]:
         del sys.modules[name]
+
+
+def path_environment() -> dict[str, str]:
+    """The environment for a new Python process that is to import what this one does, apart from scenarios' modules."""
+    return os.environ | {"PYTHONPATH": os.pathsep.join(place or "." for place in sys.path if place not in _added)}
+
+
+def describe_hiding(module: str, folder: str) -> str:
+    """The end of a sentence on a user's module that Python has passed over for another of its name; else empty.
+
+    The user's module lies in the scenario's folder, or in the present one.
+    """
+    top = module.partition(".")[0]
+    if (found := sys.modules.get(top)) is None:
+        return ""
+
+    places = [*getattr(found, "__path__", ()), getattr(found, "__file__", None)]
+    taken = [Path(place).resolve() for place in places if place]
+    for home in (Path(folder).absolute(), Path.cwd()):
+        own = home / f"{top}.py" if module == top and (home / f"{top}.py").is_file() else home / top
+        if _holds(str(home), module) and own.resolve() not in taken:
+            whose = "Sightline's package" if top in OUR_PACKAGES else "the installed module"
+            return f"names {own}, which {whose} {top} hides; rename your {'folder' if own.is_dir() else 'file'}"
+    return ""
+
+
+def is_installed(file: str) -> bool:
+    """Whether a file belongs to Sightline, to Python's library, or to a package that is installed."""
+    ours = (str(Path(__file__).parents[1] / package) for package in OUR_PACKAGES)
+    homes = (*ours, sysconfig.get_path("stdlib"), *site.getsitepackages(), site.getusersitepackages())
+    return any(Path(file).is_relative_to(home) for home in homes)
 
 
 def imported_modules() -> Iterator[tuple[str, Path]]:

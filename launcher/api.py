@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import warnings
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from os import PathLike, fspath
 from pathlib import Path
@@ -16,13 +16,14 @@ from agents.estimators.estimator import Range, RangingSite
 from launcher.describe.scenario_file.drivers import check_virtual
 from launcher.describe.scenario_file.fault_timetable import Timetable
 from launcher.describe.scenario_file.ground import read_with_map
-from launcher.describe.scenario_file.preparation import Preparation, prepare
+from launcher.describe.scenario_file.preparation import Preparation, prepare, rehearse_policy
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.describe.scenario_file.stand_ins import with_stand_ins
 from launcher.review.judging.connection import Shares
 from launcher.review.judging.recorded_simulation import record_simulation
 from launcher.review.judging.report import Metrics
 from launcher.review.judging.setbacks import Setback
+from launcher.simulate.evaluation.mission_state import name_recording
 from launcher.simulate.evaluation.range_tap import RangeTap, describe_sites
 from launcher.simulate.virtual_team.listening import Listener, run_listening
 from launcher.simulate.virtual_team.simulation import SimulatedTeam, simulate
@@ -143,7 +144,8 @@ def simulate_ranges(
     ranges = tuple(sorted(arrived, key=lambda measured: (measured.time_s, measured.radio)))
     trail = next(one for one in trace.trails if one.peer == person)
     truth = trail.positions_at(np.array([measured.time_s for measured in ranges])) if ranges else np.empty((0, 2))
-    return SimulatedRanges(describe_sites(ready)[person], ranges, truth)
+    site = describe_sites(ready)[person]
+    return SimulatedRanges(site if seed is None else replace(site, seed=int(seed)), ranges, truth)
 
 
 def space_of_scenario(scenario: str | PathLike[str]) -> Space:
@@ -193,16 +195,22 @@ def simulate_prepared(
     more_faults: Timetable | None = None,
     loss: float = 0.0,
     conduct: Callable[[SimulatedTeam, float], float] | None = None,
+    recording_id: str = "",
 ) -> Metrics:
     """Run and measure one mission of a checked scenario, and write its report (HTML) and picture (GIF) if asked.
 
-    The other arguments are those of :func:`launcher.simulate.virtual_team.simulate`.
+    ``recording_id`` replaces the id that stands for the mission, as when an operator's orders decide on it. The other
+    arguments are those of :func:`launcher.simulate.virtual_team.simulate`.
     """
     faults = preparation.scenario.faults + (() if more_faults is None else more_faults.faults)
+    rehearse_policy(preparation)
+    if record is not None and not recording_id:
+        recording_id = name_recording(preparation, preparation.mission, seed, duration_s, more_faults, loss)
+
     trace, metrics = record_simulation(
         record,
         preparation,
-        seed,
+        recording_id,
         lambda recorder: simulate(
             preparation.mission,
             preparation.environment,

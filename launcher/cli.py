@@ -9,6 +9,8 @@ import typer
 
 # The launcher forks, which is safe with a single thread only. It has no use for numpy's threads.
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
+# Each mission and each peer has a process of its own, so a user's network would only crowd the cores with threads.
+os.environ.setdefault("OMP_NUM_THREADS", "1")
 
 from launcher.commands import (
     check,

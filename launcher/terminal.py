@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 import contextlib
+import ctypes
 import math
+import os
 import reprlib
+import sys
 import textwrap
 from collections.abc import Callable, Iterator
-from typing import Any
+from contextvars import ContextVar
+from typing import Any, TextIO
 
 import typer
 from rich.console import Console, RenderableType
@@ -38,6 +42,8 @@ HEADING_WIDTH = 10
 _PIPE_WIDTH = 10_000
 
 _OURS = {"agents", "estimation", "launcher", "maps", "planning", "protocol"}
+
+_json_stream: ContextVar[TextIO | None] = ContextVar("stream for JSON", default=None)
 
 
 @contextlib.contextmanager
@@ -145,6 +151,35 @@ def complain(text: str) -> None:
     tell(f"sightline: {text}", err, "red")
 
 
+@contextlib.contextmanager
+def only_json(is_wanted: bool) -> Iterator[None]:
+    """If wanted, keep standard output for :func:`print_json` and :func:`print_json_text` during the block.
+
+    All else goes to standard error: also what a user's compiled code prints, and what child processes do.
+    """
+    if not is_wanted:
+        yield
+        return
+
+    sys.stdout.flush()
+    with os.fdopen(os.dup(1), "w", encoding="utf-8") as true_output:
+        token = _json_stream.set(true_output if sys.stdout is sys.__stdout__ else sys.stdout)
+        os.dup2(2, 1)
+        try:
+            with contextlib.redirect_stdout(sys.stderr):
+                yield
+        finally:
+            sys.stdout.flush()
+            ctypes.CDLL(None).fflush(None)
+            os.dup2(true_output.fileno(), 1)
+            _json_stream.reset(token)
+
+
+def print_json_text(text: str) -> None:
+    """Print JSON that has been encoded."""
+    typer.echo(text, _json_stream.get())
+
+
 def print_json(*parts: Any) -> None:
     """Print JSON for programs.
 
@@ -157,7 +192,7 @@ def print_json(*parts: Any) -> None:
 
     values = [to_builtins(part, enc_hook=lambda number: number.item()) for part in parts]  # numpy's numbers
     whole = values[0] if len(values) == 1 else {key: value for part in values for key, value in part.items()}
-    typer.echo(json.dumps(whole, indent=1, allow_nan=False))
+    print_json_text(json.dumps(whole, indent=1, allow_nan=False))
 
 
 def read_point(text: str, place: str) -> Point:

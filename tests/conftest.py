@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import gc
 import os
+import sys
 import tempfile
 
 import pytest
@@ -30,6 +31,12 @@ def pytest_configure(config: pytest.Config) -> None:
     os.environ["SIGHTLINE_CACHE"] = folder.name
     config.add_cleanup(folder.cleanup)
     os.environ["SIGHTLINE_REAL_TIME_FACTOR"] = "1"  # the same missions on any host
+
+
+def pytest_runtest_teardown() -> None:
+    # Whether a test's missions are forked must not depend on the plug-ins of earlier tests.
+    if (plug_ins := sys.modules.get("agents.plug_ins")) is not None:
+        plug_ins.LOADED.clear()
 
 
 def pytest_collection_finish() -> None:

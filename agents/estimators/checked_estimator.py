@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import ctypes
 import math
 import reprlib
 import threading
 from collections.abc import Sequence
 from concurrent.futures import Future, wait
+from contextlib import nullcontext
 from typing import Final
 
 import numpy as np
@@ -15,11 +15,13 @@ import shapely
 from shapely.geometry.base import BaseGeometry
 
 from agents.blame import locate
+from agents.call_board import GivenUp, calling
 from agents.estimators.estimator import Estimator, PositionEstimate, Range, RangingSite
 from agents.estimators.loading import check_estimator
 from agents.estimators.region_outline import find_outline
 from agents.hardware.call_thread import CallThread
-from agents.plug_ins import EstimatorChoice
+from agents.interrupts import LOOK_S, interrupt
+from agents.plug_ins import EstimatorChoice, is_users
 from protocol.messages import EstimatorReport, Point
 
 PATIENCE_S: Final = 5.0
@@ -28,19 +30,12 @@ PATIENCE_S: Final = 5.0
 FIRST_PATIENCE_S: Final = 20.0
 """The same limit until the first answer, because the estimator may have to load or compile something."""
 
-INTERRUPT_PERIOD_S: Final = 0.2
-"""The time between two attempts to end a call that hangs."""
-
 FARTHEST_M: Final = 1e5
 """No coordinate or radius is greater. A filter that gives one has diverged."""
 
 
 class FailedEstimator(ValueError):
     """An estimator has raised an exception, has hung, or has given an unfit answer. The text is one sentence."""
-
-
-class _Interrupt(BaseException):
-    """Ends a call that hangs. It is no Exception, so that an estimator's retry loop lets it pass."""
 
 
 class CheckedEstimator:
@@ -70,8 +65,15 @@ class CheckedEstimator:
             FailedEstimator: the estimator raises, hangs, or answers with something else.
         """
         patience_s = PATIENCE_S if self._has_answered else FIRST_PATIENCE_S
-        call = self._thread.call(self._ask, ranges, time_s)
-        if not wait([call], patience_s).done:
+        try:
+            with calling(self._who, patience_s) if is_users(self._choice.estimator) else nullcontext():
+                call = self._thread.call(self._ask, ranges, time_s)
+                has_returned = bool(wait([call], patience_s).done)
+        except GivenUp as why:
+            self.is_given_up = True
+            raise FailedEstimator(str(why)) from None
+
+        if not has_returned:
             self.is_given_up = True
             threading.Thread(target=self._interrupt, args=(call,), name="estimator's end", daemon=True).start()
             raise FailedEstimator(f"{self._who} has not returned within {patience_s:g} s, and is not called again")
@@ -92,14 +94,10 @@ class CheckedEstimator:
         return self._estimator.update(ranges, time_s)
 
     def _interrupt(self, call: Future[object]) -> None:
-        """Raise an exception in a call until it ends. A loop that never ends would slow down all other threads.
-
-        One exception is not enough, because a library may replace it with an error that the estimator catches.
-        """
-        while not wait([call], INTERRUPT_PERIOD_S).done:
-            thread = self._asking
-            if thread is not None and thread.ident is not None and thread.is_alive():
-                ctypes.pythonapi.PyThreadState_SetAsyncExc(ctypes.c_ulong(thread.ident), ctypes.py_object(_Interrupt))
+        """Raise an exception in a call until it ends. A loop that never ends would slow down all other threads."""
+        while not wait([call], LOOK_S).done:
+            if self._asking is not None:
+                interrupt(self._asking)
 
     def _report(self, answer: object) -> EstimatorReport:
         if not isinstance(answer, PositionEstimate):

@@ -44,6 +44,8 @@ class RangingSite:
     """By how much more than its bound a range in sight may read too long. It is 0 unless the person wears a tag."""
     through_walls: bool = False
     """Whether the radios are known to range through walls. Such a range may read too long by any amount."""
+    seed: int = 0
+    """The mission's seed, for generators of your own."""
 
 
 @dataclass(frozen=True, eq=False)

@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import difflib
-import inspect
 from typing import Any, Final
 
-from agents.briefing import Person, Ranging
+from agents.briefing import Briefing, Person
 from agents.estimators.estimator import RangingSite
-from agents.plug_ins import TRACK, EstimatorChoice, Socket, UnfitPlugIn
+from agents.plug_ins import TRACK, EstimatorChoice, Socket
 from planning.environment import Environment
 
 SOCKET: Final = Socket(
@@ -24,21 +22,15 @@ def check_estimator(choice: EstimatorChoice) -> type[Any]:
     Raises:
         UnfitPlugIn: it cannot be loaded, or takes something else.
     """
-    short = (*SOCKET.usual, *SOCKET.built_in)
-    is_unknown = ":" not in choice.estimator and choice.estimator not in short
-    if is_unknown and (near := difflib.get_close_matches(choice.estimator, short, n=1)):
-        raise UnfitPlugIn(f"is not a known estimator; did you mean '{near[0]}'")
-
-    found = SOCKET.load(choice.estimator, choice.folder, ("update",))
-    try:
-        inspect.signature(found).bind(None)
-    except TypeError as problem:
-        raise UnfitPlugIn(f"cannot be built from a site alone: {problem}; {SOCKET.page}") from problem
-    return found
+    return SOCKET.load_method("estimator", choice.estimator, choice.folder, "update")
 
 
-def describe_site(ranging: Ranging, person: Person, floor: Environment) -> RangingSite:
-    """What the estimator of a person is told, given the team's radios and floor plan."""
+def describe_site(briefing: Briefing, person: Person, floor: Environment) -> RangingSite:
+    """What the estimator of a person is told, given the team's briefing and floor plan."""
     return RangingSite(
-        environment=floor, speed_m_s=person.speed_m_s, longer_m=ranging.longer_m, through_walls=ranging.through_walls
+        environment=floor,
+        speed_m_s=person.speed_m_s,
+        longer_m=briefing.ranging.longer_m,
+        through_walls=briefing.ranging.through_walls,
+        seed=briefing.seed,
     )

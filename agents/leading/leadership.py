@@ -22,6 +22,7 @@ from agents.leading.acting_term import ActingTerm
 from agents.leading.batteries.relief_desk import ReliefDesk
 from agents.leading.operator_desk import OperatorDesk
 from agents.leading.planner.result import PlanResult
+from agents.leading.policy_watch import PolicyWatch
 from agents.leading.request_maker import RequestMaker
 from agents.leading.steered_term import SteeredTerm
 from agents.leading.term_of_office import TermOfOffice
@@ -133,6 +134,7 @@ class Leadership:
         self._relief = relief
         self._motion = motion
         self._desk = OperatorDesk(briefing.team, briefing.planning, orders)
+        self._policy_watch = PolicyWatch(briefing.planning.policy)
         self._prepared = False
         self._leading: TermOfOffice | None = None
         self._asked: TermOfOffice | None = None
@@ -168,6 +170,10 @@ class Leadership:
         """The present alarms about batteries; empty unless this peer leads."""
         return () if self._relief is None else self._relief.concerns
 
+    def policy_concerns(self, now_s: float) -> Sequence[Concern]:
+        """The present alarm about a user's policy; empty unless this peer leads."""
+        return () if self._leading is None else self._policy_watch.concerns(now_s)
+
     def note_mayday(self, call: Mayday) -> None:
         """Note a call for help that this peer has received itself. The next :meth:`handle` gives the call its time."""
         self._calling += call.agents
@@ -195,6 +201,7 @@ class Leadership:
         if isinstance(event, JobDone) and event.job == PLANNING:
             asked = self._asked
             self._asked = None
+            self._policy_watch.note_result(event.failure)
             if leading is not None and leading is asked:
                 leading.take(event, now_s)
 
@@ -203,6 +210,7 @@ class Leadership:
             request = self._ask(leading, now_s, effects)
             if request is not None:
                 self._asked = leading
+                self._policy_watch.note_request(now_s)
                 effects += self._requests.explain(request.links)
                 effects.append(Compute(PLANNING, self._planner().plan, (request,)))
             effects += leading.collect()

@@ -144,7 +144,7 @@ class PersonSenses:
         if briefing.estimator is not None:
             self.plugged = PluggedTracker(
                 briefing.estimator,
-                describe_site(ranging, person, tables().world.free),
+                describe_site(briefing, person, tables().world.free),
                 tracker,
                 estimate,
                 lambda: tables().world.likely,

@@ -25,3 +25,6 @@ class Abilities:
     pursues_s: float = SEARCH.leave_s
     """Time after the last range measurement for which the policy goes on following the person. After that time, all
     robots search for the person."""
+    patience_s: float = 90.0
+    """Seconds of real time after which a plan counts as hanging, and the policy is not called again. The constructor
+    may take ten times as long. Give ``math.inf`` for no limit, as in a debugger."""

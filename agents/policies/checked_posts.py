@@ -11,6 +11,7 @@ import numpy as np
 import shapely
 
 from agents.blame import FailedPolicy, locate, name_policy
+from agents.policies.checked_policy import CheckedPolicy
 from agents.policies.policy import Policy
 from agents.policies.site import Site
 from agents.policies.situation import PlannedPosts, Posts, Situation
@@ -32,7 +33,7 @@ def ask_policy(policy: Policy, site: Site, situation: Situation, *, moves_kept_g
     Raises:
         UnfitPosts: the result has the wrong type, names an unavailable robot, has a goal off the map where no robot
             can stand, or has a relay without a link to the previous relay.
-        FailedPolicy: the policy raises an exception.
+        FailedPolicy: the policy raises an exception, exits, or does not return.
     """
     check = _Check(policy, site, moves_kept_goals=moves_kept_goals)
     posts = check.ask(situation)
@@ -48,7 +49,8 @@ class _Check:
         self._policy = policy
         self._site = site
         self._moves_kept_goals = moves_kept_goals
-        self._label = f"the policy {name_policy(type(policy))}"
+        self._kind = policy.kind if isinstance(policy, CheckedPolicy) else type(policy)
+        self._label = f"the policy {name_policy(self._kind)}"
 
     def complete(self, posts: Posts, situation: Situation) -> Plan:
         """Build the plan for posts that a policy has returned without a plan."""
@@ -57,7 +59,7 @@ class _Check:
         members = [site.base, *relays.values()]
 
         # The policy repeats the previous chain. A failed robot or a shut door may have broken it, so cut it at the gap.
-        if posts.relays == situation.relays:
+        if {name: self._read(name, place) for name, place in posts.relays.items()} == situation.relays:
             intact_links = [*takewhile(lambda pair: site.joins(*pair), pairwise(members))]
             relays = dict(islice(relays.items(), len(intact_links)))
             members = members[: 1 + len(intact_links)]
@@ -93,8 +95,10 @@ class _Check:
         """Call the policy, and check the types in its result."""
         try:
             posts: object = self._policy.plan(situation)
-        except Exception as problem:
-            place = locate(type(self._policy), problem)
+        except (FailedPolicy, KeyboardInterrupt):
+            raise
+        except BaseException as problem:  # such as the CancelledError of asyncio
+            place = locate(self._kind, problem)
             raise FailedPolicy(f"{place}: {self._label} raised {type(problem).__name__}: {problem}") from problem
 
         if not isinstance(posts, Posts):
@@ -139,17 +143,22 @@ class _Check:
                 return place
         return here
 
-    def _checked(self, name: str, place: Point, situation: Situation) -> Point:
-        """Validate a goal from the policy, which may be any object. Returns the nearest position for a robot."""
-        if name not in situation.robots:
-            raise self._unknown(name, situation)
+    def _read(self, name: str, place: Point) -> Point:
+        """The two numbers of a goal from the policy, which may be a tuple, a list, an array or a tensor."""
         try:
             x, y = (float(value) for value in place)
         except (TypeError, ValueError) as problem:
             raise UnfitPosts(
                 f"{self._label} sends {name} to {reprlib.repr(place)}, which is not a position: give (x, y) in metres"
             ) from problem
+        return x, y
 
+    def _checked(self, name: str, place: Point, situation: Situation) -> Point:
+        """Validate a goal from the policy, which may be any object. Returns the nearest position for a robot."""
+        if name not in situation.robots:
+            raise self._unknown(name, situation)
+
+        x, y = self._read(name, place)
         inside = self._site.inside((x, y)) if math.isfinite(x + y) else (math.inf, math.inf)
         is_near = math.dist(inside, (x, y)) <= self._site.placements.radius_m
         is_accepted = is_near or (math.isfinite(x + y) and self._is_on_map((x, y)))

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import difflib
-import inspect
 from typing import Any, Final
 
 from agents.briefing import PlanningChoices
@@ -64,14 +62,4 @@ def check_policy(choice: PolicyChoice) -> type[Any]:
     Raises:
         UnfitPlugIn: the class cannot be loaded, or its constructor needs other arguments.
     """
-    short = (*SOCKET.usual, *SOCKET.built_in)
-    is_unknown = ":" not in choice.policy and choice.policy not in short
-    if is_unknown and (near := difflib.get_close_matches(choice.policy, short, n=1)):
-        raise UnfitPlugIn(f"is not a known policy; did you mean '{near[0]}'")
-
-    found = SOCKET.load(choice.policy, choice.folder, ("plan",))
-    try:
-        inspect.signature(found).bind(None)
-    except TypeError as problem:
-        raise UnfitPlugIn(f"cannot be built from a site alone: {problem}; {SOCKET.page}") from problem
-    return found
+    return SOCKET.load_method("policy", choice.policy, choice.folder, "plan")

@@ -9,7 +9,8 @@ from __future__ import annotations
 
 from typing import Protocol
 
-from agents.plug_ins import PolicyChoice
+from agents.plug_ins import PolicyChoice, is_users
+from agents.policies.checked_policy import CheckedPolicy
 from agents.policies.loading import check_policy
 from agents.policies.site import Site
 from agents.policies.situation import Posts, Situation
@@ -18,7 +19,8 @@ from agents.policies.situation import Posts, Situation
 class Policy(Protocol):
     """Decides where the robots should go. It is built as ``YourClass(site)``, and called about twice a second.
 
-    Keep state only in :attr:`Situation.notes`, because Sightline may reuse or replace the instance.
+    Keep state only in :attr:`Situation.notes`, because Sightline may replace the instance, and all simulated peers
+    share one.
     """
 
     def __init__(self, site: Site) -> None: ...
@@ -28,6 +30,6 @@ class Policy(Protocol):
 
 
 def build_policy(choice: PolicyChoice, site: Site) -> Policy:
-    """Build the chosen policy for a site. Its constructor may raise any exception."""
+    """The chosen policy for a site. Raises UnfitPlugIn if it cannot be loaded."""
     made: type[Policy] = check_policy(choice)
-    return made(site)
+    return CheckedPolicy(made, site) if is_users(choice.policy) else made(site)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import numpy as np
 from numpy.typing import ArrayLike
 
+from agents.mission_seed import present_run
 from agents.policies.chain_planner import ChainPlanner
 from agents.policies.roadmap import Roadmap
 from agents.policies.routed_chain import RoutedChain
@@ -68,6 +69,13 @@ class Site:
         if not isinstance(self._source, Roadmap):
             raise ValueError("this policy needs the site of a mission: build it with Site.of")
         return self._source
+
+    @property
+    def seed(self) -> int:
+        """The mission's seed, for generators of your own."""
+        if (run := present_run()) is not None:  # simulated missions with several seeds share a site
+            return run.seed
+        return self._source.briefing.seed if isinstance(self._source, Roadmap) else 0
 
     @property
     def space(self) -> Space:

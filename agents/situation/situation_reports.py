@@ -103,6 +103,9 @@ class Leading(Protocol):
     def battery_concerns(self) -> Sequence[Concern]:
         """What is wrong with batteries; empty unless this peer leads or acts."""
 
+    def policy_concerns(self, now_s: float) -> Sequence[Concern]:
+        """What is wrong with a user's policy; empty unless this peer leads or acts."""
+
 
 class ReportedTables(Protocol):
     """The part of the present map's tables that is used here."""
@@ -446,6 +449,7 @@ class SituationReports:
                 )
             ),
             *self._leading.battery_concerns,
+            *self._leading.policy_concerns(now_s),
             *wall_concerns(self._tables().alarming, now_s, self._environment.rooms, self._team.naming),
             *blocked_concerns(self._states(), self._environment.rooms, self._team.naming),
             *floor_concerns(self._leading.left_out, self._environment.rooms),

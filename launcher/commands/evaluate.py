@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from launcher.commands.options import ClusterOption, Quick, check_recording, machines_of
+from launcher.commands.options import ClusterOption, Quick, check_recording, look_in_present_folder, machines_of
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, check_option, err, plainly, print_table, tell
 from launcher.wording import counted, printable
@@ -128,8 +128,7 @@ def evaluate(
                 f"--output {output}: cannot be made a folder ({problem.strerror}); name one that you may write to"
             ) from None
         check_recording(record)
-        if str(Path.cwd()) not in sys.path:
-            sys.path.append(str(Path.cwd()))  # plug-ins may lie in the present folder
+        look_in_present_folder()
         walks = None if behaviours is None else [*map(read_walk, _parts(behaviours))]
         sizes = None if robots is None else [*map(read_size, _parts(robots))]
         from launcher.simulate.evaluation.settings import Options
@@ -194,7 +193,7 @@ def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: M
     from launcher.simulate.evaluation.outcomes import OutcomeFile
     from launcher.simulate.evaluation.reuse import StoredMissions
 
-    file = OutcomeFile(output / "missions.jsonl")
+    file = OutcomeFile(output / "missions.jsonl", lambda text: tell(text, err))
     stored = StoredMissions(file.read(), resumes=resumes)
     total = len(evaluation.floors) * evaluation.settings.missions_per_floor
 
@@ -225,9 +224,11 @@ def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: M
 
 def _replay(replays: list[Replay]) -> list[Outcome]:
     """Run the replays on the cores of this machine. They are cheap, so none is ever reused."""
-    from launcher.simulate.workers.mission_pool import run_seeds
+    from launcher.simulate.evaluation.replay import Replay
+    from launcher.simulate.workers.job import Job
+    from launcher.simulate.workers.machines import THIS_MACHINE
 
-    outcomes = run_seeds(lambda number: replays[number].run(), range(len(replays)))  # forks before the spinner runs
+    outcomes = THIS_MACHINE.run_all([Job(Replay.run, one) for one in replays])  # forks before the spinner runs
     with busy("Replaying the ranges ..."):
         return list(outcomes)
 
@@ -263,6 +264,7 @@ def _check_names(names: list[str]) -> None:
 def _report(evaluation: _Evaluation, replays: list[Outcome], output: Path, record: Path | None) -> None:
     """Print the comparisons, and write report, plots and tables."""
     from launcher.simulate.evaluation.comparison import LEGEND, list_comparisons
+    from launcher.simulate.evaluation.earlier_results import REPORT, move_results
     from launcher.simulate.evaluation.hidden_agent import describe_searches
     from launcher.simulate.evaluation.plots import write_plots
     from launcher.simulate.evaluation.summary import describe_crews, name_mission
@@ -273,9 +275,10 @@ def _report(evaluation: _Evaluation, replays: list[Outcome], output: Path, recor
     names = {group: [floor.name for floor in own] for group, own in groups.items()}
     comparisons = list_comparisons(outcomes, replays, names)
 
+    earlier = move_results(output)
     tables = write_tables(outcomes, output, comparisons, replays)
     plots = write_plots(comparisons, output)
-    page = output / "report.html"
+    page = output / REPORT
     page.write_text(_write_page(evaluation, names, comparisons), encoding="utf-8")
 
     for comparison in comparisons:
@@ -287,6 +290,8 @@ def _report(evaluation: _Evaluation, replays: list[Outcome], output: Path, recor
     tell(f"Report  {page}")
     tell(f"Plots   {', '.join(map(str, plots))}")
     tell(f"Tables  {', '.join(file.name for file in tables)} in {output}")
+    if earlier is not None:
+        tell(f"Earlier report, plots and tables were moved to {earlier}")
     if record is not None:
         tell(f"Recording  {record}")
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
@@ -109,6 +110,12 @@ def machines_of(cluster: str | None) -> AbstractContextManager[Machines]:
             raise
         raise ScenarioFault("--cluster needs Dask: in Sightline's folder, call pip install '.[cluster]'") from None
     return connect(cluster, lambda text: tell(text, err))
+
+
+def look_in_present_folder() -> None:
+    """Let a policy or an estimator that the command line names lie in the present folder."""
+    if str(Path.cwd()) not in sys.path:
+        sys.path.append(str(Path.cwd()))
 
 
 def open_and_tell(named: str, say: Callable[[str], None] = tell) -> OpenedScenario:

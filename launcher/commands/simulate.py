@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+import uuid
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -25,6 +26,7 @@ from launcher.commands.options import (
     check_page,
     check_recording,
     choose_teller,
+    look_in_present_folder,
     machines_of,
     open_and_tell,
 )
@@ -34,6 +36,7 @@ from launcher.terminal import (
     busy,
     check_option,
     err,
+    only_json,
     plainly,
     print_json,
     print_table,
@@ -74,12 +77,14 @@ def simulate(
     policy: Annotated[
         str | None,
         typer.Option(
-            metavar="NAME", help="Instead of the scenario's policy: foresight, convoy, thesis, still or module:Class."
+            metavar="NAME",
+            help="Instead of the scenario's policy: foresight, convoy, thesis, still or module:Class. Add +alone to "
+            "let it steer without the planners that overrule it.",
         ),
     ] = None,
 ) -> None:
     """Simulate a scenario in virtual time, with the same code as a live run, and print a verdict."""
-    with plainly():
+    with plainly(), only_json(as_json):
         check_option("--seeds", seeds, 1, MOST_SEEDS)
         check_option("--seed", seed, 0, 2**53)
         check_option("--duration", duration_s, 1, LONGEST_S, "seconds")
@@ -121,10 +126,17 @@ def _with_options(opened: OpenedScenario, seed: int | None, policy: str | None) 
     from launcher.describe.scenario_file.drivers import checked_policy
     from launcher.describe.scenario_file.ground import misplanned_in_building
     from launcher.describe.scenario_file.scenario import find_contradiction
+    from launcher.simulate.evaluation.axes import ALONE
 
     scenario = opened.scenario if seed is None else structs.replace(opened.scenario, seed=seed)
     if policy is not None:
-        scenario = structs.replace(scenario, planning=structs.replace(scenario.planning, policy=policy))
+        name, plus, suffix = policy.partition("+")
+        if plus + suffix not in ("", ALONE):
+            raise ScenarioFault(f"--policy '{policy}' has an unknown suffix; write {name}{ALONE} to let it steer alone")
+
+        look_in_present_folder()
+        without = "all" if plus else scenario.planning.without
+        scenario = structs.replace(scenario, planning=structs.replace(scenario.planning, policy=name, without=without))
         has_storeys = opened.ground.environment.building is not None
         fault = find_contradiction(scenario) or (misplanned_in_building(scenario) if has_storeys else "")
         try:
@@ -160,11 +172,11 @@ def _simulate(
     from launcher.describe.scenario_file.fleet_reach import warn_of_doors
     from launcher.describe.scenario_file.preparation import prepare
     from launcher.simulate.virtual_team.simulation import UNTIL_TOLD_S
-    from launcher.simulate.workers.machines import Job
+    from launcher.simulate.workers.job import Job
 
     file = opened.file
     with busy("Checking ..."):
-        preparation = prepare(file, lambda text: tell_wrapped(text, err), opened.read)
+        preparation = prepare(file, lambda text: tell_wrapped(text, err), opened.read, asks_policy=console)
     check_virtual(file, preparation.mission)
     for warning in (*preparation.warnings, *warn_of_doors(preparation)):
         warn(warning)
@@ -180,11 +192,13 @@ def _simulate(
         conduct = partial(show_simulation, mission, environment)
 
     run = partial(simulate_prepared, duration_s=length_s, more_faults=faults, loss=loss, conduct=conduct)
-    writing = partial(run, record=record, report=report, picture=picture)
+    recording_id = f"{mission.team}-{uuid.uuid4().hex}" if console else ""  # an operator may change the mission
+    writing = partial(run, record=record, report=report, picture=picture, recording_id=recording_id)
     first = Job(writing, preparation, (mission.seed,), stays=bool(record or report or picture))
     begun_s = time.perf_counter()
     numbers = range(mission.seed, mission.seed + seeds)
-    missions = machines.run_all([first, *(Job(run, preparation, (seed,)) for seed in numbers[1:])])
+    jobs = [first, *(Job(run, preparation, (seed,)) for seed in numbers[1:])]
+    missions = (job() for job in jobs) if console else machines.run_all(jobs)  # the console needs this process
     if not err.is_terminal and not as_json:
         tell(f"Simulating {counted(seeds, 'mission')} of {length_s:g} s ...", err)
     columns = *Progress.get_default_columns(), MofNCompleteColumn()

@@ -30,7 +30,19 @@ from launcher.commands.options import (
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.describe.starter.radios import RADIOS, RadioName
-from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, read_point, tell, warn
+from launcher.terminal import (
+    LONGEST_S,
+    busy,
+    check_option,
+    err,
+    only_json,
+    plainly,
+    print_json,
+    print_json_text,
+    read_point,
+    tell,
+    warn,
+)
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -82,7 +94,7 @@ def size(
     cluster: ClusterOption = None,
 ) -> None:
     """Say how many robots a floor needs and where contact breaks, from simulated tours, and write a report."""
-    with plainly():
+    with plainly(), only_json(as_json or as_lines):
         check_option("--time", seconds, 0, LONGEST_S, "seconds")
         check_option("--aim", aim, 50, 100, "percent")
         check_option("--seed", seed, 0, 2**53 - MOST_TOURS)
@@ -224,7 +236,7 @@ def _progress_bar() -> Iterator[Callable[[SizeAnswer], None]]:
 def _print_line(answer: SizeAnswer, besides: dict[str, object] | None = None) -> None:
     """The single tours are long, and only the last line has them."""
     told = msgspec.to_builtins(answer if answer.finished else msgspec.structs.replace(answer, tours=()))
-    typer.echo(msgspec.json.encode(told | (besides or {})))
+    print_json_text(msgspec.json.encode(told | (besides or {})).decode())
 
 
 def _repeat_command(

@@ -46,20 +46,22 @@ class LinkTable:
         file: of the table.
         names: of all peers, in the same order in every process.
         create: create the file, with links that lose nothing.
+        writes: whether this process may change a file that another has created.
 
     Raises:
         OSError: the file cannot be made, or read.
         ValueError: the file is not the table of a team of this size.
     """
 
-    def __init__(self, file: Path, names: Sequence[str], *, create: bool = False) -> None:
+    def __init__(self, file: Path, names: Sequence[str], *, create: bool = False, writes: bool = False) -> None:
         self.names = tuple(names)
         self._index = {name: place for place, name in enumerate(names)}
         size = len(names) ** 2
         if create:
             file.write_bytes(bytes(size))
-        with file.open("r+b" if create else "rb") as opened:
-            self._cells = mmap.mmap(opened.fileno(), 0, access=mmap.ACCESS_WRITE if create else mmap.ACCESS_READ)
+        writes = writes or create
+        with file.open("r+b" if writes else "rb") as opened:
+            self._cells = mmap.mmap(opened.fileno(), 0, access=mmap.ACCESS_WRITE if writes else mmap.ACCESS_READ)
         if len(self._cells) != size:
             raise ValueError(f"{file}: is not a table of the links of {len(names)} peers; remove it")
 

@@ -339,8 +339,8 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``robot_slides``,
     ``robot_off_floor``, ``team_split``, ``nobody_leads``, ``few_voters``, ``wall_doubted``, ``too_few_robots``,
     ``no_relief``, ``battery_low``, ``battery_empty``, ``barometer_faulty``, ``sensor_failed``, ``at_limit``,
-    ``track_lost``, ``track_late``, ``track_from_start``, ``estimator_failed`` or ``mayday``. Later versions may add
-    more."""
+    ``track_lost``, ``track_late``, ``track_from_start``, ``estimator_failed``, ``policy_failed`` or ``mayday``.
+    Later versions may add more."""
     who: Name | None = None
     """The robot, router, person or base station that has the problem; null if the problem concerns the whole team."""
     text: Text

@@ -5,6 +5,7 @@ from importlib import import_module
 
 import pytest
 
+from agents.plug_ins import Socket, UnfitPlugIn
 from agents.scenario_modules import look_beside
 
 
@@ -56,3 +57,20 @@ def test_the_python_path_comes_before_any_scenario(tmp_path, monkeypatch):
     monkeypatch.syspath_prepend(write(tmp_path / "installed", {"installed_twin.py": "WHOSE = 'installed'"}))
     folders = [write(tmp_path / whose, {"installed_twin.py": f"WHOSE = {whose!r}"}) for whose in "ab"]
     assert [read(folder, "installed_twin") for folder in folders] == ["installed", "installed"]
+
+
+@pytest.mark.parametrize(
+    ("module", "files", "said"),
+    [
+        ("agents.follower", {"agents/follower.py": ""}, "/agents, which Sightline's package agents hides; rename your"),
+        ("estimation", {"estimation.py": ""}, "/estimation.py, which Sightline's package estimation hides"),
+        ("json", {"json.py": ""}, "/json.py, which the installed module json hides; rename your file"),
+        ("needs_maps", {"needs_maps.py": "from maps import MINE", "maps.py": ""}, "/maps.py, which Sightline's"),
+        ("json", {}, "json has no such class, so name a module of your own$"),
+        ("__main__", {}, "a script or notebook, so move it into a module$"),
+        ("lacks_class", {"lacks_class.py": ""}, "define it in .*/lacks_class.py$"),
+    ],
+)
+def test_a_hidden_module_is_named_and_nobody_is_told_to_edit_an_installed_one(tmp_path, module, files, said):
+    with pytest.raises(UnfitPlugIn, match=said):
+        Socket({}, "").load(f"{module}:Mine", write(tmp_path, files), ("plan",))

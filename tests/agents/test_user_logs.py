@@ -72,7 +72,7 @@ def simulated(tmp_path_factory: pytest.TempPathFactory) -> Path:
     record_simulation(
         folder / "hall.rrd",
         ready,
-        0,
+        "hall",
         lambda to: simulate(ready.mission, ready.environment, recorder=to, casting=ready.casting, duration_s=3.0),
     )
     return folder / "hall.rrd"

@@ -35,7 +35,7 @@ from launcher.simulate.sizing.bases import BaseSite, find_sites
 from launcher.simulate.sizing.contact import sum_up
 from launcher.simulate.sizing.search import SizeSearch
 from launcher.simulate.sizing.tours import PATIENCE, compile_for_tours, prepare_team, rehearse_tour
-from launcher.simulate.workers.machines import Job
+from launcher.simulate.workers.job import Job
 from launcher.wording import counted
 from tests.campaigns.sizing_tours import KeptTours, NotKept
 from tests.places import SHARED

@@ -199,6 +199,7 @@ def test_plan_takes_negative_places_and_geojson(tmp_path: Path) -> None:
         (["run", "office", "--name", "../up"], ["--name '../up' cannot name a run"]),
         (["simulate", "room1", "--seed", "-1"], ["--seed -1", "out of range"]),
         (["simulate", "room1", "--policy", "convoi"], ["--policy 'convoi'", "did you mean 'convoy'"]),
+        (["simulate", "benchmark/ring_radio", "--policy", "convoy+al"], ["unknown suffix", "convoy+alone"]),
         (["simulate", "storeys", "--policy", "thesis"], ["--policy is 'thesis'", "one floor"]),
         (["fault", "kil", "robot1"], ["'kil' is not one of"]),
         (["fault", "trial", "kil", "robot1"], ["'kil' is not one of"]),
@@ -376,6 +377,8 @@ def test_seed_and_policy_act_as_they_do_in_the_file(tmp_path: Path) -> None:
 
     stated = driven_m('seed = 7\nplanning.policy = "convoy"')
     assert driven_m("", "--seed", "7", "--policy", "convoy") == stated != driven_m("seed = 7")
+    alone = driven_m('seed = 7\nplanning = { policy = "convoy", without = "all" }')
+    assert driven_m("seed = 7", "--policy", "convoy+alone") == alone != stated
 
 
 @pytest.mark.parametrize("command", ["", "run", "keys", "keys add", "study", "study steps"])

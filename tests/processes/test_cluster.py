@@ -12,7 +12,7 @@ from contextlib import ExitStack, suppress
 import psutil
 import pytest
 
-from launcher.simulate.workers.source_digest import PACKAGES
+from agents.scenario_modules import OUR_PACKAGES
 from tests.figures.live_runs import SIGHTLINE
 from tests.figures.trees import environment_of
 from tests.places import ROOT
@@ -105,7 +105,7 @@ def printed(process):
 
 def runners_of(worker):
     with suppress(psutil.Error):
-        return [one for one in psutil.Process(worker.pid).children() if "cluster.runner" in " ".join(one.cmdline())]
+        return [one for one in psutil.Process(worker.pid).children() if "workers.runner" in " ".join(one.cmdline())]
     return []
 
 
@@ -153,7 +153,7 @@ def test_ctrl_c_frees_the_workers_and_a_lost_scheduler_or_another_version_gets_a
     assert endless.returncode == 130 and "Traceback" not in err
     wait_for(lambda: not runners_of(worker), "the end of the mission")
 
-    for package in PACKAGES:
+    for package in OUR_PACKAGES:
         shutil.copytree(ROOT / package, tmp_path / "other" / package)
     (tmp_path / "other/agents/more.py").write_text("MORE = 1\n")
     endless = start(*words)

@@ -1,4 +1,4 @@
-"""An estimator that lies beside its scenario runs in a team of real processes."""
+"""A user's estimator or policy runs in a team of real processes, and cannot fail there in silence."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import shutil
 
 import pytest
 
+from tests.agents.estimators import hostile_policies
 from tests.agents.peer.recording.test_recorder import rows
 from tests.figures.live_runs import SIGHTLINE, started
 from tests.figures.trees import environment_of
@@ -33,3 +34,63 @@ def test_its_answers_are_published_recorded_and_judged(tmp_path):
     assert locating["answered"] > 0.0 and locating["error_median_m"] < 1.0
     drawn = rows(run.folder / "run.rrd", "/world/published/person/estimator/position", "Points2D:positions")
     assert any(positions for time_s, positions in drawn if time_s is not None)
+
+
+HOSTILE = hostile_policies.__name__
+
+HALL = """\
+map = "hall.json"
+base = { position = [1.5, 11.0] }
+agent = { start = [1.5, 5.0], behaviour = "script", goals = [[1.5, 3.0]], announces = false }
+robots = { starts = [[0.7, 10.0], [2.3, 10.0]] }
+"""
+
+
+def run_hostile(folder, duration_s, *, policy="Pooled", estimator="Pooled", more=""):
+    """The figures, the exit status and the folder of a live run."""
+    (folder / "hall.json").write_text('{"outer": [[0, 0], [4, 0], [4, 12], [0, 12]]}')
+    own = f'planning = {{ policy = "{HOSTILE}:{policy}" }}\nranging = {{ estimator = "{HOSTILE}:{estimator}" }}\n'
+    (folder / "own.toml").write_text(HALL + own + more)
+    with started([*SIGHTLINE, "run", "own.toml", "--duration", str(duration_s)], folder, environment_of(ROOT)) as run:
+        return run.metrics(), run.process.returncode, run.folder
+
+
+def list_alarms(figures, cause):
+    return [one["text"] for one in figures["alarms"] if one["cause"] == cause]
+
+
+@pytest.mark.processes
+@pytest.mark.long
+@pytest.mark.timeout(900)
+def test_code_that_starts_threads_at_its_import_runs_also_in_a_restarted_peer(tmp_path):
+    more = 'radio = { model = "path-loss" }\nfaults = [{ kind = "kill", who = "base", at_s = 2, for_s = 0.5 }]\n'
+    figures, status, _ = run_hostile(tmp_path, 14, more=more)
+
+    assert status == 0 and not figures["failures"]
+    assert figures["decisions"] > 0 and figures["locating"]["answered"] > 0.5
+
+
+@pytest.mark.processes
+@pytest.mark.long
+@pytest.mark.timeout(900)
+@pytest.mark.parametrize(
+    ("policy", "said"), [("Waiting", "had not returned for"), ("Dying", "was running when its process ended")]
+)
+def test_a_policy_that_waits_or_dies_raises_an_alarm_and_fails_the_run(tmp_path, policy, said):
+    figures, status, _ = run_hostile(tmp_path, 16, policy=policy)
+
+    assert status == 1
+    assert any(f"{HOSTILE}:{policy}" in one and said in one for one in figures["failures"])
+    assert any(f"{HOSTILE}:{policy}" in text for text in list_alarms(figures, "policy_failed"))
+
+
+@pytest.mark.processes
+@pytest.mark.long
+@pytest.mark.timeout(900)
+def test_an_estimator_that_keeps_the_lock_is_named_and_the_team_goes_on_without_it(tmp_path):
+    figures, status, folder = run_hostile(tmp_path, 20, estimator="Locking")
+
+    assert status == 1
+    assert any(f"{HOSTILE}:Locking" in one and "interpreter's lock" in one for one in figures["failures"])
+    assert "in misbehave" in (folder / "logs" / "base.log").read_text()
+    assert any("is not called again" in text for text in list_alarms(figures, "estimator_failed"))

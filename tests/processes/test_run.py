@@ -282,8 +282,8 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     wait_for((run.files / "recordings" / f"{leader}.1.rrd").is_file, "a recording of the new process")
     again = processes_of(run.folder)[leader]
     assert again != peers[leader]
-    command = Path(f"/proc/{run.launcher.pid}/cmdline").read_bytes()
-    assert Path(f"/proc/{again}/cmdline").read_bytes() == command, "it is a fork"
+    command = Path(f"/proc/{peers['agent']}/cmdline").read_bytes()
+    assert Path(f"/proc/{again}/cmdline").read_bytes() == command, "it is a fork, like the first peers"
 
     run.says("walks to (14.0, 5.0)")
     time.sleep(3.0)  # the agent walks, and the rest of the team with it

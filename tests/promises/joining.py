@@ -26,6 +26,7 @@ def join_as_service(home: Path, then_s: float, monkeypatch: pytest.MonkeyPatch) 
         raise Ready(casting)
 
     monkeypatch.setattr("launcher.run.live.join.ForkServer", stop)
+    monkeypatch.setattr("launcher.run.live.join.CleanServer", lambda team, _: stop(team and team.cast()))
     monkeypatch.setattr("launcher.run.hosts.host_kernels.other_folders", [])
     monkeypatch.setattr(time, "time", lambda: then_s)
     unit = (home / "services" / "sightline.service").read_text(encoding="utf-8")

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from msgspec import json
 
-from agents.blame import FailedPolicy, locate
+from agents.blame import FailedPolicy, PolicyEnded, locate
 from agents.estimators.loading import check_estimator
 from agents.hardware.loading import (
     BUILT_IN,
@@ -223,6 +223,8 @@ def blaming_policy(mission: Mission) -> Iterator[None]:
     except Exception as problem:
         if mission.policy is None:
             raise
+        if isinstance(problem, PolicyEnded):
+            raise ScenarioFault(f"the first plan failed: {problem}") from problem
         if isinstance(problem, UnfitPosts):  # names policy and remedy itself
             raise ScenarioFault(f"{locate(check_policy(mission.policy), problem)}: {problem}") from problem
         cause = (problem.__cause__ if isinstance(problem, FailedPolicy) else None) or problem

@@ -14,6 +14,7 @@ from pathlib import Path
 
 from msgspec import structs
 
+from agents.blame import PolicyEnded
 from agents.hardware.loading import load, takes_only_paths
 from agents.hardware.wheel_limits import BUILT_IN_LIMITS
 from agents.mission import (
@@ -33,9 +34,10 @@ from agents.mission import (
     Wandering,
     brief,
 )
+from agents.mission_seed import seeded
 from agents.peer.composition import Casting
 from agents.peer.planners import roadmap_for
-from agents.plug_ins import DriverChoice, PolicyChoice
+from agents.plug_ins import DriverChoice, PolicyChoice, is_users
 from agents.policies import constants
 from agents.policies.loading import DEFAULT, policy_of
 from agents.policies.onset import Onset
@@ -95,6 +97,8 @@ class Preparation:
     casting: Casting
     """Gives all peers their roles and bodies."""
     warnings: tuple[str, ...]
+    awaits_policy: bool = False
+    """Whether the first plan of a user's policy is left to the process that runs the mission."""
 
     @property
     def environment(self) -> Environment:
@@ -115,7 +119,13 @@ class Preparation:
         return self.ground.unwalled if true_floor is None else Ground(self.ground.file, true_floor)
 
 
-def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, Ground] | None = None) -> Preparation:
+def prepare(
+    file: Path,
+    announce: Callable[[str], None],
+    read: tuple[Scenario, Ground] | None = None,
+    *,
+    asks_policy: bool = True,
+) -> Preparation:
     """Read a scenario file and check it against its map.
 
     Args:
@@ -123,6 +133,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         announce: is told what was taken for granted about the map, before anything that takes long, and how many votes
             are a majority if the robots need one, and the team can split into halves.
         read: the scenario and its map, if they have been read.
+        asks_policy: whether a user's policy makes its first plan in this process, which it might end.
 
     Raises:
         ScenarioFault: the scenario, or a place in it, does not fit.
@@ -131,18 +142,20 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     scenario, ground = read or read_with_map(file)
     announce = cache(announce)  # a second attempt says nothing twice
     try:
-        return _prepare(file, announce, scenario, ground)
+        return _prepare(file, announce, scenario, ground, asks_policy)
     except ScenarioFault as refusal:
         for assumed, conceded in list_concessions(scenario, has_stairs=ground.environment.building is not None):
             with suppress(ScenarioFault):
-                ready = _prepare(file, announce, conceded, ground)
+                ready = _prepare(file, announce, conceded, ground, asks_policy)
                 cause = str(refusal).removeprefix(f"{file}: ")
                 warning = f"Sightline assumes that a Go2 {assumed}, because otherwise {cause}"
                 return replace(ready, warnings=(warning, *ready.warnings))
         raise
 
 
-def _prepare(file: Path, announce: Callable[[str], None], scenario: Scenario, ground: Ground) -> Preparation:
+def _prepare(
+    file: Path, announce: Callable[[str], None], scenario: Scenario, ground: Ground, asks_policy: bool
+) -> Preparation:
     drivers = checked_drivers(file, scenario)
     policy = checked_policy(file, scenario)
     scenario = scenario.with_discs([name for name, choice in drivers.items() if takes_only_paths(load(choice, ()))])
@@ -180,8 +193,9 @@ def _prepare(file: Path, announce: Callable[[str], None], scenario: Scenario, gr
         raise ScenarioFault(f"{file}: map: {problem}") from problem
     except UnfitSpacing as problem:
         raise ScenarioFault(f"{file}: planning.spacing_m: {problem}") from problem
+    awaits_policy = has_users_policy(mission) and not asks_policy and mission.motion != "stages"
     with blaming_policy(mission):
-        failure = rehearse_planning(mission, casting)
+        failure = "" if awaits_policy else rehearse_planning(mission, casting)
     if failure:
         raise ScenarioFault(f"{file}: robots.starts: the robots cannot start from there: {failure}")
     if len(mission.voters.voters) % 2 == 0 and not brief(mission).drives_in_parts:
@@ -199,7 +213,7 @@ def _prepare(file: Path, announce: Callable[[str], None], scenario: Scenario, gr
         *check_batteries(mission),
         *_check_yaw(environment, drivers),
     )
-    return Preparation(scenario, ground, mission, casting, warnings)
+    return Preparation(scenario, ground, mission, casting, warnings, awaits_policy)
 
 
 def _checked_replays(scenario: Scenario, ground: Ground, announce: Callable[[str], None]) -> dict[str, Replay]:
@@ -247,6 +261,22 @@ def _check_faults(file: Path, scenario: Scenario, mission: Mission) -> None:
         raise ScenarioFault(f"{file}: {problem}") from problem
 
 
+def has_users_policy(mission: Mission) -> bool:
+    """Whether the mission's policy is no part of Sightline."""
+    return mission.policy is not None and is_users(mission.policy.policy)
+
+
+def rehearse_policy(ready: Preparation) -> None:
+    """Make the first plan, if the preparation has left it out. A policy that exits or hangs fails the mission instead.
+
+    Raises:
+        ScenarioFault: the policy raises an exception, or its goals are unfit.
+    """
+    if ready.awaits_policy:
+        with blaming_policy(ready.mission), suppress(PolicyEnded):
+            rehearse_planning(ready.mission, ready.casting)
+
+
 def rehearse_planning(mission: Mission, casting: Casting) -> str:
     """Plan the first motion. Return why the robots cannot set out from their places, or nothing.
 
@@ -270,7 +300,8 @@ def rehearse_planning(mission: Mission, casting: Casting) -> str:
         robots=brief(mission).team.robots,
         onset=Onset(0, 0, 0, places),
     )
-    return casting.team_planner().plan(request).failure
+    with seeded(mission.seed):
+        return casting.team_planner().plan(request).failure
 
 
 def _check_cells(file: Path, mission: Mission, environment: Environment) -> None:

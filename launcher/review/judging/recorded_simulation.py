@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 def record_simulation(
     file: Path | None,
     preparation: Preparation,
-    seed: int,
+    name: str,
     live: Callable[[Recorder | None], MissionTrace],
 ) -> tuple[MissionTrace, Metrics]:
     """Live through a mission, measure it, and record it if there is a file.
@@ -27,7 +27,7 @@ def record_simulation(
     Args:
         file: the ``.rrd`` to write; None: nothing is recorded.
         preparation: of the mission.
-        seed: tells the recording from those of other missions.
+        name: the id of the recording, which tells it from those of other missions.
         live: simulates the mission with the recorder that it is given.
 
     Raises:
@@ -42,7 +42,6 @@ def record_simulation(
     mission = preparation.mission
     environment = preparation.environment
     graph = preparation.casting.roadmap.graph
-    name = f"{mission.team}-{seed}"
     recorder = RerunRecorder(file, team=mission.team, recording_id=name, peer="simulation", in_bulk=True)
     try:
         recorder.attach(SETTING, Setting.of(mission, environment))

@@ -13,13 +13,15 @@ from __future__ import annotations
 
 import contextlib
 import ctypes
-import json
 import os
+import pickle
 import signal
 import socket
 import time
+from collections.abc import Callable, Sequence
+from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, NoReturn, TypeAlias
 
 from agents.runtime import call_oneself, tie_to
 from launcher.run.live.processes import be_peer, leave_launcher
@@ -33,8 +35,14 @@ NAME: Final = "sightline-forks"
 ANSWER_WITHIN_S: Final = 3.0
 """A fork takes milliseconds, but on a busy machine the process has to wait for its turn."""
 
+MOST_BYTES: Final = 65536
+"""The greatest length of a packet."""
+
+Task: TypeAlias = Callable[["Casting | None"], object]
+"""What a fork does with the team's casting. It is sent by pickle."""
+
 _PR_SET_CHILD_SUBREAPER = 36
-_MOST_BYTES = 65536
+_MOST_DESCRIPTORS = 2
 _ADOPTION_POLL_S = 5e-4
 
 
@@ -56,35 +64,46 @@ class ForkServer:
         libc = ctypes.CDLL(None, use_errno=True)
         if libc.prctl(_PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) != 0:
             raise OSError(ctypes.get_errno(), "the launcher cannot adopt processes")
-        launcher = os.getpid()
+
         self._socket, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
-        self.pid = os.fork()
-        if self.pid == 0:
-            try:
-                tie_to(launcher)
-                self._socket.close()
-                leave_launcher(Path(os.devnull))
-                call_oneself(NAME)
-                _serve(theirs, launcher, casting)
-            finally:
-                os._exit(1)  # whatever happens, this is not the launcher any more
-        theirs.close()
+        with theirs:
+            self.pid = self._start(theirs, casting)
         self._socket.settimeout(ANSWER_WITHIN_S)
 
     def fork_peer(self, arguments: list[str], log: Path) -> int:
-        """Fork a peer, a child of this process; see :func:`.processes.fork_peer`. Return its process id.
+        """Fork a peer; see :func:`.processes.fork_peer`. Returns and raises as :meth:`fork`."""
+        return self.fork(partial(be_peer, arguments, log))
+
+    def fork(self, task: Task) -> int:
+        """Fork a child of this process for a task. Return its process id.
 
         Raises:
             ServerGone: the server is closed; start peers in another way from now on.
         """
+        return self._request(task, [])
+
+    def _start(self, theirs: socket.socket, casting: Casting | None) -> int:
+        """Start the server, and return its process id."""
+        launcher = os.getpid()
+        if pid := os.fork():
+            return pid
+        try:
+            self._socket.close()
+            leave_launcher(Path(os.devnull))
+            serve_forks(theirs, launcher, lambda: casting)
+        finally:
+            os._exit(1)  # whatever happens, this is not the launcher any more
+
+    def _request(self, task: Callable[..., object], descriptors: Sequence[int]) -> int:
+        """As :meth:`fork`. After the casting, the task gets its own copies of the file descriptors."""
         answer = b""
         with contextlib.suppress(OSError):  # a timeout is one
-            self._socket.send(json.dumps([str(log), *arguments]).encode())
-            answer = self._socket.recv(_MOST_BYTES)
+            socket.send_fds(self._socket, [pickle.dumps(task)], descriptors)
+            answer = self._socket.recv(MOST_BYTES)
         if not answer:
             with contextlib.suppress(OSError):
                 self._socket.shutdown(socket.SHUT_RDWR)  # a late peer cannot answer any more, and ends
-                answer = self._socket.recv(_MOST_BYTES)
+                answer = self._socket.recv(MOST_BYTES)
         if not answer:
             self.close()
             raise ServerGone
@@ -99,21 +118,39 @@ class ForkServer:
         os.waitpid(self.pid, 0)
 
 
-def _serve(asked: socket.socket, launcher: int, casting: Casting | None) -> None:
-    """Fork peers until the launcher is gone or a fork fails."""
-    while packet := asked.recv(_MOST_BYTES):
-        log, *arguments = json.loads(packet)
-        between = os.fork()
-        if between == 0:
-            parent = os.getpid()
-            if os.fork() == 0:
-                while os.getppid() == parent:
-                    time.sleep(_ADOPTION_POLL_S)
-                # Not earlier: the kernel would take the end of that process for the launcher's.
-                tie_to(launcher)
-                asked.send(str(os.getpid()).encode())
-                asked.close()
-                be_peer(arguments, Path(log), casting)
-            os._exit(0)
+def serve_forks(asked: socket.socket, launcher: int, prepare: Callable[[], Casting | None]) -> None:
+    """Be the server: get the casting, and fork until the launcher is gone or a fork fails."""
+    tie_to(launcher)
+    call_oneself(NAME)
+    casting = prepare()
+
+    while True:
+        packet, descriptors, _, _ = socket.recv_fds(asked, MOST_BYTES, _MOST_DESCRIPTORS)
+        if not packet:
+            return
+
+        task = partial(pickle.loads(packet), casting, *descriptors)
+        if (between := os.fork()) == 0:
+            _fork_orphan(task, asked, launcher)
+        for descriptor in descriptors:
+            os.close(descriptor)
         if os.waitstatus_to_exitcode(os.waitpid(between, 0)[1]) != 0:
             return
+
+
+def _fork_orphan(task: Callable[[], object], asked: socket.socket, launcher: int) -> NoReturn:
+    """Fork a process for a task, and end, so that the launcher adopts that process."""
+    parent = os.getpid()
+    try:
+        if os.fork():
+            os._exit(0)
+        while os.getppid() == parent:
+            time.sleep(_ADOPTION_POLL_S)
+
+        # Not earlier: the kernel would take the end of the parent for the launcher's.
+        tie_to(launcher)
+        asked.send(str(os.getpid()).encode())
+        asked.close()
+        task()
+    finally:
+        os._exit(1)  # whatever happens, this is not the server any more

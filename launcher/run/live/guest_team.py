@@ -87,6 +87,7 @@ class GuestTeam:
             first,
             forks,
             begins.folder,
+            blame=self._journal.blame,
         )
 
     def launch(self) -> None:

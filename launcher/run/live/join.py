@@ -28,7 +28,7 @@ from agents.peer.floor_files import load_floors
 from agents.peer.mission_clock import since_start_s
 from agents.peer.peer_sensors import sensor_team
 from agents.peer.sensor_loading import check_sensor
-from agents.plug_ins import UnfitPlugIn
+from agents.plug_ins import LOADED, UnfitPlugIn
 from agents.runtime import import_all
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.describe.scenario_file.scenario import ScenarioFault
@@ -58,6 +58,7 @@ from launcher.run.hosts.parcels import parcel_key, send
 from launcher.run.hosts.places import address_of, are_routers, elsewhere
 from launcher.run.hosts.sounding import Sounding
 from launcher.run.hosts.uplink import Uplink
+from launcher.run.live.clean_server import CleanServer, Team
 from launcher.run.live.fork_server import ForkServer
 from launcher.run.live.guest_team import GuestTeam
 from launcher.terminal import busy, tell_wrapped
@@ -94,10 +95,11 @@ def join_team(
     if are_routers(mission, names):
         _check_plug_ins(home, mission, names)
         casting = None
+        team = None
     else:
-        casting = _load_casting(home, mission, names, console)
+        casting, team = _load_casting(home, mission, names, console)
     import_all(routers_only=casting is None)
-    forks = ForkServer(casting)  # before there are threads
+    forks = CleanServer(team, len(names)) if LOADED else ForkServer(casting)  # before there are threads
     try:
         return asyncio.run(_Guest(home, mission, casting, names, console, beside).take_part(forks))
     finally:
@@ -120,7 +122,7 @@ def _check_plug_ins(home: Path, mission: Mission, names: Sequence[str]) -> None:
                 raise ScenarioFault(f"{home}: the sensor {sensor} of {name} {problem}") from problem
 
 
-def _load_casting(home: Path, mission: Mission, names: Sequence[str], console: Console) -> Casting:
+def _load_casting(home: Path, mission: Mission, names: Sequence[str], console: Console) -> tuple[Casting, Team]:
     """Read the map, and load the kernels and planners that these peers need. A router is spared even their imports."""
     from agents.peer.composition import Casting
     from launcher.describe.scenario_file.preparation import rehearse_planning
@@ -133,10 +135,11 @@ def _load_casting(home: Path, mission: Mission, names: Sequence[str], console: C
     compile_lacking(home, parts, lambda text: tell_wrapped(text, console))
     with busy("Preparing ..."):
         casting = Casting.load(mission, home)
-        if parts != MAP_PARTS:  # else no peer here ever plans
+        plans = parts != MAP_PARTS
+        if plans:
             rehearse_planning(mission, casting)
-        load(parts)
-    return casting
+        load(() if LOADED else parts)  # else the server loads them
+    return casting, Team.of(casting, parts, plans=plans)
 
 
 class _Guest:

@@ -10,7 +10,7 @@ from rich.console import Console
 
 from agents.mission import Mission
 from agents.peer.recording.recorder import RerunRecorder
-from agents.records import Mishap
+from agents.records import AnyRecord, JobFailure, Mishap
 from launcher.describe.scenario_file.run_folder import RECORDINGS
 from launcher.terminal import tell_event, tell_wrapped, warn
 from protocol.credentials.holders import LAUNCHER
@@ -52,14 +52,22 @@ class Journal:
         """Note that a peer that was killed on purpose, or given up, has a process again."""
         self.note(Mishap(kind="kill", who=(peer,), text=f"{peer} was restarted", over=True))
 
+    def blame(self, peer: str, plug_in: str, deed: str) -> None:
+        """Note a failure of a user's code that its peer cannot record. ``deed`` is a verb phrase."""
+        self._keep(f"in {peer}, {plug_in} {deed}", peer, JobFailure(job=plug_in, why=f"it {deed}"))
+
     def note(self, mishap: Mishap) -> None:
-        """Print and record what befell the team. Only print it where nothing can be written."""
+        """Print and record what befell the team."""
+        self._keep(mishap.text, self._name, mishap)
+
+    def _keep(self, text: str, peer: str, record: AnyRecord) -> None:
+        """Print a text, and record under a peer's name. Only print where nothing can be written."""
         now_s = self._now()
-        tell_event(now_s, "Fault", mishap.text, self._console)
+        tell_event(now_s, "Fault", text, self._console)
         try:
             if self._recorder is None:
                 self._recorder = self._open()
-            self._recorder.record(now_s, self._name, mishap)
+            self._recorder.record(now_s, peer, record)
         except (OSError, RuntimeError) as problem:  # rerun has no exceptions of its own
             warn(f"this event could not be recorded: {problem}", self._console)
 

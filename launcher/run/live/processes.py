@@ -4,7 +4,8 @@ A launcher that has checked a scenario has imported almost everything that a pee
 and has built the planners. Its forks share all that; a process from scratch spends two seconds on it. A fork is safe
 only while the launcher runs no event loop, bus, recording or thread of its own. (The idle threads that rerun and
 pyarrow start on import handle forks themselves.) Later peers are forked by a process that has stayed so
-(:mod:`launcher.run.live.fork_server`); without it they start from scratch.
+(:mod:`launcher.run.live.fork_server`); without it they start from scratch. A launcher that has loaded a user's code
+forks no peer itself (:mod:`launcher.run.live.clean_server`).
 """
 
 from __future__ import annotations
@@ -17,6 +18,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, NoReturn
 
 from agents import runtime
+from agents.scenario_modules import path_environment
 
 if TYPE_CHECKING:
     from agents.peer.composition import Casting
@@ -25,7 +27,7 @@ _LOOK_S = 0.05
 """Time between two looks whether a process has ended, where the system does not tell."""
 
 _ENVIRONMENT = {"OPENBLAS_NUM_THREADS": "1", "OMP_NUM_THREADS": "1"}
-"""One thread per process: a team has a process per peer already."""
+"""One thread per process, unless the user says otherwise: a team has a process per peer already."""
 
 
 def fork_peer(arguments: list[str], log: Path, casting: Casting | None) -> int:
@@ -72,7 +74,7 @@ def spawn(command: list[str], log: Path) -> int:
         os.posix_spawn,
         command[0],
         command,
-        {**os.environ, **_ENVIRONMENT},
+        _ENVIRONMENT | path_environment(),
         file_actions=[
             (os.POSIX_SPAWN_OPEN, 0, os.devnull, os.O_RDONLY, 0),
             (os.POSIX_SPAWN_OPEN, 1, str(log), os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o644),

@@ -9,16 +9,21 @@ from __future__ import annotations
 import os
 import signal
 import time
+import traceback
+from functools import partial
 from pathlib import Path
-from typing import Final
+from typing import Final, NoReturn
 
 import numpy as np
 
 from agents.mission import Mission
+from agents.peer.composition import Casting
 from agents.peer.mission_clock import MissionClock
 from agents.runtime import call_oneself, tie_to
 from agents.simulated.body_places import BODIES, BodyPlaces
 from agents.simulated.ground_truth import GroundTruth
+from launcher.describe.scenario_file.run_folder import RunFolder
+from launcher.run.live.fork_server import ForkServer
 from launcher.run.live.processes import leave_launcher
 from protocol.buses.link_faults import CUT, RADIO_LINKS, LinkTable
 
@@ -33,31 +38,26 @@ LOOK_S: Final = 0.05
 
 
 class RadioProcess:
-    """The launcher's end. Create it while the launcher may fork, before the peers start.
+    """The launcher's end. Create it before the peers start.
 
     Args:
         truth: has the true floor and the true radio.
         mission: as written for the peers.
-        folder: of the run, with the places of the bodies.
+        folder: of the run, with the mission and the places of the bodies.
+        forks: forks the process, with a truth of its own; None: the launcher may still fork.
     """
 
-    def __init__(self, truth: GroundTruth, mission: Mission, folder: Path) -> None:
+    def __init__(self, truth: GroundTruth, mission: Mission, folder: Path, forks: ForkServer | None = None) -> None:
         names = [entry.name for entry in mission.roster]
         table = LinkTable(folder / RADIO_LINKS, names, create=True)
         table.lose([[CUT] * len(names)] * len(names))
-        log = folder / RADIO_LOG
-        log.parent.mkdir(exist_ok=True)
-        launcher = os.getpid()
-        self._pid = os.fork()
-        if self._pid == 0:
-            try:
-                tie_to(launcher)
-                leave_launcher(log)
-                call_oneself(NAME)
-                _follow(mission, truth, folder, table)
-            finally:
-                os._exit(1)  # whatever happens, this is not the launcher any more
         table.close()
+        (folder / RADIO_LOG).parent.mkdir(exist_ok=True)
+
+        launcher = os.getpid()
+        self._pid = os.fork() if forks is None else forks.fork(partial(_be_radio_of, launcher, folder))
+        if self._pid == 0:
+            _be_radio(launcher, folder, truth)
 
     def stop(self) -> bool:
         """End the process. Return False if it had ended by itself, so that the links have not changed since then."""
@@ -66,6 +66,26 @@ class RadioProcess:
             os.kill(self._pid, signal.SIGKILL)  # not yet waited for, so the id is still its own
             os.waitpid(self._pid, 0)
         return ran
+
+
+def _be_radio_of(launcher: int, folder: Path, casting: Casting | None) -> NoReturn:
+    assert casting is not None, "only a router's host has none"
+    _be_radio(launcher, folder, casting.truth)
+
+
+def _be_radio(launcher: int, folder: Path, truth: GroundTruth) -> NoReturn:
+    try:
+        tie_to(launcher)
+        leave_launcher(folder / RADIO_LOG)
+        call_oneself(NAME)
+
+        mission = RunFolder(folder).read_mission()
+        table = LinkTable(folder / RADIO_LINKS, [entry.name for entry in mission.roster], writes=True)
+        _follow(mission, truth, folder, table)
+    except Exception:
+        traceback.print_exc()
+    finally:
+        os._exit(1)  # whatever happens, this is not the launcher any more
 
 
 def _follow(mission: Mission, truth: GroundTruth, folder: Path, table: LinkTable) -> None:

@@ -19,6 +19,7 @@ from rich.console import Console
 from agents.mission import Mission
 from agents.peer.mission_clock import MissionClock
 from agents.peer.team_identity import identity_of
+from agents.plug_ins import LOADED
 from agents.records import Mishap
 from agents.runtime import import_all
 from agents.simulated.body_places import BODIES, BodyPlaces
@@ -37,6 +38,7 @@ from launcher.run.live.admission import check_network_table, on_network
 from launcher.run.live.all_peers import AllPeers
 from launcher.run.live.chaos import Chaos, LiveFault, check_live
 from launcher.run.live.chaos_control import KEYS, hearing_keys, listening, obey, order_of_key
+from launcher.run.live.clean_server import CleanServer, Team
 from launcher.run.live.clock_process import ClockProcess
 from launcher.run.live.disk_room import RoomWatch, check_room
 from launcher.run.live.fault_order import FaultOrder, FaultReply
@@ -109,9 +111,10 @@ def run(
     check_real_time(read[0], f"{file}: ")
     check_network_table(file, read[0])
     with busy("Checking ..."), lasting_objects():
-        preparation = prepare(file, lambda text: tell_wrapped(text, console), read)
+        preparation = prepare(file, lambda text: tell_wrapped(text, console), read, asks_policy=False)
         import_all()  # before mission time begins
-        load(kernel_parts(preparation.mission, preparation.environment))
+        parts = kernel_parts(preparation.mission, preparation.environment)
+        load(() if LOADED else parts)
     for warning in (*preparation.warnings, *warn_of_doors(preparation)):
         warn(warning, console)
     mission = on_network(file, preparation)
@@ -136,8 +139,17 @@ def run(
             warn(text, console)
     if scarce := check_room(RUNS if RUNS.is_dir() else Path(), len(here), mission.duration_s):
         warn(scarce, console)
+    # Between hosts the radios are real, and [radio] only tells the planner what they are like.
+    is_modelled = mission.radio.model != "ideal" and not network.hosts
+    forks: ForkServer | None = None
+    if LOADED:
+        tell("Loading your code in each peer ...", console)
+        forks = CleanServer(Team.of(preparation.casting, parts), len(here) + is_modelled)
     folder = RunFolder.create(name, mission.team)
-    meeting, forks = _gather(mission, preparation, folder, console) if network.hosts else (None, None)
+    meeting = None
+    if network.hosts:  # this process has threads from now on, so another one forks the peers here
+        forks = forks or ForkServer(preparation.casting)
+        meeting = _gather(mission, preparation, folder, console, forks)
     mission = structs.replace(mission, epoch_unix_s=time.time())
     casting = preparation.casting
     simulator = None
@@ -162,14 +174,13 @@ def run(
         dict.fromkeys(here, 0),
         forks,
         sleep=clock.sleep,
+        blame=journal.blame,
     )
     if meeting is not None:
         meeting.take_parcels(folder.path)
         begin(meeting, mission, folder.path.name, clock, links, bodies)
     stop = asyncio.Event()
-    # Between hosts the radios are real, and [radio] only tells the planner what they are like.
-    is_modelled = mission.radio.model != "ideal" and not network.hosts
-    radio = RadioProcess(casting.truth, mission, folder.path) if is_modelled else None
+    radio = RadioProcess(casting.truth, mission, folder.path, forks) if is_modelled else None
     _launch(supervisor, stop)
     tell(f"Started {len(here)} process{'es' * (len(here) != 1)} ({_list_team(mission)}); Ctrl-C stops them.", console)
     tell(f"Folder     {folder.path}", console)
@@ -253,14 +264,13 @@ def _launch(supervisor: Supervisor, stop: asyncio.Event) -> None:
 
 
 def _gather(
-    mission: Mission, preparation: Preparation, folder: RunFolder, console: Console
-) -> tuple[Meeting, ForkServer]:
-    """Wait for the other hosts. This process has threads from then on, so another one forks the peers here."""
-    forks = ForkServer(preparation.casting)
+    mission: Mission, preparation: Preparation, folder: RunFolder, console: Console, forks: ForkServer
+) -> Meeting:
+    """Wait for the other hosts. If that fails, end the fork server, and remove the run's folder."""
     for number in STOPPING:
         signal.signal(number, signal.default_int_handler)  # raises KeyboardInterrupt
     try:
-        return gather(mission, preparation.environment, console), forks
+        return gather(mission, preparation.environment, console)
     except BaseException:
         forks.close()
         folder.path.rmdir()

@@ -26,7 +26,7 @@ MOVED_M: Final = 10.0
 LIKELY: Final = 0.6
 """Least chance of a room for the news that a person has entered it."""
 
-QUOTING_CAUSES: Final = frozenset({"sensor_failed", "estimator_failed"})
+QUOTING_CAUSES: Final = frozenset({"sensor_failed", "estimator_failed", "policy_failed"})
 """The alarms that quote a user's own code. Their texts are never shortened."""
 
 _CONTACT: Final = {

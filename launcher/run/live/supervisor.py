@@ -21,13 +21,16 @@ from pathlib import Path
 from time import monotonic
 from typing import TYPE_CHECKING, Protocol
 
+from agents.call_board import describe_end
 from agents.mission import Mission
 from agents.peer.voter_file import VoterFile
 from agents.runtime import WOULD_JOIN_WRONGLY
 from launcher.describe.scenario_file.run_folder import RECORDINGS
+from launcher.run.live.call_guard import CallGuard
 from launcher.run.live.fork_server import ForkServer, ServerGone
 from launcher.run.live.precedence import give_way, is_crowded
 from launcher.run.live.processes import fork_peer, spawn, wait_for_end
+from launcher.run.live.watched_process import LOOK_S
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -112,6 +115,7 @@ class Supervisor:
         forks: forks peers if this process has threads already.
         run: names the run to `sightline fault`; None: the folder does.
         sleep: waits for a span of mission time, in which pauses and the times until restarts are given.
+        blame: takes a peer, a user's policy or estimator, and what that code has done to the peer.
     """
 
     def __init__(
@@ -127,6 +131,7 @@ class Supervisor:
         forks: ForkServer | None = None,
         run: str | None = None,
         sleep: Callable[[float], Coroutine[None, None, None]] = asyncio.sleep,
+        blame: Callable[[str, str, str], None] = lambda *_: None,
     ) -> None:
         if first is None:
             first = dict.fromkeys((entry.name for entry in mission.processes), 0)
@@ -144,6 +149,8 @@ class Supervisor:
         self._stopping = asyncio.Event()
         self._watchers: list[asyncio.Task[None]] = []
         self._paused: dict[str, asyncio.Task[None]] = {}
+        self._guard = CallGuard(folder, self.peers, blame)
+        self._guarding: asyncio.Task[None] | None = None
         self._forks = forks
         """Forks peers while it works."""
         self._may_fork = forks is None
@@ -161,6 +168,7 @@ class Supervisor:
     def watch(self) -> None:
         """Restart processes that crash, from now on. Needs the event loop in which :meth:`stop` will run."""
         self._watchers = [asyncio.create_task(self._watch(peer)) for peer in self.peers.values()]
+        self._guarding = asyncio.create_task(self._guard_calls())
 
     def kill(self, name: str, back_after_s: float | None, *, lose_disk: bool = False) -> bool:
         """Kill a peer's process. Return False if it has none.
@@ -221,6 +229,9 @@ class Supervisor:
     async def stop(self) -> None:
         """Ask all processes to end, kill those that still run after :data:`TERMINATE_S`, and wait for them."""
         self._stopping.set()
+        if self._guarding is not None:
+            self._guarding.cancel()
+            self._guard.conclude()
         for peer in self.peers.values():
             peer.due.set()
         for name in tuple(self._paused):
@@ -271,6 +282,13 @@ class Supervisor:
         await self._sleep(span_s)
         act()
 
+    async def _guard_calls(self) -> None:
+        while True:
+            await asyncio.sleep(LOOK_S)
+            for peer in self.peers.values():
+                if peer.pid is not None and peer.name not in self._paused:
+                    self._guard.look(peer.name, peer.pid, LOOK_S)
+
     async def _watch(self, peer: Peer) -> None:
         """Restart a peer each time it ends, until the team stops."""
         while peer.pid is not None:
@@ -281,6 +299,7 @@ class Supervisor:
             peer.pid = None
             if self._stopping.is_set():
                 return
+            self._guard.note_end(peer.name, status if peer.killed is None else None)
             peer.due.clear()
             if (timer := self._paused.pop(peer.name, None)) is not None:
                 timer.cancel()
@@ -305,7 +324,7 @@ class Supervisor:
     def _judge_crash(self, peer: Peer, status: int) -> float | None:
         """Report a crash. Return the pause before the restart; None if only :meth:`start` restarts the peer."""
         peer.crashes = [when for when in peer.crashes if monotonic() - when < STEADY_S] + [monotonic()]
-        how = f"was killed by {signal.Signals(-status).name}" if status < 0 else f"ended with status {status}"
+        how = describe_end(status)
         if status == WOULD_JOIN_WRONGLY:
             peer.given_up = True
             said = self.log(peer).read_text(encoding="utf-8", errors="replace").rstrip().rpartition("\n")[2]

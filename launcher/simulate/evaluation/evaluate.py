@@ -8,11 +8,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from launcher.review.judging.floor_rooms import FloorRooms
+from launcher.simulate.evaluation.mission_state import list_plug_ins
 from launcher.simulate.evaluation.missions import Cell, choose_estimator, prepare_cell
 from launcher.simulate.evaluation.range_tap import describe_sites
 from launcher.simulate.evaluation.replay import Replay
-from launcher.simulate.evaluation.reuse import list_plug_ins
-from launcher.simulate.workers.machines import THIS_MACHINE, Job, Machines
+from launcher.simulate.workers.job import Job
+from launcher.simulate.workers.machines import THIS_MACHINE, Machines
 
 if TYPE_CHECKING:
     from launcher.simulate.evaluation.floors import Floor
@@ -70,7 +71,7 @@ class Batch:
     def run(self, file: OutcomeFile, machines: Machines = THIS_MACHINE) -> Iterator[Outcome]:
         """Run what is missing, and write each outcome to the file before it is returned.
 
-        On this machine, the processes are forked before this returns.
+        Any processes are forked before this returns.
         """
         plug_ins = {name for cell in self._cells.values() for name in list_plug_ins(cell.preparation)}
         self._stored.begin_anew(plug_ins, file)

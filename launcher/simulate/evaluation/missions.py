@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from functools import cache, cached_property
+from functools import cached_property
 from itertools import pairwise
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-import msgspec
 import numpy as np
 from msgspec import structs
 
@@ -19,7 +18,7 @@ from agents.plug_ins import FORESIGHT, TRACK, EstimatorChoice, PolicyChoice, Unf
 from agents.policies.loading import check_policy, stated_abilities
 from launcher.describe.scenario_file.drivers import check_virtual, checked_estimator
 from launcher.describe.scenario_file.fault_timetable import PeerFault, Timetable, true_role
-from launcher.describe.scenario_file.preparation import Preparation, prepare
+from launcher.describe.scenario_file.preparation import Preparation, prepare, rehearse_policy
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.describe.starter.storey_starts import with_starts
 from launcher.describe.starter.storey_ways import on_wheels
@@ -30,15 +29,13 @@ from launcher.simulate.evaluation.axes import label_policy, name_method, read_po
 from launcher.simulate.evaluation.head_start import share_at_most
 from launcher.simulate.evaluation.hidden_agent import hide_agent
 from launcher.simulate.evaluation.hindsight import Hindsight
+from launcher.simulate.evaluation.mission_state import digest_mission, list_plug_ins, name_recording
 from launcher.simulate.evaluation.outcomes import Outcome, Shift
 from launcher.simulate.evaluation.pace import PaceWatch
 from launcher.simulate.evaluation.range_tap import RangeTap
-from launcher.simulate.evaluation.reuse import list_plug_ins
 from launcher.simulate.evaluation.thesis_section import is_of_thesis
 from launcher.simulate.virtual_team import simulate
-from launcher.simulate.workers.source_digest import digest_source
 from launcher.wording import named_persons
-from maps.compilation.digest import digest
 from planning.links.radio_links import KEPT, RadioLinks
 from planning.paths.geodesic import GeodesicMap
 from planning.world.world import World
@@ -50,12 +47,9 @@ if TYPE_CHECKING:
     from launcher.review.trace.mission_trace import MissionTrace
     from launcher.simulate.evaluation.axes import TeamSize, Walk
     from launcher.simulate.evaluation.floors import Floor
-    from planning.environment import Environment
 
 MOST_SHIFTS: Final = 4
 """Changes of links that are kept of a mission."""
-
-_digest_source: Final = cache(digest_source)
 
 
 @dataclass(frozen=True, eq=False)
@@ -100,16 +94,7 @@ class Cell:
 
     def state(self, seed: int) -> str:
         """Stands for everything that decides on a mission, except for what the user's plug-ins consist of."""
-        ready = self.preparation
-        mission = ready.mission
-        if mission.policy is not None:
-            mission = structs.replace(mission, policy=structs.replace(mission.policy, folder=""))
-        if mission.estimator is not None:
-            mission = structs.replace(mission, estimator=structs.replace(mission.estimator, folder=""))
-
-        staged = msgspec.json.encode((mission, ready.casting.scenery, ready.scenario.faults))
-        floors = (*_describe_map(ready.environment), *_describe_map(ready.true_floor))
-        return digest(staged, seed, self.duration_s, self.walk.hidden, *floors, _digest_source())
+        return digest_mission(self.preparation, self.preparation.mission, seed, self.duration_s, self.walk.hidden)
 
     def adopt(self, outcome: Outcome) -> Outcome:
         """A stored outcome under this cell's names: the same team can be called ``k`` or ``5``."""
@@ -120,6 +105,7 @@ class Cell:
     def run(self, seed: int, record: Path | None = None, keeps_ranges: bool = False) -> Outcome:
         """Live through a mission. Write its recording if a file is given, and keep its ranges if replays need them."""
         ready = self.preparation
+        rehearse_policy(ready)
         mission, away_s = hide_agent(ready, seed) if self.walk.hidden else (ready.mission, None)
         pace = PaceWatch(mission)
         tap = RangeTap(mission)
@@ -137,7 +123,8 @@ class Cell:
                 observe=pace.observe,
             )
 
-        trace, metrics = record_simulation(record, ready, seed, live)
+        name = "" if record is None else name_recording(ready, mission, seed, self.duration_s)
+        trace, metrics = record_simulation(record, ready, name, live)
         return structs.replace(
             self._judge(seed, trace, metrics),
             away_s=away_s,
@@ -264,7 +251,7 @@ def prepare_cell(
         if floor.is_bare or not size.is_stated:
             scenario = with_starts(scenario, floor.ground, floor.chains.wanted)
 
-    ready = prepare(floor.file, lambda _: None, (scenario, floor.ground))
+    ready = prepare(floor.file, lambda _: None, (scenario, floor.ground), asks_policy=False)
     check_virtual(floor.file, ready.mission)
     ready.casting.team_planner()  # built here, to be shared
     cell = Cell(floor, walk, label_policy(policy, planning.switched_off), size, duration_s, ready)
@@ -362,10 +349,3 @@ def _shifts(trace: MissionTrace) -> tuple[Shift, ...]:
         )
         for at_s, order, before in sorted(longest, key=lambda change: change[0])
     )
-
-
-def _describe_map(floor: Environment) -> Iterator[bytes]:
-    """All of a map that decides on a mission: walls, unexplored space, glass and voids, storeys and stairs."""
-    yield from (ring.tobytes() for ring in (*floor.rings, *(floor.unwalled or floor).rings))
-    yield from (shape.wkb for shape in floor.see_through)
-    yield msgspec.json.encode(floor.building)

@@ -78,4 +78,4 @@ def describe_sites(ready: Preparation) -> dict[str, RangingSite]:
     """Each person → what an estimator of that person is built from in a team."""
     briefing = brief(ready.mission)
     floor = ready.casting.roadmap.world.free
-    return {name: describe_site(briefing.ranging, person, floor) for name, person in briefing.team.persons.items()}
+    return {name: describe_site(briefing, person, floor) for name, person in briefing.team.persons.items()}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 import numpy as np
@@ -12,6 +12,7 @@ from msgspec import structs
 
 from agents.estimators.checked_estimator import CheckedEstimator, FailedEstimator
 from agents.estimators.range_queue import PERIOD_S, RangeQueue
+from agents.mission_seed import seeded
 from launcher.review.judging.report_locating import judge_answers
 
 if TYPE_CHECKING:
@@ -43,8 +44,10 @@ class Replay:
 
         answers: list[tuple[EstimatorReport | None, Point]] = []
         failures: list[str] = []
-        for walk in self.outcome.ranged or ():
-            answers += _answer(CheckedEstimator(self.choice, self.sites[walk.person]), walk, failures)
+        with seeded(self.outcome.seed):
+            for walk in self.outcome.ranged or ():
+                site = replace(self.sites[walk.person], seed=self.outcome.seed)
+                answers += _answer(CheckedEstimator(self.choice, site), walk, failures)
 
         name = self.choice.estimator
         locating = judge_answers(name, answers, self.rooms) if answers else None

@@ -10,25 +10,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Set
 from typing import TYPE_CHECKING
 
-from launcher.simulate.workers.source_digest import PACKAGES
-
 if TYPE_CHECKING:
-    from launcher.describe.scenario_file.preparation import Preparation
     from launcher.simulate.evaluation.outcomes import Outcome, OutcomeFile
-
-
-def list_plug_ins(ready: Preparation) -> tuple[str, ...]:
-    """The names of a mission's policy, estimator, drivers, sensors and simulator that are no part of Sightline."""
-    mission = ready.mission
-    simulator = ready.casting.scenery.simulator
-    names = {
-        mission.policy.policy if mission.policy else "",
-        mission.estimator.estimator if mission.estimator else "",
-        simulator.simulator if simulator else "",
-        *(choice.driver for choice in mission.drivers.values()),
-        *(choice.driver for sensors in mission.sensors.values() for choice in sensors.values()),
-    }
-    return tuple(sorted(name for name in names if ":" in name and name.partition(".")[0] not in PACKAGES))
 
 
 class StoredMissions:

@@ -35,7 +35,8 @@ from launcher.simulate.sizing.sentences import explain_answer, name_whole, state
 from launcher.simulate.sizing.spare_team import VICTIMS, SpareTrials
 from launcher.simulate.sizing.tours import prepare_team, rehearse_tour, run_tour
 from launcher.simulate.sizing.weak_places import find_weak_places
-from launcher.simulate.workers.machines import THIS_MACHINE, Job, Machines, MachinesLost, MissionPool
+from launcher.simulate.workers.job import Job
+from launcher.simulate.workers.machines import THIS_MACHINE, Machines, MachinesLost, MissionPool
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.preparation import Preparation

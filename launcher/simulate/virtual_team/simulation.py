@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Final
 from msgspec import structs
 
 from agents.mission import Mission
+from agents.mission_seed import seeded
 from agents.peer.composition import Casting
 from agents.records import AnyRecord, Carried, ChannelUse
 from agents.user_logs import recording_user_logs
@@ -177,7 +178,8 @@ def simulate(
         environment: its map.
         recorder: takes every record, and what plug-ins pass to ``rerun.log``; the caller closes it.
         duration_s: instead of the mission's; 60 s if neither is given.
-        seed: instead of the mission's. Equal seeds give equal traces, to the last bit.
+        seed: instead of the mission's. Equal seeds give equal traces, to the last bit. The global generators of
+            Python and numpy follow it during the mission.
         loss: probability that a peer misses a message.
         faults: checked against the roster (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
         casting: of a mission that differs only in seed and duration; saves building another, and
@@ -206,12 +208,14 @@ def simulate(
             observe(time_s, peer, what)
 
     casting = Casting(mission, environment) if casting is None else casting.recast(mission)
-    team = SimulatedTeam(mission, casting, record, faults=faults, loss=loss)
-    with _seldom_collected(), recording_user_logs(recorder, lambda: team.time.now_s):
-        if conduct is None:
-            team.time.run_until(ends_s)
-        else:
-            ends_s = conduct(team, ends_s)
+    with seeded(mission.seed), _seldom_collected():
+        team = SimulatedTeam(mission, casting, record, faults=faults, loss=loss)
+        with recording_user_logs(recorder, lambda: team.time.now_s):
+            if conduct is None:
+                team.time.run_until(ends_s)
+            else:
+                ends_s = conduct(team, ends_s)
+
         trace = MissionTrace.of(
             records, mission, ends_s, casting.true_floor, casting.scenery, casting.environment.space
         )

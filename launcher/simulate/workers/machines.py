@@ -3,37 +3,25 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager
-from dataclasses import dataclass
-from typing import Any, Final, Generic, Protocol, TypeVar
+from typing import Any, Final, Protocol, TypeVar
 
+from agents.plug_ins import LOADED
 from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.simulate.workers.fresh_missions import FreshMissions
+from launcher.simulate.workers.job import Job
 from launcher.simulate.workers.mission_pool import ForkedMissions, run_seeds
 
 KeyT = TypeVar("KeyT")
 ResultT = TypeVar("ResultT")
 
+WAIT_S: Final = 1.0
+"""Longest wait for a result, after which a pool is asked again whether it has room."""
+
 
 class MachinesLost(ScenarioFault):
     """The cluster has stopped answering."""
-
-
-@dataclass(frozen=True)
-class Job(Generic[ResultT]):
-    """One mission, as a call of ``run(shared, *arguments)``. A cluster gets it by pickle."""
-
-    run: Callable[..., ResultT]
-    """A function that can be imported."""
-    shared: object
-    """What many jobs have in common, such as a checked scenario. A process builds its tables once."""
-    arguments: tuple[object, ...] = ()
-    stays: bool = False
-    """Whether it has to run on this machine, because it writes files."""
-
-    def __call__(self, *more: object) -> ResultT:
-        """Run it here."""
-        return self.run(self.shared, *self.arguments, *more)
 
 
 class MissionPool(Protocol[KeyT, ResultT]):
@@ -68,16 +56,39 @@ class Machines(Protocol):
         """An empty pool. Leaving it ends the missions that still run."""
 
 
+def run_in_pool(
+    pool: AbstractContextManager[MissionPool[int, ResultT]], jobs: Sequence[Job[ResultT]], *, is_remote: bool
+) -> Iterator[ResultT]:
+    """:meth:`Machines.run_all` with an empty pool. If that pool is remote, the jobs that stay run on this machine."""
+    waiting = [number for number, job in reversed([*enumerate(jobs)]) if not (is_remote and job.stays)]
+    done: dict[int, ResultT] = {}
+
+    with pool as missions:
+        for number, job in enumerate(jobs):
+            while number not in done:
+                while waiting and missions.has_room:
+                    missions.begin(waiting[-1], jobs[waiting.pop()])
+                if is_remote and job.stays:
+                    (done[number],) = THIS_MACHINE.run_all([job])
+                else:
+                    done |= {key: result for key, result, _ in missions.wait(WAIT_S)}
+            yield done.pop(number)
+
+
 class _ThisMachine:
+    """Forks, which is quickest, unless this process has loaded a user's code."""
+
     @property
     def cores(self) -> int:
         return len(os.sched_getaffinity(0))
 
     def run_all(self, jobs: Sequence[Job[ResultT]]) -> Iterator[ResultT]:
+        if LOADED:
+            return run_in_pool(FreshMissions[int, ResultT](tells=False), jobs, is_remote=False)
         return run_seeds(lambda number: jobs[number](), range(len(jobs)))
 
-    def pool(self) -> ForkedMissions[Any, Any]:
-        return ForkedMissions()
+    def pool(self) -> FreshMissions[Any, Any] | ForkedMissions[Any, Any]:
+        return FreshMissions(tells=True) if LOADED else ForkedMissions()
 
 
 THIS_MACHINE: Final[Machines] = _ThisMachine()

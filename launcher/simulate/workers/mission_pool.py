@@ -1,7 +1,7 @@
 """Runs missions in forked processes, as many at once as there are processors.
 
 :func:`run_seeds` runs a list that is known beforehand. :class:`ForkedMissions` is for a caller who chooses each mission
-by the results so far, and shows their progress.
+by the results so far, and shows their progress. Neither is for a process that has loaded a user's code.
 """
 
 from __future__ import annotations
@@ -11,16 +11,18 @@ import signal
 import time
 import traceback
 from collections.abc import Callable, Iterator, Sequence
-from concurrent.futures import ProcessPoolExecutor
+from concurrent.futures import BrokenExecutor, ProcessPoolExecutor
 from contextlib import suppress
 from dataclasses import dataclass
 from multiprocessing import active_children, get_context
 from multiprocessing.connection import Connection, wait
 from multiprocessing.process import BaseProcess
-from typing import Any, Generic, Self, TypeVar
+from typing import Any, Final, Generic, Self, TypeVar
 
 KeyT = TypeVar("KeyT")
 ResultT = TypeVar("ResultT")
+
+KILLED: Final = "the process of a mission was killed, perhaps for lack of memory"
 
 _run: Callable[[int], Any]
 """In a process of a pool: what to do with a seed."""
@@ -47,6 +49,8 @@ def _collect(pool: ProcessPoolExecutor, results: Iterator[ResultT]) -> Iterator[
     with pool:
         try:
             yield from results
+        except BrokenExecutor:
+            raise ChildProcessError(KILLED) from None
         except BaseException:
             for process in active_children():
                 process.terminate()
@@ -121,7 +125,7 @@ class ForkedMissions(Generic[KeyT, ResultT]):
                 try:
                     kind, told = pipe.recv()
                 except EOFError:
-                    raise ChildProcessError("the process of a mission was killed, perhaps for lack of memory") from None
+                    raise ChildProcessError(KILLED) from None
                 if kind == "raised":
                     raise told
                 if kind == "share":

@@ -1,19 +1,31 @@
-"""A scenario's estimator in a simulated team: who goes by its answer, and who does not."""
+"""A scenario's estimator in a simulated team: who goes by its answer, and who does not. And hostile policies."""
 
+import csv
+import inspect
+import json
 import math
+import random
 import shutil
+import subprocess
+import time
+from concurrent.futures import ThreadPoolExecutor
 
+import numpy as np
 import pytest
 
 from agents.estimators import checked_estimator
 from agents.estimators.plugged_tracker import LOCATING
+from agents.policies import checked_policy
 from agents.situation.advice import advisor
-from launcher.api import ScenarioFault, simulate_scenario
+from launcher.api import ScenarioFault, simulate_prepared, simulate_scenario
+from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.verdict import tell_verdict
 from launcher.simulate.virtual_team.simulated_peer import SimulatedPeer
 from protocol.messages import AlarmReport, EstimateReport, Ranges
-from tests.agents.estimators import plug_ins
+from tests.agents.estimators import hostile_policies, plug_ins
 from tests.campaigns.hostile_estimator import play_scene
+from tests.figures.live_runs import SIGHTLINE
+from tests.figures.trees import environment_of
 from tests.launcher.simulate.virtual_team.test_simulation import CORNER
 from tests.places import ROOT
 
@@ -133,3 +145,138 @@ def test_no_robot_touches_a_person_whom_the_estimator_puts_into_another_room(see
     scene = play_scene(seed)
     assert not scene.failures
     assert scene.right_room == 0.0 and scene.driven_m > 5.0 and scene.closest_m < 2.0
+
+
+# --- Hostile policies
+
+HOSTILE = hostile_policies.__name__
+
+
+@pytest.fixture
+def write_team(tmp_path):
+    """Writes the scenario of a hostile policy, and returns its file."""
+    CORNER.save(tmp_path / "corner.json")
+
+    def write(policy):
+        planning = f'planning = {{ policy = "{HOSTILE}:{policy}", without = "all" }}'
+        (file := tmp_path / "team.toml").write_text(f"duration_s = 2.0\n{STANDING}{planning}")
+        return file
+
+    return write
+
+
+def command(folder, *words):
+    return subprocess.run(
+        [*SIGHTLINE, *words], cwd=folder, env=environment_of(ROOT), capture_output=True, text=True, check=False
+    )
+
+
+def printed(text, word, seed):
+    """The numbers of each line that :class:`~.hostile_policies.Drawing` has printed with a seed."""
+    lines = (line.split() for line in text.splitlines())
+    return [[*map(float, line[2:])] for line in lines if line[:2] == [word, str(seed)]]
+
+
+def expect_draws(seed, number):
+    """What a new instance prints if only it draws from generators with this seed."""
+    numpys = np.random.RandomState(seed)
+    pythons = random.Random(seed)
+    return [[numpys.uniform(), pythons.random(), call] for call in range(number)]
+
+
+def test_a_policy_draws_by_the_seed_and_is_new_in_each_mission_and_the_callers_generators_stay(write_team, capfd):
+    before = random.getstate(), repr(np.random.get_state()[1].tolist())  # noqa: NPY002
+    ready = prepare(write_team("Drawing"), lambda _: None)
+
+    for seed in (7, 8, 7):
+        assert not simulate_prepared(ready, seed).failures, "an array is a relay's goal in each plan"
+        drawn = printed(capfd.readouterr().out, "drawn", seed)
+        assert drawn == expect_draws(seed, 2)
+    assert (random.getstate(), repr(np.random.get_state()[1].tolist())) == before  # noqa: NPY002
+
+
+def test_a_policy_that_exits_fails_the_mission_and_raises_an_alarm(write_team):
+    heard = []
+    figures = simulate_scenario(write_team("Exiting"), duration_s=8.0, on_message=lambda _, one: heard.append(one.body))
+
+    line = inspect.getsourcelines(hostile_policies.Exiting.misbehave)[1] + 1
+    said = f"hostile_policies.py, line {line}: the policy {HOSTILE}:Exiting called sys.exit()"
+    (failure,) = figures.failures
+    assert said in failure
+    (alarm,) = [one for one in heard if isinstance(one, AlarmReport)][-1].alarms
+    assert alarm.cause == "policy_failed" and f"{HOSTILE}:Exiting" in alarm.text
+
+
+@pytest.mark.parametrize("is_main", [True, False], ids=["main thread", "another thread"])
+def test_a_policy_that_hangs_fails_the_mission(write_team, is_main):
+    file = write_team("Hanging")
+    with ThreadPoolExecutor(1) as pool:
+        figures = simulate_scenario(file) if is_main else pool.submit(simulate_scenario, file).result()
+
+    (failure,) = figures.failures
+    assert "hostile_policies.py, line" in failure and f"{HOSTILE}:Hanging has not returned within 1 s" in failure
+
+
+def test_a_slow_policy_is_named_and_runs(write_team, monkeypatch, capfd):
+    warned = []
+
+    def wait_for_warning(_):
+        while not any(warned):
+            time.sleep(0.05)
+            warned.append(capfd.readouterr().err)
+
+    monkeypatch.setattr(checked_policy, "SLOW_S", 0.0)
+    monkeypatch.setattr(hostile_policies.Pooled, "misbehave", wait_for_warning)
+    assert not simulate_scenario(write_team("Pooled")).failures
+    assert f"the policy {HOSTILE}:Pooled has not returned" in "".join(warned)
+
+
+@pytest.mark.long
+@pytest.mark.timeout(900)
+def test_missions_of_a_command_share_no_state_and_no_thread_and_prints_stay_out_of_the_json(write_team, tmp_path):
+    done = command(tmp_path, "simulate", write_team("Drawing").name, "--seeds", "3", "--json")
+
+    assert done.returncode == 0, done.stderr
+    assert [one["seed"] for one in json.loads(done.stdout)["missions"]] == [0, 1, 2]
+    weight = np.random.RandomState(0).uniform()
+    for seed in range(3):
+        assert printed(done.stderr, "drawn", seed) == expect_draws(seed, 2)
+        assert printed(done.stderr, "kept", seed) == [[weight, 0], [weight, 1]]
+
+
+@pytest.mark.long
+@pytest.mark.timeout(900)
+def test_an_evaluation_names_each_policy_that_exits_dies_or_hangs_and_runs_the_others(write_team, tmp_path):
+    said = {
+        "Exiting": "called sys.exit()",
+        "Dying": "was running when its process ended with status 0",
+        "DyingAtOnce": "was running when its process was killed by SIGKILL",
+        "Hanging": "has not returned within 1 s",
+        "Locking": "has not returned within 3 s",
+    }
+    policies = ",".join(f"{HOSTILE}:{name}+alone" for name in (*said, "Pooled"))
+    done = command(tmp_path, "evaluate", write_team("Pooled").name, "--policies", f"{policies},still", "--seeds", "1")
+
+    assert done.returncode == 1 and "5 missions failed" in done.stderr, done.stderr
+    assert "in misbehave" in done.stderr, "the stack of the call that keeps the lock"
+    lines = (tmp_path / "runs/evaluation/missions.jsonl").read_text().splitlines()
+    *failed, pooled, still = (json.loads(line)["failures"] for line in lines)
+    assert not pooled and not still
+    for (failure,), (name, what) in zip(failed, said.items(), strict=True):
+        assert f"the policy {HOSTILE}:{name} {what}" in failure
+
+
+@pytest.mark.long
+@pytest.mark.timeout(900)
+def test_replays_draw_by_the_seed_share_no_state_and_outlast_an_estimator_that_dies(tmp_path):
+    CORNER.save(tmp_path / "corner.json")
+    (tmp_path / "team.toml").write_text(f"duration_s = 3.0\n{STANDING}")
+    words = "--policies", "still", "--estimators", f"{HOSTILE}:Dying,{HOSTILE}:Drawing", "--replay", "--seeds", "2"
+    done = command(tmp_path, "evaluate", "team.toml", *words)
+
+    assert done.returncode == 1 and f"{HOSTILE}:Dying was running when its process ended" in done.stderr, done.stderr
+    with (tmp_path / "runs/evaluation/replays.csv").open() as table:
+        assert [row["failures"] for row in csv.DictReader(table)] == ["1", "0", "0"] * 2
+    for seed in range(2):
+        assert printed(done.stdout, "drawn", seed)[:4] == expect_draws(seed, 4)
+        assert printed(done.stdout, "kept", seed)[0][1] == 0

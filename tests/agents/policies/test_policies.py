@@ -155,6 +155,13 @@ def test_a_name_that_does_not_fit_is_said_with_a_remedy(named: str, said: str) -
     assert said in str(fault.value)
 
 
+def test_the_site_takes_arrays_as_positions() -> None:
+    far = (35.0, 21.0)
+    situation = Situation(announce([far]), ROBOTS)
+    assert site().chain(situation, np.array(far)) == site().chain(situation, far) is not None
+    assert site().sees(np.array(BASE), np.array((4.5, 10.0))) and not site().joins(np.array(BASE), np.array(far))
+
+
 class Needy(Convoy):
     def __init__(self, site: Site, taste: float) -> None:
         super().__init__(site)

@@ -20,9 +20,10 @@ from distributed import Client, Future, KilledWorker
 from distributed.client import FutureCancelledError
 
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.simulate.workers.cluster.packing import Packed, pack
 from launcher.simulate.workers.cluster.worker import Ending, Parcel, run_parcel
-from launcher.simulate.workers.machines import Job, KeyT, MachinesLost, ResultT
+from launcher.simulate.workers.job import Job
+from launcher.simulate.workers.machines import KeyT, MachinesLost, ResultT, run_in_pool
+from launcher.simulate.workers.packing import Packer
 from launcher.simulate.workers.source_digest import digest_source
 from launcher.wording import counted, printable
 
@@ -83,7 +84,7 @@ class Cluster:
         self._announce = announce
         self._command = f"sightline-{uuid.uuid4().hex}"
         self._version = digest_source()
-        self._packs: dict[int, tuple[object, Packed]] = {}
+        self._packer = Packer(sends_modules=True)
         self._threads: dict[str, int] = {}
         self._counted_s = -COUNTED_S
         self.shares: dict[str, tuple[float, float]] = {}
@@ -116,21 +117,11 @@ class Cluster:
 
     def run_all(self, jobs: Sequence[Job[ResultT]]) -> Iterator[ResultT]:
         """The results in the order of the jobs, each as soon as it is there."""
-        waiting = [number for number, job in reversed([*enumerate(jobs)]) if not job.stays]
-        done: dict[int, ResultT] = {}
-        with ClusterMissions[int, ResultT](self, tells=False) as pool:
-            for number, job in enumerate(jobs):
-                while number not in done:
-                    while waiting and pool.has_room:
-                        pool.begin(waiting[-1], jobs[waiting.pop()])
-                    done |= {number: job()} if job.stays else {key: result for key, result, _ in pool.wait(COUNTED_S)}
-                yield done.pop(number)
+        return run_in_pool(ClusterMissions[int, ResultT](self, tells=False), jobs, is_remote=True)
 
     def submit(self, job: Job[Any], *, tells: bool) -> Future[Ending]:
         """Send a job. ``tells``: whether it takes a function for its progress."""
-        if id(job.shared) not in self._packs:
-            self._packs = dict([*self._packs.items()][-2:]) | {id(job.shared): (job.shared, pack(job.shared))}
-        sent = self._packs[id(job.shared)][1], pickle.dumps((job.run, job.arguments)), tells
+        sent = self._packer.pack(job.shared), pickle.dumps((job.run, job.arguments)), tells
         parcel = Parcel(self._command, self._version, pickle.dumps(sent))
         with self._asking(), warnings.catch_warnings(action="ignore"):  # Dask warns of a large map
             future: Future[Ending] = self._client.submit(run_parcel, parcel, pure=False)

@@ -1,18 +1,14 @@
-"""The task that a Dask worker runs: it hands a job to a process (:mod:`launcher.simulate.workers.cluster.runner`)."""
+"""The task that a Dask worker runs: it hands a job to a process (:mod:`launcher.simulate.workers.runner`)."""
 
 from __future__ import annotations
 
-import os
-import subprocess
-import sys
-import tempfile
 import threading
 import time
-from multiprocessing import Pipe
 from typing import Any, Final, NamedTuple
 
 from distributed import get_worker
 
+from launcher.simulate.workers.runner import Runner
 from launcher.simulate.workers.source_digest import digest_source
 
 LOOK_S: Final = 0.25
@@ -42,18 +38,12 @@ class Ending(NamedTuple):
     """Since its first report of progress, if it made any. Before that, a fresh process loads or compiles kernels."""
 
 
-class _Runner:
+class _Runner(Runner):
     """The process of one thread."""
 
     def __init__(self, command: str, scratch: str) -> None:
+        super().__init__(scratch)
         self.command = command
-        self._folder = tempfile.TemporaryDirectory(dir=scratch)
-        self.pipe, far = Pipe()
-        arguments = str(os.getpid()), str(far.fileno()), self._folder.name
-        self._process = subprocess.Popen(
-            [sys.executable, "-m", "launcher.simulate.workers.cluster.runner", *arguments], pass_fds=[far.fileno()]
-        )
-        far.close()
         self._timer = threading.Timer(IDLE_S, self.end)
 
     def rest(self) -> None:
@@ -65,15 +55,9 @@ class _Runner:
         """Whether it can take a job of this command. Otherwise it is ended, since it has imported another's modules."""
         self._timer.cancel()
         self._timer.join()
-        if command != self.command or self._process.poll() is not None:
+        if command != self.command or self.has_ended:
             self.end()
         return not self.pipe.closed
-
-    def end(self) -> None:
-        self._process.kill()
-        self._process.wait()
-        self.pipe.close()
-        self._folder.cleanup()
 
 
 _own: Final = threading.local()

@@ -167,7 +167,7 @@ from numba.core import event
 from launcher.run.live import join
 from launcher.terminal import out
 
-join.ForkServer = lambda _: sys.exit(len(compiled.buffer))
+join.CleanServer = lambda team, _: team.cast() and sys.exit(len(compiled.buffer))
 with event.install_recorder("numba:compile") as compiled:
     join.join_team(Path(sys.argv[1]), sys.argv[2:], out)
 """

@@ -18,17 +18,15 @@ from tests.launcher.simulate.evaluation.scenes import read_table, write_corner
 PROBES = '''
 from agents.estimators import PositionEstimate
 
-GIVEN = []
-
 
 class Silent:
-    """Keeps its ranges, and never answers. So the team plans by the built-in track."""
+    """Writes down its ranges, and never answers. So the team plans by the built-in track."""
 
     def __init__(self, site):
-        GIVEN.append([])
+        self.file = open("given.txt", "w")  # never closed, as a user may do
 
     def update(self, ranges, time_s):
-        GIVEN[-1] += ranges
+        self.file.writelines(f"{one}\\n" for one in ranges)
 
 
 class Scripted:
@@ -73,6 +71,7 @@ def evaluate(estimators, *more):
 @pytest.mark.long
 def test_a_replay_hands_over_the_ranges_that_a_team_does_and_changes_no_mission():
     assert evaluate("probes:Silent").exit_code == 0
+    closed_loop = Path("given.txt").read_text().splitlines()
     (in_team,) = read_table("missions.csv")
     assert (in_team["estimator"], in_team["answered"], in_team["contained"]) == ("probes:Silent", "0", "")
 
@@ -81,7 +80,7 @@ def test_a_replay_hands_over_the_ranges_that_a_team_does_and_changes_no_mission(
     assert (tapped["estimator"], tapped["driven_m"]) == ("track", in_team["driven_m"])
     assert float(tapped["progress_m_min"]) == pytest.approx(60.0 * 7.0 / 8.0, abs=3.0)
 
-    closed_loop, replayed = sys.modules["probes"].GIVEN
+    replayed = Path("given.txt").read_text().splitlines()
     common = min(len(closed_loop), len(replayed))  # their last calls are at other times
     assert common > 40 and closed_loop[:common] == replayed[:common]
 

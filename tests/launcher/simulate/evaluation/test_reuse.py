@@ -7,16 +7,17 @@ import sys
 from pathlib import Path
 
 import pytest
-from msgspec import structs
+from msgspec import structs, to_builtins
 from typer.testing import CliRunner
 
 from agents.optional_planners import OPTIONAL_PLANNERS
 from launcher.cli import app
 from launcher.simulate.evaluation.axes import read_size, read_walk
 from launcher.simulate.evaluation.floors import read_floor
+from launcher.simulate.evaluation.mission_state import list_plug_ins, name_recording
 from launcher.simulate.evaluation.missions import prepare_cell
 from launcher.simulate.evaluation.outcomes import OutcomeFile
-from launcher.simulate.evaluation.reuse import StoredMissions, list_plug_ins
+from launcher.simulate.evaluation.reuse import StoredMissions
 from tests.launcher.simulate.evaluation.scenes import CORNER, read_table, write_corner
 from tests.launcher.simulate.evaluation.test_summary import ONE
 
@@ -69,10 +70,50 @@ def test_a_change_in_what_a_policy_reads_changes_its_figures_unless_the_user_res
     said, retuned, _ = evaluate(8.5, 1.0)
     assert "Reused  1 of 2 missions" in said and "add --resume" in said
     assert float(retuned["chain"]) > 0.9
+    assert "Moved 1 stored mission with your own code" in said and "moved to runs/evaluation/earlier/1" in said
+    assert read_table("earlier/1/missions.csv") == [tuned, still]
+    results = {file.name for file in Path("runs/evaluation").glob("*.*") if file.suffix != ".jsonl"}
+    assert {file.name for file in Path("runs/evaluation/earlier/1").iterdir()} == results
 
     said, resumed, _ = evaluate(8.5, 1.0, "--resume")
     assert "Reused  2 of 2 missions" in said and "--resume" not in said
     assert resumed == retuned
+
+
+@pytest.mark.parametrize("end", [b"", b"\n\n", b"\r\n  \n"])
+def test_a_file_that_a_user_has_edited_loses_no_line(end):
+    lines = [json.dumps(to_builtins(structs.replace(ONE, state=state))).encode() for state in ("a", "b", "b")]
+    Path("missions.jsonl").write_bytes(lines[0] + b"\n\n" + b"\n".join(lines[1:]) + end)
+    file = OutcomeFile(Path("missions.jsonl"))
+    assert [*file.read()] == ["a", "b"]
+
+    file.add(structs.replace(ONE, state="c"))
+    file.set_aside(lambda outcome: outcome.state == "c")
+    assert Path("missions.jsonl").read_bytes().splitlines() == lines
+    assert [*OutcomeFile(Path("set_aside.jsonl")).read()] == ["c"]
+
+
+def test_a_line_that_was_cut_off_is_kept_apart_and_that_is_said():
+    said = []
+    Path("missions.jsonl").write_text('{"state": "a')
+    assert OutcomeFile(Path("missions.jsonl"), said.append).read() == {}
+    assert Path("cut_off.txt").read_text() == '{"state": "a\n' and "cut_off.txt" in said[0]
+
+
+def test_recordings_have_the_same_id_only_if_their_missions_are_equal():
+    def name(policy="still", seed=0, duration_s=None, loss=0.0):
+        ready = prepare_cell(read_floor("corner.toml"), read_walk("tour"), policy, read_size("1"), 10.0).preparation
+        return name_recording(ready, ready.mission, seed, duration_s, loss)
+
+    Path("tuned.py").write_text(TUNED)
+    Path("gains.py").write_text("X_M = 1")
+    names = [name(), name("convoy"), name(seed=1), name(duration_s=9.0), name(loss=0.1), name("tuned:Tuned")]
+    assert (name(duration_s=10.0), name("tuned:Tuned")) == (names[0], names[-1])
+
+    Path("gains.py").write_text("X_M = 2")
+    assert len({*names, name("tuned:Tuned")}) == 7
+    for module in ("tuned", "gains"):
+        del sys.modules[module]
 
 
 def test_to_resume_takes_nothing_from_before_the_last_fresh_start():

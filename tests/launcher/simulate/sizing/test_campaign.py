@@ -8,7 +8,7 @@ import pytest
 
 from launcher.simulate.sizing.answer import TourResult
 from launcher.simulate.sizing.routes import TourRoute
-from launcher.simulate.workers.machines import Job
+from launcher.simulate.workers.job import Job
 from tests.campaigns.sizing import ReplayedMachine, find_map, find_misses, judge_team, main
 from tests.campaigns.sizing_tours import KeptTours, NotKept
 

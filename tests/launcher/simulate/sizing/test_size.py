@@ -31,8 +31,8 @@ from launcher.simulate.sizing.bases import BaseSite, find_sites, move_base
 from launcher.simulate.sizing.routes import TourRoute
 from launcher.simulate.sizing.search import SizeSearch
 from launcher.simulate.sizing.tours import prepare_team, run_tour
-from launcher.simulate.workers.cluster.packing import pack, unpack
 from launcher.simulate.workers.mission_pool import ForkedMissions
+from launcher.simulate.workers.packing import Packer, unpack
 from protocol.messages import Point
 from tests.campaigns.sizing import ReplayedMachine
 
@@ -296,7 +296,7 @@ def test_faulty_options_get_one_sentence(words: list[str], fault: str) -> None:
 def test_a_map_that_is_sent_to_a_worker_needs_no_other_kernels() -> None:
     floor = open_scenario("<i>.toml").ground.environment
     own = typeof(floor.triangles)
-    assert typeof(unpack(pack(floor), Path()).triangles) == own
+    assert typeof(unpack(Packer(sends_modules=True).pack(floor), Path()).triangles) == own
 
 
 def test_what_a_forked_mission_raises_reaches_the_caller() -> None:

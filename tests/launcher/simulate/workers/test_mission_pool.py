@@ -28,6 +28,12 @@ def test_results_come_in_the_order_of_the_seeds(processors: int) -> None:
     assert not active_children()
 
 
+def test_a_process_that_dies_is_one_sentence(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(os, "sched_getaffinity", lambda _: {0, 1})
+    with pytest.raises(ChildProcessError, match="the process of a mission was killed"):
+        list(run_seeds(os._exit, range(2)))
+
+
 def test_a_fault_ends_all_other_missions(processors: int) -> None:
     def run(seed: int) -> None:
         if seed == 0:

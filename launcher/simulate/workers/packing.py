@@ -11,7 +11,8 @@ from typing import Any, NamedTuple
 
 from agents.mission import Mission
 from agents.peer.composition import Casting
-from agents.simulated.scenery import Scenery
+from agents.plug_ins import DriverChoice, EstimatorChoice, PolicyChoice, is_users
+from agents.simulated.scenery import Scenery, SimulatorChoice
 from launcher.describe.scenario_file.ground import Ground
 from launcher.describe.scenario_file.preparation import kernel_parts
 from launcher.kernels import warm_up
@@ -25,14 +26,34 @@ class Packed(NamedTuple):
     pickled: bytes
     files: tuple[tuple[str, bytes], ...]
     """The path of each below a folder of modules, and its content."""
+    has_plug_ins: bool
+    """Whether it names any code of the user's."""
+    kernel_parts: tuple[str, ...]
+    """The parts of :mod:`launcher.kernels` that its missions need."""
 
 
-def pack(shared: object) -> Packed:
-    """Pack an object without the tables that were built from its maps. Raises OSError if a module cannot be read."""
-    pickler = _Pickler(buffer := io.BytesIO())
-    pickler.dump(shared)
-    files = {name: content for folder in sorted(pickler.folders) for name, content in read_driver_files(folder)}
-    return Packed(buffer.getvalue(), tuple(files.items()))
+class Packer:
+    """Packs objects without the tables that were built from their maps. It remembers the last few.
+
+    Args:
+        sends_modules: whether the user's modules go along, as another machine needs them.
+    """
+
+    def __init__(self, *, sends_modules: bool) -> None:
+        self._sends_modules = sends_modules
+        self._packs: dict[int, tuple[object, Packed]] = {}
+
+    def pack(self, shared: object) -> Packed:
+        """Pack an object. Raises OSError if a module cannot be read."""
+        if id(shared) not in self._packs:
+            pickler = _Pickler(buffer := io.BytesIO())
+            pickler.dump(shared)
+
+            folders = sorted(pickler.folders) if self._sends_modules else []
+            files = {name: content for folder in folders for name, content in read_driver_files(folder)}
+            packed = Packed(buffer.getvalue(), tuple(files.items()), pickler.has_plug_ins, pickler.kernel_parts)
+            self._packs = dict([*self._packs.items()][-2:]) | {id(shared): (shared, packed)}
+        return self._packs[id(shared)][1]
 
 
 def unpack(packed: Packed, folder: Path) -> Any:
@@ -49,15 +70,29 @@ class _Pickler(pickle.Pickler):
         # Older protocols make read-only arrays writable, and each worker would compile its kernels anew for those.
         super().__init__(file, protocol=5)
         self.folders: set[Path] = set()
+        self.has_plug_ins = False
+        self.kernel_parts: tuple[str, ...] = ()
 
     def reducer_override(self, one: Any) -> Any:
+        self.has_plug_ins |= is_users(_name_class(one))
         if isinstance(one, Ground):
             return Ground, (one.file, one.environment)
         if isinstance(one, Casting):
             self.folders.update(_folders_of(one.mission, one.scenery))
+            self.kernel_parts = tuple(kernel_parts(one.mission, one.environment))
             true_floor = None if one.true_floor is one.environment else one.true_floor
             return _cast, (one.mission, one.environment, true_floor, one.scenery)
         return NotImplemented
+
+
+def _name_class(choice: object) -> str:
+    """The class that an object chooses, as a scenario names it; empty if the object is no such choice."""
+    match choice:
+        case PolicyChoice(policy=named) | EstimatorChoice(estimator=named):
+            return named
+        case DriverChoice(driver=named) | SimulatorChoice(simulator=named):
+            return named
+    return ""
 
 
 def _folders_of(mission: Mission, scenery: Scenery) -> Iterator[Path]:

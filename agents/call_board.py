@@ -1,0 +1,211 @@
+"""Shows to another process which call of a user's policy or estimator is under way.
+
+Compiled code can end its process, or keep the interpreter's lock, so that no thread of that process can report it. So
+the process posts each call in a file, its *board*. The first byte of that file is a pulse, which stops while the lock
+is kept. The process that has started this one reads the board (:class:`CallWatch`), and may *give up* the plug-in for
+all processes that have their boards in the same folder.
+"""
+
+from __future__ import annotations
+
+import faulthandler
+import os
+import signal
+import threading
+import time
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from itertools import cycle
+from pathlib import Path
+from typing import Final
+
+import msgspec
+
+CALLS: Final = "calls"
+"""The folder of the boards in that of a live run."""
+
+PULSE_S: Final = 0.2
+"""The time between two changes of the pulse."""
+
+FROZEN_S: Final = 5.0
+"""A process whose pulse has stood for this long is reported."""
+
+_DUMP: Final = signal.SIGRTMAX - 2
+"""Makes a process write the stacks of its threads to its standard error. That needs no lock."""
+
+_DUMP_S: Final = 0.1
+"""The time that a process gets for that, because it may be killed next."""
+
+_GIVEN_UP: Final = ".given_up.json"
+_STANDARD_ERROR: Final = 2
+
+
+class Call(msgspec.Struct, frozen=True):
+    """A call that is under way."""
+
+    who: str
+    """Such as ``the policy escort:Escort``."""
+    number: int
+    """The number of earlier calls of that plug-in in this process."""
+    patience_s: float | None
+    """The time that the call may take; None if there is no limit."""
+    longest_s: float
+    """The longest time that an earlier call has taken."""
+
+
+class GivenUp(Exception):
+    """A plug-in must not be called any more. The text is a sentence that names it, and says why."""
+
+
+class _Board:
+    """The writing end. A process without a user's policy or estimator never opens it."""
+
+    def __init__(self, file: Path) -> None:
+        self.file = file
+        self.numbers = Counter[str]()
+        self.longest_s: dict[str, float] = {}
+        self.closed = threading.Event()
+        self._descriptor: int | None = None
+
+    def post(self, call: Call | None) -> None:
+        with suppress(OSError):  # a full disk must not stop the team
+            if self._descriptor is None:
+                self._descriptor = self._open()
+            os.pwrite(self._descriptor, msgspec.json.encode(call) + b"\n", 1)
+
+    def _open(self) -> int:
+        self.file.parent.mkdir(exist_ok=True)
+        descriptor = os.open(self.file, os.O_WRONLY | os.O_CREAT, 0o644)
+        faulthandler.enable(_STANDARD_ERROR)
+        faulthandler.register(_DUMP, _STANDARD_ERROR)
+        threading.Thread(target=_pulse, args=(descriptor, self.closed), name="pulse", daemon=True).start()
+        return descriptor
+
+
+_board: _Board | None = None
+
+
+def post_calls(file: Path) -> None:
+    """Make a file the board of this process."""
+    global _board
+    if _board is not None:
+        _board.closed.set()
+    _board = _Board(file)
+
+
+@contextmanager
+def calling(who: str, patience_s: float) -> Iterator[None]:
+    """Post a call for the block, if this process has a board. Only one call may be under way at a time.
+
+    Raises:
+        GivenUp: before the block.
+    """
+    if (board := _board) is None:
+        yield
+        return
+
+    number = board.numbers[who]
+    first, why = _read_given_up(board.file.parent).get(who, (number + 1, ""))
+    if number >= first:
+        raise GivenUp(why)
+
+    longest_s = board.longest_s.get(who, 0.0)
+    begun_s = time.monotonic()
+    board.numbers[who] += 1
+    board.post(Call(who, number, patience_s, longest_s))  # JSON has null for infinity
+    try:
+        yield
+    finally:
+        board.post(None)
+        board.longest_s[who] = max(longest_s, time.monotonic() - begun_s)
+
+
+def give_up(who: str, why: str) -> None:
+    """Refuse all further calls of a plug-in, if this process has a board. ``why`` is the text of :class:`GivenUp`."""
+    if _board is not None:
+        _write_given_up(_board.file.parent, who, 0, why)
+
+
+class CallWatch:
+    """The reading end of a board. Looks are counted, and not seconds, because the watcher may be suspended.
+
+    Attributes:
+        call: the call that was under way at the last look.
+        lasted_s: for how long that call has been seen.
+        frozen_s: for how long the pulse has stood still in that call.
+    """
+
+    def __init__(self, file: Path) -> None:
+        self._file = file
+        self._pulse = b""
+        self.call: Call | None = None
+        self.lasted_s = 0.0
+        self.frozen_s = 0.0
+
+    def look(self, passed_s: float = 0.0) -> Call | None:
+        """Read the board, ``passed_s`` seconds after the last look. Return the call that is under way."""
+        try:
+            content = self._file.read_bytes()
+            call = msgspec.json.decode(content[1:].partition(b"\n")[0], type=Call | None)
+        except (OSError, msgspec.DecodeError):  # nothing has been posted yet
+            content = b""
+            call = None
+
+        goes_on = call is not None and call == self.call
+        self.lasted_s = self.lasted_s + passed_s if goes_on else 0.0
+        self.frozen_s = self.frozen_s + passed_s if goes_on and content[:1] == self._pulse else 0.0
+        self.call = call
+        self._pulse = content[:1]
+        return self.call
+
+    def clear(self) -> None:
+        """Empty the board of a process that has ended, for the next one."""
+        self._file.unlink(missing_ok=True)
+        self.look()
+
+    def is_given_up(self, who: str) -> bool:
+        """Whether any process or watcher of this folder has given up a plug-in."""
+        return who in _read_given_up(self._file.parent)
+
+    def give_up(self, who: str, why: str, first: int = 0) -> None:
+        """Refuse the calls of a plug-in from the number ``first`` on. ``why`` is the text of :class:`GivenUp`."""
+        _write_given_up(self._file.parent, who, first, why)
+
+
+def dump_stacks(pid: int) -> None:
+    """Have a process that has posted a call write the stacks of its threads to its standard error."""
+    os.kill(pid, _DUMP)
+    time.sleep(_DUMP_S)
+
+
+def describe_end(status: int) -> str:
+    """How a process has ended, as a verb phrase. A negative status is the number of a signal."""
+    if status >= 0:
+        return f"ended with status {status}"
+    names = {number.value: number.name for number in signal.Signals}
+    return f"was killed by {names.get(-status, f'signal {-status}')}"
+
+
+def _pulse(descriptor: int, closed: threading.Event) -> None:
+    for value in cycle(range(256)):
+        with suppress(OSError):
+            os.pwrite(descriptor, bytes([value]), 0)
+        if closed.wait(PULSE_S):
+            break
+    os.close(descriptor)
+
+
+def _read_given_up(folder: Path) -> dict[str, tuple[int, str]]:
+    """Plug-in → the number of the first call that is refused, and why."""
+    try:
+        return msgspec.json.decode((folder / _GIVEN_UP).read_bytes(), type=dict[str, tuple[int, str]])
+    except OSError:
+        return {}
+
+
+def _write_given_up(folder: Path, who: str, first: int, why: str) -> None:
+    with suppress(OSError):
+        draft = folder / f"{_GIVEN_UP}.{os.getpid()}"  # so that no reader sees half a file
+        draft.write_bytes(msgspec.json.encode(_read_given_up(folder) | {who: (first, why)}))
+        draft.replace(folder / _GIVEN_UP)

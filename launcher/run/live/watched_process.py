@@ -1,0 +1,81 @@
+"""A child process that calls a user's policy or estimator outside a live team, and is killed if such a call hangs."""
+
+from __future__ import annotations
+
+import os
+import signal
+import sys
+import time
+from typing import Final
+
+from agents.call_board import FROZEN_S, CallWatch, describe_end, dump_stacks
+
+LOOK_S: Final = 0.2
+"""The time between two looks. A longer gap counts as two looks, because this process may have been suspended."""
+
+GRACE_S: Final = 3.0
+"""Time beyond a call's limit, in which its own process may end it."""
+
+KEEPS_LOCK: Final = "has kept the interpreter's lock"
+
+
+class WatchedProcess:
+    """Looks after one child.
+
+    Args:
+        pid: of the child, for which nobody else waits.
+        watch: reads its board.
+    """
+
+    def __init__(self, pid: int, watch: CallWatch) -> None:
+        self._pid = pid
+        self._watch = watch
+        self._looked_s = time.monotonic()
+        self._status: int | None = None
+        self._hang = ""
+        self._has_warned = False
+
+    def look(self) -> bool:
+        """Return whether the process still runs, after killing it if a call is overdue. Call it every few tenths."""
+        if self._status is None and (ended := os.waitpid(self._pid, os.WNOHANG))[0]:
+            self._status = os.waitstatus_to_exitcode(ended[1])
+        if self._status is None and (passed_s := time.monotonic() - self._looked_s) >= LOOK_S:
+            self._looked_s += passed_s
+            self._check_call(min(passed_s, 2.0 * LOOK_S))
+        return self._status is None
+
+    def kill(self) -> None:
+        """End the process, unless it has ended."""
+        if self._status is None:
+            os.kill(self._pid, signal.SIGKILL)  # not yet waited for, so the id is still its own
+            self.wait()
+
+    def wait(self) -> int:
+        """Wait for the end of the process, and return its exit status; negative: a signal's number."""
+        if self._status is None:
+            self._status = os.waitstatus_to_exitcode(os.waitpid(self._pid, 0)[1])
+        return self._status
+
+    def describe_loss(self) -> str:
+        """What the call has done in which the process has ended, as a verb phrase."""
+        return self._hang or describe_death(self.wait())
+
+    def _check_call(self, passed_s: float) -> None:
+        if (call := self._watch.look(passed_s)) is None:
+            return
+
+        is_frozen = self._watch.frozen_s >= FROZEN_S
+        if is_frozen and not self._has_warned:
+            self._has_warned = True
+            print(f"Warning: {call.who} {KEEPS_LOCK} for {FROZEN_S:g} s.", file=sys.stderr, flush=True)
+
+        if call.patience_s is not None and self._watch.lasted_s >= call.patience_s + GRACE_S:
+            self._hang = f"has not returned within {call.patience_s:g} s"
+            self._hang += f", {KEEPS_LOCK}" if is_frozen else ""
+            dump_stacks(self._pid)
+            self.kill()
+
+
+def describe_death(status: int) -> str:
+    """What a call has done in which its process has ended with this status, as a verb phrase."""
+    return f"was running when its process {describe_end(status)}"

@@ -1,0 +1,29 @@
+"""Keeps the report, the plots and the tables of an evaluation when a later one writes into the same folder."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Final
+
+from launcher.simulate.evaluation.plots import FILES
+
+REPORT: Final = "report.html"
+
+TABLES: Final = ("comparison.csv", "cells.csv", "missions.csv", "persons.csv", "replays.csv")
+
+EARLIER: Final = "earlier"
+"""Has a numbered folder for each earlier evaluation."""
+
+
+def move_results(folder: Path) -> Path | None:
+    """Move the results in a folder to a new subfolder, and return that; None if there are none. Raises OSError."""
+    files = [file for name in (REPORT, *FILES, *TABLES) if (file := folder / name).exists()]
+    if not files:
+        return None
+
+    numbers = [int(one.name) for one in (folder / EARLIER).glob("*") if one.name.isdecimal()]
+    kept = folder / EARLIER / str(max(numbers, default=0) + 1)
+    kept.mkdir(parents=True)
+    for file in files:
+        file.rename(kept / file.name)
+    return kept

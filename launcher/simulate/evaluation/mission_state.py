@@ -1,0 +1,96 @@
+"""Tells simulated missions apart: for reusing a stored one, and for naming a recording."""
+
+from __future__ import annotations
+
+import sys
+import uuid
+from collections.abc import Iterator
+from functools import cache
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+import msgspec
+from msgspec import structs
+
+from agents.plug_ins import IMPORT_SEED, Socket, is_users
+from launcher.simulate.workers.source_digest import digest_source
+from maps.compilation.digest import digest
+
+if TYPE_CHECKING:
+    from agents.mission import Mission
+    from launcher.describe.scenario_file.preparation import Preparation
+    from planning.environment import Environment
+
+ID_DIGITS: Final = 12
+"""The length of the digest in the id of a recording."""
+
+_digest_source: Final = cache(digest_source)
+
+
+def list_plug_ins(ready: Preparation) -> tuple[str, ...]:
+    """The names of a mission's policy, estimator, drivers, sensors and simulator that are no part of Sightline."""
+    return tuple(sorted(_find_plug_ins(ready)))
+
+
+def digest_mission(ready: Preparation, mission: Mission, *more: object) -> str:
+    """Stands for a mission on the floors of ``ready``, Sightline's source, and more values that JSON can hold.
+
+    It does not stand for what the user's plug-ins consist of, nor for where a policy or an estimator lies.
+    """
+    if mission.policy is not None:
+        mission = structs.replace(mission, policy=structs.replace(mission.policy, folder=""))
+    if mission.estimator is not None:
+        mission = structs.replace(mission, estimator=structs.replace(mission.estimator, folder=""))
+
+    staged = msgspec.json.encode((mission, ready.casting.scenery, ready.scenario.faults, more))
+    return digest(staged, *_describe_map(ready.environment), *_describe_map(ready.true_floor), _digest_source())
+
+
+def name_recording(ready: Preparation, mission: Mission, seed: int, duration_s: float | None, *more: object) -> str:
+    """The id of a simulated mission's recording. Rerun takes files with one id for one recording.
+
+    Args:
+        ready: has the floors and the scenario's faults.
+        mission: as it runs, but for the next two arguments.
+        seed: instead of the mission's.
+        duration_s: instead of the mission's, if given.
+        more: whatever else decides on the mission.
+    """
+    mission = structs.replace(mission, seed=seed, duration_s=duration_s or mission.duration_s)
+    own_code = (content for one in sorted(_find_plug_ins(ready).items()) for content in _read_plug_in(*one))
+    return f"{mission.team}-{seed}-{digest(digest_mission(ready, mission, *more), *own_code)[:ID_DIGITS]}"
+
+
+def _find_plug_ins(ready: Preparation) -> dict[str, str]:
+    """The name of each class of the user's → the folder in which it is looked for."""
+    mission = ready.mission
+    sensors = (choice for own in mission.sensors.values() for choice in own.values())
+    folders = {choice.driver: choice.folder for choice in (*mission.drivers.values(), *sensors)}
+    if mission.policy is not None:
+        folders[mission.policy.policy] = mission.policy.folder
+    if mission.estimator is not None:
+        folders[mission.estimator.estimator] = mission.estimator.folder
+    if (simulator := ready.casting.scenery.simulator) is not None:
+        folders[simulator.simulator] = simulator.folder
+    return {named: folder for named, folder in folders.items() if is_users(named)}
+
+
+def _read_plug_in(named: str, folder: str) -> Iterator[bytes]:
+    """All files of a plug-in's package. For a single module: all modules beside it, because it may import them."""
+    Socket({}, "").load(named, folder, (), IMPORT_SEED)
+    place = named.partition(":")[0]
+    file = getattr(sys.modules.get(place), "__file__", None)
+    if file is None:  # a notebook's class may have changed
+        yield uuid.uuid4().bytes
+        return
+
+    packages = getattr(sys.modules[place.partition(".")[0]], "__path__", ())
+    files = [one for package in packages for one in Path(package).rglob("*")] or Path(file).parent.glob("*.py")
+    yield from (one.read_bytes() for one in sorted(files) if one.is_file() and "__pycache__" not in one.parts)
+
+
+def _describe_map(floor: Environment) -> Iterator[bytes]:
+    """All of a map that decides on a mission: walls, unexplored space, glass and voids, storeys and stairs."""
+    yield from (ring.tobytes() for ring in (*floor.rings, *(floor.unwalled or floor).rings))
+    yield from (shape.wkb for shape in floor.see_through)
+    yield msgspec.json.encode(floor.building)

@@ -1,0 +1,26 @@
+"""A mission in the form in which any process can run it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Generic, TypeVar
+
+ResultT = TypeVar("ResultT")
+
+
+@dataclass(frozen=True)
+class Job(Generic[ResultT]):
+    """One mission, as a call of ``run(shared, *arguments)``. A runner gets it by pickle."""
+
+    run: Callable[..., ResultT]
+    """A function that can be imported."""
+    shared: object
+    """What many jobs have in common, such as a checked scenario. A process builds its tables once."""
+    arguments: tuple[object, ...] = ()
+    stays: bool = False
+    """Whether it has to run on this machine, because it writes files."""
+
+    def __call__(self, *more: object) -> ResultT:
+        """Run it here."""
+        return self.run(self.shared, *self.arguments, *more)

@@ -1,0 +1,110 @@
+"""A process that starts from scratch, and runs the jobs of one command, one after the other.
+
+A cluster's worker needs it, because missions cannot share a process with other threads. A command that has loaded a
+user's code needs it, because that command must not fork (:data:`agents.plug_ins.LOADED`). A runner never loads a
+user's code itself: it forks a process for each such job (:mod:`launcher.simulate.workers.own_process`).
+"""
+
+from __future__ import annotations
+
+import gc
+import os
+import pickle
+import signal
+import subprocess
+import sys
+import tempfile
+from collections.abc import Callable
+from contextlib import suppress
+from functools import lru_cache, partial
+from multiprocessing import Pipe
+from multiprocessing.connection import Connection
+from pathlib import Path
+from typing import Any, Final
+
+from agents.runtime import tie_to
+from agents.scenario_modules import path_environment
+from launcher.kernels import load, warm_up
+from launcher.simulate.workers.own_process import answer, answer_in_own_process
+from launcher.simulate.workers.packing import Packed, unpack
+
+KEPT: Final = 3
+"""Shared objects that are kept with their tables. On a large floor each takes more than 100 MB."""
+
+
+class Runner:
+    """The caller's end. The process ends with the thread that has started it.
+
+    Args:
+        scratch: the folder in which the runner gets a temporary one; None: the system's.
+
+    Attributes:
+        pipe: takes a packed object, a pickled function with its further arguments, and whether that function reports
+            its progress. It then gives ``share`` any number of times, and at last ``result``, ``raised`` or ``killed``.
+    """
+
+    def __init__(self, scratch: str | None = None) -> None:
+        self._folder = tempfile.TemporaryDirectory(prefix="sightline-", dir=scratch)
+        self.pipe, far = Pipe()
+        arguments = str(os.getpid()), str(far.fileno()), self._folder.name
+        self._process = subprocess.Popen(
+            [sys.executable, "-P", "-m", __name__, *arguments], env=path_environment(), pass_fds=[far.fileno()]
+        )
+        far.close()
+
+    @property
+    def has_ended(self) -> bool:
+        """Whether the process is gone."""
+        return self._process.poll() is not None
+
+    def end(self) -> None:
+        """End the process, with the job that it runs."""
+        self._process.kill()
+        self._process.wait()
+        self.pipe.close()
+        self._folder.cleanup()
+
+
+def serve(pipe: Connection, folder: Path) -> None:
+    """Answer jobs until the caller is gone."""
+    sys.path.insert(0, str(folder))  # before any older copy on this machine
+    shared = lru_cache(KEPT)(partial(unpack, folder=folder))
+    has_forked = False
+
+    with suppress(EOFError, BrokenPipeError):
+        while True:
+            packed, call, tells = pipe.recv()
+            run, arguments = pickle.loads(call)
+            job = partial(_run, shared, packed, run, arguments, tells)
+            if packed.has_plug_ins:
+                _share_kernels(packed, loads=has_forked)
+                answer_in_own_process(job, pipe, folder)
+                has_forked = True
+            else:
+                pipe.send(answer(job, pipe))
+            gc.collect()
+
+
+def _share_kernels(packed: Packed, *, loads: bool) -> None:
+    """Get a job's kernels ready for all forks. To load all of them pays only for a runner with several jobs."""
+    if packed.kernel_parts:
+        warm_up(parts=packed.kernel_parts)
+        load(packed.kernel_parts if loads else ())
+
+
+def _run(
+    shared: Callable[[Packed], Any],
+    packed: Packed,
+    run: Callable[..., object],
+    arguments: tuple[object, ...],
+    tells: bool,
+    tell: Callable[[float], None],
+) -> object:
+    return run(shared(packed), *arguments, *([tell] if tells else []))
+
+
+if __name__ == "__main__":
+    for number in (signal.SIGINT, signal.SIGTERM):  # these may reach all processes, and the caller ends this one
+        signal.signal(number, lambda *_: None)
+    tie_to(int(sys.argv[1]))
+    serve(Connection(int(sys.argv[2])), Path(sys.argv[3]))
