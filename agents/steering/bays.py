@@ -59,7 +59,7 @@ def list_places(routes: GeodesicMap, middle: Floats, within_m: float) -> Floats:
 
 def judge_places(places: Floats, narrows: Narrows) -> Bays:
     """Positions (n, 2) with the room that each lacks to let a person pass."""
-    lacks_m = BARS_M * narrows.bars(places)
+    lacks_m = np.where(narrows.bars(places), BARS_M, 0.0)
     for spare_m, lack_m in ROOMY:
         lacks_m += lack_m * narrows.bars(places, spare_m)
     return Bays(places, lacks_m)

@@ -88,6 +88,8 @@ class Course(NamedTuple):
     """The least clearance of a robot that follows the first part of the route."""
     waits_for: str | None = None
     """The person on a flight of stairs, if the route ends in front of that flight."""
+    leaves_wall: bool = False
+    """Whether the route only leads ahead to where the robot can turn round."""
 
 
 class CourseKeeper:
@@ -214,15 +216,12 @@ class CourseKeeper:
         outside = np.flatnonzero(np.abs(route - self._middle).max(axis=1) > self._half_m - 0.4)
         route = route[: max(int(outside[0]), 1)] if len(outside) else route
 
-        # Move the route away from the walls, and round its bends.
-        route = centre_route(route, clearances, clear_m + ROOM_M)
         rest_m = local.rest_m + length_m - float(along_m[len(route) - 1])
-        if body.takes != "steps":
-            wanted_m = body.box.side_m + (clear_m - body.radius_m) + ROOM_M
-            route = _spaced(relax_band(_spaced(route, KNOT_M), clearances, wanted_m, body.box.side_m), ROUTE_SPACING_M)
+        route = _round_off(route, clearances, body) if leaving is None else route
 
         # Find the speeds that the route allows. A lane is near its wall, but it is no door.
-        room = room_of(body, is_at_door=min(_measure_ahead_m(route, clearances), default=math.inf) < clear_m)
+        is_tight = min(_measure_ahead_m(route, clearances), default=math.inf) < clear_m
+        room = room_of(body, is_at_door=is_tight and leaving is None)
         paces_m_s = np.full(len(route), body.top_m_s)
         if body.takes != "steps":
             paces_m_s = pace_route(route, clearances, body.dynamics, room)
@@ -239,7 +238,17 @@ class CourseKeeper:
         slimmer_m = max((1.0 - HEADING_ERROR_RAD) * body.radius_m - body.box.side_m, 0.0)
         least_m = min(_measure_ahead_m(route, clearances)[:NEAREST_POINTS], default=math.inf)
         narrowest_m = max(least_m + slimmer_m, body.door_m)
-        return Course(whole, route, inwards, paces_m_s, clearances, ways, room, narrowest_m, local.waits_for)
+        course = Course(whole, route, inwards, paces_m_s, clearances, ways, room, narrowest_m, local.waits_for)
+        return course._replace(leaves_wall=leaving is not None)
+
+
+def _round_off(route: Floats, clearances: Grid, body: SteeredBody) -> Floats:
+    """A route (r, 2), moved away from the walls. For a robot on wheels, its bends are rounded too."""
+    route = centre_route(route, clearances, body.clear_m + ROOM_M)
+    if body.takes == "steps":
+        return route
+    wanted_m = body.box.side_m + (body.clear_m - body.radius_m) + ROOM_M
+    return _spaced(relax_band(_spaced(route, KNOT_M), clearances, wanted_m, body.box.side_m), ROUTE_SPACING_M)
 
 
 def _measure_ahead_m(route: Floats, clearances: Grid) -> list[float]:

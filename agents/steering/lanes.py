@@ -35,6 +35,8 @@ of a robot with a footprint would be at the wall first."""
 LEAVES_M: Final = 1.0
 """Greatest distance that a robot with a footprint drives ahead to get from a wall to where it can turn."""
 
+_SHARES: Final = np.linspace(0.0, 1.0, 7)[:, None]
+
 _AHEAD_M: Final = np.outer(np.exp(1.0j * np.radians(sorted(range(-24, 25, 4), key=abs))), (0.6, LEAVES_M)).ravel()
 """The places at which such a robot may turn, as complex numbers in its own frame."""
 
@@ -113,7 +115,7 @@ def _may_park_at(goal: Floats, on_lane: Floats, snapshot: Snapshot) -> bool:
         return False
     members = np.array([snapshot.base, *(one.intention[-1] for one in snapshot.teammates)])
     links = snapshot.floor.team_links
-    return bool((links.direct(goal, members) & ~links.direct(on_lane, members)).any())
+    return bool(np.any(np.greater(links.direct(goal, members), links.direct(on_lane, members))))
 
 
 def has_room_to_turn(position: Floats, snapshot: Snapshot, body: SteeredBody, spare_m: float = 0.0) -> bool:
@@ -123,7 +125,7 @@ def has_room_to_turn(position: Floats, snapshot: Snapshot, body: SteeredBody, sp
 
 
 def leave_wall(path: Floats, snapshot: Snapshot, body: SteeredBody) -> Floats | None:
-    """The path (2, 2) ahead to a place with more room, for a robot at a wall that has to turn round for a path (m, 2).
+    """A path (k, 2) ahead to a place with more room, for a robot at a wall that has to turn round for a path (m, 2).
 
     The result is None if the robot need not turn round, can do so where it is, or is in a door.
     """
@@ -140,6 +142,11 @@ def leave_wall(path: Floats, snapshot: Snapshot, body: SteeredBody) -> Floats | 
     arms = _AHEAD_M * complex(*heading)
     ends = position + np.column_stack([arms.real, arms.imag])
     rooms_m = np.array([distance_to_capsules(x, y, snapshot.narrows.walls) for x, y in ends.tolist()])
-    rooms_m *= snapshot.floor.possible.line_of_sight(position, ends)
+    rooms_m = np.where(snapshot.floor.possible.line_of_sight(position, ends), rooms_m, 0.0)
     end = ends[np.minimum(rooms_m, body.clear_m + LANE_SPARE_M).round(2).argmax()]
-    return np.array([position, end]) if has_room_to_turn(end, snapshot, body, WALL_SPARE_M) else None
+    if not has_room_to_turn(end, snapshot, body, WALL_SPARE_M):
+        return None
+
+    # The path is a parabola that sets off at a small angle. A sharper turn would swing the robot's rear at the wall.
+    ahead = heading * ((end - position) @ heading)
+    return np.asarray(position + _SHARES * ahead + 0.5 * (_SHARES + _SHARES**2) * (end - position - ahead))

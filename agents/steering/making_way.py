@@ -29,7 +29,7 @@ from agents.scene.body import SteeredBody
 from agents.steering.backing_out import list_behind
 from agents.steering.bays import BARS_M, ROOMY, SEARCHES_M, Bays, judge_places, list_places, price_bays
 from agents.steering.lanes import has_room_to_turn
-from agents.steering.meetings import HELD_M, WAITS_M, Meeting
+from agents.steering.meetings import HELD_M, HOLDS_S, WAITS_M, Meeting
 from agents.steering.snapshot import Snapshot, Yielding
 from planning.arrays import Floats
 from planning.guard.limits import BACKS_M, MEETS_M, UNSEEN_M_S
@@ -101,8 +101,9 @@ class MakingWay:
             return None
 
         if not bars and snapshot.narrows.find_lanes(snapshot.position).exist[0]:
-            drives_on = not snapshot.task.escorts and meeting.away_m > STANDS_M
-            return None if drives_on else Yielding(meeting.who, stands=True)
+            is_far = not snapshot.task.escorts and meeting.away_m > STANDS_M
+            has_stopped = meeting.held_at is None and snapshot.time_s > meeting.came_s + HOLDS_S
+            return None if is_far or has_stopped else Yielding(meeting.who, stands=True)
         if not bars and meeting.away_m < STANDS_M and _is_tight(meeting, snapshot, body):
             return Yielding(meeting.who, stands=True)
 

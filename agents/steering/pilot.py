@@ -102,7 +102,7 @@ PASSES_M: Final = 0.7
 
 PURSUING_HASTE: Final = 4.0
 """Factor on the cost of progress for an escort that has lost its person. Without this factor, the escort would linger
-wherever it sees one of the forecast paths."""
+wherever it sees one of the forecast paths. It also applies to the one metre that a robot drives ahead to turn round."""
 
 CLAIM_PERIODS: Final = 4.0
 """Number of control periods for which a claim has to last. By then the answer to the next claim has surely arrived."""
@@ -284,7 +284,7 @@ class Pilot:
         if task.insists or bay:
             haste = max(haste, INSISTING_HASTE)
         else:
-            haste = max(haste, PURSUING_HASTE if _pursues(snapshot) else 1.0)
+            haste = max(haste, PURSUING_HASTE if _pursues(snapshot) or course.leaves_wall else 1.0)
         is_settled = goal == self._followed[0]
         rollouts = Rollouts(snapshot, body, course, tracks, crashes, enough_m, haste, turned_rad_s, is_settled)
         costs = price(rollouts, len(self._kept), OPTIONS)

@@ -10,6 +10,7 @@ from pathlib import Path
 
 from agents.hardware.profiles import PROFILES
 from tests.campaigns import hostile_pilot, placed_routers, real_walks, router_cost, slow_hosts, step_counts
+from tests.campaigns.corridors import draw_scene, measure_corridors
 from tests.campaigns.keeping_up.barn import measure_worlds
 from tests.campaigns.keeping_up.chase import SCENARIOS, measure_chases
 from tests.campaigns.keeping_up.doors import Doors, measure_doors
@@ -66,6 +67,10 @@ def queues(size: Size, _folder: Path) -> Table:
 
 def hold_ups(size: Size, _folder: Path) -> Table:
     return measure_hold_ups(ON_WHEELS, _seeds(300, 25, size))
+
+
+def corridors(size: Size, _folder: Path) -> Table:
+    return measure_corridors([draw_scene(seed) for seed in _seeds(400, 18, size)])
 
 
 def chase(size: Size, _folder: Path) -> Table:

@@ -15,8 +15,8 @@ from tests.figures.page import MEASUREMENTS_PAGE, THESIS_PAGE, describe_commit, 
 from tests.figures.table import MissingInput, Size, Table
 
 OF_CAMPAIGNS = (
-    "routers", "phone-walks", "counted-steps", "hostile", "doors", "barn", "queues", "hold-ups", "chase", "gazebo",
-    "slow-host", "router-host",
+    "routers", "phone-walks", "counted-steps", "hostile", "doors", "barn", "queues", "hold-ups", "corridors", "chase",
+    "gazebo", "slow-host", "router-host",
 )  # fmt: skip
 """The tables that campaigns return, at the sizes of :mod:`tests.figures.campaigns`."""
 

@@ -115,7 +115,7 @@ ROWS = {
     "jackals-doors": Row(
         f"2 Jackals, radio links, ordinary doors{_HEEDS}",
         80.0,
-        _find("jackals_narrow32_as_it_is"),
+        _find("jackals_narrow32_as_it_is", "jackals_corridors"),
         _find("jackals_narrow31"),
     ),
     "large": Row(

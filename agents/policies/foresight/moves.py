@@ -25,6 +25,8 @@ from planning.placements.wider_placements import WiderPlacements
 from planning.readiness.lateness import square_times
 from planning.readiness.lattice import KEPT_POSITIONS, Lattice, Neighbourhood
 from planning.readiness.moves import drive, measure_hold_ups
+from planning.segments import NO_CAPSULES
+from planning.steering.narrows import Narrows
 from planning.world.door_mouths import DoorMouths
 from protocol.messages import Point
 
@@ -113,6 +115,7 @@ class MoveModel:
         waits_m: distance from the person within which one of the largest robots has to wait for them.
         fleet: the kind of each robot; None: all are as these arguments say.
         mouths: where no robot may park; None: those of the graph's own map and radius.
+        narrows: where a robot bars a person's way; None: nowhere.
     """
 
     def __init__(
@@ -126,11 +129,13 @@ class MoveModel:
         waits_m: float,
         fleet: Fleet | None = None,
         mouths: DoorMouths | None = None,
+        narrows: Narrows | None = None,
     ) -> None:
         self.graph = graph
         self.base = base
         self.waits_m = waits_m
         self.mouths = mouths or DoorMouths(graph.environment, graph.radius_m, 0.0)
+        self.narrows = narrows or Narrows(NO_CAPSULES, 0.0, 0.0, 0.0)
         self.speed_m_s = speed_m_s
         self.apart_m = apart_m
         self.braking_s = braking_s

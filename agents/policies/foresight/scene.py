@@ -24,7 +24,6 @@ from planning.arrays import Bools, Floats, Ints
 from planning.paths.geodesic import NO_WAY_M
 from planning.radio.radio_model import RadioModel
 from planning.readiness.effort import ChainEfforts
-from planning.steering.narrows import Narrows
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -55,8 +54,6 @@ class MoveScene:
     moves: Sequence[RobotMoves]
     """The moves of each robot, by its row in ``team``."""
     network: StopNetwork
-    narrows: Narrows
-    """Where a robot bars a person's way."""
     target: Target
     target_speed_m_s: float
     person: PathForecast

@@ -72,6 +72,7 @@ class SceneMaker:
             waits_m=_keeps_off_m(self._team, briefing.rates, briefing.ranging),
             fleet=site.roadmap.fleet,
             mouths=site.roadmap.mouths,
+            narrows=site.roadmap.narrows,
         )
         self._itinerary_maker = cache_method(self._build_itinerary_maker, KEPT_MODELS)
         self._link_memory = lru_cache(KEPT_MODELS)(partial(LinkMemory, self.model.graph.positions))
@@ -103,7 +104,6 @@ class SceneMaker:
             team=team,
             moves=moves,
             network=person.network,
-            narrows=self._roadmap.narrows,
             target=person.target,
             target_speed_m_s=self._speed_m_s(person.target),
             person=person.forecast.during(slice(1, MOVE_MOMENTS)),

@@ -82,7 +82,7 @@ class InDoor(CostTerm):
         parks = model.mouths.contain(robot.goals) & (
             robot.lengths_m < PASSING_SHARE * model.move_s * robot.kind.speed_m_s
         )
-        blocks = ~find_clear(robot.goals, self._gaps, 0.0) | self.scene.narrows.bars_for_good(robot.goals)
+        blocks = ~find_clear(robot.goals, self._gaps, 0.0) | model.narrows.bars_for_good(robot.goals)
         return np.where(parks, FORBIDDEN, FORESIGHT_COSTS.in_door * blocks)
 
 

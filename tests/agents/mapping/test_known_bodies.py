@@ -12,6 +12,7 @@ from agents.mission import brief
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 from tests.agents.mapping.mapped_team import MappedTeam
+from tests.campaigns.corridors import Scene, draw_floor, play
 from tests.planning.guard.scenes import MISSION
 
 HALL = Environment([(0, 0), (9, 0), (9, 8), (0, 8)])
@@ -43,6 +44,17 @@ def test_a_leg_in_full_stride_is_on_the_person_and_a_cupboard_as_near_is_not():
     located = LocatedPerson(SimpleNamespace(radius_m=0.17, speed_m_s=1.3), source, lambda: None)
     hits = np.vstack([np.linspace((0.38, 0.0), (0.48, 0.0), 3), np.linspace((-0.5, 0.4), (0.5, 0.4), 20)])
     assert _on_person(located, hits, 1.0, None).tolist() == [True] * 3 + [False] * 20
+
+
+@pytest.mark.long
+def test_a_person_who_stands_at_a_wall_stays_out_of_the_map():
+    """One robot ranges the person, so their region is an arc. Their hits and those of the wall make one run."""
+    scene = Scene(
+        "", draw_floor([(5, 4), (12, 4), (12, 9)], 1.3), [(12.44, 8.0)], 6.0, links="sight", start=(12.44, 5.0)
+    )
+    still = '[planning]\npolicy = "still"\nwithout = "all"'
+    outcome = play(scene._replace(starts=[(11.3, 4.0)], agent="start_after_s = 7.0", tables=still))
+    assert not outcome.trace.corrections
 
 
 @pytest.mark.parametrize(("now_s", "is_spared"), [(1.0, True), (KIT_STARTS_S + 1.0, False)])

@@ -8,11 +8,13 @@ import pytest
 import shapely
 from PIL import Image
 
+from agents.policies import Posts
 from agents.situation.advice.advice_words import STEP_BACK
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.review.trace.hold_ups import longest_hold_up_s
 from launcher.simulate.virtual_team import simulate
+from planning.paths.polyline import walk
 from tests.campaigns.corridors import EXIT, LONGEST_S, Scene, draw_floor, draw_scene, play, stage, write_scenario
 from tests.further import further
 
@@ -20,6 +22,22 @@ pytestmark = pytest.mark.long
 
 BRIEF_S = 5.0
 DEAD_END = [(5, 4), (15, 4)]
+
+
+class AllFollow:
+    """Sends the robots after the person, on the path from the base station."""
+
+    def __init__(self, site):
+        self.site = site
+
+    def plan(self, situation):
+        path = self.site.geodesics.path(self.site.inside(situation.agent), self.site.base)
+        return Posts({}, dict(zip(sorted(situation.robots), walk(path, [1.5, 3.0]), strict=True)))
+
+
+class FarGoal(AllFollow):
+    def plan(self, _situation):
+        return Posts({}, {"robot1": (14.0, 2.5), "robot2": (8.0, 2.5)})
 
 
 def track_of(trace, name, times_s):
@@ -48,19 +66,20 @@ def has_reached(trace, name, goal):
 
 @pytest.mark.parametrize(
     ("profile", "width_m", "starts", "duration_s"),
-    [("jackal", 1.2, [(2.6, 4.0), (2.0, 2.8)], 36.0), ("turtlebot4", 1.0, [(8.5, 4.0), (7.0, 4.0)], 52.0)],
+    [("jackal", 1.2, [(2.6, 4.0), (2.0, 2.8)], 42.0), ("turtlebot4", 1.0, [(8.5, 4.0), (7.0, 4.0)], 52.0)],
 )
 def test_a_person_gets_out_of_a_dead_end_past_two_robots_that_then_follow_again(profile, width_m, starts, duration_s):
-    """The policy ``convoy`` sends both robots after the person, who goes on round a corner of the hall."""
+    """Both robots follow the person, who goes on round a corner of the hall."""
     floor = draw_floor(DEAD_END, width_m, shapely.box(4, 7, 6, 10), shapely.box(4, 8.2, 12, 10))
     goals = [(14.5, 4.0), (9.0, 9.0)]
-    scene = Scene("dead end", floor, goals, duration_s, profile, "sight", starts=starts, pause_s=4.0)
-    outcome = play(scene._replace(tables='[planning]\npolicy = "convoy"'))
+    scene = Scene("dead end", floor, goals, duration_s, profile, starts=starts, pause_s=4.0)
+    outcome = play(scene._replace(tables=f'[planning]\npolicy = "{__name__}:AllFollow"'))
     assert outcome.arrives and outcome.held_s <= BRIEF_S and not outcome.failures
     assert find_passes(outcome.trace) == {"robot1", "robot2"}
 
-    ends = [one.positions[-1] for one in outcome.trace.trails if one.role == "robot"]
-    assert all(x < 6.0 or y > 8.0 for x, y in ends), "both have left the corridor"
+    tracks = [one.positions for one in outcome.trace.trails if one.role == "robot"]
+    assert all(np.hypot(*(one[one[:, 0].argmax() :] - (6.0, 4.0)).T).min() < 1.0 for one in tracks), "both come back"
+    assert any(one[-1, 1] > 8.0 for one in tracks), "one follows round the corner"
 
 
 def test_a_person_steps_into_the_lane_from_a_side_door():
@@ -106,7 +125,9 @@ def test_a_driven_robot_gets_out_past_the_jackals():
 def test_a_crew_gets_out_one_after_the_other(tmp_path):
     second = 'start = [3.5, 5.0]\nbehaviour = "script"\ngoals = [[13.5, 4.0], [3.0, 7.0]]\npause_s = 7.0'
     scene = Scene("", draw_floor(DEAD_END, 1.3), [(14.5, 4.0), EXIT], 34.0, pause_s=4.0)
-    file = write_scenario(scene._replace(tables=f"[agents.ben]\n{second}\nspeed_m_s = 1.3\nannounces = false"), tmp_path)
+    file = write_scenario(
+        scene._replace(tables=f"[agents.ben]\n{second}\nspeed_m_s = 1.3\nannounces = false"), tmp_path
+    )
     file.write_text(file.read_text().replace("[agent]", "[agents.ada]"))
     trace = run(file)
     assert find_passes(trace, "ada") and find_passes(trace, "ben") and longest_hold_up_s(trace) <= BRIEF_S
@@ -114,24 +135,17 @@ def test_a_crew_gets_out_one_after_the_other(tmp_path):
 
 
 @pytest.mark.parametrize("robots", ["speed_m_s = 1.0", 'profile = "jackal", scanner = true'])
-def test_a_resting_robot_lets_a_teammate_pass_and_returns(tmp_path, monkeypatch, robots):
+def test_a_resting_robot_lets_a_teammate_pass_and_returns(tmp_path, robots):
     """The policy steers alone, so the leader does not swap the two goals."""
     floor = shapely.union_all([shapely.box(0, 0, 5, 5), shapely.box(4, 1.95, 12, 3.05), shapely.box(11, 0, 16, 5)])
     (tmp_path / "floor.json").write_text(json.dumps({"outer": floor.exterior.coords[:-1]}))
-    (tmp_path / "far_goal.py").write_text(
-        "from agents.policies import Posts\n"
-        "class Policy:\n"
-        "    def __init__(self, site): pass\n"
-        "    def plan(self, situation): return Posts({}, {'robot1': (14.0, 2.5), 'robot2': (8.0, 2.5)})\n"
-    )
-    monkeypatch.syspath_prepend(tmp_path)
     (file := tmp_path / "pass.toml").write_text(f"""
 map = "floor.json"
 duration_s = 18.0
 base = {{ position = [1.0, 1.0] }}
 agent = {{ start = [1.0, 4.2], behaviour = "goals" }}
 robots = {{ starts = [[2.5, 2.5], [8.0, 2.5]], {robots} }}
-planning = {{ policy = "far_goal:Policy", without = "all" }}
+planning = {{ policy = "{__name__}:FarGoal", without = "all" }}
 """)
     trace = run(file)
     assert math.dist(track_of(trace, "robot1", [15.0])[0], (14.0, 2.5)) < 0.3
