@@ -14,7 +14,7 @@ from launcher.review.judging.chain_breaks import LEAST_S
 from launcher.review.judging.contact_breaks import Break
 from launcher.review.pages.moment_picture import draw_moment, explain_moment
 from launcher.simulate.evaluation.axes import AS_STATED, LONGEST_S, SHORTEST_S, option_of
-from launcher.simulate.evaluation.summary import distinct, name_mission, short_policy
+from launcher.simulate.evaluation.summary import distinct, name_mission
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -57,7 +57,7 @@ def tabulate_losses(outcomes: Sequence[Outcome]) -> Iterator[str]:
     walks = distinct(outcomes, "behaviour")
     for walk, policy, team in product(walks, distinct(outcomes, "method"), distinct(outcomes, "team")):
         if found := [one for one in outcomes if one.cell[1:] == (walk, policy, team)]:
-            title = f"{walk + ', ' if len(walks) > 1 else ''}{short_policy(policy)}, {team}"
+            title = f"{walk + ', ' if len(walks) > 1 else ''}{policy}, {team}"
             yield f"<tr><th>{escape(title)}</th>{_figures(found)}</tr>"
     yield "</tbody></table></div><p class='note'>Other: a peer was down, or the chain broke for less than "
     yield f"{LEAST_S:g} s, which counts as no break. At the link to the person: share of the break time. The last "
@@ -107,7 +107,7 @@ def show_worst(
     worst = [one for one in outcomes if one.method == first and (one.moment is not None or one.unmade_s > 0.0)]
     if not worst:
         return
-    yield f"<section><h2>The worst missions of {escape(short_policy(first))}</h2><p>A picture shows the moment at "
+    yield f"<section><h2>The worst missions of {escape(first)}</h2><p>A picture shows the moment at "
     yield "which the longest break began. A command repeats its mission, from the folder in which this report was "
     yield "made; <code>sightline review again.rrd</code> then opens the recording.</p><div class='cards'>"
     for one in sorted(worst, key=lambda one: one.chain)[:MOST_SHOWN]:

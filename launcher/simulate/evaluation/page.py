@@ -24,7 +24,6 @@ from launcher.simulate.evaluation.summary import (
     mark_failed,
     mean_of,
     name_mission,
-    short_policy,
 )
 from launcher.simulate.evaluation.thesis_section import compare_with_thesis
 from launcher.wording import counted
@@ -208,8 +207,7 @@ class ReportPage:
         teams = self._teams
         yield '<div class="wide"><table><thead><tr><th rowspan="2">%, mean (worst)</th>'
         for policy in self._policies:
-            short = escape(short_policy(policy))
-            yield f'<th colspan="{len(teams)}" class="first" title="{escape(policy)}">{short}</th>'
+            yield f'<th colspan="{len(teams)}" class="first">{escape(policy)}</th>'
         yield f'<th colspan="{len(teams)}" class="first">offline optimum</th></tr><tr>'
         for _ in range(len(self._policies) + 1):
             yield "".join(
@@ -250,7 +248,7 @@ class ReportPage:
             if found := self._of(behaviour=walk, method=policy, team=team):
                 hue = HUES[(place + size // 2 * len(self._policies)) % len(HUES)]  # a colour has two kinds of lines
                 yield MissionRow(
-                    f"{short_policy(policy)}, {team}",
+                    f"{policy}, {team}",
                     hue,
                     size % 2 == 1,
                     [one.chain for one in found],
@@ -265,7 +263,7 @@ class ReportPage:
         for policy, (before, team) in product(self._policies, zip(self._teams, self._teams[1:], strict=False)):
             one, other = (self._of(behaviour=walk, team=it, method=policy) for it in (team, before))
             found = compare(one, other, lambda it: (it.map, it.seed))
-            lines.append((f"{team} robots instead of {before}, {short_policy(policy)}", found))
+            lines.append((f"{team} robots instead of {before}, {policy}", found))
         if not lines:
             return
         yield '<div class="wide"><table class="pairs"><thead><tr><th>same maps and seeds</th>'

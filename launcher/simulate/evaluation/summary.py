@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final, TypeAlias
@@ -107,7 +106,7 @@ def describe_crews(outcomes: Sequence[Outcome]) -> Iterator[str]:
         if struck := sum(bool(one.role_faults) for one in found):
             parts.append(f"faults struck in {struck} of {counted(len(found), 'mission')}")
         if parts:
-            yield f"{name}, {behaviour}, {short_policy(policy)}, {team}: {'; '.join(parts)}."
+            yield f"{name}, {behaviour}, {policy}, {team}: {'; '.join(parts)}."
 
 
 def person_means(outcomes: Sequence[Outcome]) -> dict[str, Mean]:
@@ -121,14 +120,9 @@ def distinct(outcomes: Iterable[Outcome], name: str) -> list[str]:
     return list(dict.fromkeys(str(getattr(outcome, name)) for outcome in outcomes))
 
 
-def short_policy(policy: str) -> str:
-    """A policy or a method without the modules of its classes."""
-    return re.sub(r"\S+:", "", policy)
-
-
 def name_mission(one: Outcome) -> str:
     """What tells a mission from all others."""
-    return f"{one.map}, {one.behaviour}, {short_policy(one.method)}, {counted(one.robots, 'robot')}, seed {one.seed}"
+    return f"{one.map}, {one.behaviour}, {one.method}, {counted(one.robots, 'robot')}, seed {one.seed}"
 
 
 def mark_failed(outcomes: Sequence[Outcome]) -> str:

@@ -16,7 +16,7 @@ from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.moment_picture import PEERS, RADIUS, draw_peers
 from launcher.simulate.evaluation.axes import ALONE
 from launcher.simulate.evaluation.outcomes import Outcome, Shift
-from launcher.simulate.evaluation.summary import distinct, mean_of, short_policy
+from launcher.simulate.evaluation.summary import distinct, mean_of
 from launcher.wording import counted
 from planning.environment import Environment
 
@@ -46,7 +46,7 @@ def compare_with_thesis(outcomes: Sequence[Outcome], environments: Mapping[str, 
     yield "hides broken chains, and is the measure of figures 72 to 75 of the thesis.</p><div class='wide'>"
     yield "<table><thead><tr><th>%</th><th>as printed</th>"
     for policy, team in product(policies, teams):
-        yield f"<th>{escape(short_policy(policy))}, {escape(team)}</th>"
+        yield f"<th>{escape(policy)}, {escape(team)}</th>"
     yield "</tr></thead><tbody>"
     for name, (number, printed) in PRINTED.items():
         if not (here := [one for one in ours if one.map == name]):
@@ -73,7 +73,7 @@ def compare_with_thesis(outcomes: Sequence[Outcome], environments: Mapping[str, 
 def _figure(number: int, missions: Sequence[Outcome], environment: Environment) -> Iterator[str]:
     """The changes of links in the mission that has the most of them, or why there is nothing to draw."""
     best = max(missions, key=lambda one: len(one.shifts))
-    which = f"{best.map}, {short_policy(best.method)}"
+    which = f"{best.map}, {best.method}"
     if not best.shifts:
         yield f"<h3>Figure {number} <small>{escape(which)}</small></h3><p>Nothing to draw: no link changed in "
         yield f"{counted(len(missions), 'mission')} of {best.duration_s:g} s. Try more seeds, or longer missions.</p>"

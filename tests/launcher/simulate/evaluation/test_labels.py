@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -61,3 +62,10 @@ def test_the_thesis_figure_is_drawn_of_its_policy_alone():
     page = ReportPage(outcomes, {"l457mod": HALL}, "").write()
     assert "Figure 72 <small>l457mod, thesis+alone" in page
     assert "In the column thesis, Sightline's own planners overrule that policy" in page
+
+
+def test_the_report_tells_apart_two_classes_of_one_name():
+    outcomes = [structs.replace(ONE, policy=policy, failures=("it exited",)) for policy in ("old:Mine", "new:Mine")]
+    page = ReportPage(outcomes, {"hall": HALL}, "").write()
+    assert "new:Mine, 3 robots, seed" in page
+    assert set(re.findall(r"(?:\w+:)?Mine", page)) == {"old:Mine", "new:Mine"}
