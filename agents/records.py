@@ -210,6 +210,9 @@ class JobFailure(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", 
     """Name of the computation (:class:`agents.role.Compute`)."""
     why: str
     """Kind and text of the exception."""
+    by_launcher: bool = False
+    """Whether the launcher has recorded it instead, because the peer froze, hung or died in a call of a user's code.
+    ``job`` then names that code, and ``why`` says what it has done."""
 
 
 class Connectivity(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="connectivity"):

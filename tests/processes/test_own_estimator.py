@@ -93,4 +93,5 @@ def test_an_estimator_that_keeps_the_lock_is_named_and_the_team_goes_on_without_
     assert status == 1
     assert any(f"{HOSTILE}:Locking" in one and "interpreter's lock" in one for one in figures["failures"])
     assert "in misbehave" in (folder / "logs" / "base.log").read_text()
+    assert any(f"mend the estimator {HOSTILE}:Locking" in one["diagnosis"]["remedy"] for one in figures["chain_breaks"])
     assert any("is not called again" in text for text in list_alarms(figures, "estimator_failed"))

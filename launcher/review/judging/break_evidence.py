@@ -16,7 +16,7 @@ from typing import Any, Final, TypeVar
 
 import msgspec
 
-from agents.records import Advised, Obeyed
+from agents.records import Advised, JobFailure, Obeyed
 from agents.team.link_margins import margin_db
 from launcher.review.judging.beliefs import track_at
 from launcher.review.trace.mission_trace import MissionTrace, Trail
@@ -175,11 +175,26 @@ class BreakEvidence:
         """Whether a peer's records pause at the break, or have ended before it."""
         from_s = self.at_s - PAUSE_S - 0.5
         until_s = min(self.at_s + PAUSE_S + 0.5, self.trace.duration_s)
-        tracked_s = self.peers[peer].times_s  # only the times: a simulated person's positions are the truth
-        times_s = tracked_s[slice(*tracked_s.searchsorted([from_s, until_s]))].tolist()
-        times_s += (one[0] for one in records_between(self.trace.lateness, from_s, until_s) if one[1] == peer)
-        gaps = pairwise(sorted([from_s, *times_s, until_s]))
+        gaps = pairwise(sorted([from_s, *self._list_record_times_s(peer, from_s, until_s), until_s]))
         return any(end_s > max(begin_s + PAUSE_S, self.at_s) for begin_s, end_s in gaps) and self.has_recording(peer)
+
+    def _list_record_times_s(self, peer: str, from_s: float, until_s: float) -> list[float]:
+        """When a peer made its regular records between two mission times; unsorted."""
+        tracked_s = self.peers[peer].times_s  # only the times: a simulated person's positions are the truth
+        times_s: list[float] = tracked_s[slice(*tracked_s.searchsorted([from_s, until_s]))].tolist()
+        return times_s + [one[0] for one in records_between(self.trace.lateness, from_s, until_s) if one[1] == peer]
+
+    def find_stopping_call(self, peer: str) -> JobFailure | None:
+        """The call of a user's code that had frozen or ended a silent peer; None if the launcher has blamed none.
+
+        The launcher blames a frozen call only after some seconds. So it counts if the peer was silent in between.
+        """
+        for time_s, who, failure in self.trace.failed_jobs:
+            if who == peer and failure.by_launcher:
+                from_s, until_s = sorted((time_s, self.at_s))
+                if not self._list_record_times_s(peer, from_s + NOTICES_S, until_s - NOTICES_S):
+                    return failure
+        return None
 
     def adapter_fault(self, peer: str) -> str:
         """The fault that a peer's sensor ``wifi`` found as the break began, and its remedy after a semicolon.

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise
 from typing import Final, NamedTuple
 
+from agents.records import JobFailure
 from agents.team.link_margins import AMPLE_DB, GOOD_DB
 from launcher.review.judging.break_causes import Cause
 from launcher.review.judging.break_evidence import BreakEvidence, RobotAtBreak
@@ -72,9 +73,15 @@ def find_cause(seen: BreakEvidence, failed: Sequence[str] = ()) -> Finding:
 
     injected = list_injected_faults(seen.trace)
     dead = [one for one in _list_dead_relays(seen) if not find_silencing(injected, one, seen.at_s)]
-    if unnamed := [one for one in dead if one != found.who]:
-        return found._replace(remedy=f"check {' and '.join(unnamed)}, which nobody heard then; {found.remedy}")
-    return found
+    return found._replace(remedy="; ".join([*_list_repairs(seen, dead, found.who), found.remedy]))
+
+
+def _list_repairs(seen: BreakEvidence, dead: Sequence[str], named: str) -> Iterator[str]:
+    """The remedies for the relays that were silent by accident, except for the peer that the cause has named."""
+    calls = {one: seen.find_stopping_call(one) for one in dead if one != named}
+    yield from (_mend_code(call, one) for one, call in calls.items() if call is not None)
+    if unexplained := [one for one, call in calls.items() if call is None]:
+        yield f"check {' and '.join(unexplained)}, which nobody heard then"
 
 
 def _went_down(seen: BreakEvidence) -> Iterator[Finding]:
@@ -300,9 +307,16 @@ def _left_m(one: RobotAtBreak) -> float:
 
 def _silent(seen: BreakEvidence, peer: str, evidence: str) -> Finding:
     role = seen.peers[peer].role
+    if (call := seen.find_stopping_call(peer)) is not None:
+        return Finding(_SILENT[role], f"In {peer}, {call.job} failed: {call.why}.", _mend_code(call, peer), peer)
+
     backup = ", or add a spare robot and redundancy = 2"
     remedy = f"check the power and the radio of {_device(seen, peer)}"
     return Finding(_SILENT[role], evidence, remedy + backup * (role == "robot" and seen.trace.redundancy < 2), peer)
+
+
+def _mend_code(call: JobFailure, peer: str) -> str:
+    return f"mend {call.job}, which stopped {peer}"
 
 
 def _device(seen: BreakEvidence, peer: str) -> str:

@@ -54,7 +54,8 @@ class Journal:
 
     def blame(self, peer: str, plug_in: str, deed: str) -> None:
         """Note a failure of a user's code that its peer cannot record. ``deed`` is a verb phrase."""
-        self._keep(f"in {peer}, {plug_in} {deed}", peer, JobFailure(job=plug_in, why=f"it {deed}"))
+        failure = JobFailure(job=plug_in, why=f"it {deed}", by_launcher=True)
+        self._keep(f"in {peer}, {plug_in} {deed}", peer, failure)
 
     def note(self, mishap: Mishap) -> None:
         """Print and record what befell the team."""

@@ -8,7 +8,7 @@ import pytest
 from msgspec import structs
 
 from agents.hardware.troubles import Troubles
-from agents.records import Advised, Lateness, Measured, Obeyed, Told
+from agents.records import Advised, JobFailure, Lateness, Measured, Obeyed, Told
 from launcher.review.judging.break_evidence import BreakEvidence
 from launcher.review.judging.break_rules import find_cause
 from launcher.review.judging.measured_breaks import find_measured_breaks
@@ -103,6 +103,22 @@ def test_the_cause_and_the_remedy_fit_the_evidence(run, cause, remedy):
     (found,) = find_measured_breaks(real_run(**run))
     assert found.diagnosis.cause == cause
     assert remedy in found.diagnosis.remedy
+
+
+@pytest.mark.parametrize(
+    ("at_s", "peer", "by_launcher", "remedy"),
+    [
+        (9.5, "robot1", True, "mend the estimator stuck:Stuck, which stopped robot1"),  # frozen for 5 s
+        (4.6, "robot1", True, "mend the estimator stuck:Stuck, which stopped robot1"),  # dead
+        (0.5, "robot1", True, "check the power"),  # the peer has run since
+        (9.5, "base", True, "check the power"),
+        (4.4, "robot1", False, "check the power"),  # an exception stops no peer
+    ],
+)
+def test_a_peer_that_a_users_code_has_stopped_needs_no_check_of_its_power(at_s, peer, by_launcher, remedy):
+    failure = JobFailure(job="the estimator stuck:Stuck", why="it has kept the lock", by_launcher=by_launcher)
+    (found,) = find_measured_breaks(replace(real_run(robot_until_s=4.5), failed_jobs=((at_s, peer, failure),)))
+    assert found.diagnosis.cause == "robot_silent" and found.diagnosis.remedy.startswith(remedy)
 
 
 @pytest.mark.parametrize("advice", ["go", "wait"])
