@@ -1,7 +1,7 @@
 """Decides for how long robots hold the simulated person up.
 
-A hold-up begins when the person has to wait for a robot. It ends when the person walks on from there, or when they
-could get past the robots. A person who steps back, or gives up their goal, is thus still held up.
+A hold-up begins when the person has to wait for a robot. It ends when the person has got past the robots, or could.
+A person who steps back, gives up their goal, or shuffles along behind a slow robot is thus still held up.
 """
 
 from __future__ import annotations
@@ -26,9 +26,6 @@ cannot cover them all."""
 DETOUR_M: Final = 2.0
 """A way round the robots has to stay within this distance of the shortest path."""
 
-WALKS_ON_M: Final = 0.05
-"""A person walks on when they have got this much farther than where they waited."""
-
 LOOK_S: Final = 0.2
 """Time between two searches for a way round the robots."""
 
@@ -47,7 +44,7 @@ class BarredWay:
         self._beyond: list[Point] = []
         """Positions behind the robot, the farthest first. The list is empty while the person is not held up."""
         self._left_m = math.inf
-        """The least path length from a position at which the person has waited to the first of ``_beyond``."""
+        """The path length from the farthest position at which the person has waited to the first of ``_beyond``."""
         self._look_s = -math.inf
 
     @property
@@ -55,15 +52,18 @@ class BarredWay:
         """Whether robots hold the person up."""
         return bool(self._beyond)
 
+    def use_floor(self, free: Environment, routes: Routes) -> None:
+        """Go on with a floor that has changed. The arguments are as for the class."""
+        self._free = free
+        self._routes = routes
+
     def wait(self, path: Sequence[Point]) -> None:
         """Note that the person waits for a robot, and wants to walk along a path that begins at their position."""
-        if not self._beyond:
-            self._beyond = [(x, y) for x, y in walk(path, np.minimum(BEYOND_M, length(path))).tolist()]
-            self._left_m = math.inf
-
-        if (way := self._find_way(path[0], self._beyond[0])) is not None:
-            self._left_m = min(self._left_m, length(way))
         self._look_s = -math.inf
+        way = self._find_way(path[0], self._beyond[0]) if self._beyond else None
+        if way is None or length(way) < self._left_m:
+            self._left_m = min(float(BEYOND_M[0]), length(path))
+            self._beyond = [(x, y) for x, y in walk(path, np.minimum(BEYOND_M, self._left_m)).tolist()]
 
     def look(self, position: Point, robots: Sequence[Point], apart_m: float, now_s: float) -> None:
         """End the hold-up of a person who does not wait, if it is over. They keep ``apart_m`` from robots' centres."""
@@ -72,8 +72,7 @@ class BarredWay:
         self._look_s = now_s + LOOK_S
 
         ways = [way for end in self._beyond if (way := self._find_way(position, end)) is not None]
-        walks_on = not ways or length(ways[0]) < self._left_m - WALKS_ON_M
-        if walks_on or any(self._leads_past(way, robots, apart_m) for way in ways):
+        if not ways or any(self._leads_past(way, robots, apart_m) for way in ways):
             self._beyond = []
 
     def _find_way(self, start: Point, end: Point) -> Floats | None:

@@ -194,7 +194,7 @@ class TrackedAgent:
         self._follower = self._follow(routes)
         self._aside = PathFollower(routes, self._person.speed_m_s, free.building)
         self._called = None
-        self._barred = BarredWay(free, routes)
+        self._barred.use_floor(free, routes)
         self._trail = WayCome(routes, self._person.speed_m_s, free.building)
         if self._mode == "moving" and goal is not None:
             self._go(position, goal, now_s)

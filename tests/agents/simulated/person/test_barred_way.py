@@ -1,5 +1,6 @@
 """A hold-up lasts until the person has got past, or the robot has cleared the way."""
 
+import numpy as np
 import pytest
 
 from agents.simulated.person.barred_way import BarredWay
@@ -27,7 +28,8 @@ def stopped():
         pytest.param((11.5, 0.6), [(9.4, 0.3), (8.6, 0.6)], True, id="the second robot bars the way"),
         pytest.param((11.5, 0.6), [(9.4, 0.3)], False, id="the robot keeps to the wall"),
         pytest.param((11.5, 0.6), [(5.0, 0.6)], False, id="the robot has left"),
-        pytest.param((9.8, 0.6), [(9.0, 0.6)], False, id="the person walks on behind the robot"),
+        pytest.param((9.8, 0.6), [(9.0, 0.6)], True, id="the person shuffles along behind the robot"),
+        pytest.param((8.5, 0.9), [(9.4, 0.6)], False, id="the person has got past"),
     ],
 )
 def test_a_hold_up_ends_only_when_the_person_can_get_on(person, robots, holds_up):
@@ -40,4 +42,19 @@ def test_a_person_who_returns_to_where_they_waited_has_not_got_on():
     way = stopped()
     way.wait([(11.5, 0.6), (1.0, 0.6)])
     way.look((10.5, 0.6), [(9.4, 0.6)], APART_M, 1.0)
+    assert way.holds_up
+
+
+def test_a_person_behind_a_slow_robot_is_held_up_all_along_the_corridor():
+    way = stopped()
+    for second, x in enumerate(np.arange(9.7, 4.0, -0.3)):
+        way.look((x, 0.6), [(x - 0.6, 0.6)], APART_M, second)
+        assert way.holds_up
+        way.wait([(x, 0.6), (1.0, 0.6)])
+
+
+def test_a_change_of_the_floor_ends_no_hold_up():
+    way = stopped()
+    way.use_floor(FREE, GeodesicMap(FREE))
+    way.look((10.0, 0.6), [(9.4, 0.6)], APART_M, 1.0)
     assert way.holds_up
