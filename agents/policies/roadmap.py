@@ -13,7 +13,7 @@ from typing import Final, Literal
 import numpy as np
 from numpy.typing import ArrayLike
 
-from agents.briefing import Briefing
+from agents.briefing import Briefing, RobotTraits
 from agents.optional_planners import OPTIONAL_PLANNERS
 from agents.policies.abilities import Abilities
 from agents.policies.chain_planner import ChainPlanner
@@ -119,7 +119,11 @@ class Roadmap:
     def narrows(self) -> Narrows:
         """Where the widest robot bars a person's way."""
         widest = max(self.team.robots.values(), key=lambda one: one.clear_radius_m, default=self._robots)
-        body = SteeredBody.of(widest, self.team.door_radii, self.briefing.rates, widest.wheel_limits)
+        return self.find_narrows(widest)
+
+    def find_narrows(self, robot: RobotTraits) -> Narrows:
+        """Where one kind of robot bars a person's way."""
+        body = SteeredBody.of(robot, self.team.door_radii, self.briefing.rates, robot.wheel_limits)
         walls = self.world.likely.walls.reshape(-1, 4)
         return Narrows.of(np.column_stack([walls, np.zeros(len(walls))]), body, self.team.person_radius_m)
 

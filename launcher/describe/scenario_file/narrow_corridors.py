@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 import numpy as np
@@ -78,21 +79,32 @@ def _measure(samples: Floats) -> NarrowCorridor:
 
 
 def warn_of_corridors(preparation: Preparation) -> tuple[str, ...]:
-    """A warning if the map has corridors in which nobody can pass the team's widest robot."""
+    """For each size of robot, a warning if the map has corridors that it can enter and in which nobody can pass it."""
     roadmap = preparation.casting.roadmap
-    if preparation.scenario.map is None or not roadmap.team.robots:
-        return ()
-    widest = max(roadmap.team.robots, key=lambda name: roadmap.team.robots[name].clear_radius_m)
-    corridors = find_narrow_corridors(roadmap.world.likely, roadmap.narrows, roadmap.routes(widest).environment)
-    if not corridors:
+    if preparation.scenario.map is None:
         return ()
 
+    warnings = []
+    sizes = {one.clear_radius_m: name for name, one in reversed(list(roadmap.team.robots.items()))}
+    for _, name in sorted(sizes.items(), reverse=True):
+        narrows = roadmap.find_narrows(roadmap.team.robots[name])
+        if corridors := find_narrow_corridors(roadmap.world.likely, narrows, roadmap.routes(name).environment):
+            robot = "a robot" if len(sizes) == 1 else f"a robot like {name}"
+            warnings.append(_word(corridors, robot, narrows.least_width_m, preparation))
+    return tuple(warnings)
+
+
+def _word(corridors: Sequence[NarrowCorridor], robot: str, needs_m: float, preparation: Preparation) -> str:
     roughly = preparation.ground.roughly
     named = (f"{one.width_m:.2f} m wide at {roughly(one.middle)}" for one in corridors[:MOST_NAMED])
     more = f", and {len(corridors) - MOST_NAMED} more" if len(corridors) > MOST_NAMED else ""
+    are = "is" if len(corridors) == 1 else "are"
+
     who = preparation.mission.naming.the
+    outcome = f"Robots drive out first, and {who} may have to step back"
+    if preparation.casting.roadmap.briefing.planning.motion == "stages":
+        outcome = f"In the staged motion, a robot can shut {who} in there"
     return (
-        f"{who} needs {roadmap.narrows.least_width_m:.2f} m to pass a robot, and cannot in "
-        f"{counted(len(corridors), 'corridor')}: {', '.join(named)}{more}. Robots drive out ahead of {who} there, "
-        f"who may have to step back first",
+        f"{who} needs {needs_m:.2f} m to pass {robot}. {counted(len(corridors), 'corridor')} {are} narrower: "
+        f"{', '.join(named)}{more}. {outcome}"
     )

@@ -16,4 +16,10 @@ def test_check_warns_of_a_corridor_without_a_lane(tmp_path, profile, width_m, wa
     text = " ".join(done.output.split())
     assert done.exit_code == 0 and "is sound" in text, text
     assert ("to pass a robot" in text) == warns
-    assert not warns or f"in 1 corridor: {width_m:.2f} m wide" in text
+    assert not warns or f"1 corridor is narrower: {width_m:.2f} m wide" in text
+
+
+def test_check_warns_of_a_corridor_that_only_the_small_robot_of_a_mixed_fleet_can_enter(tmp_path):
+    scene = stage("out", 0.8)._replace(goals=[(2.0, 6.0)], tables='[robots.robot2]\nprofile = "turtlebot3"')
+    done = CliRunner().invoke(app, ["check", str(write_scenario(scene, tmp_path))])
+    assert "needs 0.84 m to pass a robot like robot2. 1 corridor is narrower: 0.80 m" in " ".join(done.output.split())
