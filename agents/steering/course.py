@@ -19,11 +19,11 @@ from agents.steering.snapshot import Snapshot
 from agents.steering.stairs import LocalPath, localise, nearest_goal
 from planning.arrays import Floats
 from planning.guard.limits import door_margin
-from planning.guard.outlines import HEADING_ERROR_RAD
 from planning.paths.carving import carve
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import head, length, walk, walk_points
 from planning.segments import find_clear, gaps_to_capsules
+from planning.steering.narrows import measure_slimmer_m
 from planning.steering.rollouts import STEP_S, STEPS
 from planning.steering.routes import KNOT_M, Room, pace_route, relax_band
 from planning.steering.window import Grid, centre_route, interpolate, measure_clearances, measure_ways
@@ -205,7 +205,7 @@ class CourseKeeper:
         body = self._body
         clear_m = body.clear_m
         if (leaving := leave_wall(local.points, snapshot, body)) is not None:
-            local = LocalPath(leaving, local.rest_m + length(local.points))
+            local = LocalPath(leaving, local.rest_m + length(local.points), local.waits_for)
         path = local.points
 
         # Sample the part of the path that lies within the window.
@@ -235,9 +235,8 @@ class CourseKeeper:
 
         cell_m = min(WAY_CELL_M, body.door_m)
         ways = measure_ways(clearances, cell_m, route, rest_m, clear_m, obstacles), *clearances[1:3], cell_m
-        slimmer_m = max((1.0 - HEADING_ERROR_RAD) * body.radius_m - body.box.side_m, 0.0)
         least_m = min(_measure_ahead_m(route, clearances)[:NEAREST_POINTS], default=math.inf)
-        narrowest_m = max(least_m + slimmer_m, body.door_m)
+        narrowest_m = max(least_m + measure_slimmer_m(body), body.door_m)
         course = Course(whole, route, inwards, paces_m_s, clearances, ways, room, narrowest_m, local.waits_for)
         return course._replace(leaves_wall=leaving is not None)
 

@@ -36,6 +36,12 @@ SAMPLE_M: Final = 0.2
 BAY_S: Final = 1.0
 """Time after which a robot chooses its bay again."""
 
+PATIENCE_S: Final = 10.0
+"""A robot returns to its goal if the teammate has not moved for this long."""
+
+RETRY_S: Final = 30.0
+"""Time after which the robot makes way for such a teammate once more."""
+
 
 class LettingPass:
     """Remembers the teammate for which one robot has left its goal."""
@@ -44,6 +50,8 @@ class LettingPass:
         self._mate: str | None = None
         self._bay: Point | None = None
         self._chosen_s = -math.inf
+        self._stands: dict[str, tuple[Floats, float]] = {}
+        """Where each teammate that wants to pass stands, and since when."""
 
     def update(self, snapshot: Snapshot, body: SteeredBody) -> Yielding | None:
         """Where the robot waits for a teammate in this control period; None if it keeps its goal."""
@@ -52,6 +60,8 @@ class LettingPass:
             is_near = math.dist(mate.intention[0], snapshot.position) < WAITS_M
             is_due = mate.name == self._mate or (self._mate is None and rests and is_near)
             if is_due and (path := _find_barred_path(mate, snapshot, body)) is not None:
+                if self._has_stalled(mate, snapshot.time_s):
+                    continue
                 if mate.name != self._mate or snapshot.time_s >= self._chosen_s + BAY_S:
                     self._bay = _choose_bay(mate, path, snapshot, body)
                     self._chosen_s = snapshot.time_s
@@ -60,6 +70,14 @@ class LettingPass:
 
         self._mate = None
         return None
+
+    def _has_stalled(self, mate: Teammate, now_s: float) -> bool:
+        """Whether a teammate has not used the room that the robot has made for it."""
+        place, since_s = self._stands.setdefault(mate.name, (mate.intention[0], now_s))
+        if math.dist(place, mate.intention[0]) > SAMPLE_M or now_s > since_s + RETRY_S:
+            self._stands[mate.name] = mate.intention[0], now_s
+            return False
+        return now_s > since_s + PATIENCE_S
 
 
 def _find_narrows(mate: Teammate, snapshot: Snapshot, body: SteeredBody) -> Narrows:

@@ -21,6 +21,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Final
 
 import numpy as np
@@ -35,6 +36,7 @@ from planning.arrays import Floats
 from planning.guard.limits import BACKS_M, MEETS_M, UNSEEN_M_S
 from planning.guard.stopping import STANDS_M_S
 from planning.paths.polyline import head, length, walk
+from planning.segments import find_clear
 from planning.steering.narrows import GAP_M, LANE_SPARE_M
 from planning.world.doorways import is_in_door
 from protocol.messages import Point
@@ -62,7 +64,8 @@ LATE_WEIGHT: Final = 6.0
 """Each metre by which the person would be too near costs as much as this many metres of driving."""
 
 WEDGED_M: Final = 1.0
-"""A robot that has to back out before it can turn counts as late by this distance. If it cannot, it counts thrice."""
+"""A robot that has to back out before it can turn counts as late by this distance. If it cannot, the distance
+is tripled."""
 
 STRAIGHT_RAD: Final = 0.3
 """A robot reaches a bay within this angle of its heading without a turn that the guard would refuse."""
@@ -94,16 +97,16 @@ class MakingWay:
         """How the robot makes way in this control period; None if it keeps its goal. The first meeting is nearest."""
         bars = bool(meetings) and bool(snapshot.narrows.bars(snapshot.position)[0])
         self._note_cornered(meetings[0] if bars else None, snapshot, body)
-        meeting = next((one for one in meetings if _has_to_yield(one, snapshot)), None)
-        if meeting is None:
+        urgent = [one for one in meetings if _has_to_yield(one, snapshot)]
+        if not urgent:
             self._bay = None
             self._chosen_s = -math.inf
             return None
 
-        if not bars and snapshot.narrows.find_lanes(snapshot.position).exist[0]:
-            is_far = not snapshot.task.escorts and meeting.away_m > STANDS_M
-            has_stopped = meeting.held_at is None and snapshot.time_s > meeting.came_s + HOLDS_S
-            return None if is_far or has_stopped else Yielding(meeting.who, stands=True)
+        meeting = urgent[0]
+        is_on_lane = not bars and snapshot.narrows.find_lanes(snapshot.position).exist[0]
+        if is_on_lane and not _blocks_retreat(meeting, snapshot, body):
+            return next((Yielding(one.who, stands=True) for one in urgent if _is_about_to_pass(one, snapshot)), None)
         if not bars and meeting.away_m < STANDS_M and _is_tight(meeting, snapshot, body):
             return Yielding(meeting.who, stands=True)
 
@@ -141,7 +144,7 @@ def _has_to_yield(meeting: Meeting, snapshot: Snapshot) -> bool:
     steps_m = np.arange(0.0, min(length(to_person), LOOKS_M), SAMPLE_M)
     ahead = walk(to_person, steps_m)
 
-    # Only the part of the path to the person counts that the robot's own path shares.
+    # Test only the part that the robot's own path shares.
     if not snapshot.task.escorts:
         to_goal = snapshot.floor.find_path(snapshot.position, snapshot.task.goal)
         is_shared = np.hypot(*(walk(to_goal, np.minimum(steps_m, length(to_goal))) - ahead).T) < narrows.beside_m
@@ -154,6 +157,20 @@ def _has_to_yield(meeting: Meeting, snapshot: Snapshot) -> bool:
 
     is_on_lane = narrows.find_lanes(snapshot.position).exist[0]
     return bool(is_on_lane or narrows.bars(np.vstack([snapshot.position, ahead]), GAP_M).any())
+
+
+def _is_about_to_pass(meeting: Meeting, snapshot: Snapshot) -> bool:
+    """Whether a robot on a lane stands for a person."""
+    is_far = not snapshot.task.escorts and meeting.away_m > STANDS_M
+    has_stopped = meeting.held_at is None and snapshot.time_s > meeting.came_s + HOLDS_S
+    return not (is_far or has_stopped)
+
+
+def _blocks_retreat(meeting: Meeting, snapshot: Snapshot, body: SteeredBody) -> bool:
+    """Whether the robot stands right behind a teammate that bars the person's way, and has no lane to pull over to."""
+    mates = [one for one in snapshot.teammates if snapshot.narrows.bars_for_good(one.intention[0])[0]]
+    here = np.array([snapshot.position])
+    return bool(_find_room_for_teammates(here, meeting, replace(snapshot, teammates=mates), body).any())
 
 
 def _is_tight(meeting: Meeting, snapshot: Snapshot, body: SteeredBody) -> bool:
@@ -181,6 +198,10 @@ def _choose_bay(meetings: Sequence[Meeting], snapshot: Snapshot, body: SteeredBo
         best = min(best, (costs.min(), (x, y)), key=lambda one: one[0])
         if best[0] < within_m + LATE_WEIGHT * _find_turning_late_m(meetings[0], snapshot, body):
             break
+
+        # The wide searches take long, and have been made for the kept bay already.
+        if kept is not None and best[0] < math.inf and within_m >= SEARCHES_M[1]:
+            break
     return best[1]
 
 
@@ -202,7 +223,7 @@ def _add_lanes(bays: Bays, snapshot: Snapshot, body: SteeredBody) -> Bays:
 
 
 def _price(bays: Bays, meetings: Sequence[Meeting], snapshot: Snapshot, body: SteeredBody) -> Floats:
-    """The cost (n,) of each bay in metres of driving; inf if the path to it leads past a person."""
+    """The cost (n,) of each bay in metres of driving; inf if it is occupied, or lies beyond a person."""
     routes = snapshot.floor.routes
     here = routes.nearest(snapshot.position)
     ends = np.array([routes.nearest(one) for one in bays.places])
@@ -231,6 +252,10 @@ def _price(bays: Bays, meetings: Sequence[Meeting], snapshot: Snapshot, body: St
         closes_m = towards_m * (1.0 + snapshot.forecasts[meeting.who].top_m_s / speed_m_s)
         late_m = np.maximum(late_m, np.minimum(closes_m + STOPS_M - meeting.away_m, closes_m))
         late_m[towards_m > max(away_m - body.radius_m - HELD_M, 0.5 * away_m, GAP_M)] = math.inf
+
+    # The map does not show boxes and dead robots. The first bay is the robot's own position.
+    is_free = find_clear(bays.places, np.concatenate([snapshot.things, snapshot.silent]), snapshot.narrows.flank_m)
+    late_m[1:][~is_free[1:]] = math.inf
 
     bays = Bays(bays.places, bays.lacks_m + _find_room_for_teammates(bays.places, meetings[0], snapshot, body))
     return price_bays(bays, drives_m + turn_m * is_behind + LATE_WEIGHT * late_m, body.ground_m, snapshot.teammates)

@@ -169,7 +169,7 @@ NOTICES_S = 0.5
 
 CAUGHT_STEPS: Final = ((12, 0), (-1, 12))
 """Each pair has a step of a rollout, and the step of the person's forecast with which it is compared. The person's step
-is earlier, because they may stop while the robot is still driving."""
+is earlier, because they may stop while the robot is still driving. Step 12 is about the middle of a rollout."""
 
 ROUTE_STRIDE: Final = 8
 """One in this many points of a route is tested for a narrow place."""

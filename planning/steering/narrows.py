@@ -1,7 +1,7 @@
 """Says where a robot bars a person's way, and where it can keep to one wall so that the person gets past.
 
-A robot *bars* the way if walls cut the circle on which a person would walk round it more than once. This one test
-serves for doors, corridors and stairs.
+A robot *bars* the way if a person cannot walk round it on either side. Walls then cut the circle of that walk in two
+places or more. This one test serves for doors, corridors and stairs.
 
 A corridor has a *lane* if a person can pass a robot at its wall, but not a robot in its middle. All robots take the
 same wall, whichever way they drive, so the person never has to weave between them. A corridor is measured as the widest
@@ -81,8 +81,7 @@ class Narrows:
     @classmethod
     def of(cls, walls: Floats, body: Body, person_m: float) -> Narrows:
         """The narrows for a robot with this body. A robot with a footprint gets nearer to a wall than its disc does."""
-        slimmer_m = max((1.0 - HEADING_ERROR_RAD) * body.radius_m - body.box.side_m, 0.0)
-        return cls(walls, float(body.radius_m), body.wall_m - slimmer_m + WALL_SPARE_M, float(person_m))
+        return cls(walls, float(body.radius_m), body.wall_m - measure_slimmer_m(body) + WALL_SPARE_M, float(person_m))
 
     @property
     def beside_m(self) -> float:
@@ -116,6 +115,11 @@ class Narrows:
         inwards = strips[:, :2] * has_lane[:, None]
         from_wall_m = np.maximum(np.where(has_lane, widths_m, 0.0) - self.beside_m - LANE_SPARE_M, self.flank_m)
         return Lanes(points + (from_wall_m - strips[:, 2])[:, None] * inwards, inwards, widths_m)
+
+
+def measure_slimmer_m(body: Body) -> float:
+    """How much nearer than its disc a robot with a footprint gets to a wall along which it drives."""
+    return max((1.0 - HEADING_ERROR_RAD) * body.radius_m - body.box.side_m, 0.0)
 
 
 def _read(places: ArrayLike) -> Floats:

@@ -82,7 +82,8 @@ def test_a_jackal_does_not_follow_so_closely_that_the_person_can_stop_it_just_be
 @pytest.mark.further
 def test_the_phone_asks_the_person_to_step_back_for_a_jackal_that_is_caught_there_all_the_same(tmp_path, monkeypatch):
     monkeypatch.setattr(terms, "CAUGHT_COST", 0.0)
-    trace, tracks = play(tmp_path, 8.8, agent="heeds = true", duration_s=18)
+    monkeypatch.setattr(terms, "CORRIDOR_COST", 0.0)
+    trace, tracks = play(tmp_path, 8.6, agent="heeds = true", duration_s=18)
     asked_s = next(at_s for at_s, one in trace.persons["agent"].advised if one.text == STEP_BACK)
     assert 0.2 < tracks["robot1"][round(10 * asked_s)].real < 0.7 and tracks["agent"][-1].real < -1.0
 

@@ -90,6 +90,20 @@ def test_a_person_steps_into_the_lane_from_a_side_door():
     assert "robot2" in find_passes(outcome.trace)
 
 
+def test_two_jackals_that_stand_abreast_open_a_gap():
+    """Neither of them alone bars the corridor of 2.2 m."""
+    scene = Scene("", draw_floor(DEAD_END, 2.2), [EXIT], 16.0, starts=[(10.0, 3.45), (10.0, 4.55)], start=(14.5, 4.0))
+    outcome = play(scene._replace(tables='[planning]\npolicy = "still"\nwithout = "all"'))
+    assert outcome.arrives and outcome.held_s <= BRIEF_S and not outcome.failures
+
+
+def test_a_jackal_on_its_lane_lets_a_teammate_out_of_a_stretch_without_one():
+    floor = draw_floor(DEAD_END, 1.1, shapely.box(4, 3.4, 11, 4.62))
+    scene = Scene("", floor, [EXIT], 30.0, starts=[(11.6, 4.0), (10.3, 4.0)], start=(14.5, 4.0))
+    outcome = play(scene._replace(tables='[planning]\npolicy = "still"\nwithout = "all"'))
+    assert outcome.arrives and outcome.held_s <= LONGEST_S and not outcome.failures
+
+
 def test_a_robot_ahead_of_the_person_drives_on_to_the_hall_if_there_is_no_lane():
     outcome = play(stage("ahead", 1.1))
     assert outcome.arrives and outcome.held_s <= BRIEF_S and not outcome.failures
