@@ -13,6 +13,7 @@ from launcher.wording import counted
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
+from planning.segments import find_clear
 from planning.steering.narrows import Narrows
 from protocol.messages import Point
 
@@ -24,6 +25,9 @@ SPACING_M: Final = 0.4
 
 TILE_M: Final = 8.0
 """The grid is measured in tiles of this size, so that only the walls nearby are tested."""
+
+ON_WALL_M: Final = 0.01
+"""A point this near a wall is left out, because the wall's inside would be measured as a corridor."""
 
 SHORTEST_M: Final = 1.5
 """A shorter narrow place is left out. Robots clear it as they do a door."""
@@ -47,6 +51,7 @@ def find_narrow_corridors(floor: Environment, narrows: Narrows, drivable: Enviro
     found = [np.empty((0, 3))]
     for tile in _list_tiles(floor):
         places = tile[floor.contains(tile) & ~floor.space.are_on_stairs(tile)]
+        places = places[find_clear(places, narrows.walls, ON_WALL_M)]
         widths_m = narrows.find_lanes(places).widths_m
         found.append(np.column_stack([places, widths_m])[widths_m < narrows.least_width_m])
 
