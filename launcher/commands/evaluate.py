@@ -51,8 +51,8 @@ def evaluate(
     maps: Annotated[
         list[str],
         typer.Argument(
-            help="Scenarios, maps, folders of them, or the word benchmark for the packaged benchmark. A name of both a "
-            "scenario and a map means the scenario."
+            help="Scenarios, maps, folders of them, or a tier of the packaged benchmark: benchmark or benchmark-hard. "
+            "A name of both a scenario and a map means the scenario."
         ),
     ],
     policies: Annotated[
@@ -152,7 +152,7 @@ def evaluate(
 def _plan(maps: list[str], options: Options) -> _Evaluation:
     """Read the maps, refuse what cannot run before any mission does, and print the settings."""
     from launcher.kernels import parts_for, warm_up
-    from launcher.simulate.evaluation.benchmark import BENCHMARK
+    from launcher.simulate.evaluation.benchmark import TIERS
     from launcher.simulate.evaluation.floors import read_floors
     from launcher.simulate.evaluation.missions import check_estimators, check_policies
     from launcher.simulate.evaluation.settings import Settings
@@ -163,7 +163,7 @@ def _plan(maps: list[str], options: Options) -> _Evaluation:
     floors = [floor for own in groups.values() for floor in own]
     _check_names([floor.name for floor in floors])
 
-    settings = Settings(options, floors, is_benchmark=BENCHMARK in groups)
+    settings = Settings(options, floors, is_benchmark=any(one in TIERS for one in groups))
     for floor, size in product(floors, settings.sizes):
         floor.count_robots(size)
     for floor in floors:
@@ -173,9 +173,10 @@ def _plan(maps: list[str], options: Options) -> _Evaluation:
         raise ScenarioFault("nothing to run: name at least one policy, estimator, team size and behaviour")
 
     for group, own in groups.items():
-        if group == BENCHMARK:
+        if group in TIERS:
             walks = counted(settings.seed_count, "walk")
-            tell(f"The benchmark has {len(own)} scenarios, each with {walks} of {settings.duration_s(own[0]):g} s.")
+            tier = TIERS[group].capitalize()
+            tell(f"{tier} has {len(own)} scenarios, each with {walks} of {settings.duration_s(own[0]):g} s.")
             continue
         for floor in own:
             tell(f"{floor.describe_team()}.")
@@ -188,7 +189,7 @@ def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: M
     """Add the outcomes of all missions to the evaluation, the reused ones included."""
     from rich.progress import MofNCompleteColumn, Progress, TimeRemainingColumn
 
-    from launcher.simulate.evaluation.benchmark import BENCHMARK
+    from launcher.simulate.evaluation.benchmark import TIERS
     from launcher.simulate.evaluation.evaluate import Batch
     from launcher.simulate.evaluation.outcomes import OutcomeFile
     from launcher.simulate.evaluation.reuse import StoredMissions
@@ -200,7 +201,7 @@ def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: M
     # The tables of a large map fill much memory. The benchmark's maps are small, and have too few missions each.
     rounds: dict[str, list[Floor]] = {}
     for group, own in evaluation.groups.items():
-        rounds |= {"the benchmark": own} if group == BENCHMARK else {floor.name: [floor] for floor in own}
+        rounds |= {TIERS[group]: own} if group in TIERS else {floor.name: [floor] for floor in own}
 
     for name, floors in rounds.items():
         with busy(f"Preparing {name} ..."):

@@ -118,6 +118,12 @@ ROWS = {
         _find("jackals_narrow32_as_it_is", "jackals_corridors"),
         _find("jackals_narrow31"),
     ),
+    "jackals-sight": Row(
+        f"5 Jackals, line-of-sight links{_HEEDS}",
+        75.0,
+        _find("jackals_by_sight_floor11", "jackals_by_sight_floor12"),
+        [],
+    ),
     "large": Row(
         "4 Jackals on 2,000 m², radio links, wide doors",
         MISSION_S,

@@ -330,7 +330,7 @@ def test_fresh_seeds_are_pooled_with_the_tours_that_missed(run):
     assert run("new", [], "jackals", "--against", "old") == 0
 
 
-NOT_IN_THE_TABLES = {"jackals_corridors"}
+NOT_IN_THE_TABLES = {"jackals_corridors", "jackals_by_sight_floor11", "jackals_by_sight_floor12"}
 """The scenarios that the yardstick has gained since its tables were measured. The manual says so."""
 
 

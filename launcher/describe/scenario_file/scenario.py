@@ -304,7 +304,8 @@ def packaged() -> list[str]:
 
 def is_packaged(name: str) -> bool:
     """Whether a name is that of a packaged scenario, or of one of the benchmark, such as ``benchmark/ring_radio``."""
-    return name in packaged() or name in (f"benchmark/{file.stem}" for file in _PACKAGED.glob("benchmark/*.toml"))
+    in_tiers = (f"{file.parent.name}/{file.stem}" for file in _PACKAGED.glob("benchmark*/*.toml"))
+    return name in packaged() or name in in_tiers
 
 
 def find_scenario(name_or_path: str) -> Path:

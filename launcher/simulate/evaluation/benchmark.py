@@ -1,4 +1,4 @@
-"""The packaged benchmark: six scenarios on three floors, which were fixed before any policy ran on them.
+"""The two tiers of the packaged benchmark. Their scenarios were fixed before any policy ran on them.
 
 Figures that users have published rest on these files, so do not change them.
 """
@@ -9,14 +9,17 @@ from pathlib import Path
 from typing import Final
 
 BENCHMARK: Final = "benchmark"
-"""The word that names all of its scenarios on the command line."""
+"""The word that names all scenarios of the first tier on the command line."""
+
+TIERS: Final = {BENCHMARK: "the benchmark", "benchmark-hard": "the hard benchmark"}
+"""The word that names each tier on the command line, and how a sentence names that tier."""
 
 BENCHMARK_SEEDS: Final = 2
 """The number of walks of each scenario, unless the command line gives another."""
 
-_FOLDER: Final = Path(__file__).parents[2] / "scenarios" / BENCHMARK
+_SCENARIOS: Final = Path(__file__).parents[2] / "scenarios"
 
 
-def benchmark_scenarios() -> dict[str, Path]:
-    """The file of each scenario by its name on the command line, such as ``benchmark/ring_sight``."""
-    return {f"{BENCHMARK}/{file.stem}": file for file in sorted(_FOLDER.glob("*.toml"))}
+def benchmark_scenarios(tier: str = BENCHMARK) -> dict[str, Path]:
+    """The file of each scenario of a tier by its name on the command line, such as ``benchmark/ring_sight``."""
+    return {f"{tier}/{file.stem}": file for file in sorted((_SCENARIOS / tier).glob("*.toml"))}

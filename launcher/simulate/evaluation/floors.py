@@ -29,7 +29,7 @@ from launcher.describe.scenario_file.starts import explores
 from launcher.describe.scenario_file.true_floor import read_true_floor
 from launcher.describe.starter.first_scenario import place_team, read_bare_map
 from launcher.describe.starter.storey_chains import StoreyChains
-from launcher.simulate.evaluation.benchmark import BENCHMARK, benchmark_scenarios
+from launcher.simulate.evaluation.benchmark import TIERS, benchmark_scenarios
 from planning.map_files.map_file import MAP_ENDINGS
 from planning.map_files.text_file import split_level
 from planning.map_files.zipped_file import find_units
@@ -111,8 +111,8 @@ class Floor:
 def read_floors(named: Sequence[str]) -> dict[str, list[Floor]]:
     """Scenarios and maps by groups: those in each folder under its path, and the single ones as :data:`OTHERS`.
 
-    The benchmark is a group of its own. A file counts once, where it comes first. In a folder, a scenario stands for
-    the map of its own name.
+    Each tier of the benchmark is a group of its own. A file counts once, where it comes first. In a folder, a scenario
+    stands for the map of its own name.
 
     Raises:
         ScenarioFault: a folder has none, or a file is faulty or neither.
@@ -120,10 +120,10 @@ def read_floors(named: Sequence[str]) -> dict[str, list[Floor]]:
     """
     groups: dict[str, list[Floor]] = {}
     known: set[str] = set()
-    own_names = {BENCHMARK, *packaged(), *maps.names()}
+    own_names = {*TIERS, *packaged(), *maps.names()}
     for one in named:
-        if one == BENCHMARK:
-            groups[BENCHMARK] = [*map(read_floor, benchmark_scenarios())]
+        if one in TIERS:
+            groups[one] = [*map(read_floor, benchmark_scenarios(one))]
             continue
 
         is_folder = one not in own_names and os.path.isdir(one)  # noqa: PTH112 - it raises nothing

@@ -23,3 +23,9 @@ def test_check_warns_of_a_corridor_that_only_the_small_robot_of_a_mixed_fleet_ca
     scene = stage("out", 0.8)._replace(goals=[(2.0, 6.0)], tables='[robots.robot2]\nprofile = "turtlebot3"')
     done = CliRunner().invoke(app, ["check", str(write_scenario(scene, tmp_path))])
     assert "needs 0.84 m to pass a robot like robot2. 1 corridor is narrower: 0.80 m" in " ".join(done.output.split())
+
+
+def test_the_inside_of_a_wall_is_no_corridor():
+    """A wall of this floor lies right on the grid's points."""
+    done = CliRunner().invoke(app, ["check", "benchmark-hard/blocks_small"])
+    assert "is sound" in " ".join(done.output.split()) and "Warning" not in done.output

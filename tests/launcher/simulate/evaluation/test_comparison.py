@@ -134,6 +134,14 @@ def test_plots_and_report_name_each_method_and_figure_and_no_old_plot_stays(tmp_
     assert not estimators.exists()
 
 
+def test_the_hard_benchmark_is_a_tier_of_its_own():
+    tiers = read_floors(["benchmark", "benchmark-hard"])
+    assert [len(floors) for floors in tiers.values()] == [6, 4]
+    for floor in tiers["benchmark-hard"]:
+        assert floor.scenario.agent.speed_m_s == 1.3 and 3 <= floor.needed <= floor.scenario.robot_count
+        assert read_floor(floor.named).scenario == floor.scenario
+
+
 def test_the_benchmark_varies_links_and_advice_and_adds_the_baselines():
     (floors,) = read_floors(["benchmark"]).values()
     kinds = {(floor.scenario.radio.links, floor.scenario.agent.heeds) for floor in floors}
