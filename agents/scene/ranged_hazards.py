@@ -11,7 +11,7 @@ sees the person in its scans          to be there, and to turn round as quickly 
 has just ranged the person            to be anywhere in the set, but no nearer than its own ranges allow, and to
                                       turn round likewise from the speed that these show
 does not range them, but others do    to walk at it at full speed, from the set round the corners that hide them
-has just seen them walk out of sight  to stand behind the corner; it may always creep
+has just seen them walk out of sight  to stand behind the corner, or to come round a box; it may always creep
 ranges nobody, and they are lost      to come round any corner that the set is near; it may always creep. A robot
                                       with a scanner heeds only the corners at which its track expects them
 has no scanner, and nobody ranges     to stand where they were last ranged (:mod:`agents.scene.last_place`); it
@@ -381,7 +381,11 @@ class RangedHazards(HazardFinder):
             # After a mayday, the person's legs may reach round the corner. A robot that cannot see them has to stop.
             return self._standing(corners, behind_m, 0.0), *self._creeping(corners, behind_m, case.body, case.now_s)
         if case.now_s < self._left_s + LEFT_S:
-            return (self._standing(corners, behind_m, self._creep_m_s),)
+            # The person need not turn round to come out on the other side of a box or a pillar.
+            at_box = case.near.are_on_boxes(corners, 2.0 * LEFT_S * self._speed_m_s)
+            nearest_m = behind_m[at_box] - self._speed_m_s * case.age_s
+            elsewhere = self._standing(corners[~at_box], behind_m[~at_box], self._creep_m_s)
+            return elsewhere, *self._creeping(corners[at_box], nearest_m, case.body, case.now_s)
 
         # Choose the corners at which the robot slows further (``rows``), and those at which it expects the person.
         if self._has_tag and case.is_level and self._has_ranged_nearby(case.now_s):  # the track may be wrong
