@@ -206,6 +206,13 @@ class Advisor:
         self._is_busy = True
         return (Compute(self._job, choose_advice, (now,)),)
 
+    def find_held_course(self, now_s: float) -> Point | None:
+        """The direction in which a person wants to go on who waits for a chain of sight; None for anybody else."""
+        advice = self._advice
+        if self._radio.links_by_radio or advice is None or advice.what == "back" or advice.is_at_limit:
+            return None
+        return self._course if self._given.mean_pace(now_s - SETTLED_S, now_s) < FULL_PACE else None
+
     def _look(self, last: AdviceSnapshot, now_s: float) -> AdviceSnapshot:
         """Take a snapshot. The times of past events are carried over from the last snapshot."""
         name = self._person.name
@@ -240,7 +247,7 @@ class Advisor:
         cornered = (one.position for one in states.values() if one.driving and one.driving.cornered_by == name)
         stops = ("hold",) if gap else ("hold", "meet")
         is_free = self._advice and PACES[self._advice.what] and self._advice.source != RuleName.HEADWAY
-        is_slowed = self._advice and self._advice.what == "slow" and self._advice.source != RuleName.STEADINESS
+        caused = self._advice.what if self._advice and self._advice.source != RuleName.STEADINESS else None
         return AdviceSnapshot(
             now_s=now_s,
             breaks=self._tables().breaks[name],
@@ -265,7 +272,8 @@ class Advisor:
             has_robots=bool(self._team.robots),
             called=self._person.called,
             changed_s=last.now_s if self._given.since_s >= last.now_s else last.changed_s,
-            slowed_s=last.now_s if is_slowed else last.slowed_s,
+            slowed_s=last.now_s if caused == "slow" else last.slowed_s,
+            stopped_s=last.now_s if caused == "wait" else last.stopped_s,
             is_restless=self._given.is_restless(now_s),
             freed_s=last.now_s if is_free else last.freed_s,
             released_s=self._given.released_s,

@@ -50,11 +50,16 @@ ADVICE_STANDS_S: Final = 0.7
 """Least time for which an advice stays in force before a milder advice may follow."""
 
 SLOWED_S: Final = 2.0
-"""A person with a measured link keeps walking slowly for this long after the last cause to slow down."""
+"""A person keeps walking slowly for this long after the last cause to slow down, unless nothing is known of their
+radio link."""
 
 RESTLESS_SLOWED_S: Final = 6.0
-"""Replaces ``SLOWED_S`` while the advice changes often. A link at the limit of its reach comes and goes with every
-step."""
+"""Replaces ``SLOWED_S`` while the advice on a measured link changes often. A link at the limit of its reach comes and
+goes with every step."""
+
+WAITED_S: Final = 1.2
+"""With links by sight, a person keeps waiting for this long after the last cause to wait. A brief release would only
+nudge them into the shadow of a wall."""
 
 IDLE_S: Final = 1.5
 """The robots count as standing when no robot has moved for this long. The robots also get this long to react to a break
@@ -255,6 +260,7 @@ def forecast(now: AdviceSnapshot) -> Iterator[Advice]:
 def steadiness(now: AdviceSnapshot) -> Iterator[Advice]:
     """The last advice stays in force for a moment, so that the advice does not flicker.
 
+    A stricter advice of another rule always wins, so no "wait" is delayed.
     After the advice to step back from a door, the person is told to wait. Repeating that advice would send them farther
     than is needed.
     """
@@ -262,8 +268,10 @@ def steadiness(now: AdviceSnapshot) -> Iterator[Advice]:
         return
 
     until_s = now.changed_s + ADVICE_STANDS_S
-    if before.what == "slow" and now.margin_db is not None:
-        until_s = now.slowed_s + (RESTLESS_SLOWED_S if now.is_restless else SLOWED_S)
+    if before.what == "slow" and (now.margin_db is not None or not now.by_radio):
+        until_s = now.slowed_s + (RESTLESS_SLOWED_S if now.is_restless and now.margin_db is not None else SLOWED_S)
+    elif before.what == "wait" and not now.by_radio:
+        until_s = max(until_s, now.stopped_s + WAITED_S)
     if now.now_s < until_s:
         yield make_advice("wait" if before.source == RuleName.DOOR else before.what, before.reason)
 

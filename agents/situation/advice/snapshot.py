@@ -75,6 +75,8 @@ class AdviceSnapshot:
     """The time of the snapshot that first led to the advice in force."""
     slowed_s: float = -math.inf
     """When a rule last found a cause for the person to slow down."""
+    stopped_s: float = -math.inf
+    """When a rule last found a cause for the person to wait."""
     is_restless: bool = False
     """Whether the advice has changed often in the last seconds."""
     freed_s: float = -math.inf

@@ -12,7 +12,7 @@ from agents.policies.covering.demand import find_demand
 from agents.situation.advice.advice_words import AT_THE_END, LATE, LEAVE_ALONE, RISKY, STEP_ASIDE
 from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
 from agents.situation.advice.rule_names import RuleName
-from agents.situation.advice.rules import CUT_OFF_RULES, RELIEFS, RULES, choose_advice
+from agents.situation.advice.rules import CUT_OFF_RULES, RELIEFS, RULES, choose_advice, make_advice, steadiness
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.team.link_failure import follow_failure, locate_particles
 from agents.tracking.target import Target
@@ -172,6 +172,19 @@ def test_a_person_who_was_slowed_down_takes_full_pace_only_after_a_while_without
 ):
     slow = advise(20.0, 10.0, ROBOT, changed_s=0.0, slowed_s=20.0, is_restless=is_restless)
     assert [look(now_s, 25.0, ROBOT, before=slow) for now_s in (21.0, 23.0, 27.0)] == told
+
+
+@pytest.mark.parametrize(("what", "stands_s"), [("wait", 1.2), ("slow", 2.0)])
+def test_by_sight_an_advice_outlasts_its_cause(roadmap, what, stands_s):
+    breaks = BreaksAhead(roadmap, roadmap.team.first_person)
+    now = AdviceSnapshot(now_s=0.0, breaks=breaks, before=make_advice(what, "a corner"), stopped_s=10.0, slowed_s=10.0)
+    told = [[one.what for one in steadiness(replace(now, now_s=10.0 + stands_s + off_s))] for off_s in (-0.1, 0.1)]
+    assert told == [[what], []]
+
+
+def test_no_earlier_advice_delays_a_wait(advise, look):
+    slow = advise(20.0, 10.0, ROBOT, changed_s=0.0, slowed_s=20.0)
+    assert (slow.what, look(20.2, 5.0, ROBOT, before=slow)) == ("slow", "wait")
 
 
 def test_with_all_robots_at_their_posts_the_limit_stands_until_the_person_has_left(look):
