@@ -99,6 +99,8 @@ chaos: $(DEVELOPED)
 	$(BIN)/python -m tests.campaigns.healing
 	$(BIN)/python -m tests.campaigns.making_room scanners
 	$(BIN)/python -m tests.campaigns.corridors --drawn $(call size,18,90)
+	$(BIN)/python -m tests.campaigns.sight lost
+	$(BIN)/python -m tests.campaigns.sight stranded
 	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes $(call size,300,3000)
 	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes $(call size,50,500) --seed 1000000
 	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes $(call size,50,500) --seed 4000000

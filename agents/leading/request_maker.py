@@ -49,6 +49,8 @@ class RequestMaker:
         carried: CarriedRouters | None = None,
     ) -> None:
         self._margins = margins
+        self.held_course: Callable[[str, float], Point | None] = lambda *_: None
+        """Returns :attr:`Target.held_course` for a person and a time."""
         self.carried = carried or CarriedRouters(team)
         self.last: PlanRequest | None = None
         """The request that was made last."""
@@ -74,13 +76,18 @@ class RequestMaker:
         self.last = PlanRequest(
             world=self.world,
             links=self._links,
-            targets=targets,
+            targets=tuple(self._add_course(one, now_s) for one in targets),
             robots=self._robots,
             onset=onset,
             time_s=now_s,
             margins=self._margins(),
         )
         return self.last
+
+    def _add_course(self, target: Target, now_s: float) -> Target:
+        """A person who waits for the robots does not rest, so no robot needs to stop beside them for ranges."""
+        course = self.held_course(target.name, now_s) if target.ranged_by else None
+        return target if course is None else replace(target, held_course=course, standing=None)
 
     @property
     def rooms(self) -> Sequence[Room]:

@@ -468,7 +468,7 @@ class VoterBuilder:
             parts.append(survey)
         if name == team.base:
             parts.append(MaydayRelay(team.persons, self.instructions, leadership.note_mayday))
-        parts += [leadership, *self._telling(leadership, advised), *self._choosing_radios()]
+        parts += [leadership, *self._telling(leadership, requests, advised), *self._choosing_radios()]
         building = tables().world.free.building
         if self.held is not None and briefing.drives_in_parts:
             parts += [
@@ -524,7 +524,7 @@ class VoterBuilder:
             if isinstance(one.tracker, RangedTracker)
         ]
 
-    def _telling(self, leadership: Leadership, advised: Collection[str] | None) -> list[Part]:
+    def _telling(self, leadership: Leadership, requests: RequestMaker, advised: Collection[str] | None) -> list[Part]:
         """The components that tell the operator and the persons how the mission stands."""
         team = self.briefing.team
         radio = self.briefing.radio
@@ -582,4 +582,5 @@ class VoterBuilder:
             for person, one in self.senses.items()
             if advised is None or person in advised
         }
+        requests.held_course = lambda name, at_s: advisors[name].find_held_course(at_s) if name in advisors else None
         return [health, situation, *advisors.values(), *([DirectionLog(self.direction)] if self.steers else [])]

@@ -26,6 +26,7 @@ from agents.scene.body import SteeredBody
 from agents.steering.course import Course
 from agents.steering.making_way import STOPS_M
 from agents.steering.snapshot import PersonForecast, Snapshot, standing_at
+from agents.steering.succession import expect_intention
 from agents.tracking.expectation import is_expected_at
 from planning.arrays import Floats, Ints
 from planning.guard.limits import BACKS_M, CRAWL_M_S
@@ -743,7 +744,7 @@ def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
     mates = snapshot.teammates
     forecasts = snapshot.forecasts
     floor = snapshot.floor
-    members = np.array([standing_at(snapshot.base), *(one.intention for one in mates)])
+    members = np.array([standing_at(snapshot.base), *(expect_intention(one, snapshot, rollouts.body) for one in mates)])
 
     # The weights are the costs of being cut off: for the base station, for each teammate, and for this robot.
     ends = (

@@ -119,7 +119,13 @@ class Forecaster:
         self._space = goals.geodesics.environment.space
 
     def of_track(
-        self, course: ParticleTrack, times_s: Floats, *, seen: bool = True, goal: Point | None = None
+        self,
+        course: ParticleTrack,
+        times_s: Floats,
+        *,
+        seen: bool = True,
+        goal: Point | None = None,
+        held_course: Point | None = None,
     ) -> PathForecast:
         """The forecast for a person who announces no path. O(p n) for p paths and n goals.
 
@@ -128,6 +134,8 @@ class Forecaster:
             times_s: (t,): the times of the forecast, counted from the time of the track.
             seen: whether the person is in sight. A hidden person is more likely to stay where they are.
             goal: the goal that the person has announced, metres; None: they may go anywhere.
+            held_course: the unit vector along which a person who has to wait wants to go on. Their stops then say
+                nothing about their goal.
         """
         if goal is not None:
             return self._of_walk_to(goal, course, times_s)
@@ -137,7 +145,11 @@ class Forecaster:
         starts = [self._geodesics.nearest(place) for place in places]
         away_m = np.array([self._measure_m(start) for start in starts])
         errands = share_of_errands(course, self._geodesics, self._speed_m_s)
-        likely = np.array([self._weigh(*one, errands) for one in zip(starts, velocities, away_m, strict=True)])
+        wishes = velocities
+        if held_course is not None:
+            errands = FORECAST.errands
+            wishes = np.tile(self._speed_m_s * np.array(held_course), (len(starts), 1))
+        likely = np.array([self._weigh(*one, errands) for one in zip(starts, wishes, away_m, strict=True)])
         likely *= shares[:, None]
         goals, chances = self._choose(likely.sum(axis=0), shares @ away_m)
 

@@ -53,6 +53,8 @@ class Target:
     """Whether the person has called for help, and has not walked on. Robots then check which room the person is in."""
     leaves_at: Point | None = None
     """The entrance, if the person has said that they are leaving. They are expected on the shortest path there."""
+    held_course: Point | None = None
+    """The unit vector along which the person wants to walk on, while the advice makes them wait for the robots."""
 
     @property
     def has_route(self) -> bool:

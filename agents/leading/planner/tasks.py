@@ -2,7 +2,7 @@
 
 Each person gets an *escort*: a robot that follows the person. The escort is the nearest robot that can keep up, and
 that the policy does not need elsewhere. Further robots that the policy leaves near the person follow in single *file*.
-All other robots drive to their goals.
+All other robots drive to their goals. The default policy chooses a place for each spare, so it gets no file.
 
 A person who announces their walking paths needs an escort only while walking, and only if links are by sight. No escort
 is needed either if the policy itself places robots beside the person.
@@ -35,6 +35,13 @@ distance."""
 FILE_M: Final = 2.0
 """Distance that is added to :data:`NEAR_M` for each escort ahead of the spare."""
 
+MOST_ESCORTS: Final = 1
+"""Greatest number of robots that follow one person under the default policy. A file bunches at each door, and its
+robots are missing at the corners to which the policy has sent them."""
+
+MOST_TAG_ESCORTS: Final = 2
+"""Replaces :data:`MOST_ESCORTS` for a worn tag, which needs ranges from a second viewpoint."""
+
 SOON_S: Final = 0.4
 """Time between the estimate of a person's position and the arrival of the tasks at the robots."""
 
@@ -51,6 +58,7 @@ def make_tasks(
     attended: Collection[str],
     source: Transition | str = Transition.POLICY_PLANS,
     naming: Naming = PERSONS,
+    most_escorts: int | None = None,
 ) -> tuple[Assignment, ...]:
     """The task of each robot of a plan, by falling right of way.
 
@@ -63,6 +71,7 @@ def make_tasks(
         attended: the persons beside whom the policy posts robots itself.
         source: the transition of the robots that simply drive to their goals, or the name of their planner.
         naming: how the reasons of the tasks refer to the persons.
+        most_escorts: the greatest number of robots that follow one person; None: any number.
     """
     goals = {one.robot: one.position for one in plan.placements}
     escorts: dict[str, Assignment] = {}
@@ -88,7 +97,8 @@ def make_tasks(
             and _can_follow(placement.robot, target, speeds_m_s[target.name], request, fleet)
         ]
         relays = {one.robot for one in plan.relays}
-        escorts |= {one.robot: one for one in _line_up(target, able, relays, goals, request, fleet, naming)}
+        file = _line_up(target, able, relays, goals, request, fleet, naming)
+        escorts |= {one.robot: one for one in file[:most_escorts]}
 
     places = request.onset.places
     if any(one.robot not in escorts and math.dist(places[one.robot], one.position) > AT_POST_M for one in plan.relays):
@@ -106,6 +116,13 @@ def make_tasks(
     # The plan lists relays from the base station outward. Those farther out have less time, so they get right of way.
     relays_last = sorted(others, key=lambda one: (one.insists, one.robot in {relay.robot for relay in plan.relays}))
     return (*sorted(escorts.values(), key=lambda one: one.behind), *reversed(relays_last))
+
+
+def count_escorts(roadmap: Roadmap) -> int | None:
+    """The greatest number of robots that follow one person; None if the policy's goals alone decide."""
+    if not roadmap.has_default_policy:
+        return None
+    return MOST_ESCORTS if roadmap.briefing.ranging.tag is None else MOST_TAG_ESCORTS
 
 
 def send(robot: str, goal: Point, request: PlanRequest) -> Assignment:

@@ -29,7 +29,7 @@ from agents.leading.planner.leash import hold_on_leash
 from agents.leading.planner.mender import Mending, finish_closing, mend
 from agents.leading.planner.plausibility import PlausibleRequest, make_plausible, nearest_free
 from agents.leading.planner.result import PlanResult, last_relay, with_sent_robots
-from agents.leading.planner.tasks import close_files, make_tasks, send
+from agents.leading.planner.tasks import close_files, count_escorts, make_tasks, send
 from agents.leading.planner.unblocking import hand_over_posts, swap_posts
 from agents.leading.planner.who_plans import (
     are_posts_due,
@@ -171,7 +171,8 @@ def obey_orders(planner: TeamPlanner, draft: Draft) -> Draft:
     speeds_m_s = {name: one.speed_m_s for name, one in team.persons.items()}
     attended = team.persons.keys() - draft.escorted
     why = draft.posts.why
-    tasks = make_tasks(plan, request, planner.roadmap.fleet, speeds_m_s, draft.sent, attended, why, team.naming)
+    most = count_escorts(planner.roadmap)
+    tasks = make_tasks(plan, request, planner.roadmap.fleet, speeds_m_s, draft.sent, attended, why, team.naming, most)
     return replace(draft, result=replace(draft.result, plan=plan, tasks=tasks))
 
 

@@ -157,7 +157,9 @@ class SceneMaker:
         if target.track is not None and target.has_route:
             return forecaster.of_route(np.array(target.announced_path), target.track, times_s)
         if target.track is not None:
-            return forecaster.of_track(target.track, times_s, seen=target.is_located, goal=target.leaves_at)
+            return forecaster.of_track(
+                target.track, times_s, seen=target.is_located, goal=target.leaves_at, held_course=target.held_course
+            )
         if target.announced_path:
             return forecaster.of_path(np.array(target.announced_path), times_s)
         return PathForecast.standing_at(np.array(target.position), len(times_s), self.model.graph.free.space)

@@ -182,6 +182,15 @@ def test_who_strolls_is_expected_nearby_until_it_sets_out():
     assert share_of_errands(course, GeodesicMap(CORNER), 1.0) == FORECAST.errands
 
 
+@pytest.mark.parametrize("east", [1.0, -1.0])
+def test_who_waits_on_advice_is_expected_to_walk_on(east):
+    course = ParticleTrack(0.0, np.full((9, 2), (20.0, 1.5)), np.zeros((9, 2)))
+    forecaster = Forecaster(spread(GeodesicMap(CORNER)), 1.0)
+    resting, held = (forecaster.of_track(course, np.array([5.0]), held_course=one) for one in (None, (east, 0.0)))
+    resting_share, held_share = (one.chances @ (east * (one.places[:, 0, 0] - 20.0) > 1.0) for one in (resting, held))
+    assert held_share > max(resting_share + 0.2, 0.6)
+
+
 def test_nobody_counts_on_a_hidden_agent_to_come_back_into_sight():
     course = ParticleTrack(0.0, np.full((9, 2), (28.5, 18.0)), np.zeros((9, 2)))
     forecast = Forecaster(spread(GeodesicMap(CORNER)), 1.0).of_track(course, np.array([60.0]), seen=False)

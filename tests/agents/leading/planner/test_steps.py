@@ -194,6 +194,15 @@ def test_a_robot_that_the_policy_leaves_out_keeps_its_goal_beside_the_person_if_
     assert (task.goal == (6.0, 1.3)) == stays
 
 
+@pytest.mark.parametrize(("policy", "escorts"), [(None, 1), (PolicyChoice(policy="convoy"), 3)])
+def test_only_the_default_policy_keeps_its_spares_out_of_the_file(policy, escorts):
+    starts = {"robot1": (6.5, 1.5), "robot2": (5.0, 1.5), "robot3": (3.5, 1.5)}
+    mission = make_mission(BASE, (8.0, 1.5), list(starts.values()), policy=policy)
+    team = Casting(mission, CORNER)
+    tasks = team.team_planner().plan(make_request(team, stand(BASE, **starts), [(8.0, 1.5), (10.0, 1.5)])).tasks
+    assert sum(one.escorts is not None for one in tasks) == escorts
+
+
 def test_the_mender_sends_no_escort_if_escorts_are_off():
     def escorts(without):
         team = by_sight(without)

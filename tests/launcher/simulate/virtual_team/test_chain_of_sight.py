@@ -1,0 +1,30 @@
+"""A chain of sight recovers, and its escort is careful. The scenes are those of ``tests.campaigns.sight``."""
+
+import pytest
+
+from tests.campaigns.sight import (
+    measure_longest_wait_s,
+    play,
+    write_box,
+    write_lost,
+    write_stranded,
+)
+
+pytestmark = pytest.mark.long
+
+
+@pytest.mark.parametrize("pause_s", [1.0, 1.1, 1.2])
+def test_an_escort_expects_the_person_from_behind_a_box(tmp_path, pause_s):
+    _, figures = play(write_box(pause_s, tmp_path))
+    assert not figures.failures
+
+
+def test_a_person_who_gets_out_of_sight_on_a_ring_is_found_in_their_room(tmp_path):
+    _, figures = play(write_lost(1, tmp_path))
+    assert figures.chain_breaks and max(one.lasted_s for one in figures.chain_breaks) < 15.0 and not figures.failures
+
+
+def test_jackals_move_up_round_two_corners_while_the_person_waits(tmp_path):
+    trace, figures = play(write_stranded(0, tmp_path, 60.0))
+    x, y = next(one for one in trace.trails if one.role == "tracked_agent").positions[-1]
+    assert x < 12.0 and y > 8.0 and measure_longest_wait_s(trace, 60.0) < 15.0 and not figures.failures
