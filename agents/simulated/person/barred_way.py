@@ -26,6 +26,9 @@ cannot cover them all."""
 DETOUR_M: Final = 2.0
 """A way round the robots has to stay within this distance of the shortest path."""
 
+SPARE_M: Final = 0.05
+"""A gap counts as a way only if it has this much room to spare. The person's own search may miss a narrower one."""
+
 LOOK_S: Final = 0.2
 """Time between two searches for a way round the robots."""
 
@@ -83,7 +86,7 @@ class BarredWay:
 
     def _leads_past(self, way: Floats, robots: Sequence[Point], apart_m: float) -> bool:
         """Whether the person can get round the robots from one end of a path (m, 2) to the other, on each level."""
-        radii_m = [min(apart_m, math.dist(one, way[0]) - 0.01) for one in robots]
+        radii_m = [min(apart_m + SPARE_M, math.dist(one, way[0]) - 0.01) for one in robots]
         discs = shapely.union_all(shapely.buffer(shapely.points(np.reshape(robots, (-1, 2))), radii_m))
 
         for piece in self._free.space.split(way):

@@ -26,6 +26,7 @@ def stopped():
         pytest.param((11.5, 0.6), [(10.9, 0.6)], True, id="the robot closes up"),
         pytest.param((18.0, 0.6), [(16.0, 0.6)], True, id="the robot follows them away"),
         pytest.param((11.5, 0.6), [(9.4, 0.3), (8.6, 0.6)], True, id="the second robot bars the way"),
+        pytest.param((11.5, 0.6), [(9.4, 0.44)], True, id="the robot leaves a centimetre"),
         pytest.param((11.5, 0.6), [(9.4, 0.3)], False, id="the robot keeps to the wall"),
         pytest.param((11.5, 0.6), [(5.0, 0.6)], False, id="the robot has left"),
         pytest.param((9.8, 0.6), [(9.0, 0.6)], True, id="the person shuffles along behind the robot"),
