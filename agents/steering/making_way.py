@@ -113,7 +113,7 @@ class MakingWay:
         if snapshot.time_s >= self._chosen_s + BAY_S:
             self._chosen_s = snapshot.time_s
             self._bay = _choose_bay(meetings, snapshot, body, self._bay)
-        way_back = None if self._bay is None else _find_way_back(meeting, self._bay, snapshot, body)
+        way_back = None if self._bay is None else _find_way_back(meeting, self._bay, snapshot, body, self._is_cornered)
         return Yielding(meeting.who, self._bay, way_back, self._is_cornered)
 
     def _note_cornered(self, meeting: Meeting | None, snapshot: Snapshot, body: SteeredBody) -> None:
@@ -291,7 +291,9 @@ def _find_turning_late_m(meeting: Meeting, snapshot: Snapshot, body: SteeredBody
     return WEDGED_M if has_room_to_turn(end, snapshot, body) else 3.0 * WEDGED_M
 
 
-def _find_way_back(meeting: Meeting, bay: Point, snapshot: Snapshot, body: SteeredBody) -> Floats | None:
+def _find_way_back(
+    meeting: Meeting, bay: Point, snapshot: Snapshot, body: SteeredBody, is_cornered: bool
+) -> Floats | None:
     """The path (m, 2) on which the robot backs out towards its bay; None if it need not or cannot back out."""
     heading = _find_heading(snapshot)
     position = np.array(snapshot.position)
@@ -303,8 +305,9 @@ def _find_way_back(meeting: Meeting, bay: Point, snapshot: Snapshot, body: Steer
     if to_bay @ heading >= 0.0 or to_person @ heading <= 0.0 or meeting.away_m > MEETS_M:
         return None
 
-    # In a corridor, a metre backwards gains nothing, unless the robot finds room to turn there.
+    # In a corridor, a metre backwards gains nothing, unless the robot finds room to turn there, or a run-up to a lane.
     gets_clear = not snapshot.narrows.bars(behind[-1])[0] or is_in_door(snapshot.floor.possible, snapshot.position)
     is_wedged = meeting.away_m < STOPS_M and not has_room_to_turn(position, snapshot, body)
     finds_room = is_wedged and length(behind) > SAMPLE_M and has_room_to_turn(behind[-1], snapshot, body)
-    return np.vstack([snapshot.state[:2], behind]) if gets_clear or finds_room else None
+    gets_run_up = is_cornered and bool(snapshot.narrows.find_lanes(behind[-1]).exist[0])
+    return np.vstack([snapshot.state[:2], behind]) if gets_clear or finds_room or gets_run_up else None

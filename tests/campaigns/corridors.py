@@ -122,7 +122,7 @@ def draw_scene(seed: int) -> Scene:
     turns_m = chance.uniform(0.5 * axis.length, axis.length - 0.4)
     turn = axis.interpolate(turns_m).coords[0]
     pause_s = chance.choice((0.2, 2.0, 8.0))
-    duration_s = round((2.0 * turns_m + 6.0) / WALKS_M_S + pause_s + 15.0)
+    duration_s = round((2.0 * turns_m + 6.0) / WALKS_M_S + pause_s + 25.0)
     links = chance.choice([*RADIOS])
     name = f"drawn {width_m:g} m"
     return Scene(name, draw_floor(line, width_m), [turn, EXIT], duration_s, profile, links, seed, pause_s=pause_s)

@@ -117,6 +117,12 @@ def test_the_phone_asks_the_person_to_step_back_for_a_jackal_that_cannot_turn():
     assert outcome.arrives and 0.0 < outcome.held_s <= LONGEST_S and not outcome.failures
 
 
+def test_a_jackal_that_is_caught_at_a_corner_backs_off_for_a_run_up_to_its_lane():
+    """The person rests behind the second corner, and comes back while the escort creeps up to it."""
+    outcome = play(draw_scene(405))
+    assert outcome.arrives and not outcome.failures
+
+
 def test_lanes_on_a_grid_with_rough_walls_and_a_cabinet(tmp_path):
     floor = draw_floor(DEAD_END, 1.5).difference(shapely.box(9.0, 3.0, 10.0, 3.45))
     x, y = np.meshgrid(np.arange(-0.475, 16.0, 0.05), np.arange(8.475, -0.5, -0.05))
