@@ -17,6 +17,7 @@ import numpy as np
 from agents.steering.snapshot import PersonForecast, Teammate
 from planning.arrays import Floats
 from planning.paths.geodesic import GeodesicMap
+from planning.paths.geodesic_table import GeodesicTable
 from planning.steering.narrows import Narrows
 from planning.steering.rollouts import STEP_S
 from protocol.messages import Point
@@ -83,17 +84,17 @@ class Meetings:
         forecasts: Mapping[str, PersonForecast],
         teammates: Sequence[Teammate],
         narrows: Narrows,
-        walks: GeodesicMap,
+        destinations: GeodesicTable,
         now_s: float,
     ) -> list[Meeting]:
-        """The meetings of this control period, the nearest person first. ``walks`` has the persons' shortest paths."""
+        """The meetings of this control period, the nearest person first. ``destinations`` has the persons' paths."""
         robots = np.array([position, *(one.intention[0] for one in teammates)])
         before = self._meetings
         self._meetings = {}
 
         for who, forecast in forecasts.items():
             meeting = before.get(who) or Meeting(who)
-            if _goes_on(meeting, forecast, robots, narrows, walks, now_s):
+            if _goes_on(meeting, forecast, robots, narrows, destinations.geodesics, now_s):
                 self._meetings[who] = meeting
         return sorted(self._meetings.values(), key=lambda one: one.away_m)
 

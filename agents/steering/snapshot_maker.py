@@ -120,7 +120,7 @@ class SnapshotMaker:
                 forecast = self._lookouts[name].forecast(body, destinations, now_s)
                 forecasts |= {} if forecast is None else {name: forecast}
 
-        meetings = self._meetings.update(near.position, forecasts, teammates, narrows, destinations.geodesics, now_s)
+        meetings = self._meetings.update(near.position, forecasts, teammates, narrows, destinations, now_s)
 
         # In a building, decide about the stairs. Then bring all that is just beyond them onto the robot's level.
         stairs = clearing = None

@@ -79,7 +79,7 @@ def test_no_component_of_a_peer_imports_the_mission():
     """The shell of a process reads the mission, and the thesis' classes take one from programs."""
     rooms = ("hardware", "leading", "mapping", "policies", "sensing", "situation", "steering", "team", "tracking")
     files = sources(*(f"agents/{room}" for room in rooms))
-    users = {file for file in files for _, name, _ in imports(file) if name.startswith("agents.mission")}
+    users = {file for file in files for _, name, _ in imports(file) if f"{name}.".startswith("agents.mission.")}
     assert users == {"agents/hardware/simulated_battery.py"}
 
 

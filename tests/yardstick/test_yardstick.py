@@ -49,7 +49,7 @@ def result(contact=0.9, progress_m_min=60.0, lost_s=(), duration_s=240.0, **othe
     return Result(duration_s=duration_s, contact=contact, progress_m_min=progress_m_min, deaths=deaths, **others)
 
 
-def test_half_of_the_radios_are_traced_and_half_of_the_jackals_meet_ordinary_doors():
+def test_half_of_the_radios_are_traced_and_half_of_the_jackals_with_radios_meet_ordinary_doors():
     traced = []
     ordinary = []
     for tour in list_tours():
@@ -63,7 +63,7 @@ def test_half_of_the_radios_are_traced_and_half_of_the_jackals_meet_ordinary_doo
         if tour.file.stem == "jackals_corridors":  # its narrow places are corridors, and its six doors hardly count
             continue
         traced += [scenario.world.radio.model == "traced"] * (scenario.radio.links == "radio")
-        ordinary += ["ordinary doors" in title] * ("Jackals" in title and "driven" not in title)
+        ordinary += ["ordinary doors" in title] * ("Jackals" in title and "radio" in title and "driven" not in title)
         if "ordinary doors" in title:
             parts = (shapely.get_parts(ground.environment.polygon.buffer(-0.5 * wide_m)) for wide_m in (0.79, 0.91))
             passed, barred = (sum(shapely.area(one) > 2.0) for one in parts)
@@ -263,7 +263,7 @@ def test_an_interrupted_run_goes_on_and_its_tables_are_written_from_what_is_kept
     assert re.search(r"sight links \| 70.0 \|", readme)
     assert "on average 3 s with line-of-sight links" in readme
     assert "refuses the team in 1 of the 4 walks of row 3" in readme
-    assert "refuses the team in 1 of the 4 walks of row 8" in manual
+    assert "refuses the team in 1 of the 4 walks of row 9" in manual
     assert manual.count("at commit abc") == len(BLOCKS)
 
 

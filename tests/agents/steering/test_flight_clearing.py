@@ -66,7 +66,8 @@ class Robot:
 
 
 def decide(robot, position, forecasts, now_s=0.0, mates=()):
-    meetings = robot.meetings.update(position, forecasts, mates, robot.narrows, routes(), now_s)
+    destinations = SimpleNamespace(geodesics=routes())
+    meetings = robot.meetings.update(position, forecasts, mates, robot.narrows, destinations, now_s)
     coming = {one.who: forecasts[one.who] for one in meetings}
     return robot.clearing.update(Unfolding(HOUSE, position), BODY, routes(), robot.narrows, coming, mates, now_s)
 

@@ -21,6 +21,8 @@ from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import SimulatedTeam, simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
+from planning.segments import NO_CAPSULES
+from planning.steering.narrows import Narrows
 from planning.world.door_mouths import DoorMouths
 from tests.agents.policies.foresight.test_foresight import BASE, BENDS, GOAL, MISSION, casting
 from tests.campaigns.healing import DOOR
@@ -173,7 +175,8 @@ def test_a_spare_that_the_person_does_not_need_waits_nearer_to_the_relay(monkeyp
 
 def test_a_goal_in_a_door_costs_more_than_one_before_or_behind_it():
     network = SimpleNamespace(target_links=SimpleNamespace(sight=RING))
-    model = SimpleNamespace(apart_m=0.5, move_s=3.0, mouths=DoorMouths(RING, 0.1, 0.0))
+    narrows = Narrows(NO_CAPSULES, 0.0, 0.0, 0.0)
+    model = SimpleNamespace(apart_m=0.5, move_s=3.0, mouths=DoorMouths(RING, 0.1, 0.0), narrows=narrows)
     goals = np.array([(1.25, 4.5), (1.25, 6.0), (1.25, 7.5)])
     kind = SimpleNamespace(speed_m_s=1.0)
     robot = SimpleNamespace(goals=goals, lengths_m=goals[:, 1] - 4.5, kind=kind)
