@@ -86,7 +86,7 @@ class RequestMaker:
 
     def _add_course(self, target: Target, now_s: float) -> Target:
         """A person who waits for the robots does not rest, so no robot needs to stop beside them for ranges."""
-        course = self.held_course(target.name, now_s) if target.ranged_by else None
+        course = self.held_course(target.name, now_s) if target.ranged_by and not target.has_called else None
         return target if course is None else replace(target, held_course=course, standing=None)
 
     @property

@@ -35,7 +35,7 @@ from msgspec import structs
 
 from agents.briefing import Team
 from agents.leading.planner.gap_stops import AT_POST_M, GapChain, GapStops
-from agents.leading.planner.tasks import choose_escort, follow, locate, send
+from agents.leading.planner.tasks import choose_escort, count_escorts, follow, locate, send
 from agents.leading.planner.unblocking import find_task_swaps
 from agents.policies.assignment import Assignment, assign
 from agents.policies.request import PlanRequest
@@ -391,10 +391,11 @@ class _Mender:
         insists = self._roadmap.briefing.drives_in_parts
         posts = [close_gap(name, post, insists=insists) for name, post in self._posts.items()]
         files = {one.escorts: [one] for one in self._escorts.values()}
+        most = count_escorts(self._roadmap) or math.inf
         spares = []
         for name in sorted(self._free, key=lambda one: self._before[one].behind if one in self._before else 0):
             before = self._before.get(name)
-            if before is not None and (file := files.get(before.escorts)):
+            if before is not None and (file := files.get(before.escorts)) and len(file) < most:
                 file.append(follow(name, file[0].goal, before.escorts, len(file)))
             else:
                 goal = self._roadmap.park(name, self._robots[name])

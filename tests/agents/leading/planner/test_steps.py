@@ -203,6 +203,20 @@ def test_only_the_default_policy_keeps_its_spares_out_of_the_file(policy, escort
     assert sum(one.escorts is not None for one in tasks) == escorts
 
 
+def test_the_mender_lines_up_no_file_when_one_escort_after_the_other_is_held_up():
+    starts = {f"robot{1 + row}": (22.5, y) for row, y in enumerate((23.0, 22.0, 21.0, 20.3, 2.0))}
+    mission = make_mission(BASE, WALK[0], [(2.0 + row, 0.7) for row in range(5)], robot_speed_m_s=2.0, scanner=True)
+    team = Casting(mission, CORNER)
+    request = make_request(
+        team, stand(BASE, **starts), [GOAL, (22.5, 24.5)], unheard={"base": Unheard(BASE, 0.0, BASE)}
+    )
+
+    for held_up in (), ("robot2",), ("robot3",), ("robot4",):
+        tasks = team.team_planner().plan(replace(request, held_up=frozenset(held_up))).tasks
+        assert sum(one.escorts is not None for one in tasks) == 1
+        request = replace(request, tasks=tasks)
+
+
 def test_the_mender_sends_no_escort_if_escorts_are_off():
     def escorts(without):
         team = by_sight(without)
