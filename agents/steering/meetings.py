@@ -31,6 +31,9 @@ STAIRS_SHARE: Final = 0.5
 APPROACH_STEPS: Final = 2
 """Number of the steps of a forecast over which the approach is measured."""
 
+NEARS_MOMENT: Final = 3
+"""The moment of a forecast path, about a second ahead, that shows whether the path leads towards the robot."""
+
 COMES_M: Final = 6.0
 """Greatest distance at which a meeting begins."""
 
@@ -121,8 +124,12 @@ def _goes_on(
     is_in_reach = now_m < (STAIRS_COMES_M if is_at_stairs else COMES_M)
     comes = is_known and meeting.approach_m_s >= walks_m_s
 
-    # A robot that has begun to leave a flight goes on, unless the person leaves too.
-    bars_stairs = has_begun and robot_climbs and is_in_reach
+    # Leaving a flight takes long, so a mere guess about somebody on the storey beyond is not enough.
+    if comes and robot_climbs and not (has_begun or person_climbs):
+        comes = not forecast.is_lost and _share_nearing(forecast, here, walks) > 0.5
+
+    # A robot that has begun to leave a flight goes on, unless the person leaves too, or stays far off.
+    bars_stairs = has_begun and robot_climbs and now_m < (STAIRS_COMES_M if person_climbs else COMES_M)
     if meeting.is_held_up or bars_stairs:
         meeting.held_at = forecast.position
     if (comes or meeting.is_held_up) and (has_begun or is_in_reach):
@@ -133,3 +140,12 @@ def _goes_on(
     has_stepped_back = meeting.held_at is not None and math.dist(forecast.position, meeting.held_at) < WAITS_M
     waits = has_stepped_back or (stands and now_m < WAITS_M)
     return now_s < meeting.came_s + (PATIENCE_S if waits else HOLDS_S)
+
+
+def _share_nearing(forecast: PersonForecast, place: Floats, walks: GeodesicMap) -> float:
+    """The share of a person's forecast paths that soon come nearer to a place (2,)."""
+    first_m, later_m = (
+        walks.lengths(place, np.array([walks.nearest(one) for one in forecast.paths[:, moment]]))
+        for moment in (0, NEARS_MOMENT)
+    )
+    return float(np.mean(later_m < first_m - HELD_M))
