@@ -305,9 +305,18 @@ def _find_way_back(
     if to_bay @ heading >= 0.0 or to_person @ heading <= 0.0 or meeting.away_m > MEETS_M:
         return None
 
-    # In a corridor, a metre backwards gains nothing, unless the robot finds room to turn there, or a run-up to a lane.
+    # In a corridor, a metre backwards gains nothing, unless the robot finds room to turn there, or a run-up to a lane
+    # that ends just ahead.
     gets_clear = not snapshot.narrows.bars(behind[-1])[0] or is_in_door(snapshot.floor.possible, snapshot.position)
     is_wedged = meeting.away_m < STOPS_M and not has_room_to_turn(position, snapshot, body)
     finds_room = is_wedged and length(behind) > SAMPLE_M and has_room_to_turn(behind[-1], snapshot, body)
-    gets_run_up = is_cornered and bool(snapshot.narrows.find_lanes(behind[-1]).exist[0])
+    gets_run_up = is_cornered and _does_lane_end(behind[-1], snapshot)
     return np.vstack([snapshot.state[:2], behind]) if gets_clear or finds_room or gets_run_up else None
+
+
+def _does_lane_end(behind: Floats, snapshot: Snapshot) -> bool:
+    """Whether a position (2,) behind the robot has a lane that ends too soon ahead for the robot to get onto it."""
+    inwards = snapshot.narrows.find_lanes(behind).inwards[0]
+    along = np.array([-inwards[1], inwards[0]])
+    ahead = snapshot.position + math.copysign(STOPS_M, along @ _find_heading(snapshot)) * along
+    return bool(inwards.any() and not snapshot.narrows.find_lanes(ahead).exist[0])

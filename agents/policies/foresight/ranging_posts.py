@@ -120,6 +120,10 @@ class _Team:
             posted.add(move[0])
             self._at[move[0]] = move[1]
 
+        # A robot that happens to be in a door must not stay there.
+        if self._scene.model.mouths.contain(self._stops[[self._at[member] for member in posted]]).any():
+            return {}
+
         # Release the robots whose ranges add little, the farthest first. The others keep their positions as posts.
         needed = self._radios
         enough_m = max(self._reach_m(self._radios), NARROWING_SHARE * GOOD_REACH_M)

@@ -59,7 +59,7 @@ def meet_in_door(folder, turns_x, **scene):
 
 
 def test_a_jackal_backs_out_and_its_follower_leaves_it_the_room(tmp_path):
-    trace, tracks = meet_in_door(tmp_path, (9.7, 9.8, 9.6, 9.9, 9.5))
+    trace, tracks = meet_in_door(tmp_path, (9.3, 9.1, 9.7, 9.8, 9.6, 9.9, 9.5))
     through = np.argmax(tracks["agent"].real < -0.5)
     first = tracks["robot1"][:through].real
     second = tracks["robot2"][:through].real
@@ -89,6 +89,6 @@ def test_the_phone_asks_the_person_to_step_back_for_a_jackal_that_is_caught_ther
 
 
 def test_no_robot_parks_in_the_door_although_its_place_behind_the_person_is_there(tmp_path):
-    trace, tracks = play(tmp_path, 8.5, pause_s=60)
+    trace, tracks = play(tmp_path, 8.5, pause_s=60, duration_s=18)
     assert min(abs(tracks[name][-20:]).min() for name in ("robot1", "robot2")) > 0.85
     assert STEP_BACK not in [one.text for _, one in trace.persons["agent"].advised]

@@ -86,7 +86,7 @@ def test_a_person_steps_into_the_lane_from_a_side_door():
     """One robot's post is right before the door, and the other's is on the person's way out."""
     scene = stage("side", 1.2)._replace(starts=[(15.45, 4.0), (12.5, 4.0)], goals=[EXIT], duration_s=24.0)
     outcome = play(scene._replace(start=(15.45, 0.0), tables='[planning]\npolicy = "still"\nwithout = "all"'))
-    assert outcome.arrives and outcome.held_s <= BRIEF_S and not outcome.failures
+    assert outcome.arrives and outcome.held_s <= LONGEST_S and not outcome.failures  # they step back for robot2 to turn
     assert "robot2" in find_passes(outcome.trace)
 
 

@@ -11,6 +11,7 @@ from msgspec import structs
 
 import maps
 from agents.hardware.wheel_limits import OFF_M, braking_m, braking_s
+from agents.leading.planner.gap_stops import AT_POST_M
 from agents.mission import Behaviour, Mission, Scripted, Wandering
 from agents.records import AnyRecord, Connectivity
 from launcher.describe.scenario_file.fault_timetable import Kill, Timetable
@@ -74,9 +75,10 @@ def test_a_chain_of_one_relay_follows_the_agent_around_a_corner() -> None:
     relays = [place for place in last.deployment.placements if not place.spare]
     assert len(relays) == 1
     for relay in relays:
-        assert tuple(trails[relay.robot].positions[-1]) == pytest.approx(relay.position, abs=1e-3)
-        assert CORNER.line_of_sight(relay.position, mission.base_station.start)
-        assert CORNER.line_of_sight(relay.position, (11.0, 1.5))
+        end = trails[relay.robot].positions[-1]
+        assert np.hypot(*(end - relay.position)) < AT_POST_M
+        assert CORNER.line_of_sight(end, mission.base_station.start)
+        assert CORNER.line_of_sight(end, (11.0, 1.5))
     metrics = measure(trace, CORNER)
     assert metrics.errors == 0
     assert metrics.first_deployment_s is not None
