@@ -1,7 +1,8 @@
 """Positions so close together that a robot can go in nearly any direction, with the paths and lines of sight from them.
 
 The lattice is a hexagonal grid over the whole floor, but only the points around robots are ever looked at. Elsewhere
-the placements stand for the floor. So the cost of a plan does not grow with the area.
+the placements stand for the floor. So the cost of a plan does not grow with the area. A narrow corridor can lie between
+two rows of the grid. The points beside it then move into it, because a robot would otherwise find no way along it.
 """
 
 from __future__ import annotations
@@ -123,10 +124,19 @@ class Lattice:
     def _lay_patch(self, middle: tuple[float, float]) -> Floats:
         """Those points (g, 2) for all positions that round to the same whole metres, and some more."""
         centre = np.array(middle)
-        half_m = self._reach_m + 0.5
+        half_m = self._reach_m + 0.5 + self._spacing_m
         pitch = np.array([self._spacing_m, HEXAGON * self._spacing_m])
         low, high = (np.round((centre + side * half_m - self._origin) / pitch) + side for side in (-1, 1))
         row, column = np.mgrid[low[1] : high[1] + 1, low[0] : high[0] + 1].reshape(2, -1)
         grid: Floats = self._origin + pitch * np.column_stack([column + (row % 2 - 0.5) / 2, row])
-        grid = grid[self._graph.free.contains(grid)]
+        is_free = self._graph.free.contains(grid)
+        grid = np.vstack([grid[is_free], self._move_into_corridors(grid[~is_free], grid[is_free])])
         return np.asarray(grid[self._placements.query(grid)[0] >= GRID_SHARE * self._spacing_m])
+
+    def _move_into_corridors(self, walled: Floats, free: Floats) -> Floats:
+        """The free positions (g, 2) beside the points ``walled`` (w, 2) that have none of ``free`` (f, 2) next door."""
+        moved = np.reshape([self._graph.geodesics.nearest(point) for point in walled], (-1, 2))
+        moved = moved[np.hypot(*(moved - walled).T) < 0.5 * HEXAGON * self._spacing_m]
+        rows, columns = np.nonzero(cdist(moved, free) <= self._spacing_m)
+        has_neighbour = self._graph.free.line_of_sight(moved[rows], free[columns])
+        return np.delete(moved, rows[has_neighbour], axis=0)

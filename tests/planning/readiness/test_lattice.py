@@ -1,6 +1,9 @@
-"""The lattice keeps lines of sight from one plan to the next."""
+"""The lattice has goals in every corridor, and keeps lines of sight from one plan to the next."""
 
 import numpy as np
+import pytest
+import shapely
+from scipy.spatial.distance import pdist
 
 import maps
 from planning.environment import Environment
@@ -18,3 +21,19 @@ def test_sight_is_that_of_a_new_computation_whatever_was_asked_before():
     for _ in range(6):
         points = [tuple(point) for point in chance.permutation(pool)[:40].tolist()]
         assert np.array_equal(lattice.sight(points)[:40, :40], office.visibility_matrix(points))
+
+
+@pytest.mark.parametrize("y", np.arange(0.0, 1.0, 0.1))
+def test_a_robot_has_goals_along_a_narrow_corridor_wherever_the_rows_lie(y):
+    halls = shapely.box(0, -4, 4, 4), shapely.box(20, -4, 24, 4)
+    floor = shapely.union_all([*halls, shapely.box(0, y - 0.55, 24, y + 0.55)]).simplify(0.0)
+    graph = PlacementGraph.from_points(Environment(floor.exterior.coords[:-1]), 0.42, 30.0)
+    goals = Lattice(graph, 1.07, 4.7).around((12.0, y)).positions
+    assert graph.free.contains(goals).all()
+    assert goals[:, 0].min() < 8.5 and goals[:, 0].max() > 15.5 and np.diff(np.sort(goals[:, 0])).max() < 1.1
+
+
+def test_the_walls_of_a_hall_get_no_goals_of_their_own():
+    graph = PlacementGraph.from_points(Environment([(0, 0), (30, 0.5), (30, 8), (0, 8)]), 0.42, 30.0)
+    goals = Lattice(graph, 1.07, 4.7).around((15.0, 2.0)).positions[1:]
+    assert pdist(goals).min() > 1.0
