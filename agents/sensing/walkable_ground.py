@@ -76,7 +76,9 @@ class WalkableGround:
 
 def widened(region: shapely.Geometry, distance_m: float) -> shapely.Geometry:
     """All points within a distance of a region; exceeds the distance by at most 2 %."""
-    return shapely.buffer(region, OUTWARDS * distance_m, quad_segs=SEGMENTS)
+    near = shapely.buffer(region, OUTWARDS * distance_m, quad_segs=SEGMENTS)
+    # GEOS can return overlapping parts if two corners of the region all but coincide.
+    return near if shapely.is_valid(near) else shapely.make_valid(near, method="structure", keep_collapsed=False)
 
 
 def outlines(pieces: Sequence[Floats]) -> NDArray[np.object_]:

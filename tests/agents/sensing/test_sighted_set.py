@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from copy import deepcopy
+from pathlib import Path
 
 import numpy as np
 import pytest
@@ -182,3 +183,10 @@ def test_a_base_whose_last_range_was_left_out_holds_where_the_agent_has_walked_s
     said = base_to_wire(LogBase((1.0, "base.0", 1), held, {}, 0))
     adopted = SightedSet(SIGHT, held.tight, Sighting(held.tight, said.anchor, said.slack_m))
     assert shapely.buffer(adopted.region, 0.05).covers(held.region)  # each rounds outwards by some per cent
+
+
+def test_a_region_whose_corners_all_but_coincide_is_widened_to_a_valid_one():
+    """GEOS returns two overlapping parts for this region, which lay in a door."""
+    region = shapely.from_geojson((Path(__file__).parent / "region_in_a_door.json").read_text())
+    wide = widened(region, 0.05740901546649257)
+    assert wide.is_valid and wide.covers(region.buffer(0.05))
