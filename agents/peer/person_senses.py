@@ -241,6 +241,7 @@ class PersonSenses:
                 None if self.height is None else self.height.trusted_bounds_m,
                 self._reports.reported_s,
                 self._is_swayed_by_steps,
+                self._reports.last_report_s,
             )
             tracker = self.tracker
             assert isinstance(tracker, RangedTracker)

@@ -16,6 +16,7 @@ ranges nobody, and they are lost      to come round any corner that the set is n
                                       with a scanner heeds only the corners at which its track expects them
 has no scanner, and nobody ranges     to stand where they were last ranged (:mod:`agents.scene.last_place`); it
                                       may always crawl
+has no scanner, and may be mute       to walk at it from the visible part of the set; it may always crawl
 cannot trust its radio's silence      to walk at it from anywhere in the set, also in plain sight
 ====================================  ============================================================================
 
@@ -231,7 +232,11 @@ class RangedHazards(HazardFinder):
 
         # The robot has no fresh range of its own.
         if case.is_silent and (now_s < self._left_s + LEFT_S or self._is_lost(region, now_s)):
-            return *self._hidden(case, outline), *self._at_last_place(case)
+            return (
+                *self._hidden(case, outline),
+                *self._at_last_place(case),
+                *self._if_mute(case, outline, is_inside=is_inside),
+            )
         if not case.is_silent and is_inside:
             return (self._walking(near.position + AROUND, 0.0),)
         seen = near.sees(outline) & (not case.is_silent)
@@ -244,6 +249,13 @@ class RangedHazards(HazardFinder):
             return ()
         places = self._last_place.find(case.near, case.reach_m, case.now_s)
         return (self._standing(places, 0.0, CRAWL_M_S),) if len(places) else ()
+
+    def _if_mute(self, case: _Case, outline: Floats, *, is_inside: bool) -> tuple[Hazard, ...]:
+        """The hazard of a person in plain sight, whom a robot without a scanner misses if its own radio has failed."""
+        if self._last_place is None or self._radio is None or not self._radio.may_be_mute(case.now_s):
+            return ()
+        places = case.near.position + AROUND if is_inside else outline[case.near.sees(outline)]
+        return (self._walking(places, case.age_s, creep_m_s=CRAWL_M_S),)
 
     def _of_tag(self, case: _Case, scans: ScanView | None) -> tuple[Hazard, ...]:
         """The hazards of a person with a worn tag: of the part of the set that is in sight, and of the rest."""

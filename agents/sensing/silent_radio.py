@@ -9,7 +9,8 @@ between them. On stairs that turn, a few metres of walking put a ceiling between
 counts as failed while the barometers put the person at the far end of such stairs.
 
 A robot that nobody hears may be cut off because its own radio sends nothing. Its lack of ranges then does not prove
-that the person is hidden. So that robot relies on the ranges of the other peers, if they have any.
+that the person is hidden. So that robot relies on the ranges of the other peers, if they have any. If it has lost all
+its links at the moment of its last range, it may be *mute*: it cannot tell a corner from a failure of its own radio.
 
 Ranges also end when the peers that measured them are cut off. That happens when the robot next to the person hurries
 through a door. Such silence says nothing of the person's radio, and the robots behind have to drive on to close the
@@ -70,6 +71,7 @@ class SilentRadio:
         reported_s: returns when another peer has last reported.
         is_swayed: says whether the person's likeliest position may be based on wrongly detected footsteps. That
             position is then not used to explain a silence.
+        last_report_s: returns when this robot has last got a report of any other peer.
     """
 
     def __init__(
@@ -85,7 +87,9 @@ class SilentRadio:
         heights_m: Callable[[float], tuple[float, float]] | None = None,
         reported_s: Callable[[str], float] = lambda _: math.inf,
         is_swayed: Callable[[], bool] = lambda: False,
+        last_report_s: Callable[[], float] = lambda: math.inf,
     ) -> None:
+        self._last_report_s = last_report_s
         self._reported_s = reported_s
         self._is_swayed = is_swayed
         self._is_heard = is_heard
@@ -124,6 +128,13 @@ class SilentRadio:
             self._judged = newest_s, self._hidden()
             self._failed = self._judge(position, newest_s, now_s)
         return self._failed and not self._has_passed_turn(now_s) and not self._lacks_witness(newest_s, now_s)
+
+    def may_be_mute(self, now_s: float) -> bool:
+        """Whether this robot has lately lost its ranges and all its links at the same moment, and is still unheard."""
+        newest_s = self._estimate.newest_s
+        if not self._unseen_s < now_s - newest_s <= FAILED_S or self._is_heard(now_s):
+            return False
+        return self._name in self._estimate.seen_by(newest_s) and abs(self._last_report_s() - newest_s) < self._unseen_s
 
     def _lacks_witness(self, newest_s: float, now_s: float) -> bool:
         """Whether all witnesses have stopped reporting within two ranging periods of the last range."""

@@ -199,6 +199,10 @@ class LatestReports:
         """When a peer's last report came; minus infinity if none has."""
         return self._reported_s.get(peer, -math.inf)
 
+    def last_report_s(self) -> float:
+        """When the last report of any other peer came; minus infinity if none has."""
+        return max(self._reported_s.values(), default=-math.inf)
+
     def last_state(self, robot: str) -> State | None:
         """The last report of a robot, even if it is absent now; None if it was never heard."""
         known = self._known.get(robot)

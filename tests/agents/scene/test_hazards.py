@@ -221,6 +221,21 @@ def test_a_robot_at_full_speed_brakes_where_the_tag_fell_silent(has_scanner, loo
 
 
 @pytest.mark.parametrize(
+    ("is_mute", "speed_m_s", "brakes"), [(False, 1.5, False), (True, 1.5, True), (True, 0.3, False)]
+)
+def test_a_robot_that_may_be_mute_crawls_towards_a_person_in_plain_sight(is_mute, speed_m_s, brakes):
+    told = brief(MISSION)
+    estimate = estimate_with(last_anchor=(-4.0, 0.0), own_ranges=())
+    estimate.where = lambda _: (SimpleNamespace(shape=shapely.box(1.0, -2.0, 5.0, 2.0), is_near=lambda *_: True), 1.5)
+    radio = SimpleNamespace(has_failed=lambda *_: False, may_be_mute=lambda _: is_mute)
+    robot = structs.replace(told.team.robots["robot1"], scanner=False)
+    finder = RangedHazards(robot, told.team.first_person, told.ranging, estimate, radio)
+
+    scene = scene_of(speed_m_s, (0.0, 0.0), persons=hazards_of(finder, OPEN, (0.0, 0.0), MISSION, 2.0))
+    assert (permitted(scene, speed_m_s)[2] == "person") == brakes
+
+
+@pytest.mark.parametrize(
     ("track_m", "lost_s", "discs", "is_slowed"),
     [
         pytest.param(14.0, 5.0, (), False, id="expected far away"),

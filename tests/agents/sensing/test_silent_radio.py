@@ -67,6 +67,25 @@ def test_the_silence_of_a_witness_is_not_that_of_the_person(reported_s, is_heard
     assert radio.has_failed(BASE, 4.5) == failed
 
 
+@pytest.mark.parametrize(
+    ("name", "last_report_s", "is_heard", "now_s", "is_mute"),
+    [
+        pytest.param("base", 3.1, False, 4.5, True, id="ranges and links have ended together"),
+        pytest.param("base", 3.1, True, 4.5, False, id="the team hears it again"),
+        pytest.param("base", 1.0, False, 4.5, False, id="it has ranged after its links ended"),
+        pytest.param("base", 4.2, False, 4.5, False, id="it had links after its last range"),
+        pytest.param("robot1", 3.1, False, 4.5, False, id="it did not range the person"),
+        pytest.param("base", 3.1, False, 3.1 + FAILED_S, False, id="the silence is too old"),
+    ],
+)
+def test_a_robot_doubts_its_own_radio(name, last_report_s, is_heard, now_s, is_mute) -> None:
+    _, radio = ranged_at((3.9, 5.9))
+    radio._name = name
+    radio._last_report_s = lambda: last_report_s
+    radio._is_heard = lambda _: is_heard
+    assert radio.may_be_mute(now_s) == is_mute
+
+
 def test_an_answer_ends_it() -> None:
     estimate, radio = ranged_at((6.0, 2.0))
     assert radio.has_failed(BASE, 4.0)
