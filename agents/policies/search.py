@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from msgspec import structs
 
 from agents.policies.roadmap import Roadmap
 from agents.policies.situation import Situation
 from protocol.messages import Branch, ChainReason, Placement, Plan
+
+LINKED_SHARE: Final = 0.5
+"""The robots keep their links to the base station while the person is at least this likely to be within their reach."""
 
 
 def plan_search(roadmap: Roadmap, situation: Situation, *, keeps_relays: bool) -> Plan:
@@ -35,12 +40,16 @@ def plan_search(roadmap: Roadmap, situation: Situation, *, keeps_relays: bool) -
     routers = tuple(router for router in chain.routers if any(router.name in edge for edge in edges))
 
     staying = {relay.robot: relay.position for relay in relays}
-    goals = roadmap.search_party.places(
-        roadmap.search_maps.chances(search_map, request.time_s),
+    members = [team.base_position, *staying.values(), *(router.position for router in routers)]
+    party = roadmap.search_party
+    chances = roadmap.search_maps.chances(search_map, request.time_s)
+    keeps_links = keeps_relays or party.measure_linked_share(chances, len(robots), members) >= LINKED_SHARE
+    goals = party.places(
+        chances,
         {name: position for name, position in robots.items() if name not in staying},
         {} if previous is None else {one.robot: one.position for one in previous.placements},
         [*situation.obstacles, *staying.values()],
-        [team.base_position, *staying.values(), *(router.position for router in routers)] if keeps_relays else [],
+        members if keeps_links else [],
     )
 
     looking = tuple(Placement(robot=name, position=goal, spare=True) for name, goal in goals.items())

@@ -10,8 +10,9 @@ soon, and from which it sees much of the search map (:mod:`agents.tracking.searc
 The value of a robot's previous goal is multiplied by ``SEARCH.keeping``. The choice is greedy: the pair of robot and
 placement with the highest value comes first. The result is not optimal, but near the optimum in tests.
 
-If walls block the radio, a robot that finds the person out of sight of all other robots cannot report it. So while a
-chain exists, the searching robots prefer placements that are linked with the chain, directly or over each other.
+If walls block the radio, a robot that finds the person out of sight of all other robots cannot report it, and the team
+splits. So a placement that has no link to the chain or to a goal gets robots as relays. Together they are a *party*.
+Its value is divided by its number of robots, and the driving time is that of the robot which arrives last.
 """
 
 from __future__ import annotations
@@ -24,7 +25,7 @@ import numpy as np
 
 from agents.policies.fleet import Fleet
 from agents.tracking.constants import SEARCH
-from planning.arrays import Bools, Floats
+from planning.arrays import Bools, Floats, Ints
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
 from planning.placements.placement_graph import PlacementGraph
@@ -68,6 +69,19 @@ class SearchParty:
         """(N, n) bool: which placements see which positions of the search map."""
         return self._links.in_sight.between(self._graph.positions, self._hides)
 
+    @cached_property
+    def _joins(self) -> Bools:
+        """(N, N) bool: which placements have a link in sight of each other."""
+        places = self._graph.positions
+        return self._links.in_sight.restrict(self._graph.visible, places, places)
+
+    def measure_linked_share(self, chances: Floats, robots: int, chain: Sequence[Point]) -> float:
+        """The share of the probabilities ``chances`` (n,) that so many robots can search while linked to a chain."""
+        if not self._joined or not chances.any():
+            return 1.0
+        is_reached = self._count_relays(self._in_view(chain), robots) < robots
+        return float(chances[self._sees[is_reached].any(axis=0)].sum() / chances.sum())
+
     def places(
         self,
         chances: Floats,
@@ -83,9 +97,9 @@ class SearchParty:
             robots: the robots' positions, in free space.
             before: the robots' previous goals.
             obstacles: positions that are occupied.
-            chain: the positions of the base station and of the relays that stay; empty if no chain is kept.
+            chain: the positions of the base station and of the relays that stay; empty if the robots need no links.
 
-        Complexity: O(k N n) for k robots.
+        Complexity: O(k N (n + N)) for k robots.
         """
         places = self._graph.positions
         unseen = chances.astype(np.float64)
@@ -100,25 +114,52 @@ class SearchParty:
                 discounts[name] = np.where(is_previous, SEARCH.keeping, 1.0) * discounts[name]
 
         goals: dict[str, Point] = {}
-        is_linked = self._in_view(chain) if self._joined and chain else None
-        while len(goals) < len(robots):
+        is_linked = self._in_view(chain) if self._joined and chain else np.ones(len(places), dtype=np.bool_)
+        while discounts:
             gains = np.where(is_free, self._sees @ unseen, 0.0)
-            if is_linked is not None and (gains * is_linked).any():
-                gains *= is_linked
-            values = {name: gains * discounts[name] for name in robots if name not in goals}
-            name = max(values, key=lambda one: float(values[one].max()))
-            place = int(values[name].argmax())
-            if values[name][place] <= 0.0:
+            relays = self._count_relays(is_linked, len(discounts))
+            if not goals and not gains[relays < len(discounts)].any():  # a robot without a link is better than none
+                relays[:] = 0
+            lookouts = (np.where(relays == count, gains, 0.0) for count in range(len(discounts)))
+            parties = [self._form_party(one, relays, is_free, discounts) for one in lookouts if one.any()]
+            value, party = max(parties, key=lambda one: one[0], default=(0.0, {}))
+            if value <= 0.0:
                 break
 
-            x, y = self._places_of(name)[place].tolist()
-            goals[name] = (x, y)
-            unseen[self._sees[place]] = 0.0
-            is_free &= self._clear_of((x, y))
-            if is_linked is not None and is_linked[place]:
-                is_linked |= self._in_view([(x, y)])
+            for name, place in party.items():
+                x, y = self._places_of(name)[place].tolist()
+                goals[name] = (x, y)
+                unseen[self._sees[place]] = 0.0
+                is_free &= self._clear_of((x, y))
+                del discounts[name]
+            if is_linked[[*party.values()]].any() and not is_linked.all():
+                is_linked |= self._in_view([goals[name] for name in party])
 
         return self._settle(goals, robots, obstacles)
+
+    def _count_relays(self, is_linked: Bools, most: int) -> Ints:
+        """How many relays (N,) join each placement to those that are linked, up to ``most``."""
+        relays = np.where(is_linked, 0, most)
+        for count in range(1, most if not is_linked.all() else 0):
+            relays[self._joins[relays == count - 1].any(axis=0) & (relays == most)] = count
+        return relays
+
+    def _form_party(
+        self, gains: Floats, relays: Ints, is_free: Bools, discounts: Mapping[str, Floats]
+    ) -> tuple[float, dict[str, int]]:
+        """The value of the best lookout with its relays, and the placement of each of these robots."""
+        name, place = _choose_pair(gains, discounts)
+        gain = gains[place]
+        party = {name: place}
+        while relays[place] and gain:
+            is_free = is_free & self._clear_of(tuple(self._graph.positions[place]))
+            if not (is_next := is_free & self._joins[place] & (relays == relays[place] - 1)).any():
+                return 0.0, {}
+            others = {name: one for name, one in discounts.items() if name not in party}
+            name, place = _choose_pair(is_next.astype(np.float64), others)
+            party[name] = place
+
+        return gain * min(discounts[name][place] for name, place in party.items()) / len(party), party
 
     def _places_of(self, robot: str) -> Floats:
         """The positions (N, 2) at which this robot stands for each of the placements; metres."""
@@ -154,3 +195,10 @@ class SearchParty:
                     here = (x, y)
             settled[name] = here
         return {name: settled[name] for name in robots}
+
+
+def _choose_pair(gains: Floats, discounts: Mapping[str, Floats]) -> tuple[str, int]:
+    """The robot and the placement with the highest discounted gain. ``gains`` and each discount have the shape (N,)."""
+    values = {name: gains * discount for name, discount in discounts.items()}
+    name = max(values, key=lambda one: float(values[one].max()))
+    return name, int(values[name].argmax())

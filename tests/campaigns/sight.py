@@ -3,8 +3,9 @@
     python -m tests.campaigns.sight lost        # a dozen scenes on a ring
     python -m tests.campaigns.sight stranded    # three corners in a row
 
-``lost``: the person has a head start, and walks out of the sight of five small robots on a ring of corridors. They go
-on round the ring, or into one of its rooms. Each line says for how long they were out of contact.
+``lost``: five small robots are stuck at first, while the person walks out of their sight on a ring of corridors. The
+person goes on round the ring, or into one of its rooms. Each line says for how long they were out of contact after the
+robots came free, and for how long the mender or the ladder had to lead a robot meanwhile.
 
 ``stranded``: Jackals follow a person who follows advice, along narrow corridors with three corners and across a hall.
 Each line says when the person arrives, and for how long they had to wait at most.
@@ -17,12 +18,14 @@ import json
 import math
 import tempfile
 from collections.abc import Sequence
+from itertools import pairwise
 from pathlib import Path
 from typing import Final
 
 import numpy as np
 import shapely
 
+from launcher.describe.scenario_file.fault_timetable import Timetable
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import Metrics, measure
 from launcher.review.trace.mission_trace import MissionTrace
@@ -46,10 +49,12 @@ RING: Final = shapely.union_all(
 )
 
 LOST_GOALS: Final = ((30.0, 8.0), (18.0, 20.0), (11.0, 10.0), (5.0, 20.0), (13.0, 15.0), (25.0, 15.0))
-"""Where the person goes. Each goal is played with two head starts."""
+"""Where the person goes. Each goal is played twice."""
 
-HEAD_STARTS_M: Final = (9.0, 15.0)
-LOST_S: Final = 45.0
+STUCK_S: Final = (8.0, 18.0)
+"""The robots' wheels do not turn for this long. By then the person has turned one corner, or two."""
+
+LOST_S: Final = 60.0
 
 HALL_DOOR: Final = (-3.0, 18.5)
 CORNERS: Final = shapely.union_all(
@@ -68,10 +73,15 @@ CORNERS: Final = shapely.union_all(
 
 def write_lost(scene: int, folder: Path) -> Path:
     goal = LOST_GOALS[scene % len(LOST_GOALS)]
-    start = 8.0 + HEAD_STARTS_M[scene // len(LOST_GOALS) % 2], 1.0
     starts = [(8.0 - 1.2 * row, 1.3 - 0.6 * (row % 2)) for row in range(5)]
-    keys = f"{SMALL}starts = {json.dumps(starts)}"
-    return _write(folder, RING, LOST_S, scene, (1.0, 1.0), start, [goal], "start_after_s = 0.5", keys)
+    stuck = f'kind = "stuck"\nat_s = 0.0\nfor_s = {measure_stuck_s(scene)}'
+    faults = "".join(f'\n[[faults]]\nwho = "robot{row + 1}"\n{stuck}' for row in range(len(starts)))
+    keys = f"{SMALL}starts = {json.dumps(starts)}{faults}"
+    return _write(folder, RING, LOST_S, scene, (1.0, 1.0), (20.0, 1.0), [goal], "start_after_s = 0.5", keys)
+
+
+def measure_stuck_s(scene: int) -> float:
+    return STUCK_S[scene // len(LOST_GOALS) % 2]
 
 
 def write_stranded(seed: int, folder: Path, duration_s: float = 100.0) -> Path:
@@ -122,8 +132,26 @@ announces = false
 
 def play(file: Path) -> tuple[MissionTrace, Metrics]:
     ready = prepare(file, lambda _: None)
-    trace = simulate(ready.mission, ready.environment, casting=ready.casting)
+    trace = simulate(
+        ready.mission, ready.environment, casting=ready.casting, faults=Timetable(faults=ready.scenario.faults)
+    )
     return trace, measure(trace, ready.environment)
+
+
+def measure_lost_s(figures: Metrics, since_s: float) -> float:
+    """The time out of contact after a moment."""
+    return sum(max(one.at_s + one.lasted_s - max(one.at_s, since_s), 0.0) for one in figures.chain_breaks)
+
+
+def measure_mending_s(trace: MissionTrace) -> float:
+    """The time in which any robot has a task of the mender or the ladder."""
+    sources: dict[str, str] = {}
+    mending_s = 0.0
+    for (time_s, robot, obeyed), (next_s, *_) in pairwise([*trace.obeyed, (trace.duration_s,)]):
+        sources[robot] = obeyed.task.source if obeyed.task else ""
+        if {"mender", "ladder"} & {*sources.values()}:
+            mending_s += next_s - time_s
+    return mending_s
 
 
 def measure_arrival_s(trace: MissionTrace, goal: Point) -> float:
@@ -152,7 +180,8 @@ def main() -> int:
             trace, figures = play((write_lost if options.kind == "lost" else write_stranded)(scene, Path(folder)))
 
         if options.kind == "lost":
-            line = f"out of contact for {sum(one.lasted_s for one in figures.chain_breaks):.1f} s"
+            lost_s = measure_lost_s(figures, measure_stuck_s(scene))
+            line = f"out of contact for {lost_s:.1f} s; the team mends gaps for {measure_mending_s(trace):.1f} s"
         else:
             arrival_s = measure_arrival_s(trace, HALL_DOOR)
             line = f"arrives at {arrival_s:.0f} s; waits for {measure_longest_wait_s(trace, arrival_s):.0f} s at most"

@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from itertools import pairwise, permutations, product
 
+import networkx
 import numpy as np
 import pytest
 from msgspec import structs
@@ -102,6 +103,28 @@ def test_where_radio_ends_at_walls_robots_look_from_where_the_chain_or_each_othe
     behind = np.where((ways.hides[:, 0] > 18.5) & (ways.hides[:, 1] > 7.0), 1.0, 0.0)
     goals = [*joined.places(behind, robots, {}, chain=[(1.0, 7.0)]).values()]
     assert ROOMS.line_of_sight(goals, ways.hides[behind.argmax()]).any(), "it is seen from nowhere in their sight"
+
+
+@pytest.mark.parametrize("seed", range(8))
+def test_a_lookout_in_a_far_room_gets_the_relays_that_join_it_to_the_base_station(graph, ways, seed):
+    joined = SearchParty(ROOMS, graph, ways.hides, apart_m=APART_M, speed_m_s=SPEED_M_S, joined=True)
+    base = (1.0, 7.0)
+    chance = np.random.default_rng(seed)
+    robots = {name: tuple(graph.positions[chance.integers(len(graph))].tolist()) for name in "abcd"}
+    chances = chance.random(len(ways.hides)) * (ways.hides[:, 0] > 12.2) * (ways.hides[:, 1] > 5.0)
+    goals = joined.places(chances, robots, {}, chain=[base])
+
+    moved = [goal for name, goal in goals.items() if goal != robots[name]]
+    links = networkx.from_numpy_array(ROOMS.visibility_matrix([base, *goals.values()]))
+    joined_goals = [[base, *goals.values()][row] for row in networkx.node_connected_component(links, 0)]
+    assert set(moved) <= set(joined_goals)
+    assert any(chances[ROOMS.line_of_sight(goal, ways.hides)].any() for goal in joined_goals)
+
+
+def test_too_few_robots_cannot_search_a_far_room_and_keep_their_links(graph, ways):
+    joined = SearchParty(ROOMS, graph, ways.hides, apart_m=APART_M, speed_m_s=SPEED_M_S, joined=True)
+    far = 1.0 * (ways.hides[:, 0] > 18.5) * (ways.hides[:, 1] > 5.0)
+    assert [joined.measure_linked_share(far, robots, [(1.0, 7.0)]) for robots in (1, 3)] == [0.0, 1.0]
 
 
 def test_finds_whoever_stands_anywhere_within_two_walks(ways: ReachableWays, party: SearchParty) -> None:

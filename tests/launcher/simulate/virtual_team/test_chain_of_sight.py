@@ -4,6 +4,7 @@ import pytest
 
 from tests.campaigns.sight import (
     measure_longest_wait_s,
+    measure_mending_s,
     play,
     write_box,
     write_lost,
@@ -19,9 +20,11 @@ def test_an_escort_expects_the_person_from_behind_a_box(tmp_path, pause_s):
     assert not figures.failures
 
 
-def test_a_person_who_gets_out_of_sight_on_a_ring_is_found_in_their_room(tmp_path):
-    _, figures = play(write_lost(1, tmp_path))
-    assert figures.chain_breaks and max(one.lasted_s for one in figures.chain_breaks) < 15.0 and not figures.failures
+def test_robots_that_search_the_rooms_of_a_ring_find_the_person_and_stay_together(tmp_path):
+    trace, figures = play(write_lost(8, tmp_path))
+    assert any(one.task and one.task.source == "search" for _, _, one in trace.obeyed)
+    assert figures.chain_breaks[-1].at_s + figures.chain_breaks[-1].lasted_s < trace.duration_s - 1.0
+    assert measure_mending_s(trace) < 2.0 and not figures.failures
 
 
 def test_jackals_move_up_round_two_corners_while_the_person_waits(tmp_path):
