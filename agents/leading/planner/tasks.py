@@ -2,7 +2,7 @@
 
 Each person gets an *escort*: a robot that follows the person. The escort is the nearest robot that can keep up, and
 that the policy does not need elsewhere. Further robots that the policy leaves near the person follow in single *file*.
-All other robots drive to their goals. In a chain of sight, the default policy gets no file.
+All other robots drive to their goals. The default policy's file has two robots at most.
 
 A person who announces their walking paths needs an escort only while walking, and only if links are by sight. No escort
 is needed either if the policy itself places robots beside the person.
@@ -35,9 +35,9 @@ distance."""
 FILE_M: Final = 2.0
 """Distance that is added to :data:`NEAR_M` for each escort ahead of the spare."""
 
-MOST_ESCORTS: Final = 1
-"""Greatest number of robots that follow a person for whom the default policy keeps a chain of sight. A file bunches at
-each door, and its robots are missing at the corners to which the policy has sent them."""
+MOST_ESCORTS: Final = 2
+"""Greatest number of robots that follow a person under the default policy. A longer file bunches at each door, and its
+robots are missing at the corners to which the policy has sent them."""
 
 SOON_S: Final = 0.4
 """Time between the estimate of a person's position and the arrival of the tasks at the robots."""
@@ -118,11 +118,15 @@ def make_tasks(
 def count_escorts(roadmap: Roadmap) -> int | None:
     """The greatest number of robots that follow one person; None if the policy's goals alone decide.
 
-    A worn tag and the persons of a crew need the further escorts' ranges, and radio links leave the corners free.
+    A chain of sight needs its robots at the corners, so it gets one escort. A worn tag and the persons of a crew need
+    the second escort's ranges.
     """
+    if not roadmap.has_default_policy:
+        return None
+
     briefing = roadmap.briefing
     is_plain = not briefing.radio.links_by_radio and briefing.ranging.tag is None and len(roadmap.team.persons) == 1
-    return MOST_ESCORTS if is_plain and roadmap.has_default_policy else None
+    return 1 if is_plain else MOST_ESCORTS
 
 
 def send(robot: str, goal: Point, request: PlanRequest) -> Assignment:

@@ -7,6 +7,7 @@ import pytest
 from msgspec import structs
 
 from agents.leading.planner.mender import close_gap
+from agents.leading.planner.tasks import count_escorts
 from agents.leading.planner.team_planner import STEPS
 from agents.mapping.map_tables import Atlas
 from agents.optional_planners import OPTIONAL_PLANNERS
@@ -201,6 +202,13 @@ def test_only_the_default_policy_keeps_its_spares_out_of_the_file(policy, escort
     team = Casting(mission, CORNER)
     tasks = team.team_planner().plan(make_request(team, stand(BASE, **starts), [(8.0, 1.5), (10.0, 1.5)])).tasks
     assert sum(one.escorts is not None for one in tasks) == escorts
+
+
+@pytest.mark.parametrize(("policy", "most"), [(None, 2), (PolicyChoice(policy="convoy"), None)])
+def test_the_default_policy_has_two_escorts_by_radio_and_for_a_worn_tag(policy, most):
+    sighted = make_mission(BASE, WALK[0], [(2.0, 0.7)], policy=policy)
+    tagged = Casting(structs.replace(sighted, ranging=structs.replace(sighted.ranging, tag="helmet")), CORNER)
+    assert count_escorts(tagged.roadmap) == count_escorts(cast(policy=policy).roadmap) == most
 
 
 def test_the_mender_lines_up_no_file_when_one_escort_after_the_other_is_held_up():
