@@ -1,14 +1,16 @@
 """Positions so close together that a robot can go in nearly any direction, with the paths and lines of sight from them.
 
 The lattice is a hexagonal grid over the whole floor, but only the points around robots are ever looked at. Elsewhere
-the placements stand for the floor. So the cost of a plan does not grow with the area. A narrow corridor can lie between
-two rows of the grid. The points beside it then move into it, because a robot would otherwise find no way along it.
+the placements stand for the floor. So the cost of a plan does not grow with the area.
+
+A narrow corridor can lie between two rows of the grid. The points beside it then move into it, because a robot would
+otherwise find no way along it. Where such a corridor bends, a point in the outer corner sees along both parts.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -26,6 +28,12 @@ KEPT_POINTS: Final = 4096
 
 KEPT_POSITIONS: Final = 64
 """Positions of robots whose surroundings are remembered: most robots stand from one plan to the next."""
+
+SQUARE_COSINE: Final = 0.3
+"""A corner counts as square if the cosine of its angle is within this of 0."""
+
+INSIDE_M: Final = 0.05
+"""Distance of the point in an outer corner from both edges of the free space."""
 
 
 class Neighbourhood(NamedTuple):
@@ -131,7 +139,8 @@ class Lattice:
         grid: Floats = self._origin + pitch * np.column_stack([column + (row % 2 - 0.5) / 2, row])
         is_free = self._graph.free.contains(grid)
         grid = np.vstack([grid[is_free], self._move_into_corridors(grid[~is_free], grid[is_free])])
-        return np.asarray(grid[self._placements.query(grid)[0] >= GRID_SHARE * self._spacing_m])
+        grid = grid[self._placements.query(grid)[0] >= GRID_SHARE * self._spacing_m]
+        return np.vstack([grid, self._bends[np.abs(self._bends - centre).max(axis=1) < half_m]])
 
     def _move_into_corridors(self, walled: Floats, free: Floats) -> Floats:
         """The free positions (g, 2) beside the points ``walled`` (w, 2) that have none of ``free`` (f, 2) next door."""
@@ -140,3 +149,19 @@ class Lattice:
         rows, columns = np.nonzero(cdist(moved, free) <= self._spacing_m)
         has_neighbour = self._graph.free.line_of_sight(moved[rows], free[columns])
         return np.delete(moved, rows[has_neighbour], axis=0)
+
+    @cached_property
+    def _bends(self) -> Floats:
+        """(b, 2): a point in each square outer corner of the free space that has an inner corner within a spacing."""
+        free = self._graph.free
+        along = free.walls[:, 1] - free.walls[:, 0]
+        along /= np.linalg.norm(along, axis=1, keepdims=True)
+        onward = along[free.successors]
+        is_square = (np.abs((along * onward).sum(axis=1)) < SQUARE_COSINE) & ~free.is_reflex[free.successors]
+
+        corners = (free.walls[:, 1] + INSIDE_M * (onward - along))[is_square]
+        corners = corners[free.contains(corners)]
+        away_m, nearest = KDTree(free.reflex_vertices).query(corners)
+        is_narrow = away_m < self._spacing_m
+        corners = corners[is_narrow]
+        return np.asarray(corners[free.line_of_sight(corners, free.reflex_vertices[nearest[is_narrow]])])

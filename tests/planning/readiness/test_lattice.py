@@ -37,3 +37,11 @@ def test_the_walls_of_a_hall_get_no_goals_of_their_own():
     graph = PlacementGraph.from_points(Environment([(0, 0), (30, 0.5), (30, 8), (0, 8)]), 0.42, 30.0)
     goals = Lattice(graph, 1.07, 4.7).around((15.0, 2.0)).positions[1:]
     assert pdist(goals).min() > 1.0
+
+
+@pytest.mark.parametrize("x", np.arange(13.0, 14.0, 0.2))
+def test_one_goal_sees_along_both_of_two_narrow_corridors(x):
+    floor = shapely.box(x, 0, x + 1.1, 11).union(shapely.box(0, 9.9, x + 1.1, 11)).union(shapely.box(-9, -5, 0, 15))
+    graph = PlacementGraph.from_points(Environment(floor.simplify(0.0).exterior.coords[:-1]), 0.42, 30.0)
+    goals = Lattice(graph, 1.07, 4.7).around((x + 0.55, 8.0)).positions[1:]
+    assert (graph.free.line_of_sight((x + 0.55, 1.0), goals) & graph.free.line_of_sight((1.0, 10.45), goals)).any()
