@@ -84,6 +84,8 @@ class Teammate(NamedTuple):
     goes_first: bool
     """Whether the teammate has the right of way before this robot."""
     clears: FlightCleared | None = None
+    is_slowed: bool = False
+    """Whether the teammate's guard slows it for anything but its reserved area. It then lags behind its intention."""
 
 
 class PersonForecast(NamedTuple):

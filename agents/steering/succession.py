@@ -3,7 +3,8 @@
 In a narrow corridor, a relay at a corner and its *successor* would wait for each other. The relay stays until the
 successor's intention reaches the corner, and the successor's intention ends behind the relay that stays. So the relay
 assumes that its successor moves up as soon as there is room. It then drives on no faster than the link allows, because
-the assumed motion always begins where the successor really is. Positions are metres in the map frame.
+the assumed motion always begins where the successor really is. A successor whose guard slows it is assumed to crawl,
+whatever it intends. Positions are metres in the map frame.
 """
 
 from __future__ import annotations
@@ -16,6 +17,7 @@ import numpy as np
 from agents.scene.body import SteeredBody
 from agents.steering.snapshot import Snapshot, Teammate
 from planning.arrays import Floats
+from planning.guard.limits import UNSEEN_M_S
 from planning.paths.polyline import distance, length, walk
 from planning.steering.rollouts import MOMENT_S, MOMENTS
 
@@ -36,9 +38,10 @@ def expect_intention(mate: Teammate, snapshot: Snapshot, body: SteeredBody) -> F
         return mate.intention
 
     path = snapshot.floor.find_path(here, mate.task.goal)
+    wants_place = distance(path, [snapshot.position]) < min(needs_m, math.dist(here, snapshot.position) - 0.5 * needs_m)
+    if wants_place and mate.is_slowed:
+        return np.asarray(walk(path, np.minimum(UNSEEN_M_S * _TIMES_S, length(path))))
+
     ahead_m = np.minimum(PACE_SHARE * body.top_m_s * _TIMES_S, length(path))
     is_held_back = math.dist(here, mate.intention[-1]) < 0.5 * ahead_m[-1]
-    wants_place = distance(path, [snapshot.position]) < min(needs_m, math.dist(here, snapshot.position) - 0.5 * needs_m)
-    if not (is_held_back and wants_place):
-        return mate.intention
-    return np.asarray(walk(path, ahead_m))
+    return np.asarray(walk(path, ahead_m)) if is_held_back and wants_place else mate.intention

@@ -64,6 +64,7 @@ class Teammates:
                 ranks[name][1] if name in ranks else None,
                 name not in ranks or ranks[name][0] < own,
                 report.clears if now_s < heard_s + FOLLOWED_S else None,
+                report.limit not in ("", "ground"),
             )
             for name, (position, report, heard_s) in self._heard.items()
             if now_s < heard_s + REMEMBERED_S
