@@ -77,6 +77,10 @@ ESCORT_SLACK_M: Final = 1.0
 """An escort has arrived if it is at most this far behind its wanted position. It cannot come closer, because the person
 has the right of way."""
 
+BEHIND_TAG_M: Final = 2.5
+"""Distance that the first escort keeps from a person who stands and wears a tag. The tag's ranges read long, so a
+nearer robot's guard finds the person on all sides, and does not let it turn round."""
+
 STAYS_M = 0.5
 """Radius within which a followed person or robot has to remain to count as staying."""
 
@@ -360,12 +364,15 @@ class Pilot:
         if (followed := _find_followed(snapshot, task)) is None:
             return task.goal, np.full(len(PROGRESS_MOMENTS), 0.5 * (self.body.clear_m - self.body.radius_m))
 
-        # Behind somebody who stays, the goal is fixed.
         path, gap_m = followed
+        if self._flanks and not task.behind and math.dist(path[0], path[AIM_MOMENT]) < STAYS_M:
+            gap_m = BEHIND_TAG_M
+
+        # Behind somebody who stays, the goal is fixed.
         if math.dist(path[0], self._followed[0]) > STAYS_M:
             self._followed = (float(path[0, 0]), float(path[0, 1])), snapshot.time_s
         if snapshot.time_s > self._followed[1] + STAYS_S:
-            return self._followed[0], np.full(len(PROGRESS_MOMENTS), gap_m + ESCORT_SLACK_M)
+            return self._followed[0], np.full(len(PROGRESS_MOMENTS), max(gap_m, followed[1] + ESCORT_SLACK_M))
 
         # Otherwise the goal is a predicted position, and the wanted gap shrinks as the prediction moves on.
         space = snapshot.floor.possible.space

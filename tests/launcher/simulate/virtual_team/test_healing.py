@@ -59,7 +59,7 @@ def test_with_a_second_chain_a_death_causes_no_break_above_two_seconds():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", [0, *further(2)])
+@pytest.mark.parametrize("seed", [0, *further(1, 2)])
 def test_a_spare_stays_far_enough_from_a_standing_tag_to_turn_round_and_close_a_gap(seed):
     outcome = simulate_case("2_jackal_dies", seed)
     assert not outcome.failures and outcome.healed_s <= CASES["2_jackal_dies"].within_s
