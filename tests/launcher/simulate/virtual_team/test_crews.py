@@ -64,7 +64,9 @@ def test_two_who_part_stay_in_contact_over_a_tree_with_a_trunk():
     assert plan.serves
     ends = {trail.peer: tuple(trail.positions[-1]) for trail in trace.trails}
     assert (ends["anna"], ends["ben"]) == (pytest.approx(WEST), pytest.approx(EAST))
-    assert all(FORK.polygon.covers(shapely.LineString([ends[one], ends[other]])) for one, other in plan.edges)
+    posts = ends | {one.robot: one.position for one in plan.relays}
+    assert all(FORK.polygon.covers(shapely.LineString([posts[one], posts[other]])) for one, other in plan.edges)
+    assert all(math.dist(ends[name], posts[name]) < 0.3 for name in posts)
     assert not {one for one, _ in plan.edges} & {"anna", "ben"}
     assert [one.holds for one in trace.chains[-1][1].persons] == [True, True]
 
