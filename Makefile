@@ -120,7 +120,7 @@ fuzz: $(DEVELOPED)
 	@if $(BIN)/python -c 'import atheris' 2>/dev/null; then $(BIN)/python -m tests.campaigns.guided_fuzz; \
 		else echo "atheris is not installed: no guided inputs"; fi
 
-docs: $(READY)
+docs: $(DEVELOPED)
 	$(BIN)/python -m protocol.schemas docs/reference/messages
 	$(BIN)/python -m protocol.state_diagrams
 	$(BIN)/python -m agents.leading.planner.mode_reference docs/reference/policies.md

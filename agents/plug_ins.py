@@ -78,10 +78,15 @@ class PolicyChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
 
     policy: str
     """``package.module:Class``, or the short name of a built-in policy."""
+    options: dict[str, Any] = {}
+    """Arguments of the class, besides the site."""
     folder: str = ""
     """As that of a :class:`DriverChoice`."""
     state: str = ""
     """As that of a :class:`DriverChoice`."""
+
+    def __hash__(self) -> int:
+        return hash(self.policy)
 
 
 TRACK: Final = "track"
@@ -93,10 +98,15 @@ class EstimatorChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_
 
     estimator: str
     """``package.module:Class``, or the short name of a built-in estimator."""
+    options: dict[str, Any] = {}
+    """Arguments of the class, besides the site."""
     folder: str = ""
     """As that of a :class:`DriverChoice`."""
     state: str = ""
     """As that of a :class:`DriverChoice`."""
+
+    def __hash__(self) -> int:
+        return hash(self.estimator)
 
 
 class UnfitPlugIn(ValueError):
@@ -162,19 +172,33 @@ class Socket:
             needed: the method that the class must have.
 
         Raises:
-            UnfitPlugIn: the class cannot be loaded, or its constructor needs other arguments.
+            UnfitPlugIn: the class cannot be loaded.
         """
         short = (*self.usual, *self.built_in)
         is_unknown = ":" not in named and named not in short
         if is_unknown and (near := difflib.get_close_matches(named, short, n=1)):
             raise UnfitPlugIn(f"is not a known {kind}; did you mean '{near[0]}'")
 
-        found = self.load(named, folder, (needed,), IMPORT_SEED)
+        return self.load(named, folder, (needed,), IMPORT_SEED)
+
+    def check_options(self, method: type[Any], options: Mapping[str, object]) -> None:
+        """Raise UnfitPlugIn unless the class of a policy or an estimator takes a site and these options."""
         try:
-            inspect.signature(found).bind(None)
+            inspect.signature(method).bind(None, **options)
         except TypeError as problem:
-            raise UnfitPlugIn(f"cannot be built from a site alone: {problem}; {self.page}") from problem
-        return found
+            if not options:
+                raise UnfitPlugIn(f"cannot be built from a site alone: {problem}; {self.page}") from problem
+            takes = ", ".join([*inspect.signature(method).parameters][1:]) or "none"
+            raise UnfitPlugIn(f"does not fit its options: {problem}; it takes {takes}") from problem
+
+
+def takes_option(method: type[Any], option: str) -> bool:
+    """Whether the class of a policy or an estimator takes an option of this name."""
+    try:
+        inspect.signature(method).bind_partial(None, **{option: None})
+    except TypeError:
+        return False
+    return True
 
 
 def _import(place: str, folder: str) -> ModuleType:

@@ -32,11 +32,19 @@ PUBLIC: Final = {
         "agents.policies:Policy": ALL,
         "agents.policies:Site": "base environment robot_speed_m_s agent_speed_m_s apart_m space placements geodesics"
         " sees chain inside",
-        "agents.policies:Situation": "agent way robots relays obstacles agent_location robot_locations notes request",
+        "agents.policies:Situation": "agent way robots relays obstacles agent_location robot_locations notes time_s"
+        " range_age_s links unheard request",
         "agents.policies.request:PlanRequest": "world links targets time_s previous homeward",
         "planning.links.link_model:LinkModel": "direct between linked expected_margins_db",
         "agents.policies:Posts": ALL,
         "agents.policies:Abilities": ALL,
+    },
+    "Train a policy": {
+        "launcher.simulate.training:TeamEnv": "",
+        "launcher.simulate.training:ParallelTeamEnv": "",
+        "agents.policies:LearnedPolicy": "",
+        "agents.policies:split_observations": "",
+        "agents.policies:Observations": ALL,
     },
     "Write an estimator": {
         f"agents.estimators:{name}": ALL for name in ("Estimator", "RangingSite", "Range", "PositionEstimate")

@@ -409,6 +409,19 @@ def map_scans() -> None:
     moved_hits.group(points, 0.1)
 
 
+def step_quickly() -> None:
+    """Drive a robot of the fast world, and describe its surroundings."""
+    from planning.links.link_model import LinkModel
+    from planning.paths.geodesic import GeodesicMap
+    from planning.training.driving import KinematicRobots
+    from planning.training.surroundings import observe_surroundings
+
+    rooms = _rooms()
+    geodesics = GeodesicMap(rooms.inflated(0.2))
+    KinematicRobots(geodesics, POINTS[:1], np.ones((1, 3))).drive(POINTS[1:2], 0.5, POINTS[2], np.zeros(1))
+    observe_surroundings(LinkModel(rooms), geodesics, 0.2, POINTS[:3], np.ones(1, dtype=np.bool_), 0.0)
+
+
 def _rooms() -> Environment:
     from planning.environment import Environment
 
@@ -447,6 +460,8 @@ PARTS: Final = {
     "rays": (trace_radio,),
     # for the reference policies, and for what a policy of your own may ask of its site
     "references": (propose_chains, hold_chains),
+    # for the fast world, and for learned policies
+    "training": (step_quickly,),
     # for relays in cells, and for trees
     "cells": (decompose_rooms, find_trees),
     # for studies and single functions only

@@ -36,6 +36,7 @@ MAY_USE = {
     " planning/radio",
     "planning/lookouts": "planning planning/environment planning/paths planning/placements",
     "planning/readiness": "planning planning/environment planning/links planning/paths planning/placements",
+    "planning/training": "planning planning/environment planning/links planning/paths",
     "planning/guard": "planning",  # and of that only what GUARD_MAY_USE lists
     "planning/local_grid": "planning planning/environment",
     "planning/steering": "planning planning/guard planning/links",
@@ -89,7 +90,7 @@ MAY_USE = {
     " protocol/orders",
     "agents/policies": "agents agents/scene agents/sensing agents/team agents/tracking planning/environment"
     " planning/links planning/paths planning/placements planning/radio planning/readiness"
-    " planning/steering planning/trees planning/world protocol/messages",
+    " planning/steering planning/training planning/trees planning/world protocol/messages",
     "agents/scene": "agents agents/hardware agents/sensing agents/tracking"
     " planning/environment planning/guard planning/mapping"
     " planning/local_grid planning/paths planning/world protocol/messages",
@@ -136,6 +137,9 @@ MAY_USE = {
     "launcher/run/uwb": "agents agents/uwb protocol",
     "launcher/simulate/evaluation": "agents agents/estimators agents/peer agents/policies agents/sensing"
     " agents/simulated agents/situation estimation/measurements planning/* protocol/messages",
+    "launcher/simulate/fast_world": "agents agents/policies agents/simulated agents/tracking planning/*"
+    " protocol/messages",
+    "launcher/simulate/training": "agents/policies planning/training",
     "launcher/simulate/gazebo": "agents agents/hardware agents/simulated planning planning/environment"
     " protocol/messages agents/ros2",
     "launcher/simulate/rules": "agents agents/* protocol protocol/*",
@@ -183,6 +187,8 @@ GATES = {
         "launcher/review/judging/recordings.py",
         "launcher/simulate/studies/scans/recording.py",
     ],
+    "gymnasium": ["launcher/simulate/training/"],
+    "pettingzoo": ["launcher/simulate/training/"],
     "rosbags": ["launcher/simulate/studies/scans/bag_file.py"],
     "rerun_bindings": ["agents/peer/recording/"],
     "cyclonedds": ["agents/ros2/"],

@@ -8,6 +8,7 @@ import threading
 from collections.abc import Sequence
 from concurrent.futures import Future, wait
 from contextlib import nullcontext
+from copy import deepcopy
 from typing import Final
 
 import numpy as np
@@ -90,7 +91,7 @@ class CheckedEstimator:
     def _ask(self, ranges: Sequence[Range], time_s: float) -> object:
         self._asking = threading.current_thread()
         if self._estimator is None:
-            self._estimator = check_estimator(self._choice)(self._site)
+            self._estimator = check_estimator(self._choice)(self._site, **deepcopy(self._choice.options))
         return self._estimator.update(ranges, time_s)
 
     def _interrupt(self, call: Future[object]) -> None:

@@ -16,13 +16,20 @@ SOCKET: Final = Socket(
 )
 
 
+def load_estimator(choice: EstimatorChoice) -> type[Any]:
+    """The class of an estimator, whatever its options. Raises UnfitPlugIn if it cannot be loaded."""
+    return SOCKET.load_method("estimator", choice.estimator, choice.folder, "update")
+
+
 def check_estimator(choice: EstimatorChoice) -> type[Any]:
-    """Return the class of an estimator if it can be built from a site.
+    """Return the class of an estimator if it can be built from a site and its options.
 
     Raises:
         UnfitPlugIn: it cannot be loaded, or takes something else.
     """
-    return SOCKET.load_method("estimator", choice.estimator, choice.folder, "update")
+    estimator = load_estimator(choice)
+    SOCKET.check_options(estimator, choice.options)
+    return estimator
 
 
 def describe_site(briefing: Briefing, person: Person, floor: Environment) -> RangingSite:

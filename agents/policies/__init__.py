@@ -5,8 +5,19 @@ write a policy of your own.
 """
 
 from agents.policies.abilities import Abilities
+from agents.policies.learned.learned_policy import LearnedPolicy
 from agents.policies.policy import Policy
 from agents.policies.site import Site
 from agents.policies.situation import Posts, Situation
+from planning.training.surroundings import Observations, split_observations
 
-__all__ = ["Abilities", "Policy", "Posts", "Site", "Situation"]
+__all__ = [
+    "Abilities",
+    "LearnedPolicy",
+    "Observations",
+    "Policy",
+    "Posts",
+    "Site",
+    "Situation",
+    "split_observations",
+]

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
+from copy import deepcopy
+from functools import partial
 from typing import TYPE_CHECKING, Any, Final, TypeVar
 
 from agents.blame import PolicyEnded, locate, name_policy
@@ -33,11 +35,13 @@ class CheckedPolicy:
     Args:
         kind: the class of the policy.
         site: what that class is built from.
+        options: the further arguments of that class. Each instance gets a copy.
     """
 
-    def __init__(self, kind: type[Any], site: Site) -> None:
+    def __init__(self, kind: type[Any], site: Site, options: Mapping[str, object] | None = None) -> None:
         self.kind = kind
         self._site = site
+        self._options = options or {}
         self._who = f"the policy {name_policy(kind)}"
         self._patience_s = stated_abilities(kind).patience_s
 
@@ -57,7 +61,8 @@ class CheckedPolicy:
             self._run = run
             self._policy = None
         if self._policy is None:
-            self._policy = self._call(self.kind, self._site, BUILDING_FACTOR * self._patience_s)
+            build = partial(self.kind, **deepcopy(self._options))
+            self._policy = self._call(build, self._site, BUILDING_FACTOR * self._patience_s)
         posts: Posts = self._call(self._policy.plan, situation, self._patience_s)
         return posts
 

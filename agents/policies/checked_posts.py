@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 import reprlib
 from collections.abc import Iterable, Mapping
-from itertools import chain, islice, pairwise, takewhile
+from itertools import islice, pairwise, takewhile
 
 import numpy as np
 import shapely
@@ -42,6 +42,13 @@ def ask_policy(policy: Policy, site: Site, situation: Situation, *, moves_kept_g
     return PlannedPosts.of(check.complete(posts, situation), attended=posts.attended)
 
 
+def place_robots(policy: Policy, site: Site, situation: Situation) -> tuple[Placement, ...]:
+    """As :func:`ask_policy` for a policy that steers alone, but return only the goals, which takes less time."""
+    check = _Check(policy, site, moves_kept_goals=False)
+    posts = check.ask(situation)
+    return posts.plan.placements if isinstance(posts, PlannedPosts) else check.place(posts, situation)
+
+
 class _Check:
     """Calls one policy on one site, and checks its result."""
 
@@ -52,8 +59,8 @@ class _Check:
         self._kind = policy.kind if isinstance(policy, CheckedPolicy) else type(policy)
         self._label = f"the policy {name_policy(self._kind)}"
 
-    def complete(self, posts: Posts, situation: Situation) -> Plan:
-        """Build the plan for posts that a policy has returned without a plan."""
+    def place(self, posts: Posts, situation: Situation) -> tuple[Placement, ...]:
+        """One goal for each robot, the relays first, for posts that a policy has returned without a plan."""
         site = self._site
         relays = {name: self._checked(name, place, situation) for name, place in posts.relays.items()}
         members = [site.base, *relays.values()]
@@ -74,7 +81,14 @@ class _Check:
                 )
 
         placements = [Placement(robot=name, position=place) for name, place in relays.items()]
-        placements += self._spares(situation, posts, relays.values())
+        return *placements, *self._spares(situation, posts, relays.values())
+
+    def complete(self, posts: Posts, situation: Situation) -> Plan:
+        """Build the plan for posts that a policy has returned without a plan."""
+        site = self._site
+        placements = self.place(posts, situation)
+        relays = {one.robot: one.position for one in placements if not one.spare}
+        members = [site.base, *relays.values()]
 
         reaches = site.joins(members[-1], situation.agent)
         if reaches:
@@ -83,7 +97,7 @@ class _Check:
         edges, routers = site.routing.links([*relays.items()], situation.whereabouts if reaches else None)
         needed = site.relays_needed(situation.whereabouts)
         return Plan(
-            placements=tuple(placements),
+            placements=placements,
             edges=edges,
             routers=routers,
             cost=float(sum(weight for weight in weights if math.isfinite(weight))),
@@ -136,12 +150,15 @@ class _Check:
 
     def _clear(self, wanted: Point, occupied: list[Point], here: Point) -> Point:
         """The position nearest to ``wanted`` that is clear of ``occupied``; ``here`` if there is none."""
+
+        def is_clear(place: Point) -> bool:
+            return all(math.dist(place, other) >= self._site.apart_m for other in occupied)
+
+        if is_clear(wanted):
+            return wanted
         graph = self._site.placements
         order = np.argsort(graph.distances_from(wanted), kind="stable")
-        for place in chain([wanted], (self._site.inside(graph.positions[row]) for row in order)):
-            if all(math.dist(place, other) >= self._site.apart_m for other in occupied):
-                return place
-        return here
+        return next(filter(is_clear, (self._site.inside(graph.positions[row]) for row in order)), here)
 
     def _read(self, name: str, place: Point) -> Point:
         """The two numbers of a goal from the policy, which may be a tuple, a list, an array or a tensor."""

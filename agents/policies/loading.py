@@ -56,10 +56,17 @@ def stated_abilities(policy: type[Any]) -> Abilities:
     return stated if isinstance(stated, Abilities) else Abilities()
 
 
+def load_policy(choice: PolicyChoice) -> type[Any]:
+    """The class of a policy, whatever its options. Raises UnfitPlugIn if it cannot be loaded."""
+    return SOCKET.load_method("policy", choice.policy, choice.folder, "plan")
+
+
 def check_policy(choice: PolicyChoice) -> type[Any]:
-    """Return the class of a policy if it can be built from a site.
+    """Return the class of a policy if it can be built from a site and its options.
 
     Raises:
         UnfitPlugIn: the class cannot be loaded, or its constructor needs other arguments.
     """
-    return SOCKET.load_method("policy", choice.policy, choice.folder, "plan")
+    policy = load_policy(choice)
+    SOCKET.check_options(policy, choice.options)
+    return policy

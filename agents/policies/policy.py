@@ -17,7 +17,9 @@ from agents.policies.situation import Posts, Situation
 
 
 class Policy(Protocol):
-    """Decides where the robots should go. It is built as ``YourClass(site)``, and called about twice a second.
+    """Decides where the robots should go. It is called about twice a second.
+
+    It is built as ``YourClass(site, **options)``, with the options of the scenario or the command line.
 
     Keep state only in :attr:`Situation.notes`, because Sightline may replace the instance, and all simulated peers
     share one.
@@ -32,4 +34,4 @@ class Policy(Protocol):
 def build_policy(choice: PolicyChoice, site: Site) -> Policy:
     """The chosen policy for a site. Raises UnfitPlugIn if it cannot be loaded."""
     made: type[Policy] = check_policy(choice)
-    return CheckedPolicy(made, site) if is_users(choice.policy) else made(site)
+    return CheckedPolicy(made, site, choice.options) if is_users(choice.policy) else made(site, **choice.options)

@@ -10,8 +10,13 @@ from agents.policies.request import PlanRequest
 from agents.policies.robot_modes import Transition
 from agents.policies.whereabouts import Whereabouts
 from planning.arrays import Floats
+from planning.links.link_model import LinkModel
 from planning.space import ONE_FLOOR, Location, Space
 from protocol.messages import Plan, Point
+
+
+class NoRequest(ValueError):
+    """A policy needs the leader's request, and the situation has none."""
 
 
 class _OnDemand:
@@ -48,15 +53,24 @@ class Situation:
     notes: dict[Any, Any] = field(default_factory=dict)
     """The policy's own state. It is emptied for a new leader, and after each revision of the map."""
     request: PlanRequest | None = None
-    """Everything that the leader knows. It is None only in a situation that you build yourself."""
+    """Everything that the leader knows. It is None in the fast world, and in a situation that you build yourself."""
     space: Space = ONE_FLOOR
     """Measures distances between these positions, and finds their storeys."""
+    time_s: float = 0.0
+    """The mission time."""
+    range_age_s: float = 0.0
+    """The time since the last range to the person; inf before the first. It is 0 while a person who announces their
+    position is heard, and inf while they are not."""
+    links: LinkModel | None = None
+    """Tells which positions are linked, as the team believes. It is None only in a situation of your own making."""
+    unheard: Collection[str] = ()
+    """The robots that the leader does not hear. They get no new goals, and :attr:`robots` has their last positions."""
 
     @property
     def plan_request(self) -> PlanRequest:
-        """The request, for policies that need it. Raises ValueError in a situation without one."""
+        """The request, for policies that need it. Raises NoRequest in a situation without one."""
         if self.request is None:
-            raise ValueError("this policy needs the leader's request: give the situation one")
+            raise NoRequest("this policy needs the leader's request: give the situation one")
         return self.request
 
     @property

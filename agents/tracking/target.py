@@ -83,6 +83,12 @@ class Target:
             return self.region.center
         return self.announced_path[0] if self.announced_path else None
 
+    def range_age_s(self, now_s: float) -> float:
+        """The time since the last range; inf without one. A heard announcement of the position counts as a new one."""
+        if self.announced_path and self.is_heard:
+            return 0.0
+        return math.inf if self.region is None else max(now_s - self.region.newest_s, 0.0)
+
     @cached_property
     def likely_position(self) -> Point | None:
         """The position by the track if there is one, else :attr:`position`.

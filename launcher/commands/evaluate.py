@@ -5,9 +5,9 @@ from __future__ import annotations
 import shlex
 import sys
 from dataclasses import dataclass, field
-from itertools import product
+from itertools import compress, product
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from launcher.simulate.evaluation.comparison import Comparison
     from launcher.simulate.evaluation.evaluate import Batch
     from launcher.simulate.evaluation.floors import Floor
+    from launcher.simulate.evaluation.labels import Labels
     from launcher.simulate.evaluation.outcomes import Outcome
     from launcher.simulate.evaluation.replay import Replay
     from launcher.simulate.evaluation.settings import Options, Settings
@@ -37,6 +38,7 @@ class _Evaluation:
 
     groups: dict[str, list[Floor]]
     settings: Settings
+    labels: Labels
     outcomes: list[Outcome] = field(default_factory=list)
     reused: int = 0
     replays: list[Replay] = field(default_factory=list)
@@ -59,14 +61,15 @@ def evaluate(
         str | None,
         typer.Option(
             help="Policies, separated by commas: foresight, convoy, thesis, still, or package.module:Class. Add "
-            "+alone to let one steer without the planners that overrule it.",
+            "+alone to let one steer without the planners that overrule it, and #name=value for an option.",
             show_default="the scenario's, and each built-in one that can plan there",
         ),
     ] = None,
     estimators: Annotated[
         str | None,
         typer.Option(
-            help="Estimators, separated by commas: track, ellipsoid, or package.module:Class.",
+            help="Estimators, separated by commas: track, ellipsoid, or package.module:Class. Add #name=value for an "
+            "option.",
             show_default="the scenario's, and track",
         ),
     ] = None,
@@ -113,6 +116,28 @@ def evaluate(
     record: Annotated[Path | None, typer.Option(help="Write the recording of the first mission (.rrd).")] = None,
     quick: Quick = False,  # noqa: ARG001 - scripts pass it
     cluster: ClusterOption = None,
+    sweep: Annotated[
+        str | None,
+        typer.Option(
+            metavar="NAME=A,B,C",
+            help="Run each policy or estimator that takes this option once for each value, and plot a curve.",
+        ),
+    ] = None,
+    world: Annotated[
+        Literal["whole", "fast"],
+        typer.Option(
+            help="whole: the same code as a live team. fast: kinematic robots without messages, scans or guard; see "
+            "docs/guides/train.md."
+        ),
+    ] = "whole",
+    label: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="NAME=TEXT",
+            help="Your text for a method, a column or the swept option in the plots and the LaTeX table. Repeatable.",
+        ),
+    ] = None,
+    tracks: Annotated[bool, typer.Option("--tracks", help="Write each mission's true tracks to tracks.csv.")] = False,
 ) -> None:
     """Simulate many missions on all cores, and compare policies and estimators in tables, plots and a report."""
     from launcher.simulate.evaluation.axes import LONGEST_S, SHORTEST_S, read_size, read_walk
@@ -128,10 +153,13 @@ def evaluate(
                 f"--output {output}: cannot be made a folder ({problem.strerror}); name one that you may write to"
             ) from None
         check_recording(record)
+        if record is not None and world == "fast":
+            raise ScenarioFault("--record needs peers, and the fast world has none; give --tracks instead")
         look_in_present_folder()
         walks = None if behaviours is None else [*map(read_walk, _parts(behaviours))]
         sizes = None if robots is None else [*map(read_size, _parts(robots))]
         from launcher.simulate.evaluation.settings import Options
+        from launcher.simulate.evaluation.sweep import read_sweep
 
         options = Options(
             policies=None if policies is None else _parts(policies),
@@ -142,18 +170,22 @@ def evaluate(
             duration_s=duration_s,
             estimators=None if estimators is None else _parts(estimators),
             replays=replay,
+            sweep=None if sweep is None else read_sweep(sweep),
+            world=world,
+            keeps_tracks=tracks,
         )
         with machines_of(cluster) as machines:
-            evaluation = _plan(maps, options)
+            evaluation = _plan(maps, options, label or [])
             _run(evaluation, output, record, machines, resumes=resume)
         _report(evaluation, _replay(evaluation.replays), output, record)
 
 
-def _plan(maps: list[str], options: Options) -> _Evaluation:
+def _plan(maps: list[str], options: Options, given_labels: list[str]) -> _Evaluation:
     """Read the maps, refuse what cannot run before any mission does, and print the settings."""
     from launcher.kernels import parts_for, warm_up
     from launcher.simulate.evaluation.benchmark import TIERS
     from launcher.simulate.evaluation.floors import read_floors
+    from launcher.simulate.evaluation.labels import read_labels
     from launcher.simulate.evaluation.missions import check_estimators, check_policies
     from launcher.simulate.evaluation.settings import Settings
 
@@ -167,22 +199,26 @@ def _plan(maps: list[str], options: Options) -> _Evaluation:
     for floor, size in product(floors, settings.sizes):
         floor.count_robots(size)
     for floor in floors:
-        check_policies(floor, settings.policies)
+        check_policies(floor, settings.policies, settings.world)
         check_estimators(floor, settings.replayed or settings.estimators)
     if not settings.missions_per_floor:
         raise ScenarioFault("nothing to run: name at least one policy, estimator, team size and behaviour")
+    methods = [*settings.policies, *(settings.replayed or settings.estimators)]
+    labels = read_labels(given_labels, methods, settings.sweep)
 
     for group, own in groups.items():
         if group in TIERS:
             walks = counted(settings.seed_count, "walk")
             tier = TIERS[group].capitalize()
             tell(f"{tier} has {len(own)} scenarios, each with {walks} of {settings.duration_s(own[0]):g} s.")
+            for sentence in settings.describe_fast_world(own):
+                tell(f"  {sentence}")
             continue
         for floor in own:
             tell(f"{floor.describe_team()}.")
             for sentence in settings.describe(floor):
                 tell(f"  {sentence}")
-    return _Evaluation(groups, settings)
+    return _Evaluation(groups, settings, labels)
 
 
 def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: Machines, *, resumes: bool) -> None:
@@ -265,8 +301,10 @@ def _check_names(names: list[str]) -> None:
 def _report(evaluation: _Evaluation, replays: list[Outcome], output: Path, record: Path | None) -> None:
     """Print the comparisons, and write report, plots and tables."""
     from launcher.simulate.evaluation.comparison import LEGEND, list_comparisons
+    from launcher.simulate.evaluation.curves import write_curves
     from launcher.simulate.evaluation.earlier_results import REPORT, move_results
     from launcher.simulate.evaluation.hidden_agent import describe_searches
+    from launcher.simulate.evaluation.latex import write_latex
     from launcher.simulate.evaluation.plots import write_plots
     from launcher.simulate.evaluation.summary import describe_crews, name_mission
     from launcher.simulate.evaluation.tables import write_tables
@@ -277,8 +315,12 @@ def _report(evaluation: _Evaluation, replays: list[Outcome], output: Path, recor
     comparisons = list_comparisons(outcomes, replays, names)
 
     earlier = move_results(output)
-    tables = write_tables(outcomes, output, comparisons, replays)
-    plots = write_plots(comparisons, output)
+    sweep = evaluation.settings.sweep
+    labels = evaluation.labels
+    has_tracks = evaluation.settings.keeps_tracks
+    tables = write_tables(outcomes, output, comparisons, replays, sweep=sweep, has_tracks=has_tracks)
+    tables.append(write_latex(comparisons, output, labels))
+    plots = write_plots(comparisons, output, labels) + write_curves(comparisons, sweep, output, labels)
     page = output / REPORT
     page.write_text(_write_page(evaluation, names, comparisons), encoding="utf-8")
 
@@ -338,6 +380,11 @@ def _print_comparison(comparison: Comparison) -> None:
         rows += [[f"  {label}", *cells] for label, *cells in differences]
 
     titles = [f"{figure.title}\n{figure.unit}" for figure in comparison.figures]
+    if comparison.outcomes[0].world == "fast":  # most figures never apply there
+        applies = [figure in comparison.applying_figures for figure in comparison.figures]
+        titles = [*compress(titles, applies)]
+        rows = [[label, *compress(cells, applies)] for label, *cells in rows]
+
     columns = zip(titles, *(cells for _, *cells in rows), strict=True)
     numbers_width = sum(2 + max(map(len, "\n".join(column).splitlines())) for column in columns)
 
@@ -355,5 +402,5 @@ def _print_comparison(comparison: Comparison) -> None:
     print_table(table)
     for sentence in comparison.describe_counts():
         tell(sentence)
-    if comparison.figures == STEERING:
+    if comparison.figures == STEERING and comparison.outcomes[0].world == "whole":
         tell(f"Offline optimum of contact: {describe_optimum(comparison.outcomes)} %")

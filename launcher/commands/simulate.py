@@ -79,7 +79,7 @@ def simulate(
         typer.Option(
             metavar="NAME",
             help="Instead of the scenario's policy: foresight, convoy, thesis, still or module:Class. Add +alone to "
-            "let it steer without the planners that overrule it.",
+            "let it steer without the planners that overrule it, and #name=value for an option.",
         ),
     ] = None,
 ) -> None:
@@ -126,17 +126,19 @@ def _with_options(opened: OpenedScenario, seed: int | None, policy: str | None) 
     from launcher.describe.scenario_file.drivers import checked_policy
     from launcher.describe.scenario_file.ground import misplanned_in_building
     from launcher.describe.scenario_file.scenario import find_contradiction
-    from launcher.simulate.evaluation.axes import ALONE
+    from launcher.simulate.evaluation.method_options import ALONE, read_options, split_options
 
     scenario = opened.scenario if seed is None else structs.replace(opened.scenario, seed=seed)
     if policy is not None:
-        name, plus, suffix = policy.partition("+")
+        name, plus, suffix = split_options(policy)[0].partition("+")
         if plus + suffix not in ("", ALONE):
             raise ScenarioFault(f"--policy '{policy}' has an unknown suffix; write {name}{ALONE} to let it steer alone")
 
         look_in_present_folder()
-        without = "all" if plus else scenario.planning.without
-        scenario = structs.replace(scenario, planning=structs.replace(scenario.planning, policy=name, without=without))
+        stated = scenario.planning
+        options = (stated.options if name == stated.policy else {}) | read_options(policy)
+        planning = structs.replace(stated, policy=name, options=options, without="all" if plus else stated.without)
+        scenario = structs.replace(scenario, planning=planning)
         has_storeys = opened.ground.environment.building is not None
         fault = find_contradiction(scenario) or (misplanned_in_building(scenario) if has_storeys else "")
         try:

@@ -35,7 +35,7 @@ def cast_rays(
 
     Complexity: O(w + d + h) for h pairs of a ray and a wall or disc within reach that it meets.
     """
-    ranges_m: Floats = _cast(
+    ranges_m: Floats = cast_among(
         float(origin[0]),
         float(origin[1]),
         float(first_rad),
@@ -49,9 +49,10 @@ def cast_rays(
 
 
 @kernel
-def _cast(
+def cast_among(
     x: float, y: float, first: float, count: int, reach: float, walls: Floats, discs: Floats, after: Floats
 ) -> Floats:
+    """:func:`cast_rays` for kernels. The walls are (w, 4)."""
     step = 2.0 * math.pi / count
     ranges = np.empty(count)
     us = np.empty(count)

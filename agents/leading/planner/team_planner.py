@@ -13,6 +13,7 @@ The first paragraph of each step's docstring is published in the manual (:mod:`a
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
@@ -373,7 +374,20 @@ class TeamPlanner:
         space = self.site.space
         if robots and self.roadmap.has_default_policy and self.roadmap.runs("posts"):
             request = replace(request, memory=note_need_of_posts(self.covering, request, robots))
-        return Situation(whereabouts, robots, request.previous, obstacles, notes, request, space), sent
+        situation = Situation(
+            whereabouts,
+            robots,
+            request.previous,
+            obstacles,
+            notes,
+            request,
+            space,
+            time_s=request.time_s,
+            range_age_s=max((one.range_age_s(request.time_s) for one in request.targets), default=math.inf),
+            links=request.links,
+            unheard=frozenset(request.unheard.keys() & robots.keys()),
+        )
+        return situation, sent
 
     def _find_paths(self, tasks: Sequence[RobotTask], request: PlanRequest) -> dict[str, tuple[Point, ...]]:
         """Robot → its shortest path to the goal of its task. A robot without a path is left out."""

@@ -147,9 +147,13 @@ def checked_policy(file: Path, scenario: Scenario) -> PolicyChoice | None:
         ScenarioFault: it cannot be loaded, or is none.
     """
     named = scenario.planning.policy
+    options = json.decode(json.encode(scenario.planning.options))  # as a peer's process will read them
     if named == FORESIGHT:
+        if options:
+            raise ScenarioFault(f"{file}: planning.policy '{named}' takes no options; name your policy, or remove them")
         return None
-    choice = PolicyChoice(policy=named, folder=str(file.parent.absolute()))
+
+    choice = PolicyChoice(policy=named, options=options, folder=str(file.parent.absolute()))
     try:
         abilities = stated_abilities(check_policy(choice))
     except UnfitPlugIn as problem:
@@ -169,11 +173,14 @@ def checked_estimator(file: Path, scenario: Scenario, floor: Environment) -> Est
         ScenarioFault: it cannot be loaded, is no estimator, or would get no ranges.
     """
     named = scenario.ranging.estimator
+    options = json.decode(json.encode(scenario.ranging.options))
+    subject = f"{file}: ranging.estimator '{named}'"
     if named == TRACK:
+        if options:
+            raise ScenarioFault(f"{subject} takes no options; name your estimator, or remove them")
         return None
 
-    subject = f"{file}: ranging.estimator '{named}'"
-    choice = EstimatorChoice(estimator=named, folder=str(file.parent.absolute()))
+    choice = EstimatorChoice(estimator=named, options=options, folder=str(file.parent.absolute()))
     try:
         check_estimator(choice)
     except UnfitPlugIn as problem:

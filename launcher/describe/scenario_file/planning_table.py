@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import difflib
-from typing import Annotated, Final, Literal
+from typing import Annotated, Any, Final, Literal
 
 import msgspec
 from msgspec import Meta
@@ -47,6 +47,8 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     policy: str = FORESIGHT
     """The policy that positions the robots: ``"foresight"``, ``"convoy"``, ``"thesis"``, ``"still"`` or
     ``"package.module:Class"`` (docs/reference/policies.md)."""
+    options: dict[str, Any] = {}
+    """The options of the policy: the further arguments of its class (docs/guides/train.md)."""
     without: tuple[str, ...] | str = ()
     """The planners that are switched off, so that they do not overrule the policy: ``"all"``, or a list of any of
     ``"ladder"``, ``"mender"``, ``"search"``, ``"posts"``, ``"swap"``, ``"escort"``, ``"door"``, ``"return"`` and

@@ -6,7 +6,7 @@ Unknown keys are faults, as in all tables.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Annotated, Final, Literal
+from typing import Annotated, Any, Final, Literal
 
 import msgspec
 from msgspec import Meta
@@ -89,6 +89,8 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     estimator: str = TRACK
     """What locates the person for the policy and the advice: the built-in ``"track"``, the thesis' ``"ellipsoid"``
     filter, or ``"package.module:Class"`` (docs/guides/compare.md). The guard always goes by the built-in one."""
+    options: dict[str, Any] = {}
+    """The options of the estimator: the further arguments of its class."""
     simulated: SimulatedRanging = SimulatedRanging()
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import difflib
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final, Literal, cast, get_args
 
@@ -12,6 +12,7 @@ from agents.optional_planners import OPTIONAL_PLANNERS
 from agents.plug_ins import TRACK
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.simulate.evaluation.method_options import ALONE, join_options, split_options
 
 Roaming = Literal["tour", "wander", "evade"]
 
@@ -25,8 +26,10 @@ LONGEST_S: Final = 3600
 STILL: Final = "still"
 """The built-in policy whose robots stand still."""
 
-ALONE: Final = "+alone"
-"""After the name of a policy: no other planner of the leader overrules it."""
+World = Literal["whole", "fast"]
+
+WORLDS: Final[Mapping[World, str]] = {"whole": "the whole simulation", "fast": "the fast world"}
+"""How a sentence names each world in which missions can run."""
 
 _WALK = rf"(?:{AS_STATED}|(tour|wander|evade)(\+announces|\+hidden)?)(?:@([0-9]*\.?[0-9]+))?"
 
@@ -128,12 +131,12 @@ def read_size(text: str) -> TeamSize:
 
 
 def read_policy(text: str) -> tuple[str, bool]:
-    """The name of a policy without ``+alone``, and whether it steers alone. ``still`` always does.
+    """The name of a policy without ``+alone`` and options, and whether it steers alone. ``still`` always does.
 
     Raises:
-        ScenarioFault: the name has another suffix.
+        ScenarioFault: the name has another suffix, or an option is incomplete.
     """
-    name, plus, suffix = text.partition("+")
+    name, plus, suffix = split_options(text)[0].partition("+")
     if plus + suffix not in ("", ALONE):
         raise ScenarioFault(f"--policies '{text}' has an unknown suffix; write {name}{ALONE} to let it steer alone")
     return name, bool(plus) or name == STILL
@@ -141,15 +144,17 @@ def read_policy(text: str) -> tuple[str, bool]:
 
 def label_policy(policy: str, switched_off: Sequence[str]) -> str:
     """The label of a policy as on the command line, which says without which of the leader's planners it runs."""
-    name, is_alone = read_policy(policy)
-    if is_alone or not switched_off:
-        return policy
-    return name + ALONE if {*switched_off} == {*OPTIONAL_PLANNERS} else f"{name} without {'/'.join(switched_off)}"
+    bare, options = split_options(policy)
+    if read_policy(policy)[1] or not switched_off:
+        return join_options(bare, options)
+    if {*switched_off} == {*OPTIONAL_PLANNERS}:
+        return join_options(bare + ALONE, options)
+    return f"{policy} without {'/'.join(switched_off)}"
 
 
 def option_of(label: str) -> str:
     """The policy as on the command line that has a label. Only its scenario can switch single planners off."""
-    return label.partition(" ")[0]
+    return label.partition(" without ")[0]
 
 
 def name_method(policy: str, estimator: str) -> str:

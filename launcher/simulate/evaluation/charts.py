@@ -35,8 +35,8 @@ class MissionRow:
     titles: Sequence[str]
     """What is said of each mission when it is pointed at."""
     mean: Mean
-    known_way: float
-    """What teams that knew the way could have kept at least."""
+    known_way: float | None
+    """What teams that knew the way could have kept at least; None in the fast world."""
 
 
 @dataclass(frozen=True)
@@ -74,8 +74,9 @@ def draw_missions(rows: Sequence[MissionRow]) -> str:
             f'<path d="M{low:.1f} {middle:.1f}H{high:.1f}M{x:.1f} {middle - 10:.1f}v20" stroke="{row.colour}" '
             f'stroke-width="2.4" fill="none"/>'
         )
-        x = _x(row.known_way, least)
-        parts.append(f'<path d="M{x:.1f} {middle - 5.5:.1f}l5.5 5.5-5.5 5.5-5.5-5.5z" class="known"/>')
+        if row.known_way is not None:
+            x = _x(row.known_way, least)
+            parts.append(f'<path d="M{x:.1f} {middle - 5.5:.1f}l5.5 5.5-5.5 5.5-5.5-5.5z" class="known"/>')
     return "".join(parts) + "</svg>"
 
 

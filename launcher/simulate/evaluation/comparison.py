@@ -9,7 +9,7 @@ from itertools import product
 from typing import Final
 
 from agents.plug_ins import TRACK
-from launcher.simulate.evaluation.axes import AS_STATED
+from launcher.simulate.evaluation.axes import AS_STATED, WORLDS
 from launcher.simulate.evaluation.figures import CONTACT, LOCATING, STEERING, Figure
 from launcher.simulate.evaluation.outcomes import Outcome
 from launcher.simulate.evaluation.summary import FEWEST, Mean, compare, distinct, mark_failed, mean_of
@@ -35,6 +35,13 @@ class Comparison:
     """The missions of each method, under a label that tells it from the others."""
     figures: Sequence[Figure]
     is_replay: bool = False
+    names_team: bool = True
+    """Whether the title names the team."""
+
+    @property
+    def applying_figures(self) -> list[Figure]:
+        """The figures that apply to any mission."""
+        return [figure for figure in self.figures if figure.read_all(self.outcomes)]
 
     @property
     def outcomes(self) -> list[Outcome]:
@@ -53,9 +60,10 @@ class Comparison:
         hides_track = self.figures == LOCATING and TRACK in estimators and TRACK not in self.methods
         parts = [
             f"{subject} in {missions} each" if min(counts) == max(counts) else f"{subject} in up to {missions} each",
+            WORLDS[first.world].removeprefix("the "),
             self.maps and f"maps {self.maps}",
             first.behaviour != AS_STATED and f"behaviour {first.behaviour}",
-            first.team != AS_STATED and f"team {first.team}",
+            self.names_team and first.team != AS_STATED and f"team {first.team}",
             is_one_policy and first.policy not in self.methods and f"policy {first.policy}",
             hides_track and f"estimator {TRACK}{'' if len(estimators) == 1 else ' unless another is named'}",
         ]
@@ -105,7 +113,7 @@ class Comparison:
 def list_comparisons(
     outcomes: Sequence[Outcome], replays: Sequence[Outcome] = (), groups: Mapping[str, Sequence[str]] | None = None
 ) -> list[Comparison]:
-    """For each behaviour, group of maps and team: a comparison of the steering, and those of the locating.
+    """For each world, behaviour, group of maps and team: a comparison of the steering, and those of the locating.
 
     Args:
         outcomes: of all missions.
@@ -114,9 +122,11 @@ def list_comparisons(
     """
     groups = groups or {"": distinct(outcomes, "map")}
     found = []
-    for behaviour, group, team in product(distinct(outcomes, "behaviour"), groups, distinct(outcomes, "team")):
+    worlds, behaviours, teams = (distinct(outcomes, name) for name in ("world", "behaviour", "team"))
+    for world, behaviour, group, team in product(worlds, behaviours, groups, teams):
+        common = world, behaviour, team
         missions, replayed = (
-            [one for one in kind if (one.behaviour, one.team) == (behaviour, team) and one.map in groups[group]]
+            [one for one in kind if (one.world, one.behaviour, one.team) == common and one.map in groups[group]]
             for kind in (outcomes, replays)
         )
         if missions:

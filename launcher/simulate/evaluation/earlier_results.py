@@ -5,11 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Final
 
-from launcher.simulate.evaluation.plots import FILES
+from launcher.simulate.evaluation import curves, latex, plots
 
 REPORT: Final = "report.html"
 
-TABLES: Final = ("comparison.csv", "cells.csv", "missions.csv", "persons.csv", "replays.csv")
+TABLES: Final = ("comparison.csv", "cells.csv", "missions.csv", "persons.csv", "replays.csv", "tracks.csv")
 
 EARLIER: Final = "earlier"
 """Has a numbered folder for each earlier evaluation."""
@@ -17,7 +17,8 @@ EARLIER: Final = "earlier"
 
 def move_results(folder: Path) -> Path | None:
     """Move the results in a folder to a new subfolder, and return that; None if there are none. Raises OSError."""
-    files = [file for name in (REPORT, *FILES, *TABLES) if (file := folder / name).exists()]
+    names = REPORT, *plots.FILES, *curves.FILES, latex.FILE, *TABLES
+    files = [file for name in names if (file := folder / name).exists()]
     if not files:
         return None
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from launcher.review.judging.floor_rooms import FloorRooms
 from launcher.simulate.evaluation.mission_state import list_plug_ins
-from launcher.simulate.evaluation.missions import Cell, choose_estimator, prepare_cell
+from launcher.simulate.evaluation.missions import Cell, prepare_cell
 from launcher.simulate.evaluation.range_tap import describe_sites
 from launcher.simulate.evaluation.replay import Replay
 from launcher.simulate.workers.job import Job
@@ -48,17 +48,15 @@ class Batch:
         self._stored = stored
         self._record = record
         self._keeps_ranges = bool(settings.replayed)
+        self._keeps_tracks = settings.keeps_tracks
 
         axes = product(floors, settings.walks, settings.sizes, settings.policies, settings.estimators)
         cells = [
-            prepare_cell(floor, walk, policy, size, settings.duration_s(floor), estimator)
+            prepare_cell(floor, walk, policy, size, settings.duration_s(floor), estimator, settings.world)
             for floor, walk, size, policy, estimator in axes
         ]
         self._cells = {cell.name: cell for cell in cells}
-        self._replayed = {
-            cell.name: [choose_estimator(cell.floor, cell.preparation.scenario, name) for name in settings.replayed]
-            for cell in cells
-        }
+        self._replayed = {cell.name: {one: cell.choose_estimator(one) for one in settings.replayed} for cell in cells}
 
         self.reused: list[Outcome] = []
         self.outdated: list[Outcome] = []
@@ -78,7 +76,7 @@ class Batch:
 
         records = chain([self._record], repeat(None))
         jobs = [
-            Job(Cell.run, cell, (seed, record, self._keeps_ranges), stays=record is not None)
+            Job(Cell.run, cell, (seed, record, self._keeps_ranges, self._keeps_tracks), stays=record is not None)
             for (cell, seed), record in zip(self._missing, records, strict=False)
         ]
         return self._keep(machines.run_all(jobs), file)
@@ -92,8 +90,9 @@ class Batch:
         """One replay for each of this batch's outcomes and each replayed estimator."""
         for outcome in outcomes if self._keeps_ranges else ():
             ready = self._cells[outcome.cell].preparation
-            for choice in self._replayed[outcome.cell]:
-                yield Replay(outcome, choice, describe_sites(ready), FloorRooms(ready.environment, ready.true_floor))
+            for name, choice in self._replayed[outcome.cell].items():
+                rooms = FloorRooms(ready.environment, ready.true_floor)
+                yield Replay(outcome, choice, describe_sites(ready), rooms, name)
 
     def _sort(self, cell: Cell, seed: int) -> None:
         """Count a mission as reused or as missing."""
@@ -101,13 +100,14 @@ class Batch:
         found = self._stored.find(state)
         is_recorded = self._record is not None and not self._missing
         lacks_ranges = self._keeps_ranges and found is not None and found.ranged is None
-        if found is not None and not is_recorded and not lacks_ranges:
+        lacks_tracks = self._keeps_tracks and found is not None and found.tracks is None
+        if found is not None and not (is_recorded or lacks_ranges or lacks_tracks):
             self.reused.append(cell.adopt(found))
             return
 
         self._missing.append((cell, seed))
         self.resumable += self._stored.needs_resume(state)
-        if outdated := self._stored.find_outdated(state, (*cell.name, seed, cell.duration_s)):
+        if outdated := self._stored.find_outdated(state, (*cell.name, seed, cell.duration_s, cell.world)):
             self.outdated.append(outdated)
 
     def _keep(self, outcomes: Iterator[Outcome], file: OutcomeFile) -> Iterator[Outcome]:

@@ -40,10 +40,13 @@ class Figure:
 
 CONTACT: Final = Figure("chain", "contact", PERCENT)
 
+HOLD_UP: Final = Figure("hold_up_s", "hold-up", "s")
+
 STEERING: Final = (
     CONTACT,
     Figure("progress_m_min", "progress", "m/min"),
     Figure("held", "time held", PERCENT),
+    HOLD_UP,
     Figure("policy_share", "policy's tasks", PERCENT),
 )
 """The figures that judge a policy."""

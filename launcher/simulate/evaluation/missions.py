@@ -12,10 +12,10 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 from msgspec import structs
 
-from agents.estimators.loading import check_estimator
+from agents.estimators.loading import check_estimator, load_estimator
 from agents.optional_planners import ALL
-from agents.plug_ins import FORESIGHT, TRACK, EstimatorChoice, PolicyChoice, UnfitPlugIn
-from agents.policies.loading import check_policy, stated_abilities
+from agents.plug_ins import FORESIGHT, TRACK, EstimatorChoice, PolicyChoice, UnfitPlugIn, takes_option
+from agents.policies.loading import check_policy, load_policy, stated_abilities
 from launcher.describe.scenario_file.drivers import check_virtual, checked_estimator
 from launcher.describe.scenario_file.fault_timetable import PeerFault, Timetable, true_role
 from launcher.describe.scenario_file.preparation import Preparation, prepare, rehearse_policy
@@ -25,24 +25,30 @@ from launcher.describe.starter.storey_ways import on_wheels
 from launcher.review.judging.broken_moment import moment_at, rounded
 from launcher.review.judging.recorded_simulation import record_simulation
 from launcher.review.judging.report import sample
-from launcher.simulate.evaluation.axes import label_policy, name_method, read_policy
+from launcher.simulate.evaluation.axes import World, label_policy, name_method, read_policy
 from launcher.simulate.evaluation.head_start import share_at_most
 from launcher.simulate.evaluation.hidden_agent import hide_agent
 from launcher.simulate.evaluation.hindsight import Hindsight
+from launcher.simulate.evaluation.method_options import read_options, split_options
 from launcher.simulate.evaluation.mission_state import digest_mission, list_plug_ins, name_recording
 from launcher.simulate.evaluation.outcomes import Outcome, Shift
 from launcher.simulate.evaluation.pace import PaceWatch
 from launcher.simulate.evaluation.range_tap import RangeTap
 from launcher.simulate.evaluation.thesis_section import is_of_thesis
+from launcher.simulate.evaluation.tracks import keep_track, keep_tracks
+from launcher.simulate.fast_world.limits import check_scenario
+from launcher.simulate.fast_world.mission import FastWorld
+from launcher.simulate.fast_world.play import play
 from launcher.simulate.virtual_team import simulate
 from launcher.wording import named_persons
 from planning.links.radio_links import KEPT, RadioLinks
 from planning.paths.geodesic import GeodesicMap
-from planning.world.world import World
+from planning.world.world import World as FloorWorld
 
 if TYPE_CHECKING:
     from agents.peer.recording.recorder import Recorder
     from launcher.describe.scenario_file.person_tables import Agent
+    from launcher.describe.scenario_file.ranging_tables import Ranging
     from launcher.review.judging.report import Metrics
     from launcher.review.trace.mission_trace import MissionTrace
     from launcher.simulate.evaluation.axes import TeamSize, Walk
@@ -62,16 +68,15 @@ class Cell:
     size: TeamSize
     duration_s: float
     preparation: Preparation
+    estimator: str = TRACK
+    """The estimator by which the team plans, as on the command line."""
+    world: World = "whole"
 
     def __reduce__(self) -> tuple[type[Cell], tuple[object, ...]]:
         """Another machine builds its own tables."""
         floor = replace(self.floor, chains=None)
-        return Cell, (floor, self.walk, self.policy, self.size, self.duration_s, self.preparation)
-
-    @property
-    def estimator(self) -> str:
-        """The estimator by which the team plans."""
-        return self.preparation.scenario.ranging.estimator
+        own = self.walk, self.policy, self.size, self.duration_s, self.preparation, self.estimator, self.world
+        return Cell, (floor, *own)
 
     @property
     def name(self) -> tuple[str, str, str, str]:
@@ -86,24 +91,43 @@ class Cell:
         if ready.environment.building is not None:
             return None
         if ready.casting.true_floor is not None:  # who knows everything knows the floor, too
-            roadmap = roadmap.on(World(ready.true_floor, roadmap.world.anchor))
+            roadmap = roadmap.on(FloorWorld(ready.true_floor, roadmap.world.anchor))
         slowest_m_s = min(one.robots.speed_m_s for one in ready.scenario.by_robot.values())
         true_radio = ready.casting.truth.scenery.true_radio(ready.mission.radio)
         by_radio = RadioLinks(true_radio, true_radio.known, KEPT) if true_radio.links == "radio" else None
         return Hindsight(roadmap.graph, slowest_m_s, roadmap.links.max_length_m, by_radio)
 
+    @cached_property
+    def fast_world(self) -> FastWorld:
+        """The tables of the fast world."""
+        return FastWorld(self.preparation)
+
     def state(self, seed: int) -> str:
         """Stands for everything that decides on a mission, except for what the user's plug-ins consist of."""
-        return digest_mission(self.preparation, self.preparation.mission, seed, self.duration_s, self.walk.hidden)
+        ready = self.preparation
+        return digest_mission(ready, ready.mission, seed, self.duration_s, self.walk.hidden, self.world)
+
+    def choose_estimator(self, name: str) -> EstimatorChoice | None:
+        """An estimator for the ranges of these missions; None for the built-in track.
+
+        Raises:
+            ScenarioFault: it cannot be loaded, or would get no ranges.
+        """
+        with_it = structs.replace(self.preparation.scenario, ranging=_name_estimator(self.floor, name))
+        return checked_estimator(self.floor.file, with_it, self.floor.ground.environment)
 
     def adopt(self, outcome: Outcome) -> Outcome:
         """A stored outcome under this cell's names: the same team can be called ``k`` or ``5``."""
-        return structs.replace(
-            outcome, map=self.floor.name, behaviour=self.walk.text, policy=self.policy, team=self.size.text
-        )
+        names = {"map": self.floor.name, "behaviour": self.walk.text, "team": self.size.text}
+        return structs.replace(outcome, policy=self.policy, estimator=self.estimator, **names)
 
-    def run(self, seed: int, record: Path | None = None, keeps_ranges: bool = False) -> Outcome:
-        """Live through a mission. Write its recording if a file is given, and keep its ranges if replays need them."""
+    def run(
+        self, seed: int, record: Path | None = None, keeps_ranges: bool = False, keeps_tracks: bool = False
+    ) -> Outcome:
+        """Live through a mission. Write its recording if a file is given, and keep its ranges and tracks if asked."""
+        if self.world == "fast":
+            return self._run_fast(seed, keeps_tracks=keeps_tracks)
+
         ready = self.preparation
         rehearse_policy(ready)
         mission, away_s = hide_agent(ready, seed) if self.walk.hidden else (ready.mission, None)
@@ -131,6 +155,47 @@ class Cell:
             progress_m_min=pace.progress_m_min(trace, GeodesicMap(ready.true_floor)),
             held=pace.held(trace, metrics),
             ranged=tap.walks(trace) if keeps_ranges else None,
+            tracks=keep_tracks(trace, ready.environment.space) if keeps_tracks else None,
+        )
+
+    def _run_fast(self, seed: int, *, keeps_tracks: bool) -> Outcome:
+        """Play a mission in the fast world. Its shares count from the end of the first step."""
+        ready = self.preparation
+        mission, away_s = hide_agent(ready, seed) if self.walk.hidden else (ready.mission, None)
+        played = play(self.fast_world, seed, self.duration_s, mission.tracked_agent.start)
+        times_s = played.times_s
+
+        peers = [*enumerate((mission.base_station, *mission.robots)), (-1, mission.tracked_agent)]
+        tracks = (
+            keep_track(entry.name, entry.role, times_s, played.members[:, column], ready.environment.space)
+            for column, entry in peers
+        )
+        kept = float(played.has_contact[1:].mean())
+        return Outcome(
+            state=self.state(seed),
+            world="fast",
+            map=self.floor.name,
+            policy=self.policy,
+            plug_ins=list_plug_ins(ready),
+            behaviour=self.walk.text,
+            team=self.size.text,
+            robots=len(mission.robots),
+            seed=seed,
+            duration_s=self.duration_s,
+            chain=kept,
+            visible=float(played.is_seen[1:].mean()),
+            hindsight=kept,
+            driven_m=played.driven_m,
+            walked_m=played.walked_m,
+            overlaps=0,
+            breaks=(),
+            moment=None,
+            failures=played.failures,
+            found_s=next(iter(times_s[played.is_seen].tolist()), None),
+            away_s=away_s,
+            chain_made_s=next(iter(times_s[played.has_contact].tolist()), None),
+            progress_m_min=None if ready.scenario.agent.track else 60.0 * played.walked_m / times_s.item(-1),
+            tracks=tuple(tracks) if keeps_tracks else None,
         )
 
     def _judge(self, seed: int, trace: MissionTrace, metrics: Metrics) -> Outcome:
@@ -180,6 +245,7 @@ class Cell:
             role_faults=metrics.role_faults,
             locating=metrics.locating,
             policy_share=metrics.task_sources.get("policy", 0.0) if metrics.task_sources else None,
+            hold_up_s=0.0 if metrics.longest_hold_up is None else metrics.longest_hold_up.lasted_s,
         )
 
     def _optimum(self, trace: MissionTrace, from_s: float, kept: float) -> tuple[float, float]:
@@ -210,7 +276,13 @@ class Cell:
 
 
 def prepare_cell(
-    floor: Floor, walk: Walk, policy: str, size: TeamSize, duration_s: float, estimator: str = TRACK
+    floor: Floor,
+    walk: Walk,
+    policy: str,
+    size: TeamSize,
+    duration_s: float,
+    estimator: str = TRACK,
+    world: World = "whole",
 ) -> Cell:
     """Check a cell and build what its missions share.
 
@@ -218,12 +290,17 @@ def prepare_cell(
         ScenarioFault: the scenario does not fit the map, or there is no such policy or estimator.
     """
     stated = floor.scenario
-    check_policies(floor, [policy])
+    check_policies(floor, [policy], world)
     check_estimators(floor, [estimator])
 
     name, is_alone = read_policy(policy)
     without = stated.planning.without if name == stated.planning.policy else ()  # a baseline stays as it is built
-    planning = structs.replace(stated.planning, policy=name, without=ALL if is_alone else without)
+    planning = structs.replace(
+        stated.planning,
+        policy=name,
+        options=_choose_policy(floor, policy).options,
+        without=ALL if is_alone or world == "fast" else without,
+    )
     if name != FORESIGHT:
         planning = structs.replace(planning, search="chain", topology="optimum")
 
@@ -239,7 +316,7 @@ def prepare_cell(
         robots=robots if size.is_stated else structs.replace(robots, count=floor.count_robots(size), starts=()),
         faults=stated.faults if size.is_stated else faults_by_role(stated),
         planning=planning,
-        ranging=structs.replace(stated.ranging, estimator=estimator),
+        ranging=_name_estimator(floor, estimator),
     )
 
     if floor.chains is not None:
@@ -253,9 +330,14 @@ def prepare_cell(
 
     ready = prepare(floor.file, lambda _: None, (scenario, floor.ground), asks_policy=False)
     check_virtual(floor.file, ready.mission)
-    ready.casting.team_planner()  # built here, to be shared
-    cell = Cell(floor, walk, label_policy(policy, planning.switched_off), size, duration_s, ready)
-    _ = cell.hindsight
+    cell = Cell(floor, walk, label_policy(policy, planning.switched_off), size, duration_s, ready, estimator, world)
+
+    # Build the tables here, so that the missions share them.
+    if world == "fast":
+        _ = cell.fast_world
+    else:
+        ready.casting.team_planner()
+        _ = cell.hindsight
     return cell
 
 
@@ -264,15 +346,26 @@ def faults_by_role(scenario: Scenario) -> tuple[PeerFault, ...]:
     return tuple(one for one in scenario.faults if isinstance(one, PeerFault) and true_role(one.who, scenario.persons))
 
 
-def check_policies(floor: Floor, policies: Sequence[str]) -> None:
-    """Refuse policies that cannot be loaded, or cannot plan for the scenario.
+def check_policies(floor: Floor, policies: Sequence[str], world: World = "whole") -> None:
+    """Refuse policies that cannot be loaded, or cannot plan for the scenario, or for either of them in a world.
 
     Raises:
         ScenarioFault: one sentence.
     """
+    if world == "fast":
+        check_scenario(floor.file, floor.scenario, floor.ground.environment)
+
     for policy in policies:
         name, is_alone = read_policy(policy)
-        choice = PolicyChoice(policy=name, folder=str(floor.file.parent.absolute()))
+        choice = _choose_policy(floor, policy)
+        if name == FORESIGHT and choice.options:
+            raise ScenarioFault(f"--policies '{policy}' has options, and {FORESIGHT} takes none; remove them")
+        if world == "fast" and name in (FORESIGHT, "thesis"):
+            raise ScenarioFault(
+                f"--policies '{policy}' needs the leader's request and the person's forecast ways, which the fast "
+                "world lacks; leave it out, or leave out --world fast"
+            )
+
         try:
             plans_for_crews = name == FORESIGHT or stated_abilities(check_policy(choice)).crews
         except UnfitPlugIn as problem:
@@ -300,22 +393,59 @@ def check_estimators(floor: Floor, estimators: Sequence[str]) -> None:
     Raises:
         ScenarioFault: one sentence.
     """
-    for name in estimators:
+    for estimator in estimators:
+        choice = _choose_estimator(floor, estimator)
+        if choice.estimator == TRACK and choice.options:
+            raise ScenarioFault(f"--estimators '{estimator}' has options, and {TRACK} takes none; remove them")
         try:
-            if name != TRACK:
-                check_estimator(EstimatorChoice(estimator=name, folder=str(floor.file.parent.absolute())))
+            if choice.estimator != TRACK:
+                check_estimator(choice)
         except UnfitPlugIn as problem:
-            raise ScenarioFault(f"--estimators '{name}' {problem}") from problem
+            raise ScenarioFault(f"--estimators '{estimator}' {problem}") from problem
 
 
-def choose_estimator(floor: Floor, scenario: Scenario, name: str) -> EstimatorChoice | None:
-    """An estimator for the ranges of a cell's scenario; None for the built-in track.
+def takes_policy_option(floor: Floor, policy: str, option: str) -> bool:
+    """Whether a policy takes an option.
 
     Raises:
-        ScenarioFault: it cannot be loaded, or would get no ranges.
+        ScenarioFault: it cannot be loaded.
     """
-    with_it = structs.replace(scenario, ranging=structs.replace(scenario.ranging, estimator=name))
-    return checked_estimator(floor.file, with_it, floor.ground.environment)
+    choice = _choose_policy(floor, policy)
+    try:
+        return choice.policy != FORESIGHT and takes_option(load_policy(choice), option)
+    except UnfitPlugIn as problem:
+        raise ScenarioFault(f"--policies '{policy}' {problem}") from problem
+
+
+def takes_estimator_option(floor: Floor, estimator: str, option: str) -> bool:
+    """As :func:`takes_policy_option`, for an estimator."""
+    choice = _choose_estimator(floor, estimator)
+    try:
+        return choice.estimator != TRACK and takes_option(load_estimator(choice), option)
+    except UnfitPlugIn as problem:
+        raise ScenarioFault(f"--estimators '{estimator}' {problem}") from problem
+
+
+def _choose_policy(floor: Floor, policy: str) -> PolicyChoice:
+    """A policy as on the command line. The scenario's own policy also has the scenario's options."""
+    name = read_policy(policy)[0]
+    planning = floor.scenario.planning
+    options = (planning.options if name == planning.policy else {}) | read_options(policy)
+    return PolicyChoice(policy=name, options=options, folder=str(floor.file.parent.absolute()))
+
+
+def _choose_estimator(floor: Floor, estimator: str) -> EstimatorChoice:
+    """As :func:`_choose_policy`, for an estimator."""
+    name = split_options(estimator)[0]
+    ranging = floor.scenario.ranging
+    options = (ranging.options if name == ranging.estimator else {}) | read_options(estimator)
+    return EstimatorChoice(estimator=name, options=options, folder=str(floor.file.parent.absolute()))
+
+
+def _name_estimator(floor: Floor, estimator: str) -> Ranging:
+    """The scenario's table ``[ranging]`` with an estimator as on the command line."""
+    choice = _choose_estimator(floor, estimator)
+    return structs.replace(floor.scenario.ranging, estimator=choice.estimator, options=choice.options)
 
 
 def _walking(person: Agent, walk: Walk, robots_m_s: float) -> Agent:

@@ -14,8 +14,9 @@ from launcher.review.judging.broken_moment import BrokenMoment
 from launcher.review.judging.chain_breaks import ChainBreak
 from launcher.review.judging.report_faults import RoleFault
 from launcher.review.judging.report_locating import LocatingFigures
-from launcher.simulate.evaluation.axes import name_method
+from launcher.simulate.evaluation.axes import World, name_method
 from launcher.simulate.evaluation.range_tap import RangedWalk
+from launcher.simulate.evaluation.tracks import KeptTrack
 from launcher.wording import counted
 from protocol.messages import Point
 
@@ -94,6 +95,12 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     """The user's own classes that took part."""
     ranged: tuple[RangedWalk, ...] | None = None
     """What replays need; None if the mission was not asked to keep it."""
+    world: World = "whole"
+    """Where the mission ran. The fast world does not judge overlaps or single breaks, and has no offline optimum."""
+    hold_up_s: float | None = None
+    """The longest time for which robots barred a person's way; None in the fast world."""
+    tracks: tuple[KeptTrack, ...] | None = None
+    """None if the mission was not asked to keep them."""
 
     @property
     def method(self) -> str:

@@ -8,12 +8,13 @@ from itertools import product
 from typing import TYPE_CHECKING, Final
 
 from launcher.review.pages.page_style import HUES, STYLE
-from launcher.simulate.evaluation.axes import ALONE, option_of, read_policy, read_walk
+from launcher.simulate.evaluation.axes import WORLDS, option_of, read_policy, read_walk
 from launcher.simulate.evaluation.charts import MissionRow, draw_curves, draw_missions
 from launcher.simulate.evaluation.comparison import LEGEND, Comparison
 from launcher.simulate.evaluation.floor_picture import FLOOR_STYLE, describe_floor, draw_floor
 from launcher.simulate.evaluation.hidden_agent import describe_searches
 from launcher.simulate.evaluation.losses import show_worst, tabulate_losses
+from launcher.simulate.evaluation.method_options import ALONE
 from launcher.simulate.evaluation.summary import (
     Mean,
     compare,
@@ -42,6 +43,17 @@ POLICIES: Final = {
     "thesis": "a deployment for each goal of the person, as in E. Stump's thesis (2009)",
     "still": "the baseline, whose robots stand still",
 }
+
+OFFLINE_OPTIMUM: Final = (
+    "offline optimum: the best team that knows the person's path in advance. The lower figure is reached by robot "
+    "paths found in hindsight, where robots may pass through each other and the person. The upper figure is the share "
+    "of the time in which any robot could have come within sight of the person, and 100 % with links by radio"
+)
+
+FAST_WORLD: Final = (
+    "fast world: the robots are kinematic, and have no guard. The person ignores advice, and walks through them. "
+    "Confirm a result in the whole simulation"
+)
 
 WIDEST: Final = 0.3
 """Of half an interval that is shown beside its mean: of few missions it says nothing."""
@@ -84,6 +96,8 @@ class ReportPage:
         self._walks = distinct(outcomes, "behaviour")
         self._policies = distinct(outcomes, "method")
         self._teams = distinct(outcomes, "team")
+        self._is_whole = outcomes[0].world == "whole"
+        """Whether the missions have an offline optimum and single breaks, which the fast world lacks."""
 
     def write(self) -> str:
         """The whole page."""
@@ -92,7 +106,7 @@ class ReportPage:
         places = counted(len(self._maps), "map")
         drawn = f"seeds {seeds[0]} to {seeds[-1]}" if len(seeds) > 1 else f"seed {seeds[0]}"
         lasting = " or ".join(f"{duration_s:g}" for duration_s in sorted({one.duration_s for one in self._all}))
-        what = f"{missions} of {lasting} s on {places}, {drawn}"
+        what = f"{missions} of {lasting} s on {places}, {drawn}, in {WORLDS[self._all[0].world]}"
         parts = [
             '<!doctype html><html lang="en"><head><meta charset="utf-8"><title>How long teams keep the chain</title>',
             '<meta name="viewport" content="width=device-width, initial-scale=1">',
@@ -106,13 +120,11 @@ class ReportPage:
         ]
         for walk in self._walks:
             parts += self._section(walk)
-        parts += [
-            *compare_with_thesis(self._all, self._environments),
-            *tabulate_losses(self._all),
-            *show_worst(self._all, self._environments, self._named),
-            "</main></body></html>",
-        ]
-        return "\n".join(parts)
+        if self._is_whole:
+            parts += compare_with_thesis(self._all, self._environments)
+            parts += tabulate_losses(self._all)
+            parts += show_worst(self._all, self._environments, self._named)
+        return "\n".join([*parts, "</main></body></html>"])
 
     def _of(self, **fields: str) -> list[Outcome]:
         return [one for one in self._all if all(getattr(one, name) == value for name, value in fields.items())]
@@ -125,12 +137,7 @@ class ReportPage:
             lines.append(f"{ALONE}: the policy steers alone, because the planners that overrule it are switched off")
         if any("k" in team for team in self._teams):
             lines.append("k: the number of robots in the longest chain that any position on the map needs")
-        lines.append(
-            "offline optimum: the best team that knows the person's path in advance. The lower figure is reached by "
-            "robot paths found in hindsight, where robots may pass through each other and the person. The upper figure "
-            "is the share of the time in which any robot could have come within sight of the person, and "
-            "100 % with links by radio"
-        )
+        lines.append(OFFLINE_OPTIMUM if self._is_whole else FAST_WORLD)
         if any(floor.building for floor in self._environments.values()):
             lines.append(
                 "in a building, the offline optimum is not searched: it lies between what a team kept and 100 %. For "
@@ -191,8 +198,10 @@ class ReportPage:
         yield from (f"<p>{escape(text)}</p>" for text in (*describe_crews(own), *describe_searches(own)))
         rows = list(self._rows(walk))
         yield f"<figure><div class='wide'>{draw_missions(rows)}</div><figcaption>A dot for each mission; the line is "
-        yield "the mean, with its 95&nbsp;% interval if there is one. ◇ is the lower bound of the offline "
-        yield f"optimum.</figcaption></figure><figure><div class='wide'>{draw_curves(rows)}</div><figcaption>How many "
+        yield "the mean, with its 95&nbsp;% interval if there is one."
+        if self._is_whole:
+            yield " ◇ is the lower bound of the offline optimum."
+        yield f"</figcaption></figure><figure><div class='wide'>{draw_curves(rows)}</div><figcaption>How many "
         yield "missions keep contact for at least a given share of the time. "
         keys = (
             f'<span class="{"key faint" if row.faint else "key"}" style="--c:{row.colour}">{escape(row.label)}</span>'
@@ -208,8 +217,10 @@ class ReportPage:
         yield '<div class="wide"><table><thead><tr><th rowspan="2">%, mean (worst)</th>'
         for policy in self._policies:
             yield f'<th colspan="{len(teams)}" class="first">{escape(policy)}</th>'
-        yield f'<th colspan="{len(teams)}" class="first">offline optimum</th></tr><tr>'
-        for _ in range(len(self._policies) + 1):
+        if self._is_whole:
+            yield f'<th colspan="{len(teams)}" class="first">offline optimum</th>'
+        yield "</tr><tr>"
+        for _ in range(len(self._policies) + self._is_whole):
             yield "".join(
                 f"<th{_edge(place)}>{escape(team)}{' robots' if team.isdigit() else ''}</th>"
                 for place, team in enumerate(teams)
@@ -224,7 +235,7 @@ class ReportPage:
                 own = [one for one in cell if one.method == policy]
                 failed = f'<i class="failed">{mark}</i>' if (mark := mark_failed(own)) else ""
                 yield f"<td{_edge(place)}>{_percent(mean_of(one.chain for one in own)) if own else '–'}{failed}</td>"
-            for place, cell in enumerate(cells):
+            for place, cell in enumerate(cells if self._is_whole else ()):
                 yield f"<td{_edge(place)}>{describe_optimum(cell) if cell else '–'}</td>"
             yield "</tr>"
         yield "</tbody></table></div>"
@@ -254,7 +265,7 @@ class ReportPage:
                     [one.chain for one in found],
                     [f"{name_mission(one)}: {100.0 * one.chain:.1f} %" for one in found],
                     mean_of(one.chain for one in found),
-                    known_way(self._of(behaviour=walk, team=team)).value,
+                    known_way(self._of(behaviour=walk, team=team)).value if self._is_whole else None,
                 )
 
     def _differences(self, walk: str) -> Iterator[str]:

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
+from itertools import zip_longest
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
 import numpy as np
 
 from launcher.simulate.evaluation.figures import LOCATING, PERCENT, STEERING, Figure
+from launcher.simulate.evaluation.labels import Labels
 from launcher.simulate.evaluation.summary import FEWEST
 from launcher.simulate.studies.drawing import BASELINE, new_figure
 
@@ -19,7 +21,7 @@ if TYPE_CHECKING:
     from launcher.simulate.evaluation.comparison import Comparison
 
 FILES: Final = {"policies.svg": (STEERING, 2), "estimators.svg": (LOCATING, 3)}
-"""The figures of each file, and the number of panels side by side."""
+"""The figures of each file, and the greatest number of panels side by side."""
 
 COLOURS: Final = ("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00", "#56b4e9")
 """Of Okabe and Ito's palette, which colour-blind readers tell apart, too."""
@@ -29,6 +31,8 @@ PANEL_IN: Final = 2.7
 
 LETTER_IN: Final = 0.085
 """The width of a letter in a method's label."""
+
+TITLE_LETTER_IN: Final = 0.1
 
 ROW_IN: Final = 0.36
 """The height of a method's row."""
@@ -40,33 +44,38 @@ STYLE: Final[dict[Any, Any]] = {"svg.fonttype": "none", "svg.hashsalt": "", "tex
 """Labels stay text that an editor can change, and equal figures give equal files."""
 
 
-def write_plots(comparisons: Sequence[Comparison], folder: Path) -> list[Path]:
+def write_plots(comparisons: Sequence[Comparison], folder: Path, labels: Labels | None = None) -> list[Path]:
     """Write the plots that have any figures, and return their files. An earlier file of another plot is removed."""
     written = []
     for name, (figures, columns) in FILES.items():
         file = folder / name
         file.unlink(missing_ok=True)
         if own := [one for one in comparisons if one.figures == figures]:
-            _write_plot(own, columns, file)
+            _write_plot(own, columns, file, labels or Labels())
             written.append(file)
     return written
 
 
-def _write_plot(comparisons: Sequence[Comparison], columns: int, file: Path) -> None:
+def _write_plot(comparisons: Sequence[Comparison], most_columns: int, file: Path, labels: Labels) -> None:
     from matplotlib import rc_context
 
-    rows = math.ceil(len(comparisons[0].figures) / columns)
-    heights_in = [rows * (MARGIN_IN + ROW_IN * len(one.methods)) for one in comparisons]
-    labels_in = LETTER_IN * max(len(method) for one in comparisons for method in one.methods)
+    columns = min(max(len(one.applying_figures) for one in comparisons), most_columns)
+    rows = [math.ceil(len(one.applying_figures) / columns) for one in comparisons]
+    heights_in = [own * (MARGIN_IN + ROW_IN * len(one.methods)) for own, one in zip(rows, comparisons, strict=True)]
+    labels_in = LETTER_IN * max(len(labels.of_method(method)) for one in comparisons for method in one.methods)
+    title_in = TITLE_LETTER_IN * max(len(one.title) for one in comparisons)
 
     with rc_context(STYLE):
-        sheet = new_figure(labels_in + 0.5 + PANEL_IN * columns, sum(heights_in) + 0.3)
+        sheet = new_figure(max(labels_in + 0.5 + PANEL_IN * columns, title_in), sum(heights_in) + 0.3)
         parts = sheet.subfigures(len(comparisons), squeeze=False, height_ratios=heights_in)
-        for part, comparison in zip(parts.flat, comparisons, strict=True):
+        for part, comparison, own_rows in zip(parts.flat, comparisons, rows, strict=True):
             part.suptitle(comparison.title, x=0.01, ha="left", fontsize=11, fontweight="bold")
-            panels = part.subplots(rows, columns, sharey=True, squeeze=False)
-            for axes, figure in zip(panels.flat, comparison.figures, strict=True):
-                _draw_panel(axes, comparison, figure)
+            panels = part.subplots(own_rows, columns, sharey=True, squeeze=False)
+            for axes, figure in zip_longest(panels.flat, comparison.applying_figures):
+                if figure is None:
+                    axes.remove()
+                else:
+                    _draw_panel(axes, comparison, figure, labels)
 
         sheet.supxlabel(
             f"Dots: missions. Diamond: the mean. Bar: its 95 % interval, from {FEWEST} missions on.", fontsize=9
@@ -74,8 +83,9 @@ def _write_plot(comparisons: Sequence[Comparison], columns: int, file: Path) -> 
         sheet.savefig(file, format="svg", metadata={"Date": None})
 
 
-def _draw_panel(axes: Axes, comparison: Comparison, figure: Figure) -> None:
-    """One figure of all methods. The axis covers the missions, so a very wide interval runs to its ends."""
+def _draw_panel(axes: Axes, comparison: Comparison, figure: Figure, labels: Labels) -> None:
+    """One figure of all methods. The axis covers all missions and intervals."""
+    shown = [figure.scale * value for value in figure.read_all(comparison.outcomes)]
     for row, (method, own) in enumerate(comparison.methods.items()):
         mean = comparison.mean(method, figure)
         if mean is None:
@@ -89,17 +99,15 @@ def _draw_panel(axes: Axes, comparison: Comparison, figure: Figure) -> None:
         axes.plot(values, row + spread, "o", color=colour, alpha=0.35, markersize=4, markeredgewidth=0)
         half = None if math.isinf(mean.half) else figure.scale * mean.half
         axes.errorbar(figure.scale * mean.value, row, xerr=half, fmt="D", color=colour, markersize=5, capsize=3)
+        shown += [] if half is None else [figure.scale * mean.value - half, figure.scale * mean.value + half]
 
-    shown = [figure.scale * value for value in figure.read_all(comparison.outcomes)]
     lowest = min([0.0, *shown])
-    highest = 100.0 if figure.unit == PERCENT else 1.1 * max([0.01, *shown])
+    highest = max([100.0 if figure.unit == PERCENT else 0.01, *shown])
     margin = 0.04 * (highest - lowest)
     axes.set_xlim(lowest - margin, highest + margin)
-    if not shown:
-        axes.set_xticks([])
 
-    axes.set_yticks(range(len(comparison.methods)), list(comparison.methods))
+    axes.set_yticks(range(len(comparison.methods)), [*map(labels.of_method, comparison.methods)])
     axes.set_ylim(len(comparison.methods) - 0.5, -0.5)
-    axes.set_xlabel(f"{figure.title}, {figure.unit}")
+    axes.set_xlabel(labels.of_figure(figure))
     axes.grid(axis="x", alpha=0.25, linewidth=0.6)
     axes.spines[["top", "right"]].set_visible(False)

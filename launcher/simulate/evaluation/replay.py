@@ -35,10 +35,12 @@ class Replay:
     sites: Mapping[str, RangingSite]
     """By the names of the persons."""
     rooms: FloorRooms
+    label: str = ""
+    """The estimator as on the command line, if it has options there."""
 
     def run(self) -> Outcome:
         """The mission's outcome with the estimator's name, figures and first failure in place of its own."""
-        bare = structs.replace(self.outcome, ranged=None, failures=())
+        bare = structs.replace(self.outcome, ranged=None, tracks=None, failures=())
         if self.choice is None:
             return bare
 
@@ -49,7 +51,7 @@ class Replay:
                 site = replace(self.sites[walk.person], seed=self.outcome.seed)
                 answers += _answer(CheckedEstimator(self.choice, site), walk, failures)
 
-        name = self.choice.estimator
+        name = self.label or self.choice.estimator
         locating = judge_answers(name, answers, self.rooms) if answers else None
         return structs.replace(bare, estimator=name, locating=locating, failures=tuple(failures[:1]))
 

@@ -27,7 +27,7 @@ class StoredMissions:
         self._resumes = resumes
         self._begun: set[str] = set()
         self._by_name: dict[tuple[object, ...], Outcome] = {
-            (*one.cell, one.seed, one.duration_s): one for one in outcomes.values()
+            (*one.cell, one.seed, one.duration_s, one.world): one for one in outcomes.values()
         }
 
     def find(self, state: str) -> Outcome | None:
@@ -45,5 +45,5 @@ class StoredMissions:
             self._begun |= fresh
 
     def find_outdated(self, state: str, name: tuple[object, ...]) -> Outcome | None:
-        """A stored mission of this cell, seed and duration, if none has the state that the mission has now."""
+        """A stored mission of this cell, seed, duration and world, if none has the state that the mission has now."""
         return None if state in self._outcomes else self._by_name.get(name)

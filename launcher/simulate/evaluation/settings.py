@@ -4,13 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from functools import partial
 from typing import Final
 
 from agents.plug_ins import FORESIGHT, TRACK
-from launcher.simulate.evaluation.axes import ALONE, AS_STATED, STILL, TeamSize, Walk, read_size, read_walk
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.simulate.evaluation.axes import AS_STATED, STILL, TeamSize, Walk, World, read_policy, read_size, read_walk
 from launcher.simulate.evaluation.benchmark import BENCHMARK_SEEDS
 from launcher.simulate.evaluation.floors import Floor
-from launcher.simulate.evaluation.missions import faults_by_role
+from launcher.simulate.evaluation.method_options import ALONE, split_options
+from launcher.simulate.evaluation.missions import faults_by_role, takes_estimator_option, takes_policy_option
+from launcher.simulate.evaluation.sweep import Sweep
+from launcher.simulate.fast_world.limits import list_left_out
 from launcher.wording import counted, text_of
 
 USUAL_S: Final = 90.0
@@ -32,6 +37,9 @@ class Options:
     duration_s: float | None
     estimators: Sequence[str] | None = None
     replays: bool = False
+    sweep: Sweep | None = None
+    world: World = "whole"
+    keeps_tracks: bool = False
 
 
 class Settings:
@@ -45,6 +53,9 @@ class Settings:
     Attributes:
         estimators: those by which teams plan.
         replayed: the estimators through which the ranges of each mission are replayed; empty without ``--replay``.
+
+    Raises:
+        ScenarioFault: no method takes the swept option, or the fast world is to compare estimators.
     """
 
     def __init__(self, options: Options, floors: Sequence[Floor], *, is_benchmark: bool = False) -> None:
@@ -56,8 +67,26 @@ class Settings:
         self.sizes = [*map(read_size, sizes)] if options.sizes is None else options.sizes
         self.walks = [read_walk(walk)] if options.walks is None else options.walks
 
-        self.policies = _choose_policies(options, floors, is_benchmark=is_benchmark)
-        estimators = _choose_estimators(options, floors, is_benchmark=is_benchmark)
+        self.world = options.world
+        self.sweep = options.sweep
+        self.keeps_tracks = options.keeps_tracks
+
+        if self.world == "fast":
+            self.policies = _choose_fast_policies(options, floors, is_benchmark=is_benchmark)
+            estimators = [TRACK]
+        else:
+            self.policies = _choose_policies(options, floors, is_benchmark=is_benchmark)
+            estimators = _choose_estimators(options, floors, is_benchmark=is_benchmark)
+
+        if (sweep := self.sweep) is not None:
+            self.policies = sweep.expand(self.policies, partial(takes_policy_option, floors[0]))
+            estimators = sweep.expand(estimators, partial(takes_estimator_option, floors[0]))
+            if all(sweep.split(method)[1] is None for method in (*self.policies, *estimators)):
+                raise ScenarioFault(
+                    f"--sweep names the option {sweep.option}, and none of {', '.join(self.policies + estimators)} "
+                    "takes it; add that argument to your class, and name the class in --policies or --estimators"
+                )
+
         self.estimators = [TRACK] if options.replays else estimators
         self.replayed = estimators if options.replays else []
 
@@ -103,24 +132,41 @@ class Settings:
         source.append(f"missions of {self.duration_s(floor):g} s")
         (own if options.first_seed is None else given).append(f"first seed {self.seeds(floor)[0]}")
         for policy in self.policies:
-            source = given if policy in (options.policies or ()) else chosen
-            source = own if not options.policies and policy == scenario.planning.policy else source
+            name = read_policy(policy)[0]
+            source = given if name in {read_policy(one)[0] for one in options.policies or ()} else chosen
+            source = own if not options.policies and name == scenario.planning.policy else source
             source.append(f"policy {policy}")
         estimators = self.replayed or self.estimators
         for estimator in estimators if estimators != [TRACK] else ():
-            source = given if estimator in (options.estimators or ()) else chosen
-            source = own if not options.estimators and estimator == scenario.ranging.estimator else source
+            name = split_options(estimator)[0]
+            source = given if name in {split_options(one)[0] for one in options.estimators or ()} else chosen
+            source = own if not options.estimators and name == scenario.ranging.estimator else source
             source.append(f"estimator {estimator}")
+        for method, table in (("policy", scenario.planning), ("estimator", scenario.ranging)):
+            stated += [f"its {method} has {name} = {value!r}" for name, value in table.options.items()]
         if switched_off := scenario.planning.switched_off:
             stated.append(f"{scenario.planning.policy} steers without {', '.join(switched_off)}")
         yield from (f"{source}: {'; '.join(dict.fromkeys(found))}." for source, found in sources.items() if found)
-        if options.policies is None and scenario.planning.policy not in self.policies:
-            yield f"The maps differ in their policies, so {scenario.planning.policy} runs only if --policies names it."
-        if options.estimators is None and scenario.ranging.estimator not in estimators:
-            estimator = scenario.ranging.estimator
-            yield f"The maps differ in their estimators, so {estimator} runs only if --estimators names it."
+        yield from self.describe_fast_world([floor]) if self.world == "fast" else self._describe_unused(floor)
         if left_out := " and ".join(self._left_out(floor)):
             yield f"Only --robots {AS_STATED} keeps {left_out}."
+
+    def describe_fast_world(self, floors: Sequence[Floor]) -> Iterator[str]:
+        """A sentence on what the scenarios state and the fast world leaves out, if that world runs them."""
+        left_out = dict.fromkeys(what for floor in floors for what in list_left_out(floor.scenario))
+        if self.world == "fast" and left_out:
+            yield f"The fast world leaves out {', '.join(left_out)}."
+
+    def _describe_unused(self, floor: Floor) -> Iterator[str]:
+        """A sentence for the scenario's own policy and estimator, if they do not run."""
+        policy = floor.scenario.planning.policy
+        if self._options.policies is None and policy not in {read_policy(one)[0] for one in self.policies}:
+            yield f"The maps differ in their policies, so {policy} runs only if --policies names it."
+
+        estimator = floor.scenario.ranging.estimator
+        running = {split_options(one)[0] for one in self.replayed or self.estimators}
+        if self._options.estimators is None and estimator not in running:
+            yield f"The maps differ in their estimators, so {estimator} runs only if --estimators names it."
 
     def _left_out(self, floor: Floor) -> Iterator[str]:
         """What a scenario states, and teams of other sizes cannot use."""
@@ -138,7 +184,7 @@ def _choose_policies(options: Options, floors: Sequence[Floor], *, is_benchmark:
     A command that is about estimators runs only the first of these.
     """
     if options.policies is not None:
-        alike = [FORESIGHT + ALONE] if any(policy.endswith(ALONE) for policy in options.policies) else []
+        alike = [FORESIGHT + ALONE] if any(ALONE in policy for policy in options.policies) else []
         baselines = [*alike, FORESIGHT, STILL] if is_benchmark else []
         return list(dict.fromkeys([*options.policies, *baselines]))
 
@@ -152,6 +198,21 @@ def _choose_policies(options: Options, floors: Sequence[Floor], *, is_benchmark:
     if all(floor.scenario.planning.motion == "steering" for floor in floors):
         policies.append(STILL)
     return list(dict.fromkeys(policies))
+
+
+def _choose_fast_policies(options: Options, floors: Sequence[Floor], *, is_benchmark: bool) -> list[str]:
+    """The given policies. Else the one on which all scenarios agree, and the built-in ones that the fast world runs."""
+    if options.estimators not in (None, [TRACK]) or options.replays:
+        raise ScenarioFault(
+            "the fast world only models an estimate, and runs no estimator; leave out --world fast, or --estimators "
+            "and --replay"
+        )
+    if options.policies is not None:
+        return list(dict.fromkeys([*options.policies, *([STILL] if is_benchmark else [])]))
+
+    stated = {floor.scenario.planning.policy for floor in floors}
+    own = [*stated - {FORESIGHT, "thesis"}] if len(stated) == 1 else []
+    return list(dict.fromkeys([*own, "convoy", STILL]))
 
 
 def _choose_estimators(options: Options, floors: Sequence[Floor], *, is_benchmark: bool) -> list[str]:

@@ -10,24 +10,38 @@ from statistics import fmean
 from typing import Final
 
 from launcher.simulate.evaluation.comparison import Comparison
-from launcher.simulate.evaluation.figures import CONTACT, LOCATING, STEERING
+from launcher.simulate.evaluation.figures import CONTACT, HOLD_UP, LOCATING, STEERING
+from launcher.simulate.evaluation.method_options import read_value
 from launcher.simulate.evaluation.outcomes import Outcome
 from launcher.simulate.evaluation.summary import known_way, mean_of
+from launcher.simulate.evaluation.sweep import Sweep
 from launcher.simulate.studies.drawing import write_table
 
 CELL: Final = ("map", "behaviour", "policy", "team", "robots")
 """The fields of an outcome with which the rows of missions, cells, persons and replays begin."""
 
-FURTHER: Final = tuple(figure for figure in (*STEERING, *LOCATING) if figure is not CONTACT)
+FURTHER: Final = (*(figure for figure in (*STEERING, *LOCATING) if figure not in (CONTACT, HOLD_UP)), HOLD_UP)
 """The figures that follow the column ``estimator``. Programs may count on the order of the columns before it."""
+
+OF_WHOLE_SIMULATION: Final = ("hindsight", "at_most", "overlaps", "breaks")
+"""The columns that are empty for the fast world."""
 
 Row = dict[str, object]
 
 
 def write_tables(
-    outcomes: Sequence[Outcome], folder: Path, comparisons: Sequence[Comparison] = (), replays: Sequence[Outcome] = ()
+    outcomes: Sequence[Outcome],
+    folder: Path,
+    comparisons: Sequence[Comparison] = (),
+    replays: Sequence[Outcome] = (),
+    *,
+    sweep: Sweep | None = None,
+    has_tracks: bool = False,
 ) -> list[Path]:
-    """Write the tables that have any rows, and return their files. An earlier file of another table is removed."""
+    """Write the tables that have any rows, and return their files. An earlier file of another table is removed.
+
+    The missions must all be of one world.
+    """
     cells: dict[tuple[str, ...], list[Outcome]] = {}
     for one in outcomes:
         cells.setdefault(one.cell, []).append(one)
@@ -38,7 +52,11 @@ def write_tables(
         "missions.csv": [*map(_mission_row, outcomes)],
         "persons.csv": [row for one in outcomes for row in _person_rows(one)],
         "replays.csv": [*map(_replay_row, replays)],
+        "tracks.csv": [row for one in outcomes if has_tracks for row in _track_rows(one)],
     }
+    for row in (row for rows in tables.values() for row in rows):
+        _add_setting(row, outcomes[0], sweep)
+
     for name in tables:
         (folder / name).unlink(missing_ok=True)
     return [
@@ -46,6 +64,17 @@ def write_tables(
         for name, rows in tables.items()
         if rows
     ]
+
+
+def _add_setting(row: Row, first: Outcome, sweep: Sweep | None) -> None:
+    """Add the columns of the world and of the swept option to a row."""
+    row["world"] = first.world
+    if first.world == "fast":
+        row |= dict.fromkeys(row.keys() & {*OF_WHOLE_SIMULATION})
+    if sweep is not None:
+        row["sweep"] = sweep.option
+        value = sweep.split(f"{row['policy']} {row['estimator']}")[1]
+        row["sweep_value"] = value and read_value(value)
 
 
 def _fields(one: Outcome, *names: str) -> Row:
@@ -88,6 +117,14 @@ def _person_rows(one: Outcome) -> Iterator[Row]:
     for person, share in one.persons.items():
         own = {"person": person, "chain": share, "quick": int(one.quick), "estimator": one.estimator}
         yield _fields(one, *CELL, "seed") | own
+
+
+def _track_rows(one: Outcome) -> Iterator[Row]:
+    mission = _fields(one, *CELL, "seed", "estimator")
+    for track in one.tracks or ():
+        for time_s, x, y, storey in track.rows:
+            own = {"peer": track.peer, "role": track.role, "time_s": time_s, "x_m": x, "y_m": y, "storey": storey}
+            yield mission | own
 
 
 def _replay_row(one: Outcome) -> Row:

@@ -14,7 +14,7 @@ from typing import Final
 
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.moment_picture import PEERS, RADIUS, draw_peers
-from launcher.simulate.evaluation.axes import ALONE
+from launcher.simulate.evaluation.method_options import ALONE
 from launcher.simulate.evaluation.outcomes import Outcome, Shift
 from launcher.simulate.evaluation.summary import distinct, mean_of
 from launcher.wording import counted

@@ -1,0 +1,66 @@
+"""The adapter that makes a trained function an ordinary policy."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+
+import networkx as nx
+from numpy.typing import ArrayLike
+
+from agents.policies.learned.observer import Observer
+from agents.policies.site import Site
+from agents.policies.situation import PlannedPosts, Posts, Situation
+from planning.arrays import Float32s
+from protocol.messages import ChainReason, Placement, Plan, Point
+
+
+class LearnedPolicy:
+    """A policy that asks a function which was trained in an environment of the fast world.
+
+    Derive your policy from this class, and load your model in its constructor.
+
+    Args:
+        site: of a mission on one floor.
+        act: takes the observations (k, 91) of the team's k robots, and returns their actions (k, 2). An action is the
+            offset from a robot to its goal in the map frame, from -1 to 1 for -3 to 3 m. A goal in a wall moves to the
+            nearest free position. A robot that has failed or is sent elsewhere has a row of zeros.
+    """
+
+    def __init__(self, site: Site, act: Callable[[Float32s], ArrayLike]) -> None:
+        self._site = site
+        self._act = act
+        self._observer = Observer(site)
+
+    def plan(self, situation: Situation) -> Posts:
+        """The goals of the function's actions. The robots on the shortest chain over these goals count as relays."""
+        actions = self._act(self._observer.observe(situation))
+        found = zip(self._observer.robots, self._observer.find_goals(situation, actions).tolist(), strict=True)
+        goals = {name: (x, y) for name, (x, y) in found if name in situation.robots}
+
+        relays = self._find_relays(goals, situation.agent)
+        edges, routers = ((), ()) if relays is None else self._site.routing.links(relays, situation.whereabouts)
+        chain = dict(relays or ())
+        placements = [Placement(robot=name, position=goal) for name, goal in chain.items()]
+        placements += [
+            Placement(robot=name, position=at, spare=True) for name, at in goals.items() if name not in chain
+        ]
+
+        plan = Plan(
+            placements=tuple(placements),
+            edges=edges,
+            routers=routers,
+            cost=0.0,
+            relays_needed=len(chain),
+            why=ChainReason(agent=situation.agent),
+        )
+        return PlannedPosts.of(plan, short_moves=True)
+
+    def _find_relays(self, goals: Mapping[str, Point], person: Point) -> list[tuple[str, Point]] | None:
+        """The fewest robots whose goals join the base station to the person, from there outward; None if none do."""
+        members = [("", self._site.base), *goals.items(), ("", person)]
+        positions = [position for _, position in members]
+        links = nx.from_numpy_array(self._site.roadmap.links.linked(positions, positions))
+        with suppress(nx.NetworkXNoPath):
+            return [members[row] for row in nx.shortest_path(links, 0, len(members) - 1)[1:-1]]
+        return None

@@ -1,0 +1,76 @@
+"""The user's own names for methods, figures and a swept option, which the plots and the LaTeX table show."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field
+
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.simulate.evaluation.figures import LOCATING, STEERING, Figure
+from launcher.simulate.evaluation.method_options import ALONE, join_options, split_options
+from launcher.simulate.evaluation.sweep import Sweep
+
+
+@dataclass(frozen=True)
+class Labels:
+    """Name as on the command line, or column of a figure → the user's text for it."""
+
+    texts: Mapping[str, str] = field(default_factory=dict)
+
+    def of(self, name: str) -> str:
+        """The text for an option or an axis."""
+        return self.texts.get(name, name)
+
+    def of_figure(self, figure: Figure) -> str:
+        """The title of a figure, with its unit."""
+        return self.texts.get(figure.column, f"{figure.title}, {figure.unit}")
+
+    def of_method(self, label: str) -> str:
+        """The text for the label of a policy, an estimator, or both."""
+        return self.texts.get(label) or " ".join(map(self._of_one, label.split(" ")))
+
+    def _of_one(self, method: str) -> str:
+        """A method's text, followed by the options that its name among the texts lacks."""
+        bare, options = split_options(method)
+        matches = []
+        for name, text in self.texts.items():
+            named, its_options = split_options(name)
+            if named in (bare, bare.removesuffix(ALONE)) and its_options.items() <= options.items():
+                matches.append((len(name), text, its_options))
+        if not matches:
+            return method
+
+        _, text, named_options = max(matches, key=lambda one: one[0])
+        rest = (f", {self.of(name)} = {value}" for name, value in options.items() if name not in named_options)
+        return text + "".join(rest)
+
+
+def read_labels(given: Sequence[str], methods: Collection[str], sweep: Sweep | None) -> Labels:
+    """Read each ``NAME=TEXT`` of ``--label``.
+
+    Args:
+        given: the values of that option.
+        methods: the policies and estimators of the evaluation, as on the command line.
+        sweep: of the evaluation.
+
+    Raises:
+        ScenarioFault: one has no text, or names nothing that the evaluation has.
+    """
+    names = {figure.column for figure in (*STEERING, *LOCATING)} | {"team"} | ({sweep.option} if sweep else set())
+    for method in methods:
+        bare, options = split_options(method)
+        unswept = {name: value for name, value in options.items() if not sweep or name != sweep.option}
+        for name in (bare, bare.removesuffix(ALONE)):
+            names |= {name, join_options(name, options), join_options(name, unswept)}
+
+    texts = {}
+    for one in given:
+        # Both a name and a text may have an equals sign, so the longest known name counts.
+        name = max((name for name in names if one.startswith(f"{name}=")), key=len, default="")
+        if not (name and (text := one.removeprefix(f"{name}=").strip())):
+            raise ScenarioFault(
+                f"--label '{one}' names no method, swept option or column of this evaluation; write it as "
+                f"'{next(iter(methods))}=Your text'"
+            )
+        texts[name] = text
+    return Labels(texts)

@@ -1,0 +1,93 @@
+"""Models the leader's estimate of the person's position, because the real tracker is too slow for the fast world.
+
+Each range moves the estimate onto its circle. So a single radio corrects only the distance, and the error across that
+direction stays until a second radio or a wall corrects it. While nobody ranges the person, the estimate does not depend
+on where they are. It is then the middle of their hiding places in the leader's search map, as in the whole simulation.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+
+from agents.policies.roadmap import Roadmap
+from agents.tracking.constants import SEARCH
+from agents.tracking.search_map import SearchMap
+from planning.arrays import Floats
+from planning.environment.certain_sight import pulled_inside
+from protocol.messages import Point
+
+HALVINGS: Final = 4
+"""An estimate that a radio in sight of the person does not see is impossible. Its error is halved up to this often."""
+
+LOOK_S: Final = 1.0
+"""Time between two updates of the search map."""
+
+
+class ModelledEstimate:
+    """The estimate of one mission. Positions are metres in the map frame.
+
+    Args:
+        roadmap: of the team.
+        chance: draws the errors of the ranges.
+
+    Attributes:
+        position: the estimate. Before the first range, it is at the base station, or where the person may hide.
+        ranged_s: the mission time of the last range; -inf before the first.
+    """
+
+    def __init__(self, roadmap: Roadmap, chance: np.random.Generator) -> None:
+        self.position = roadmap.team.base_position
+        self.ranged_s = -math.inf
+
+        self._roadmap = roadmap
+        self._sight = roadmap.links.sight
+        self._chance = chance
+        ranging = roadmap.briefing.ranging
+        self._errors_m = -0.5 * ranging.bound_m, 0.5 * (ranging.bound_m + ranging.longer_m)
+        self._searched: SearchMap | None = None
+        self._looked_s = -math.inf
+
+    def measure(self, radios: Floats, is_in_sight: bool, person: Point, now_s: float) -> None:
+        """Take one range from each of some radios (n, 2), n ≥ 1. ``is_in_sight``: the first of them sees the person."""
+        x, y = person if self.ranged_s == -math.inf else self.position
+        errors_m = self._chance.uniform(*self._errors_m, len(radios)).tolist()
+        for (radio_x, radio_y), error_m in zip(radios.tolist(), errors_m, strict=True):
+            range_m = max(math.hypot(person[0] - radio_x, person[1] - radio_y) + error_m, 0.0)
+            stretch = range_m / max(math.hypot(x - radio_x, y - radio_y), 1e-9)
+            x = radio_x + stretch * (x - radio_x)
+            y = radio_y + stretch * (y - radio_y)
+
+        radio = radios.item(0), radios.item(1)
+        for _ in range(HALVINGS if is_in_sight else 0):
+            if self._roadmap.world.free.sees(radio, (x, y)):
+                break
+            x = 0.5 * (x + person[0])
+            y = 0.5 * (y + person[1])
+
+        self._move_to((x, y))
+        self.ranged_s = now_s
+        self._searched = None
+
+    def miss(self, radios: Floats, now_s: float) -> None:
+        """Note that none of the radios (n, 2) gets a range."""
+        if now_s < max(self.ranged_s + SEARCH.silent_s, self._looked_s + LOOK_S):
+            return
+
+        maps = self._roadmap.search_maps
+        if self._searched is None:
+            paths = self._roadmap.destinations.geodesics
+            was_at = [] if self.ranged_s == -math.inf else [paths.nearest(self.position)]
+            self._searched = maps.begin(np.reshape(was_at, (-1, 2)), max(self.ranged_s, 0.0))
+        self._searched = maps.look(self._searched, radios, now_s)
+        self._looked_s = now_s
+
+        if len(hiding := maps.hiding_places(self._searched, None, now_s)):
+            middle = 0.5 * (hiding.min(axis=0) + hiding.max(axis=0))
+            self._move_to(hiding[np.square(hiding - middle).sum(axis=1).argmin()])
+
+    def _move_to(self, position: Point | Floats) -> None:
+        ((x, y),) = pulled_inside(self._sight, position).tolist()
+        self.position = x, y

@@ -1,0 +1,47 @@
+"""Says which scenarios the fast world refuses, and what it leaves out of the others."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
+from planning.environment import Environment
+
+
+def check_scenario(file: Path, scenario: Scenario, floor: Environment) -> None:
+    """Refuse a scenario that the fast world would misrepresent.
+
+    Raises:
+        ScenarioFault: one sentence.
+    """
+    has = {
+        "storeys": floor.building is not None,
+        "crews": bool(scenario.agents),
+        "faults": bool(scenario.faults),
+        "true floor beside the team's map": scenario.world.map is not None,
+        "person whom the team neither ranges nor is told of": not (scenario.ranging.kit or scenario.announces),
+        "team without robots": not scenario.robot_count,
+    }
+    if lacking := next((what for what, is_there in has.items() if is_there), ""):
+        raise ScenarioFault(
+            f"{file}: the fast world has no {lacking}; choose another scenario, or use the whole simulation"
+        )
+
+
+def list_left_out(scenario: Scenario) -> list[str]:
+    """What a scenario states and the fast world leaves out, as the objects of a sentence."""
+    person = scenario.agent
+    robots = scenario.robots
+    has = {
+        "the advice": person.heeds,
+        "the person's manners": person.manners != type(person.manners)(),
+        "the person's steps": bool(person.steps),
+        "the estimator": scenario.ranging.estimator != type(scenario.ranging)().estimator,
+        "things": bool(scenario.world.things),
+        "bystanders": bool(scenario.world.bystanders),
+        "batteries": any(one.robots.battery_s is not None for one in scenario.by_robot.values()),
+        "carried routers": bool(robots.nodes) or any(one.carried_by for one in scenario.routers.values()),
+        "drivers": robots.driver is not None or any(one.driver for one in scenario.own.values()),
+        "the simulator": scenario.world.simulator is not None,
+    }
+    return [what for what, is_there in has.items() if is_there]

@@ -1,0 +1,207 @@
+"""One mission in the fast world, which goes on step by step. Each step is one planning period of the scenario."""
+
+from __future__ import annotations
+
+import math
+from typing import Any, Final, NoReturn
+
+import numpy as np
+from msgspec import structs
+
+from agents.policies.site import Site
+from agents.policies.situation import Situation
+from agents.policies.whereabouts import Whereabouts, announce
+from launcher.describe.scenario_file.preparation import Preparation
+from launcher.simulate.fast_world.air import Air
+from launcher.simulate.fast_world.estimate import ModelledEstimate
+from launcher.simulate.fast_world.walker import Walker
+from planning.arrays import Floats
+from planning.environment.certain_sight import pulled_inside
+from planning.training.driving import KinematicRobots
+from planning.world.world import World
+from protocol.messages import Plan, Point
+
+PACE: Final = 0.8
+"""Robots drive at this share of their top speed, because real ones slow down near walls and teammates. Fitted."""
+
+KEEPS_M: Final = 1.3
+"""A robot that sees the person does not drive nearer to them than this. Chosen."""
+
+LATE_S: Final = 0.2
+"""Time from the situation until the robots have their new goals."""
+
+THROUGH_WALLS_M: Final = 6.0
+"""Ranges that pass walls do so up to this distance."""
+
+
+class NoForecast(ValueError):
+    """A policy has read the person's forecast paths, which the fast world lacks."""
+
+
+class _OnlyPosition(Whereabouts):
+    """The whereabouts of a person who announces nothing. Their position is all that the fast world knows of them."""
+
+    def __init__(self, center: Point) -> None:
+        vars(self).update(center=center, announced=False)
+
+    def __getattr__(self, name: str) -> NoReturn:
+        raise NoForecast(name) if name in ("ways", "chances", "aims") else AttributeError(name)
+
+
+class FastWorld:
+    """What the missions of one scenario share.
+
+    Args:
+        ready: a scenario that :func:`~launcher.simulate.fast_world.limits.check_scenario` accepts.
+
+    Attributes:
+        site: as a policy gets it in the whole simulation.
+        robots: the names of the k robots.
+        limits: (k, 3): their limits, as :class:`~planning.training.driving.KinematicRobots` takes them.
+        walks: the shortest paths of the person.
+    """
+
+    def __init__(self, ready: Preparation) -> None:
+        mission = ready.mission
+        self.ready = ready
+        self.site = Site.of(ready.casting.roadmap)
+        self.robots = tuple(entry.name for entry in mission.robots)
+
+        limits = []
+        for build in map(mission.build_of, self.robots):
+            wheels = build.wheel_limits
+            turning = (wheels.gain_m_s2, wheels.turning_rad_s) if build.body == "differential" else (math.inf, math.inf)
+            limits.append((PACE * build.robot_speed_m_s, *turning))
+        self.limits = np.array(limits)
+
+        truth = World(ready.true_floor, mission.base_station.start)
+        self.walks = truth.space(mission.agent_radius_m, mission.tracked_agent.start).geodesics
+
+
+class FastMission:
+    """The true state of a mission, and what its leader believes. Positions are metres in the map frame.
+
+    Args:
+        world: of the scenario.
+        seed: decides on the person's goals and the radio's shadowing as in the whole simulation.
+        start: where the person begins, instead of the scenario's start.
+
+    Attributes:
+        time_s: the mission time.
+        members: (n, 2): the true positions of the base station, the k robots, the placed routers and the person.
+        connections: of these members.
+        driven_m: how far all robots have driven.
+    """
+
+    def __init__(self, world: FastWorld, seed: int, start: Point | None = None) -> None:
+        ready = world.ready
+        mission = structs.replace(ready.mission, seed=seed)
+        roadmap = world.site.roadmap
+        (person,) = mission.person_traits.values()
+        start = start or mission.tracked_agent.start
+
+        self.world = world
+        self.time_s = 0.0
+        self.driven_m = 0.0
+        self._step_s = mission.planning_period_s
+        self._person = person
+        self._passes_walls = mission.ranging.through_walls
+        self._rangers = [0, *(1 + row for row, name in enumerate(world.robots) if roadmap.team.robots[name].ranges)]
+
+        starts = pulled_inside(world.site.geodesics.environment, [entry.start for entry in mission.robots])
+        self._robots = KinematicRobots(world.site.geodesics, starts, world.limits)
+        self._rows = slice(1, 1 + len(starts))
+        self._goals = starts
+        self._reported = dict(zip(world.robots, map(_point, starts), strict=True))
+        self.members = np.array([world.site.base, *starts, *roadmap.briefing.radio.routers.values(), start])
+
+        self.walker = Walker(person, start, seed, world.walks, ready.true_floor, self._list_team)
+        self._heading_rad = 0.0
+        self._announced = [start]
+        self._estimate = ModelledEstimate(roadmap, np.random.default_rng([seed, 1]))
+
+        truth = ready.casting.truth
+        self._air = Air(truth.scenery.true_radio(mission.radio), truth.coverage(mission), ready.true_floor)
+        self._sense()
+
+    @property
+    def has_contact(self) -> bool:
+        """Whether links truly join the person to the base station."""
+        return self.connections.has_route[-1]
+
+    @property
+    def is_seen(self) -> bool:
+        """Whether the base station or a robot has a line of sight to the person."""
+        return any(self.connections.sees_person[: self._rows.stop])
+
+    def situate(self, previous: Plan | None = None, notes: dict[Any, Any] | None = None) -> Situation:
+        """What a policy is told now."""
+        is_heard = self.connections.is_heard
+        if self._person.announces:
+            whereabouts = announce(pulled_inside(self.world.site.environment, self._announced))
+            age_s = 0.0 if is_heard[-1] else math.inf
+        else:
+            whereabouts = _OnlyPosition(self._estimate.position)
+            age_s = self.time_s - self._estimate.ranged_s
+
+        return Situation(
+            whereabouts,
+            dict(self._reported),
+            previous,
+            notes={} if notes is None else notes,
+            time_s=self.time_s,
+            range_age_s=age_s,
+            links=self.world.site.roadmap.links,
+            unheard=frozenset(name for row, name in enumerate(self.world.robots, 1) if not is_heard[row]),
+        )
+
+    def step(self, goals: Floats) -> None:
+        """Go on for one step, with new goals (k, 2) in free space. A robot that is cut off keeps its goal."""
+        connections = self.connections
+        keeps_m = np.multiply(connections.sees_person[self._rows], KEEPS_M)
+        late_s = min(LATE_S, self._step_s)
+
+        self.time_s += self._step_s
+        x, y = self.walker.position
+        self.walker.walk_until(self.time_s)
+        self.members[-1] = next_x, next_y = self.walker.position
+        if (next_x, next_y) != (x, y):
+            self._heading_rad = math.atan2(next_y - y, next_x - x)
+
+        self.driven_m += self._robots.drive(self._goals, late_s, self.members[-1], keeps_m)
+        self._goals = np.where(np.array(connections.is_heard[self._rows])[:, None], goals, self._goals)
+        self.driven_m += self._robots.drive(self._goals, self._step_s - late_s, self.members[-1], keeps_m)
+        self.members[self._rows] = self._robots.positions
+        self._sense()
+
+    def _sense(self) -> None:
+        """Find the true connections, and tell the leader what reaches it."""
+        self.connections = self._air.connect(self.members, self._heading_rad)
+        *_, is_heard, sees_person = self.connections
+        for row, (x, y) in enumerate(self._robots.positions.tolist()):
+            if is_heard[1 + row]:
+                self._reported[self.world.robots[row]] = x, y
+
+        person = self.walker.position
+        if self._person.announces:
+            if is_heard[-1]:
+                self._announced = [person, *(self.walker.ahead if self._person.tells_route else ())]
+            return
+
+        radios = [row for row in self._rangers if is_heard[row]]
+        ranging = [row for row in radios if sees_person[row]]
+        if self._passes_walls:
+            hidden = (row for row in radios if not sees_person[row])
+            ranging += [row for row in hidden if math.dist(self.members[row], person) < THROUGH_WALLS_M]
+
+        if ranging:
+            self._estimate.measure(self.members[ranging], sees_person[ranging[0]], person, self.time_s)
+        else:
+            self._estimate.miss(self.members[radios], self.time_s)
+
+    def _list_team(self) -> list[Point]:
+        return [*map(_point, self.members[: self._rows.stop])]
+
+
+def _point(position: Floats) -> Point:
+    return position.item(0), position.item(1)

@@ -1,0 +1,111 @@
+"""Lets an ordinary policy steer alone through a mission of the fast world."""
+
+from __future__ import annotations
+
+from dataclasses import fields
+from itertools import pairwise
+from typing import Any, NamedTuple
+
+import numpy as np
+
+from agents.blame import FailedPolicy
+from agents.mission_seed import seeded
+from agents.policies.checked_posts import UnfitPosts, place_robots
+from agents.policies.policy import build_policy
+from agents.policies.request import PlanRequest
+from agents.policies.situation import NoRequest
+from launcher.describe.scenario_file.drivers import blaming_policy
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.simulate.fast_world.mission import FastMission, FastWorld, NoForecast
+from planning.arrays import Bools, Floats
+from planning.environment.certain_sight import pulled_inside
+from protocol.messages import Plan, Point
+
+
+class PlayedMission(NamedTuple):
+    """The course of a mission: at its start, and after each of its t - 1 steps."""
+
+    times_s: Floats
+    """(t,): the mission times."""
+    members: Floats
+    """(t, n, 2): as :attr:`FastMission.members`."""
+    has_contact: Bools
+    """(t,): whether links joined the person to the base station."""
+    is_seen: Bools
+    """(t,): whether anybody of the team saw the person."""
+    driven_m: float
+    walked_m: float
+    failures: tuple[str, ...]
+    """The first plan that failed, if any did."""
+
+
+def play(world: FastWorld, seed: int, duration_s: float, start: Point | None = None) -> PlayedMission:
+    """Run a mission under the scenario's policy. After a plan that fails, the robots keep their goals.
+
+    Raises:
+        ScenarioFault: the policy needs what the fast world lacks, or its first plan fails.
+    """
+    with seeded(seed):
+        mission = FastMission(world, seed, start)
+        leader = _Leader(world)
+        moments = [(0.0, mission.members.copy(), mission.has_contact, mission.is_seen)]
+        while mission.time_s < duration_s - 1e-9:
+            mission.step(leader.plan(mission))
+            moments.append((mission.time_s, mission.members.copy(), mission.has_contact, mission.is_seen))
+
+    times_s, members, has_contact, is_seen = map(np.array, zip(*moments, strict=True))
+    walked_m = mission.walker.walked_m
+    return PlayedMission(times_s, members, has_contact, is_seen, mission.driven_m, walked_m, tuple(leader.failures[:1]))
+
+
+class _Leader:
+    """Asks the policy of one mission, and remembers its last plan."""
+
+    def __init__(self, world: FastWorld) -> None:
+        mission = world.ready.mission
+        assert mission.policy is not None, "the default policy needs the leader's request"
+        self.failures: list[str] = []
+
+        self._world = world
+        self._name = mission.policy.policy
+        self._policy = build_policy(mission.policy, world.site)
+        self._plan: Plan | None = None
+        self._notes: dict[Any, Any] = {}
+
+    def plan(self, mission: FastMission) -> Floats:
+        """The robots' goals (k, 2), metres, map frame."""
+        world = self._world
+        situation = mission.situate(self._plan, self._notes)
+        try:
+            placements = place_robots(self._policy, world.site, situation)
+        except (FailedPolicy, UnfitPosts) as problem:
+            self._fail(problem, mission.time_s)
+        else:
+            team = world.site.roadmap.team
+            chain = [team.base, *(one.robot for one in placements if not one.spare)]
+            self._plan = Plan(placements=placements, edges=tuple(pairwise(chain)), cost=0.0, relays_needed=0)
+
+        assert self._plan is not None
+        goals = {**situation.robots, **{one.robot: one.position for one in self._plan.placements}}
+        return pulled_inside(world.site.geodesics.environment, [goals[name] for name in world.robots])
+
+    def _fail(self, problem: Exception, time_s: float) -> None:
+        """Note a failed plan, or raise ScenarioFault."""
+        if needed := _name_need(problem.__cause__):
+            raise ScenarioFault(
+                f"the policy {self._name} needs {needed}, which the fast world lacks; use the whole simulation"
+            ) from problem
+        if self._plan is None:
+            with blaming_policy(self._world.ready.mission):
+                raise problem
+        self.failures.append(f"{time_s:.2f} s: {problem}")
+
+
+def _name_need(cause: BaseException | None) -> str:
+    """What a policy has missed if it has failed for lack of the whole simulation; else empty."""
+    if isinstance(cause, NoForecast):
+        return "the person's forecast ways"
+
+    of_request = {*dir(PlanRequest), *(one.name for one in fields(PlanRequest))}
+    reads_request = isinstance(cause, AttributeError) and cause.obj is None and cause.name in of_request
+    return "the leader's request" if reads_request or isinstance(cause, NoRequest) else ""

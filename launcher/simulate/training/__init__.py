@@ -1,0 +1,16 @@
+"""How does a library for reinforcement learning train a policy in the fast world?
+
+:class:`TeamEnv` is an environment of Gymnasium, and :class:`ParallelTeamEnv` one of PettingZoo. Both are thin shells
+around :mod:`~launcher.simulate.training.episodes`.
+"""
+
+try:
+    from launcher.simulate.training.parallel_env import ParallelTeamEnv
+    from launcher.simulate.training.team_env import TeamEnv
+except ModuleNotFoundError as problem:
+    if problem.name not in ("gymnasium", "pettingzoo"):
+        raise
+    remedy = "in Sightline's folder, call pip install '.[training]'"
+    raise ModuleNotFoundError(f"training needs {problem.name}: {remedy}", name=problem.name) from None
+
+__all__ = ["ParallelTeamEnv", "TeamEnv"]
