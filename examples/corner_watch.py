@@ -10,15 +10,13 @@ import numpy as np
 
 from agents.policies import Posts, Site, Situation
 
-NEAR_M = 10.0
-"""The agent may soon be in places within this distance."""
-
 
 class CornerWatch:
-    """Keeps a robot beyond each corner near the agent."""
+    """Keeps a robot beyond each corner near the agent. The agent may soon be anywhere within ``near_m``."""
 
-    def __init__(self, site: Site) -> None:
+    def __init__(self, site: Site, near_m: float = 10.0) -> None:
         self.site = site
+        self.near_m = near_m
 
     def plan(self, situation: Situation) -> Posts:
         """The cheapest chain now, and the spares where they see most that it does not."""
@@ -28,7 +26,7 @@ class CornerWatch:
         places = self.site.placements
         last = [self.site.base, *relays.values()][-1]
         seen = places.sees(last)
-        near = places.distances_from(self.site.inside(situation.agent)) < NEAR_M
+        near = places.distances_from(self.site.inside(situation.agent)) < self.near_m
         spares = {}
         for name, here in situation.robots.items():
             if name in relays:

@@ -1,7 +1,7 @@
 """A policy that learns to keep a chain of sight, by an evolution strategy in the fast world. It needs no PyTorch.
 
-    python examples/learner.py                                   # trains, and writes learner.json
-    sightline simulate office --policy learner:Learner+alone     # from this folder
+    python learner.py     # trains, and writes learner.json
+    sightline simulate benchmark/ring_sight --policy learner:Learner+alone
 
 All robots share one small network. It scores each of a robot's probes, and the robot drives to the best one. The
 training is that of Salimans et al., "Evolution Strategies as a Scalable Alternative to Reinforcement Learning", 2017.
@@ -27,7 +27,7 @@ WEIGHTS = (INPUTS + 1) * HIDDEN + INPUTS
 PAIRS = 16
 """Pairs of opposite changes of the weights that are tried in each generation."""
 
-EPISODES = 6
+EPISODES = 8
 """Walks on which each change is tried. All changes of a generation get the same walks."""
 
 SPREAD = 0.25
@@ -110,7 +110,7 @@ def train(floors: str, generations: int, seed: int) -> np.ndarray:
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description="Train the policy Learner.")
     parser.add_argument("--floors", default=str(HERE / "training_floors"), help="a scenario, a map, or a folder")
-    parser.add_argument("--generations", type=int, default=150)
+    parser.add_argument("--generations", type=int, default=170)
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--output", type=Path, default=HERE / "learner.json")
     options = parser.parse_args()

@@ -5,7 +5,6 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable, Mapping
 from copy import deepcopy
-from functools import partial
 from typing import TYPE_CHECKING, Any, Final, TypeVar
 
 from agents.blame import PolicyEnded, locate, name_policy
@@ -61,10 +60,12 @@ class CheckedPolicy:
             self._run = run
             self._policy = None
         if self._policy is None:
-            build = partial(self.kind, **deepcopy(self._options))
-            self._policy = self._call(build, self._site, BUILDING_FACTOR * self._patience_s)
+            self._policy = self._call(self._build, self._site, BUILDING_FACTOR * self._patience_s)
         posts: Posts = self._call(self._policy.plan, situation, self._patience_s)
         return posts
+
+    def _build(self, site: Site) -> Any:
+        return self.kind(site, **deepcopy(self._options))
 
     def _call(self, function: Callable[..., ResultT], argument: object, limit_s: float) -> ResultT:
         if self._why_given_up:

@@ -186,7 +186,7 @@ def _plan(maps: list[str], options: Options, given_labels: list[str]) -> _Evalua
     from launcher.simulate.evaluation.benchmark import TIERS
     from launcher.simulate.evaluation.floors import read_floors
     from launcher.simulate.evaluation.labels import read_labels
-    from launcher.simulate.evaluation.missions import check_estimators, check_policies
+    from launcher.simulate.evaluation.methods import check_estimators, check_policies
     from launcher.simulate.evaluation.settings import Settings
 
     warm_up(lambda text: tell(text, err), parts_for("points", announces=False, estimator=options.replays))

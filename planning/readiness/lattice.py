@@ -164,4 +164,4 @@ class Lattice:
         away_m, nearest = KDTree(free.reflex_vertices).query(corners)
         is_narrow = away_m < self._spacing_m
         corners = corners[is_narrow]
-        return np.asarray(corners[free.line_of_sight(corners, free.reflex_vertices[nearest[is_narrow]])])
+        return np.asarray(corners[free.line_of_sight(corners, free.reflex_vertices[np.asarray(nearest)[is_narrow]])])

@@ -20,7 +20,7 @@ OF_CAMPAIGNS = (
 )  # fmt: skip
 """The tables that campaigns return, at the sizes of :mod:`tests.figures.campaigns`."""
 
-TABLES = ("benchmark", "tags", "ranges", "signals", "wifi", "scans", *OF_CAMPAIGNS, "air")
+TABLES = ("benchmark", "fast-world", "tags", "ranges", "signals", "wifi", "scans", *OF_CAMPAIGNS, "air")
 """The tables of the page of measurements, but for the yardstick's."""
 
 OF_THESIS = ("thesis", "ellipsoid")
@@ -34,7 +34,7 @@ RATIOS = ("simulation-cost", "live-cost", "growth", "start")
 
 ONLY_PRINTED = (
     "references", "evidence", "building", "crews", "storeys", "fleet", "batteries",
-    "faults", "data", "traffic", "demo", "speed", *RATIOS,
+    "faults", "data", "traffic", "demo", "speed", "training-speed", *RATIOS,
 )  # fmt: skip
 """The tables for developers, which `make bench` prints."""
 

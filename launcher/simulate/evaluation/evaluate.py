@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import chain, product, repeat
+from itertools import chain, groupby, product, repeat
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 from launcher.review.judging.floor_rooms import FloorRooms
 from launcher.simulate.evaluation.mission_state import list_plug_ins
@@ -20,6 +20,9 @@ if TYPE_CHECKING:
     from launcher.simulate.evaluation.outcomes import Outcome, OutcomeFile
     from launcher.simulate.evaluation.reuse import StoredMissions
     from launcher.simulate.evaluation.settings import Settings
+
+FAST_MISSIONS: Final = 50
+"""Greatest number of missions of the fast world that share a process."""
 
 
 class Batch:
@@ -49,6 +52,7 @@ class Batch:
         self._record = record
         self._keeps_ranges = bool(settings.replayed)
         self._keeps_tracks = settings.keeps_tracks
+        self._is_fast = settings.world == "fast"
 
         axes = product(floors, settings.walks, settings.sizes, settings.policies, settings.estimators)
         cells = [
@@ -74,6 +78,10 @@ class Batch:
         plug_ins = {name for cell in self._cells.values() for name in list_plug_ins(cell.preparation)}
         self._stored.begin_anew(plug_ins, file)
 
+        if self._is_fast:
+            parts = machines.run_all(self._list_fast_jobs())
+            return self._keep(chain.from_iterable(parts), file)
+
         records = chain([self._record], repeat(None))
         jobs = [
             Job(Cell.run, cell, (seed, record, self._keeps_ranges, self._keeps_tracks), stays=record is not None)
@@ -93,6 +101,15 @@ class Batch:
             for name, choice in self._replayed[outcome.cell].items():
                 rooms = FloorRooms(ready.environment, ready.true_floor)
                 yield Replay(outcome, choice, describe_sites(ready), rooms, name)
+
+    def _list_fast_jobs(self) -> list[Job[list[Outcome]]]:
+        """Jobs of several missions, because a process takes longer to begin than a mission of the fast world."""
+        jobs = []
+        for cell, missions in groupby(self._missing, key=lambda one: one[0]):
+            seeds = [seed for _, seed in missions]
+            parts = (seeds[first : first + FAST_MISSIONS] for first in range(0, len(seeds), FAST_MISSIONS))
+            jobs += [Job(Cell.run_seeds, cell, (part, self._keeps_tracks)) for part in parts]
+        return jobs
 
     def _sort(self, cell: Cell, seed: int) -> None:
         """Count a mission as reused or as missing."""

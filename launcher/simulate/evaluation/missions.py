@@ -12,10 +12,8 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 from msgspec import structs
 
-from agents.estimators.loading import check_estimator, load_estimator
 from agents.optional_planners import ALL
-from agents.plug_ins import FORESIGHT, TRACK, EstimatorChoice, PolicyChoice, UnfitPlugIn, takes_option
-from agents.policies.loading import check_policy, load_policy, stated_abilities
+from agents.plug_ins import FORESIGHT, TRACK, EstimatorChoice
 from launcher.describe.scenario_file.drivers import check_virtual, checked_estimator
 from launcher.describe.scenario_file.fault_timetable import PeerFault, Timetable, true_role
 from launcher.describe.scenario_file.preparation import Preparation, prepare, rehearse_policy
@@ -29,14 +27,13 @@ from launcher.simulate.evaluation.axes import World, label_policy, name_method, 
 from launcher.simulate.evaluation.head_start import share_at_most
 from launcher.simulate.evaluation.hidden_agent import hide_agent
 from launcher.simulate.evaluation.hindsight import Hindsight
-from launcher.simulate.evaluation.method_options import read_options, split_options
+from launcher.simulate.evaluation.methods import check_estimators, check_policies, choose_policy, name_estimator
 from launcher.simulate.evaluation.mission_state import digest_mission, list_plug_ins, name_recording
 from launcher.simulate.evaluation.outcomes import Outcome, Shift
 from launcher.simulate.evaluation.pace import PaceWatch
 from launcher.simulate.evaluation.range_tap import RangeTap
 from launcher.simulate.evaluation.thesis_section import is_of_thesis
 from launcher.simulate.evaluation.tracks import keep_track, keep_tracks
-from launcher.simulate.fast_world.limits import check_scenario
 from launcher.simulate.fast_world.mission import FastWorld
 from launcher.simulate.fast_world.play import play
 from launcher.simulate.virtual_team import simulate
@@ -48,7 +45,6 @@ from planning.world.world import World as FloorWorld
 if TYPE_CHECKING:
     from agents.peer.recording.recorder import Recorder
     from launcher.describe.scenario_file.person_tables import Agent
-    from launcher.describe.scenario_file.ranging_tables import Ranging
     from launcher.review.judging.report import Metrics
     from launcher.review.trace.mission_trace import MissionTrace
     from launcher.simulate.evaluation.axes import TeamSize, Walk
@@ -113,7 +109,7 @@ class Cell:
         Raises:
             ScenarioFault: it cannot be loaded, or would get no ranges.
         """
-        with_it = structs.replace(self.preparation.scenario, ranging=_name_estimator(self.floor, name))
+        with_it = structs.replace(self.preparation.scenario, ranging=name_estimator(self.floor, name))
         return checked_estimator(self.floor.file, with_it, self.floor.ground.environment)
 
     def adopt(self, outcome: Outcome) -> Outcome:
@@ -157,6 +153,10 @@ class Cell:
             ranged=tap.walks(trace) if keeps_ranges else None,
             tracks=keep_tracks(trace, ready.environment.space) if keeps_tracks else None,
         )
+
+    def run_seeds(self, seeds: Sequence[int], keeps_tracks: bool) -> list[Outcome]:
+        """Live through one mission after the other."""
+        return [self.run(seed, keeps_tracks=keeps_tracks) for seed in seeds]
 
     def _run_fast(self, seed: int, *, keeps_tracks: bool) -> Outcome:
         """Play a mission in the fast world. Its shares count from the end of the first step."""
@@ -298,7 +298,7 @@ def prepare_cell(
     planning = structs.replace(
         stated.planning,
         policy=name,
-        options=_choose_policy(floor, policy).options,
+        options=choose_policy(floor, policy).options,
         without=ALL if is_alone or world == "fast" else without,
     )
     if name != FORESIGHT:
@@ -316,7 +316,7 @@ def prepare_cell(
         robots=robots if size.is_stated else structs.replace(robots, count=floor.count_robots(size), starts=()),
         faults=stated.faults if size.is_stated else faults_by_role(stated),
         planning=planning,
-        ranging=_name_estimator(floor, estimator),
+        ranging=name_estimator(floor, estimator),
     )
 
     if floor.chains is not None:
@@ -344,108 +344,6 @@ def prepare_cell(
 def faults_by_role(scenario: Scenario) -> tuple[PeerFault, ...]:
     """The faults of a scenario that mean the same in teams of every size."""
     return tuple(one for one in scenario.faults if isinstance(one, PeerFault) and true_role(one.who, scenario.persons))
-
-
-def check_policies(floor: Floor, policies: Sequence[str], world: World = "whole") -> None:
-    """Refuse policies that cannot be loaded, or cannot plan for the scenario, or for either of them in a world.
-
-    Raises:
-        ScenarioFault: one sentence.
-    """
-    if world == "fast":
-        check_scenario(floor.file, floor.scenario, floor.ground.environment)
-
-    for policy in policies:
-        name, is_alone = read_policy(policy)
-        choice = _choose_policy(floor, policy)
-        if name == FORESIGHT and choice.options:
-            raise ScenarioFault(f"--policies '{policy}' has options, and {FORESIGHT} takes none; remove them")
-        if world == "fast" and name in (FORESIGHT, "thesis"):
-            raise ScenarioFault(
-                f"--policies '{policy}' needs the leader's request and the person's forecast ways, which the fast "
-                "world lacks; leave it out, or leave out --world fast"
-            )
-
-        try:
-            plans_for_crews = name == FORESIGHT or stated_abilities(check_policy(choice)).crews
-        except UnfitPlugIn as problem:
-            raise ScenarioFault(f"--policies '{policy}' {problem}") from problem
-
-        if floor.chains is not None and name == "thesis":
-            raise ScenarioFault(
-                f"--policies '{policy}' plans on one floor, and {floor.file} has storeys; leave it out of --policies"
-            )
-        if floor.scenario.agents and not plans_for_crews:
-            raise ScenarioFault(
-                f"--policies '{policy}' plans for one person, and [agents] in {floor.file} names a crew; give "
-                f"--policies {FORESIGHT}, or a scenario with one person as [agent]"
-            )
-        if is_alone and floor.scenario.planning.motion == "stages":
-            raise ScenarioFault(
-                f"--policies '{policy}' steers alone, and planning.motion in {floor.file} is 'stages', which overrules "
-                "every policy; remove one of the two"
-            )
-
-
-def check_estimators(floor: Floor, estimators: Sequence[str]) -> None:
-    """Refuse estimators that cannot be loaded.
-
-    Raises:
-        ScenarioFault: one sentence.
-    """
-    for estimator in estimators:
-        choice = _choose_estimator(floor, estimator)
-        if choice.estimator == TRACK and choice.options:
-            raise ScenarioFault(f"--estimators '{estimator}' has options, and {TRACK} takes none; remove them")
-        try:
-            if choice.estimator != TRACK:
-                check_estimator(choice)
-        except UnfitPlugIn as problem:
-            raise ScenarioFault(f"--estimators '{estimator}' {problem}") from problem
-
-
-def takes_policy_option(floor: Floor, policy: str, option: str) -> bool:
-    """Whether a policy takes an option.
-
-    Raises:
-        ScenarioFault: it cannot be loaded.
-    """
-    choice = _choose_policy(floor, policy)
-    try:
-        return choice.policy != FORESIGHT and takes_option(load_policy(choice), option)
-    except UnfitPlugIn as problem:
-        raise ScenarioFault(f"--policies '{policy}' {problem}") from problem
-
-
-def takes_estimator_option(floor: Floor, estimator: str, option: str) -> bool:
-    """As :func:`takes_policy_option`, for an estimator."""
-    choice = _choose_estimator(floor, estimator)
-    try:
-        return choice.estimator != TRACK and takes_option(load_estimator(choice), option)
-    except UnfitPlugIn as problem:
-        raise ScenarioFault(f"--estimators '{estimator}' {problem}") from problem
-
-
-def _choose_policy(floor: Floor, policy: str) -> PolicyChoice:
-    """A policy as on the command line. The scenario's own policy also has the scenario's options."""
-    name = read_policy(policy)[0]
-    planning = floor.scenario.planning
-    options = (planning.options if name == planning.policy else {}) | read_options(policy)
-    return PolicyChoice(policy=name, options=options, folder=str(floor.file.parent.absolute()))
-
-
-def _choose_estimator(floor: Floor, estimator: str) -> EstimatorChoice:
-    """As :func:`_choose_policy`, for an estimator."""
-    name = split_options(estimator)[0]
-    ranging = floor.scenario.ranging
-    options = (ranging.options if name == ranging.estimator else {}) | read_options(estimator)
-    return EstimatorChoice(estimator=name, options=options, folder=str(floor.file.parent.absolute()))
-
-
-def _name_estimator(floor: Floor, estimator: str) -> Ranging:
-    """The scenario's table ``[ranging]`` with an estimator as on the command line."""
-    choice = _choose_estimator(floor, estimator)
-    return structs.replace(floor.scenario.ranging, estimator=choice.estimator, options=choice.options)
 
 
 def _walking(person: Agent, walk: Walk, robots_m_s: float) -> Agent:

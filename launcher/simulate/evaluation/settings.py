@@ -13,7 +13,8 @@ from launcher.simulate.evaluation.axes import AS_STATED, STILL, TeamSize, Walk, 
 from launcher.simulate.evaluation.benchmark import BENCHMARK_SEEDS
 from launcher.simulate.evaluation.floors import Floor
 from launcher.simulate.evaluation.method_options import ALONE, split_options
-from launcher.simulate.evaluation.missions import faults_by_role, takes_estimator_option, takes_policy_option
+from launcher.simulate.evaluation.methods import takes_estimator_option, takes_policy_option
+from launcher.simulate.evaluation.missions import faults_by_role
 from launcher.simulate.evaluation.sweep import Sweep
 from launcher.simulate.fast_world.limits import list_left_out
 from launcher.wording import counted, text_of

@@ -47,7 +47,7 @@ class Episodes:
     """
 
     def __init__(self, floors: Floors, robots: int | None, duration_s: float | None) -> None:
-        named = [*map(fspath, [floors] if isinstance(floors, str | PathLike) else floors)]
+        named = [fspath(one) for one in ([floors] if isinstance(floors, str | PathLike) else floors)]
         if not named:
             raise ScenarioFault("floors is empty; name a scenario or a map")
         if duration_s is not None and not 0.0 < duration_s < float("inf"):

@@ -26,6 +26,7 @@ class TeamEnv(gymnasium.Env[Float32s, Float32s]):
     ``driven_m``, ``time_s`` and ``floor``.
 
     ``reset`` draws a floor and a walk, unless its ``options`` give a ``"floor"`` by name, or a mission's ``"seed"``.
+    After the import, ``gymnasium.make("Sightline/Team-v0", floors=...)`` makes this environment too.
 
     Args:
         floors: scenarios, maps or folders of them, as ``sightline evaluate`` takes them.
@@ -66,7 +67,7 @@ class TeamEnv(gymnasium.Env[Float32s, Float32s]):
         observations = episodes.step(action)
         return observations, episodes.reward, False, episodes.is_over, episodes.describe()
 
-    def render(self) -> NDArray[np.uint8] | None:  # type: ignore[override]  # Gymnasium leaves the frame's type open
+    def render(self) -> NDArray[np.uint8] | None:
         """The present moment from above, if there is a render mode."""
         return None if self.render_mode is None else draw_mission(self._episodes.mission)
 
@@ -76,3 +77,6 @@ def check_render_mode(render_mode: str | None) -> str | None:
     if render_mode not in (None, "rgb_array"):
         raise ValueError(f"render_mode is {render_mode!r}; give 'rgb_array' or None")
     return render_mode
+
+
+gymnasium.register("Sightline/Team-v0", f"{__name__}:TeamEnv")

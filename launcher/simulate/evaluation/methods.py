@@ -1,0 +1,122 @@
+"""Finds and checks the policies and estimators that the command line of an evaluation names."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from msgspec import structs
+
+from agents.estimators.loading import check_estimator, load_estimator
+from agents.plug_ins import FORESIGHT, TRACK, EstimatorChoice, PolicyChoice, UnfitPlugIn, takes_option
+from agents.policies.loading import check_policy, load_policy, stated_abilities
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.simulate.evaluation.axes import World, read_policy
+from launcher.simulate.evaluation.method_options import read_options, split_options
+from launcher.simulate.fast_world.limits import check_scenario
+
+if TYPE_CHECKING:
+    from launcher.describe.scenario_file.ranging_tables import Ranging
+    from launcher.simulate.evaluation.floors import Floor
+
+
+def check_policies(floor: Floor, policies: Sequence[str], world: World = "whole") -> None:
+    """Refuse policies that cannot be loaded, or cannot plan for the scenario, or for either of them in a world.
+
+    Raises:
+        ScenarioFault: one sentence.
+    """
+    if world == "fast":
+        check_scenario(floor.file, floor.scenario, floor.ground.environment)
+
+    for policy in policies:
+        name, is_alone = read_policy(policy)
+        choice = choose_policy(floor, policy)
+        if name == FORESIGHT and choice.options:
+            raise ScenarioFault(f"--policies '{policy}' has options, and {FORESIGHT} takes none; remove them")
+        if world == "fast" and name in (FORESIGHT, "thesis"):
+            raise ScenarioFault(
+                f"--policies '{policy}' needs the leader's request and the person's forecast ways, which the fast "
+                "world lacks; leave it out, or leave out --world fast"
+            )
+
+        try:
+            plans_for_crews = name == FORESIGHT or stated_abilities(check_policy(choice)).crews
+        except UnfitPlugIn as problem:
+            raise ScenarioFault(f"--policies '{policy}' {problem}") from problem
+
+        if floor.chains is not None and name == "thesis":
+            raise ScenarioFault(
+                f"--policies '{policy}' plans on one floor, and {floor.file} has storeys; leave it out of --policies"
+            )
+        if floor.scenario.agents and not plans_for_crews:
+            raise ScenarioFault(
+                f"--policies '{policy}' plans for one person, and [agents] in {floor.file} names a crew; give "
+                f"--policies {FORESIGHT}, or a scenario with one person as [agent]"
+            )
+        if is_alone and floor.scenario.planning.motion == "stages":
+            raise ScenarioFault(
+                f"--policies '{policy}' steers alone, and planning.motion in {floor.file} is 'stages', which overrules "
+                "every policy; remove one of the two"
+            )
+
+
+def check_estimators(floor: Floor, estimators: Sequence[str]) -> None:
+    """Refuse estimators that cannot be loaded.
+
+    Raises:
+        ScenarioFault: one sentence.
+    """
+    for estimator in estimators:
+        choice = _choose_estimator(floor, estimator)
+        if choice.estimator == TRACK and choice.options:
+            raise ScenarioFault(f"--estimators '{estimator}' has options, and {TRACK} takes none; remove them")
+        try:
+            if choice.estimator != TRACK:
+                check_estimator(choice)
+        except UnfitPlugIn as problem:
+            raise ScenarioFault(f"--estimators '{estimator}' {problem}") from problem
+
+
+def takes_policy_option(floor: Floor, policy: str, option: str) -> bool:
+    """Whether a policy takes an option.
+
+    Raises:
+        ScenarioFault: it cannot be loaded.
+    """
+    choice = choose_policy(floor, policy)
+    try:
+        return choice.policy != FORESIGHT and takes_option(load_policy(choice), option)
+    except UnfitPlugIn as problem:
+        raise ScenarioFault(f"--policies '{policy}' {problem}") from problem
+
+
+def takes_estimator_option(floor: Floor, estimator: str, option: str) -> bool:
+    """As :func:`takes_policy_option`, for an estimator."""
+    choice = _choose_estimator(floor, estimator)
+    try:
+        return choice.estimator != TRACK and takes_option(load_estimator(choice), option)
+    except UnfitPlugIn as problem:
+        raise ScenarioFault(f"--estimators '{estimator}' {problem}") from problem
+
+
+def choose_policy(floor: Floor, policy: str) -> PolicyChoice:
+    """A policy as on the command line. The scenario's own policy also has the scenario's options."""
+    name = read_policy(policy)[0]
+    planning = floor.scenario.planning
+    options = (planning.options if name == planning.policy else {}) | read_options(policy)
+    return PolicyChoice(policy=name, options=options, folder=str(floor.file.parent.absolute()))
+
+
+def _choose_estimator(floor: Floor, estimator: str) -> EstimatorChoice:
+    """As :func:`choose_policy`, for an estimator."""
+    name = split_options(estimator)[0]
+    ranging = floor.scenario.ranging
+    options = (ranging.options if name == ranging.estimator else {}) | read_options(estimator)
+    return EstimatorChoice(estimator=name, options=options, folder=str(floor.file.parent.absolute()))
+
+
+def name_estimator(floor: Floor, estimator: str) -> Ranging:
+    """The scenario's table ``[ranging]`` with an estimator as on the command line."""
+    choice = _choose_estimator(floor, estimator)
+    return structs.replace(floor.scenario.ranging, estimator=choice.estimator, options=choice.options)

@@ -1,0 +1,108 @@
+"""The fast world agrees with the whole simulation where it can, tells a policy no secret, and refuses the rest."""
+
+import math
+
+import numpy as np
+import pytest
+
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.simulate.fast_world.limits import list_left_out
+from tests.launcher.simulate.fast_world.scenes import HERE, SEEN, prepare, write_scene
+
+RADIO = 'radio = { model = "path-loss", links = "radio", power_dbm = -14, wall_db = 20 }'
+
+
+def track_of(outcome, peer):
+    return np.array([row[:3] for one in outcome.tracks if one.peer == peer for row in one.rows])
+
+
+@pytest.mark.parametrize(
+    "more",
+    [
+        "",
+        pytest.param('radio = { model = "sight", max_link_m = 5.0 }', marks=pytest.mark.long),
+        pytest.param(RADIO, marks=pytest.mark.long),
+        pytest.param(RADIO + "\nrouters.one.position = [8.0, 1.0]", marks=pytest.mark.long),
+    ],
+)
+def test_with_robots_that_stand_both_worlds_have_the_same_tour_and_contact(tmp_path, more):
+    file = write_scene(tmp_path, more, goal=None)
+    whole, fast = (prepare(file, "still", world).run(3, keeps_tracks=True) for world in ("whole", "fast"))
+    walks = track_of(whole, "agent"), track_of(fast, "agent")
+    assert np.abs(walks[0][-15:] - walks[1][-15:]).max() < 0.25
+    assert 0.0 < fast.chain == pytest.approx(whole.chain, abs=0.06)
+    assert (whole.world, fast.world) == ("whole", "fast") and whole.state != fast.state
+
+
+def test_a_robot_at_the_corner_keeps_the_contact_that_one_at_the_base_station_loses(tmp_path):
+    file = write_scene(tmp_path)
+    near, far = (prepare(file, f"{HERE}:Watch#x_m={x_m}").run(0) for x_m in (2, 8))
+    assert near.chain < 0.4 and far.chain > 0.9
+    assert far.driven_m == pytest.approx(4.0) and far.progress_m_min == pytest.approx(54.0)
+
+
+def test_the_estimate_of_a_person_whom_nobody_ranges_does_not_depend_on_where_they_go(tmp_path):
+    estimates = []
+    for goal in ((8.5, 13.0), (8.5, 7.0)):
+        prepare(write_scene(tmp_path, goal=goal), f"{HERE}:Watch").run(0)
+        estimates.append([(one.agent, one.range_age_s) for one in SEEN])
+    assert estimates[0] == estimates[1]
+    assert math.dist(estimates[0][0][0], (8.5, 3.0)) < 0.2 and estimates[0][-1][0][1] > 5.0 < estimates[0][-1][1]
+
+
+@pytest.mark.parametrize("world", ["fast", pytest.param("whole", marks=pytest.mark.long)])
+def test_a_situation_has_the_time_the_age_of_the_last_range_and_the_links(tmp_path, world):
+    prepare(write_scene(tmp_path), f"{HERE}:Watch+alone", world).run(0)
+    early, late = (min(SEEN, key=lambda one: abs(one.time_s - time_s)) for time_s in (1.5, 9.5))
+    assert early.range_age_s < 0.5 and late.range_age_s == pytest.approx(late.time_s - 2.8, abs=0.7)
+    assert late.links.direct((1.0, 2.0), (8.0, 2.0)) and not late.links.direct((1.0, 2.0), (8.5, 9.0))
+    assert not late.unheard
+
+
+@pytest.mark.parametrize(("model", "comes_back"), [("ideal", True), ("sight", False)])
+def test_a_robot_that_is_cut_off_gets_no_new_goal(tmp_path, model, comes_back):
+    file = write_scene(tmp_path, f'radio.model = "{model}"', starts=[(6.5, 2.0)])
+    outcome = prepare(file, f"{HERE}:ThereAndBack", duration_s=20.0).run(0, keeps_tracks=True)
+    assert (math.dist(track_of(outcome, "robot1")[-1, 1:], (4.0, 2.0)) < 0.1) == comes_back
+    assert SEEN[-1].unheard == (set() if comes_back else {"robot1"})
+    assert comes_back or SEEN[-1].robots["robot1"][1] < 4.5, "the leader has only its last heard position"
+
+
+def test_the_person_walks_through_robots_and_announces_their_route(tmp_path):
+    outcome = prepare(write_scene(tmp_path, starts=[(8.5, 6.0)], announces=True), f"{HERE}:Watch#x_m=8.5#y_m=6").run(0)
+    assert outcome.walked_m == pytest.approx(9.0)
+    assert SEEN[-1].way == pytest.approx(np.array([(8.5, 11.5), (8.5, 13.0)]))
+
+
+@pytest.mark.parametrize(
+    ("needs", "text"),
+    [("request", "request"), ("plan_request", "request"), ("ways", "forecast ways"), ("foresight", "forecast ways")],
+)
+def test_a_policy_that_needs_the_whole_simulation_is_refused(tmp_path, needs, text):
+    with pytest.raises(ScenarioFault, match=f"{text}, which the fast world lacks; use the whole simulation"):
+        prepare(write_scene(tmp_path), f"{HERE}:Needy#needs={needs}").run(0)
+
+
+def test_any_other_exception_fails_the_mission(tmp_path):
+    (failure,) = prepare(write_scene(tmp_path), f"{HERE}:Needy#needs=luck").run(0).failures
+    assert failure.startswith("2.50 s") and "AttributeError" in failure and "scenes.py, line" in failure
+
+
+@pytest.mark.parametrize(
+    ("scenario", "policy", "text"),
+    [
+        ("storeys", "still", "has no storeys"),
+        ("crew", "still", "has no crews"),
+        ("demo", "still", "has no faults"),
+        ("room1", "foresight", "needs the leader's request"),
+        ("room1", "thesis+alone", "needs the leader's request"),
+    ],
+)
+def test_what_the_fast_world_lacks_is_refused(scenario, policy, text):
+    with pytest.raises(ScenarioFault, match=text):
+        prepare(scenario, policy)
+
+
+def test_what_the_fast_world_leaves_out_is_listed(tmp_path):
+    assert list_left_out(prepare("benchmark/ring_sight", "still").floor.scenario) == ["the advice"]
+    assert list_left_out(prepare(write_scene(tmp_path), "still").floor.scenario) == []
