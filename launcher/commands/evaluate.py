@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 import sys
+import textwrap
 from dataclasses import dataclass, field
 from itertools import compress, product
 from pathlib import Path
@@ -398,7 +399,7 @@ def _print_comparison(comparison: Comparison) -> None:
         table.add_row(*(Text(printable(cell)) for cell in row))
 
     tell("")
-    tell(comparison.title, style="bold")
+    tell(textwrap.fill(comparison.title, TABLE_WIDTH), style="bold")
     print_table(table)
     for sentence in comparison.describe_counts():
         tell(sentence)

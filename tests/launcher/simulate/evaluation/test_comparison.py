@@ -124,10 +124,9 @@ def test_plots_and_report_name_each_method_and_figure_and_no_old_plot_stays(tmp_
     found = outcomes()
     comparisons = list_comparisons(found)
     policies, estimators = write_plots(comparisons, tmp_path)
-    assert {MINE, "still with mine:Ekf", "contact, %", "does not apply"} <= {
-        *ElementTree.parse(policies).getroot().itertext()
-    }
-    assert {"median error, m", "region, m²"} <= {*ElementTree.parse(estimators).getroot().itertext()}
+    texts = {*ElementTree.parse(policies).getroot().itertext()}
+    assert {MINE, "still with mine:Ekf", "contact, %", "time held, %"} <= texts and "progress, m/min" not in texts
+    assert {"median error, m", "region, m²", "does not apply"} <= {*ElementTree.parse(estimators).getroot().itertext()}
     assert f"{MINE} minus still" in WholePage(ReportPage(found, {}, "", comparisons=comparisons).write()).texts
 
     assert write_plots(list_comparisons([ONE]), tmp_path) == [policies]

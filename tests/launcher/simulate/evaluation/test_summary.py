@@ -128,7 +128,7 @@ def test_a_single_mission_without_a_break_makes_a_page_too() -> None:
     page = ReportPage([structs.replace(ONE, chain=1.0, breaks=(), moment=None)], {"hall": HALL}, "").write()
     assert "nan" not in " ".join(WholePage(page).texts)
     assert "The worst missions" not in page
-    assert "1 map, seed 0." in page
+    assert "1 map, seed 0, in the whole simulation." in page
     assert page.count(">share of the time in contact<") == 2
 
 
