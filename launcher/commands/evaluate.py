@@ -399,7 +399,8 @@ def _print_comparison(comparison: Comparison) -> None:
         table.add_row(*(Text(printable(cell)) for cell in row))
 
     tell("")
-    tell(textwrap.fill(comparison.title, TABLE_WIDTH), style="bold")
+    for line in textwrap.wrap(comparison.title, TABLE_WIDTH):
+        tell(line, style="bold")
     print_table(table)
     for sentence in comparison.describe_counts():
         tell(sentence)
