@@ -42,11 +42,19 @@ def ask_policy(policy: Policy, site: Site, situation: Situation, *, moves_kept_g
     return PlannedPosts.of(check.complete(posts, situation), attended=posts.attended)
 
 
-def place_robots(policy: Policy, site: Site, situation: Situation) -> tuple[Placement, ...]:
-    """As :func:`ask_policy` for a policy that steers alone, but return only the goals, which takes less time."""
+def sketch_plan(policy: Policy, site: Site, situation: Situation) -> Plan:
+    """As :func:`ask_policy` for a policy that steers alone, but in less time.
+
+    Unless the policy returns a plan of its own, the result has only the goals, and the links up to the last relay.
+    """
     check = _Check(policy, site, moves_kept_goals=False)
     posts = check.ask(situation)
-    return posts.plan.placements if isinstance(posts, PlannedPosts) else check.place(posts, situation)
+    if isinstance(posts, PlannedPosts):
+        return posts.plan
+
+    placements = check.place(posts, situation)
+    chain = [site.roadmap.team.base, *(one.robot for one in placements if not one.spare)]
+    return Plan(placements=placements, edges=tuple(pairwise(chain)), cost=0.0, relays_needed=len(chain) - 1)
 
 
 class _Check:

@@ -73,4 +73,14 @@ def read_labels(given: Sequence[str], methods: Collection[str], sweep: Sweep | N
                 f"'{next(iter(methods))}=Your text'"
             )
         texts[name] = text
+
+    # A policy that runs both alone and with the other planners needs two texts.
+    for method in methods:
+        helped = method.replace(ALONE, "")
+        if (
+            helped != method
+            and helped in methods
+            and Labels(texts).of_method(helped) == Labels(texts).of_method(method)
+        ):
+            texts[method] = f"{Labels(texts).of_method(helped)}, alone"
     return Labels(texts)

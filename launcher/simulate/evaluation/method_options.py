@@ -13,19 +13,18 @@ ALONE: Final = "+alone"
 
 
 def split_options(text: str) -> tuple[str, dict[str, str]]:
-    """A method without its options, and the text of each option's value. ``+alone`` may stand before or after them.
+    """A method without its options, and the text of each option's value. ``+alone`` may follow the name or any value.
 
     Raises:
         ScenarioFault: an option has no name or no value.
     """
     method, *pairs = text.split("#")
-    if pairs and pairs[-1].endswith(ALONE):
+    if any(pair.endswith(ALONE) for pair in pairs):
         method = method.removesuffix(ALONE) + ALONE
-        pairs[-1] = pairs[-1].removesuffix(ALONE)
 
     options = {}
     for pair in pairs:
-        name, _, value = pair.partition("=")
+        name, _, value = pair.removesuffix(ALONE).partition("=")
         if not (name.isidentifier() and value):
             raise ScenarioFault(f"'{text}' has the option '{pair}'; write each option as #name=value")
         options[name] = value

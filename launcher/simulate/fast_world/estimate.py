@@ -52,7 +52,7 @@ class ModelledEstimate:
 
     def measure(self, radios: Floats, is_in_sight: bool, person: Point, now_s: float) -> None:
         """Take one range from each of some radios (n, 2), n ≥ 1. ``is_in_sight``: the first of them sees the person."""
-        x, y = person if self.ranged_s == -math.inf else self.position
+        x, y = person if now_s == 0.0 and is_in_sight else self.position  # a mission begins with a known position
         errors_m = self._chance.uniform(*self._errors_m, len(radios)).tolist()
         for (radio_x, radio_y), error_m in zip(radios.tolist(), errors_m, strict=True):
             range_m = max(math.hypot(person[0] - radio_x, person[1] - radio_y) + error_m, 0.0)

@@ -3,9 +3,17 @@
 from __future__ import annotations
 
 from pathlib import Path
+from typing import Final
 
+from msgspec import structs
+
+from agents.mission import Manners
+from agents.plug_ins import TRACK
+from launcher.describe.scenario_file.ranging_tables import Ranging, SimulatedRanging
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
 from planning.environment import Environment
+
+ADVICE: Final = "the advice"
 
 
 def check_scenario(file: Path, scenario: Scenario, floor: Environment) -> None:
@@ -20,6 +28,7 @@ def check_scenario(file: Path, scenario: Scenario, floor: Environment) -> None:
         "faults": bool(scenario.faults),
         "true floor beside the team's map": scenario.world.map is not None,
         "person whom the team neither ranges nor is told of": not (scenario.ranging.kit or scenario.announces),
+        "motion in stages": scenario.planning.motion == "stages",
         "team without robots": not scenario.robot_count,
     }
     if lacking := next((what for what, is_there in has.items() if is_there), ""):
@@ -32,11 +41,15 @@ def list_left_out(scenario: Scenario) -> list[str]:
     """What a scenario states and the fast world leaves out, as the objects of a sentence."""
     person = scenario.agent
     robots = scenario.robots
+    ranging = scenario.ranging
+    faults = structs.replace(ranging.simulated, through_walls=False)
     has = {
-        "the advice": person.heeds,
-        "the person's manners": person.manners != type(person.manners)(),
+        ADVICE: person.heeds,
+        "the person's manners": person.manners != Manners(),
         "the person's steps": bool(person.steps),
-        "the estimator": scenario.ranging.estimator != type(scenario.ranging)().estimator,
+        "the estimator": ranging.estimator != TRACK,
+        "the faults of the ranging radios": faults != SimulatedRanging(),
+        "the timing of the ranges": ranging.rate_hz != Ranging().rate_hz or ranging.radios_at_once is not None,
         "things": bool(scenario.world.things),
         "bystanders": bool(scenario.world.bystanders),
         "batteries": any(one.robots.battery_s is not None for one in scenario.by_robot.values()),

@@ -44,6 +44,9 @@ class _OnlyPosition(Whereabouts):
     def __init__(self, center: Point) -> None:
         vars(self).update(center=center, announced=False)
 
+    def __repr__(self) -> str:
+        return f"Whereabouts(center={self.center})"
+
     def __getattr__(self, name: str) -> NoReturn:
         raise NoForecast(name) if name in ("ways", "chances", "aims") else AttributeError(name)
 
@@ -105,7 +108,7 @@ class FastMission:
         self.driven_m = 0.0
         self._step_s = mission.planning_period_s
         self._person = person
-        self._passes_walls = mission.ranging.through_walls
+        self._passes_walls = mission.ranging.simulated.through_walls or mission.ranging.simulated.model == "building"
         self._rangers = [0, *(1 + row for row, name in enumerate(world.robots) if roadmap.team.robots[name].ranges)]
 
         starts = pulled_inside(world.site.geodesics.environment, [entry.start for entry in mission.robots])

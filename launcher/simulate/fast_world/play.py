@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import fields
-from itertools import pairwise
 from typing import Any, NamedTuple
 
 import numpy as np
 
 from agents.blame import FailedPolicy
 from agents.mission_seed import seeded
-from agents.policies.checked_posts import UnfitPosts, place_robots
+from agents.policies.checked_posts import UnfitPosts, sketch_plan
 from agents.policies.policy import build_policy
 from agents.policies.request import PlanRequest
 from agents.policies.situation import NoRequest
@@ -77,13 +76,9 @@ class _Leader:
         world = self._world
         situation = mission.situate(self._plan, self._notes)
         try:
-            placements = place_robots(self._policy, world.site, situation)
+            self._plan = sketch_plan(self._policy, world.site, situation)
         except (FailedPolicy, UnfitPosts) as problem:
             self._fail(problem, mission.time_s)
-        else:
-            team = world.site.roadmap.team
-            chain = [team.base, *(one.robot for one in placements if not one.spare)]
-            self._plan = Plan(placements=placements, edges=tuple(pairwise(chain)), cost=0.0, relays_needed=0)
 
         assert self._plan is not None
         goals = {**situation.robots, **{one.robot: one.position for one in self._plan.placements}}

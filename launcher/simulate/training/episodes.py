@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Sequence
 from os import PathLike, fspath
 from typing import Any, NamedTuple, TypeAlias
@@ -10,12 +11,14 @@ import numpy as np
 from numpy.typing import ArrayLike
 
 from agents.policies.learned.observer import Observer
+from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.kernels import parts_for, warm_up
 from launcher.simulate.evaluation.axes import AS_STATED, STILL, read_size, read_walk
 from launcher.simulate.evaluation.floors import read_floors
 from launcher.simulate.evaluation.missions import prepare_cell
 from launcher.simulate.evaluation.settings import USUAL_S
+from launcher.simulate.fast_world.limits import ADVICE, list_left_out
 from launcher.simulate.fast_world.mission import FastMission, FastWorld
 from planning.arrays import Float32s, Floats
 
@@ -52,6 +55,8 @@ class Episodes:
             raise ScenarioFault("floors is empty; name a scenario or a map")
         if duration_s is not None and not 0.0 < duration_s < float("inf"):
             raise ScenarioFault(f"duration_s is {duration_s}; give more than 0 seconds")
+        if robots is not None and robots not in range(1, MOST_ROBOTS + 1):
+            raise ScenarioFault(f"robots is {robots}; give a number from 1 to {MOST_ROBOTS}")
         self._arguments = named, robots, duration_s
 
         warm_up(parts=parts_for("points", announces=False))
@@ -61,6 +66,8 @@ class Episodes:
             lasts_s = duration_s or floor.scenario.duration_s or USUAL_S
             world = prepare_cell(floor, read_walk(AS_STATED), STILL, size, lasts_s, world="fast").fast_world
             self._stages.append(_Stage(floor.name, world, Observer(world.site), lasts_s))
+            if left_out := [what for what in list_left_out(floor.scenario) if what != ADVICE]:
+                warnings.warn(f"{floor.name}: the fast world leaves out {', '.join(left_out)}", stacklevel=3)
 
         self.robots = self._stages[0].world.robots
         if other := next((one for one in self._stages if one.world.robots != self.robots), None):

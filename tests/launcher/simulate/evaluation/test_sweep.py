@@ -38,7 +38,7 @@ def folder(tmp_path, monkeypatch):
     return tmp_path
 
 
-@pytest.mark.parametrize("text", ["a:B#x=1e+3#y=-2+alone", "a:B+alone#x=1e+3#y=-2"])
+@pytest.mark.parametrize("text", ["a:B#x=1e+3#y=-2+alone", "a:B+alone#x=1e+3#y=-2", "a:B#x=1e+3+alone#y=-2"])
 def test_options_stand_before_or_after_the_suffix(text):
     assert read_options(text) == {"x": 1000.0, "y": -2} and type(read_options(text)["y"]) is int
     assert join_options(*split_options(text)) == "a:B#x=1e+3#y=-2+alone"
@@ -151,6 +151,11 @@ def test_the_most_exact_label_counts():
     methods = ["a:B#x=1+alone", "a:B#x=2+alone", "still"]
     labels = read_labels(["a:B=Ours", "a:B#x=2=Best (x=2)"], methods, read_sweep("x=1,2"))
     assert [*map(labels.of_method, methods)] == ["Ours, x = 1", "Best (x=2)", "still"]
+
+
+def test_a_policy_alone_and_with_the_other_planners_keeps_two_labels():
+    methods = ["a:B", "a:B+alone"]
+    assert [*map(read_labels(["a:B=Ours"], methods, None).of_method, methods)] == ["Ours", "Ours, alone"]
 
 
 def test_a_bar_stays_in_view():

@@ -7,6 +7,8 @@ import pytest
 
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.fast_world.limits import list_left_out
+from launcher.simulate.fast_world.mission import FastMission
+from launcher.simulate.training import TeamEnv
 from tests.launcher.simulate.fast_world.scenes import HERE, SEEN, prepare, write_scene
 
 RADIO = 'radio = { model = "path-loss", links = "radio", power_dbm = -14, wall_db = 20 }'
@@ -106,3 +108,21 @@ def test_what_the_fast_world_lacks_is_refused(scenario, policy, text):
 def test_what_the_fast_world_leaves_out_is_listed(tmp_path):
     assert list_left_out(prepare("benchmark/ring_sight", "still").floor.scenario) == ["the advice"]
     assert list_left_out(prepare(write_scene(tmp_path), "still").floor.scenario) == []
+
+    file = write_scene(tmp_path, "ranging = { rate_hz = 1, simulated.outliers = 0.5 }")
+    assert len(list_left_out(prepare(file, "still").floor.scenario)) == 2
+    with pytest.warns(UserWarning, match="corner: the fast world leaves out the faults of the ranging radios"):
+        TeamEnv(file)
+
+
+@pytest.mark.parametrize(("key", "is_ranged"), [("through_walls", False), ("simulated.through_walls", True)])
+def test_ranges_pass_walls_if_they_truly_do_whatever_the_team_is_told(tmp_path, key, is_ranged):
+    prepare(write_scene(tmp_path, f"ranging.{key} = true", goal=(8.5, 5.5)), f"{HERE}:Watch").run(0)
+    assert (SEEN[-1].range_age_s == 0.0) == is_ranged
+    assert "Whereabouts(center=" in repr(SEEN[-1])
+
+
+def test_a_single_range_through_a_wall_tells_no_direction(tmp_path):
+    file = write_scene(tmp_path, "ranging.simulated.through_walls = true")
+    estimate = FastMission(prepare(file, "still").fast_world, 0, start=(7.5, 6.5)).situate()
+    assert estimate.range_age_s == 0.0 and math.dist(estimate.agent, (7.5, 6.5)) > 2.0
