@@ -38,7 +38,7 @@ def test_a_run_goes_on_where_it_was(tmp_path: Path, monkeypatch: pytest.MonkeyPa
     assert 0.0 < first.chain <= first.hindsight <= 1.0
     asked: list[int] = []
 
-    def run(cell: Cell, seed: int, record: Path | None, keeps_ranges: bool) -> Outcome:
+    def run(cell: Cell, seed: int, *kept: object) -> Outcome:
         asked.append(seed)
         raise ValueError("the power fails")
 
