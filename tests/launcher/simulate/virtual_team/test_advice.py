@@ -98,8 +98,9 @@ def test_the_person_reacts_late():
 @pytest.mark.long
 @pytest.mark.parametrize("behaviour", further_but(["script"], sorted(BEHAVIOURS)))
 def test_a_person_whose_device_hears_nobody_goes_back_the_way_they_came(behaviour):
-    cut = (("kind", "partition"), ("at_s", 3.0), ("for_s", 20.0), ("group", ("agent",)))
-    trace, metrics = run(behaviour, heeds=True, speed_m_s=1.5, faults=(cut,), duration_s=11.0)
+    # The person first waits for contact, and both kinds of person have set out before the cut.
+    cut = (("kind", "partition"), ("at_s", 3.5), ("for_s", 20.0), ("group", ("agent",)))
+    trace, metrics = run(behaviour, heeds=True, speed_m_s=1.5, faults=(cut,), duration_s=12.0)
     positions = walked(trace).positions
     assert np.hypot(*(positions - START).T).max() > 1.5
     assert positions[-1] == pytest.approx(START, abs=0.5)
