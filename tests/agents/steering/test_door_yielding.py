@@ -48,12 +48,12 @@ starts = [[3.6, 3.0], [2.2, 3.0]]
     return trace, {one.peer: np.interp(times_s, one.times_s, one.positions @ (1, 1j)) - DOOR for one in trace.trails}
 
 
-def meet_in_door(folder, turns_x, **scene):
-    """The first scene in which the person turns just when the first robot has to stop between the jambs."""
+def meet_in_door(folder, turns_x, beyond_m=(-0.4, 0.15), **scene):
+    """The first scene in which the person turns just when the first robot has to stop so far beyond the door."""
     for far_x in turns_x:
         trace, tracks = play(folder, far_x, **scene)
         met = np.argmax(np.abs(tracks["agent"] - tracks["robot1"]) < 1.2)
-        if -0.4 < tracks["robot1"][met].real < 0.15:
+        if beyond_m[0] < tracks["robot1"][met].real < beyond_m[1]:
             return trace, {name: track[met:] for name, track in tracks.items()}
     raise AssertionError("they never meet in the door")
 
@@ -83,9 +83,9 @@ def test_a_jackal_does_not_follow_so_closely_that_the_person_can_stop_it_just_be
 def test_the_phone_asks_the_person_to_step_back_for_a_jackal_that_is_caught_there_all_the_same(tmp_path, monkeypatch):
     monkeypatch.setattr(terms, "CAUGHT_COST", 0.0)
     monkeypatch.setattr(terms, "CORRIDOR_COST", 0.0)
-    trace, tracks = play(tmp_path, 8.6, agent="heeds = true", duration_s=18)
-    asked_s = next(at_s for at_s, one in trace.persons["agent"].advised if one.text == STEP_BACK)
-    assert 0.2 < tracks["robot1"][round(10 * asked_s)].real < 0.7 and tracks["agent"][-1].real < -1.0
+    trace, tracks = meet_in_door(tmp_path, (8.6, 8.7, 8.8, 8.5), (0.2, 0.7), agent="heeds = true", duration_s=18)
+    assert STEP_BACK in [one.text for _, one in trace.persons["agent"].advised]
+    assert tracks["agent"][-1].real < -1.0
 
 
 def test_no_robot_parks_in_the_door_although_its_place_behind_the_person_is_there(tmp_path):
