@@ -97,9 +97,12 @@ def choose_pace(breaks: BreaksAhead, request: AdviceRequest, before: Counsel, lo
     position = request.position
     robots = [one.path[0] for one in request.members[1:]]
     distance_m = request.links.sight.space.distance_m
-    is_followed = any(
-        distance_m(robot, position) <= FOLLOWED_M and request.links.direct(robot, position) for robot in robots
-    )
+
+    # A standing person hides the floor beneath them from the scanners, so at a frontier the map shows no line of sight
+    # to them however long they wait. There the ranges decide.
+    is_ranged_at_frontier = bool(request.person.ranged_by) and breaks.is_at_frontier(position)
+    near = [robot for robot in robots if distance_m(robot, position) <= FOLLOWED_M]
+    is_followed = any(is_ranged_at_frontier or request.links.direct(robot, position) for robot in near)
 
     # The person waits while the robots would not cover the position at which contact was just lost.
     if lost_at is not None and not is_followed:

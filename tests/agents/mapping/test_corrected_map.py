@@ -208,7 +208,7 @@ def test_furniture_does_not_shrink_where_the_person_may_be():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("announces", [*further(False), True])
+@pytest.mark.parametrize("announces", [False, True])
 def test_a_team_without_a_plan_follows_the_person_round_two_corners(announces):
     robots = [(1.0, 2.0), (2.0, 0.6), (2.0, 1.4)]
     team = MappedTeam(
