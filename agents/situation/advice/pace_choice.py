@@ -99,7 +99,7 @@ def choose_pace(breaks: BreaksAhead, request: AdviceRequest, before: Counsel, lo
     distance_m = request.links.sight.space.distance_m
 
     # A standing person hides the floor beneath them from the scanners, so at a frontier the map shows no line of sight
-    # to them however long they wait. There the ranges decide.
+    # to them however long they wait. There a near robot counts as seeing them, as long as any peer ranges them.
     is_ranged_at_frontier = bool(request.person.ranged_by) and breaks.is_at_frontier(position)
     near = [robot for robot in robots if distance_m(robot, position) <= FOLLOWED_M]
     is_followed = any(is_ranged_at_frontier or request.links.direct(robot, position) for robot in near)

@@ -4,7 +4,9 @@ import pytest
 
 from tests.campaigns.sight import (
     measure_longest_wait_s,
+    measure_lost_s,
     measure_mending_s,
+    measure_stuck_s,
     play,
     write_box,
     write_lost,
@@ -18,6 +20,13 @@ pytestmark = pytest.mark.long
 def test_an_escort_expects_the_person_from_behind_a_box(tmp_path, pause_s):
     _, figures = play(write_box(pause_s, tmp_path))
     assert not figures.failures
+
+
+def test_a_person_in_the_next_corridor_is_found_as_soon_as_a_robot_can_reach_its_corner(tmp_path):
+    _, figures = play(write_lost(5, tmp_path))
+    drive_s = (24.0 - 8.0) / 1.5  # the first robot's way to the corner, at its full speed
+    assert figures.chain_breaks and not figures.failures
+    assert measure_lost_s(figures, measure_stuck_s(5)) < drive_s + 3.0
 
 
 def test_robots_that_search_the_rooms_of_a_ring_find_the_person_and_stay_together(tmp_path):
