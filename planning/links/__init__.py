@@ -1,1 +1,1 @@
-"""Are two positions linked? Start with :mod:`planning.links.link_model`."""
+"""Decides whether two positions are linked. Start with :mod:`planning.links.link_model`."""

@@ -17,31 +17,31 @@ from planning.arrays import Bools, Floats, Ints
 from planning.environment.connectivity import component_labels
 
 ALL_PAIRS: Final = 6
-"""A larger team tries only the pairs that follow each other in its chain."""
+"""Largest team for which all pairs of robots are tried. A larger team tries only neighbours in its chain."""
 
 
 class CoverProblem(NamedTuple):
-    """k robots, p posts and n spots. Post 0 is the base station."""
+    """A coverage problem with k robots, p posts and n spots. Post 0 is the base station."""
 
     linked: Bools
-    """(p, p), symmetric."""
+    """(p, p), symmetric: which posts are linked."""
     is_apart: Bools
-    """(p, p): which two posts can both be taken."""
+    """(p, p): which two posts are far enough apart that both can be taken."""
     misses: Sequence[Floats]
-    """For each robot (p, n): the chance that it does not cover a spot from a post."""
+    """For each robot (p, n): the probability that it does not cover a spot from a post."""
     costs: Floats
-    """(k, p): what each post costs each robot; inf if it cannot go there."""
+    """(k, p): the cost of each post for each robot; inf if the robot cannot go there."""
     weights: Floats
     """(n,): the cost of each spot that no robot covers."""
 
 
 def improve_cover(problem: CoverProblem, posts: Sequence[int]) -> list[int] | None:
-    """Posts that are joined, after one round over pairs of robots; None if it finds none. O(k p² n)."""
+    """Return connected posts after one round over pairs of robots; None if none are found. O(k p² n)."""
     chosen = [*posts]
     is_joined = False
     count = len(chosen)
     for robots in combinations(range(count), min(count, 2)) if count <= ALL_PAIRS else _pair_up(problem, posts):
-        costs, rows = _price(problem, chosen, robots)
+        costs, rows = _choice_costs(problem, chosen, robots)
         if costs.size and costs.min() < np.inf:
             is_joined = True
             for robot, own, best in zip(robots, rows, np.unravel_index(costs.argmin(), costs.shape), strict=True):
@@ -50,7 +50,7 @@ def improve_cover(problem: CoverProblem, posts: Sequence[int]) -> list[int] | No
 
 
 def price_cover(problem: CoverProblem, posts: Sequence[int]) -> float:
-    """What it costs if each robot takes one of some posts, be they joined or not. O(k n)."""
+    """Return the cost of giving each robot its post, whether or not the posts are connected. O(k n)."""
     missed = np.prod([misses[post] for misses, post in zip(problem.misses, posts, strict=True)], axis=0)
     return float(missed @ problem.weights + problem.costs[range(len(posts)), posts].sum())
 
@@ -60,8 +60,8 @@ def _pair_up(problem: CoverProblem, posts: Sequence[int]) -> list[tuple[int, ...
     return [*pairwise(np.argsort(hops, kind="stable").tolist())]
 
 
-def _price(problem: CoverProblem, posts: Sequence[int], robots: Sequence[int]) -> tuple[Floats, list[Ints]]:
-    """The cost of each choice of one or two robots while the others stay, and the posts along its axes."""
+def _choice_costs(problem: CoverProblem, posts: Sequence[int], robots: Sequence[int]) -> tuple[Floats, list[Ints]]:
+    """Return the cost of each choice for one or two robots while the others stay, and the posts along its axes."""
     linked = problem.linked
     weights = problem.weights
     taken = [0]
@@ -69,14 +69,17 @@ def _price(problem: CoverProblem, posts: Sequence[int], robots: Sequence[int]) -
         if robot not in robots:
             weights = weights * problem.misses[robot][post]
             taken.append(post)
+
     labels = np.asarray(component_labels(np.ascontiguousarray(linked[np.ix_(taken, taken)])))
     touches = np.array([linked[taken][labels == label].any(axis=0) for label in np.unique(labels)])
     is_fit = problem.is_apart[taken[1:]].all(axis=0) & linked[touches.any(axis=0)].any(axis=0)
+
     rows = [np.flatnonzero(is_fit & (problem.costs[robot] < np.inf)) for robot in robots]
     misses = [problem.misses[robot][own] for robot, own in zip(robots, rows, strict=True)]
     costs = [problem.costs[robot, own] for robot, own in zip(robots, rows, strict=True)]
     if len(robots) == 1:
         return np.where(touches[:, rows[0]].all(axis=0), misses[0] @ weights + costs[0], np.inf), rows
+
     first = touches[:, rows[0], None]
     second = touches[:, None, rows[1]]
     pairs = np.ix_(*rows)

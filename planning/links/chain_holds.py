@@ -1,4 +1,4 @@
-"""Whether a moving team joins its base station to a moving agent."""
+"""Tests whether a moving team connects its base station to a moving agent."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from planning.links.link_model import LinkModel
 UNKNOWN = 0
 SEEN = 1
 HIDDEN = -1
-"""What is known of a link."""
+"""The states of a link in the cache: not tested yet, present, or absent."""
 
 
 def chain_holds(links: Environment | LinkModel, team: Floats, agents: Floats, blind: int = 0) -> Bools:
@@ -22,13 +22,14 @@ def chain_holds(links: Environment | LinkModel, team: Floats, agents: Floats, bl
     Args:
         links: the link model, or a map in which every line of sight is a link. Routers count only as members.
         team: (t, k, 2) float, metres, map frame: positions of the k members at each time, all in free space.
-        agents: (p, t, 2) float, likewise: positions of an agent on each of p ways.
-        blind: number of members, the last ones, that join others, but not the agent.
+        agents: (p, t, 2) float, likewise: positions of an agent on each of p paths.
+        blind: number of members, at the end of the team, that link to other members but not to the agent.
 
     Returns:
         (p, t) bool.
 
-    Complexity: O(t k (k + p) s) at worst for the s triangles that a line passes. Who stands is not looked at again.
+    Complexity: O(t k (k + p) s) at worst for the s triangles that a line passes. Links between members that have not
+    moved are not tested again.
     """
     tables = LinkModel.of(links).without_routers.tables
     holds: Bools = _chain_holds(np.ascontiguousarray(team), np.ascontiguousarray(agents), tables, blind)
@@ -42,7 +43,8 @@ def _chain_holds(team: Floats, agents: Floats, links: LinkTables, blind: int) ->
     holds = np.zeros((len(agents), times), dtype=np.bool_)
     sight = np.zeros((members, members), dtype=np.int8)
     joined = np.zeros(members, dtype=np.bool_)
-    watchers = np.zeros(len(agents), dtype=np.int64)  # who saw the agent last; as a rule that one still does
+    watchers = np.zeros(len(agents), dtype=np.int64)  # the member last linked to the agent, which is tested first
+
     for t in range(times):
         moved = t == 0
         for i in range(members):
@@ -51,6 +53,7 @@ def _chain_holds(team: Floats, agents: Floats, links: LinkTables, blind: int) ->
                 sight[i, :] = sight[:, i] = UNKNOWN
         if moved:
             _join(team[t], sight, joined, links)
+
         for p in range(len(agents)):
             x, y = agents[p, t]
             if not moved and x == agents[p, t - 1, 0] and y == agents[p, t - 1, 1]:
@@ -68,12 +71,13 @@ def _chain_holds(team: Floats, agents: Floats, links: LinkTables, blind: int) ->
 
 @callee
 def _join(team: Floats, sight: Int8s, joined: Bools, links: LinkTables) -> None:
-    """Mark the members joined to the first. Look for lines of sight only where they are unknown, and note them."""
+    """Mark the members that are connected to the first. Test only unknown links, and store them in ``sight``."""
     waiting = np.empty(len(team), dtype=np.int64)
     joined[:] = False
     joined[0] = True
     waiting[0] = 0
     size = 1
+
     while size > 0:
         size -= 1
         i = waiting[size]

@@ -1,4 +1,4 @@
-"""Where a person would be linked with a team that stands."""
+"""Finds the floor on which a person would be linked with a stationary team."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
 
 POINTS: Final = 1600
-"""The bounding box of the floor is judged at about this many points. A building of n storeys gets √n times as many
-for the boxes of all its layers, so that its strips fit into a message."""
+"""Approximate number of points at which the bounding box of the floor is sampled. A building of n storeys gets √n times
+as many for the boxes of all its layers, so that its strips fit into a message."""
 
 MOST_STRIPS: Final = 1024
 
@@ -27,13 +27,13 @@ class Strips(NamedTuple):
     """A region, as strips along x. Metres, map frame."""
 
     pitch_m: float
-    """The height of each."""
+    """The height of each strip."""
     rows: tuple[tuple[float, float, float], ...]
-    """x of the left and the right end of each, and y of its middle."""
+    """For each strip: x of its left end, x of its right end, and y of its middle."""
 
 
 def find_covered(links: LinkModel, members: ArrayLike, reached: ArrayLike = ()) -> Strips:
-    """The floor that is linked with the first of some members (k, 2), metres, directly or over the others.
+    """Return the floor that is linked with the first of ``members`` (k, 2), metres, directly or over the others.
 
     ``reached`` (r, 2) has relays that are measured to be joined to that first member. They count even where the model
     would not plan their links, as on a line that grazes a door frame.
@@ -49,12 +49,12 @@ def find_covered(links: LinkModel, members: ArrayLike, reached: ArrayLike = ()) 
 
 
 def find_strips(free: Environment, are_in: Callable[[Floats], Bools], squares: int) -> Strips:
-    """A region of a floor. A square that has its centre in a wall is judged at the nearest free position.
+    """Return a region of a floor as strips. A square with its centre in a wall is tested at the nearest free position.
 
     Args:
         free: the floor.
         are_in: says which of some positions (n, 2), metres, belong to the region.
-        squares: how finely the floor is judged, as :data:`POINTS`.
+        squares: the number of sample points, as for :data:`POINTS`.
     """
     floors = free.layers if isinstance(free, BuildingFloor) else (free,)
     boxes = [floor.bounds for floor in floors]

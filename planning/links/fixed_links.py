@@ -1,4 +1,4 @@
-"""What can be said before a mission of the links of radios that do not move. Positions are metres in the map frame."""
+"""Predicts the links of stationary radios before a mission. Positions are metres in the map frame."""
 
 from __future__ import annotations
 
@@ -14,26 +14,29 @@ from planning.links.radio_links import Caution
 from planning.radio.coverage import LIVE_SHARE, PLANNED_SHARE
 
 WORST_WALLS: Final = 3.0
-"""Standard deviations of the loss in walls and floors that a link between routers has to bear.
+"""Extra loss in walls and floors, in standard deviations, that a link between routers has to bear.
 
 A robot moves when its link turns out weak, and a router cannot. With this reserve, walls that were never measured may
 lose nearly twice as much as stated, as concrete does in the place of an office wall.
 """
 
 AT_WORST: Final = Caution(PLANNED_SHARE, 1.0)
-"""Behind such walls, a link still needs a reserve for shadowing: the team plans over no link that it finds weak."""
+"""The caution for links through such walls. They still need a reserve for shadowing, because the team does not plan
+over a link that it finds weak."""
 
 _HOPELESS_DB: Final = 30.0
-"""A link that lacks this much has no chance. The kernels give margins only above zero, so they get this much more."""
+"""A link that lacks this much margin has no chance. The kernels give exact margins only above zero, so this value is
+added before they run."""
 
 
 def find_trunk_links(links: LinkModel, sites: Floats, shut_doors: int = 0) -> Bools:
-    """Which sites (s, 2) have a planned link that also holds through much worse walls: (s, s) bool.
+    """Return which sites (s, 2) have a planned link that also holds through much worse walls: (s, s) bool.
 
     Each link has to pass ``shut_doors`` besides the walls of the map. A shut door counts as a wall.
     """
     if links.radio is None:
         return links.matrix(sites) & (shut_doors == 0)
+
     known = links.radio.known
     wall_db = known.wall_db + WORST_WALLS * known.wall_doubt_db
     worse = replace(
@@ -49,20 +52,22 @@ def find_trunk_links(links: LinkModel, sites: Floats, shut_doors: int = 0) -> Bo
 
 
 def find_link_chances(links: LinkModel, sites: Floats, spots: Floats) -> Floats:
-    """The chance (s, n) that the link from each site (s, 2) to each spot (n, 2) delivers half of its packets.
+    """Return the probability (s, n) that each link from a site (s, 2) to a spot (n, 2) delivers half of its packets.
 
     The error of the path loss is taken to be normal (:mod:`planning.radio.radio_map`). By sight, a chance is 0 or 1.
     """
     if links.radio is None:
         return links.between(sites, spots).astype(np.float64)
+
     known = replace(links.radio.known, offset_db=links.radio.known.offset_db - _HOPELESS_DB)
-    median, lucky = (
+    median, optimistic = (
         replace(links, radio=replace(links.radio, known=known, caution=Caution(LIVE_SHARE, deviations)))
         for deviations in (0.0, -1.0)
     )
+
     spare_db = median.spare_db(sites[:, None], spots)
     rows, columns = np.nonzero((spare_db >= 0.0) & links.carries(sites[:, None], spots))
-    doubts_db = lucky.spare_db(sites[rows], spots[columns]) - spare_db[rows, columns]
+    doubts_db = optimistic.spare_db(sites[rows], spots[columns]) - spare_db[rows, columns]
     chances = np.zeros_like(spare_db)
     chances[rows, columns] = ndtr((spare_db[rows, columns] - _HOPELESS_DB) / np.maximum(doubts_db, 1e-9))
     return chances

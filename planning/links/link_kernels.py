@@ -4,9 +4,9 @@ Two positions are linked *directly* if they see each other and the link *carries
 like a dead link. With links by radio, a margin takes the place of sight (:mod:`planning.links.radio_links`). Two
 positions are *linked* if they are linked directly, or if each is linked directly to one group of routers.
 
-A dead link was expected to hold, and was measured to carry nothing. It is too long, or something on it stops radio, and
-nobody knows where. So a link that runs along the middle of a dead one is taken for dead, too. Two links that meet there
-are worth a try.
+A dead link was expected to hold, and was measured to carry nothing. Either it is too long, or an obstacle at an unknown
+point blocks it. So a link that runs along the middle of a dead link counts as dead, too. Two links that meet in that
+middle are still worth a try.
 
 All positions are metres in the map frame.
 """
@@ -38,22 +38,20 @@ LinkTables: TypeAlias = tuple[Triangulation, float, Floats, Floats, Floats, Floa
 """
 
 ALONG: Final = 1.0 / 3.0
-"""A link is taken for dead if it runs along this share of a dead one, in the middle of that one."""
+"""A link counts as dead if it runs along this share of a dead link, in the middle of the dead link."""
 
 BESIDE_M: Final = 2.0
-"""It runs along the dead link if it is nowhere farther from it than this, about the width of a corridor …"""
+"""Greatest distance at which a link still runs along a dead link. It is about the width of a corridor."""
 
 BESIDE_SHARE: Final = 1.0 / 6.0
-"""… and than this share of the dead link's length."""
+"""A second limit on the distance from a dead link, as a share of the dead link's length."""
 
 
 @callee
 def _passes(px: float, py: float, qx: float, qy: float, x: float, y: float, gap: float) -> bool:
     """Whether the segment from p to q comes within ``gap`` of the point (x, y)."""
-    vx = qx - px
-    vy = qy - py
-    x = x - px
-    y = y - py
+    vx, vy = qx - px, qy - py
+    x, y = x - px, y - py
     share = min(max((vx * x + vy * y) / max(vx * vx + vy * vy, 1e-300), 0.0), 1.0)
     return math.hypot(x - share * vx, y - share * vy) <= gap
 
@@ -64,14 +62,12 @@ def carries(px: float, py: float, qx: float, qy: float, max_length: float, dead:
     """Whether a link from p to q would carry messages if no wall were in its way. O(L) for L dead links."""
     if (qx - px) ** 2 + (qy - py) ** 2 > max_length * max_length:
         return False
+
     rest = 0.5 * (1.0 - ALONG)
     for row in range(len(dead)):
-        ax = dead[row, 0]
-        ay = dead[row, 1]
-        bx = dead[row, 2]
-        by = dead[row, 3]
-        dx = rest * (bx - ax)
-        dy = rest * (by - ay)
+        ax, ay = dead[row, 0], dead[row, 1]
+        bx, by = dead[row, 2], dead[row, 3]
+        dx, dy = rest * (bx - ax), rest * (by - ay)
         gap = min(BESIDE_M, BESIDE_SHARE * math.hypot(bx - ax, by - ay))
         # A straight link that passes both ends of the middle part is near to all of that part.
         if _passes(px, py, qx, qy, ax + dx, ay + dy, gap) and _passes(px, py, qx, qy, bx - dx, by - dy, gap):
@@ -85,12 +81,11 @@ def _carries_across(px: float, py: float, qx: float, qy: float, max_length: floa
     """:func:`carries` for two layers. A link counts as dead there if both its ends are near those of a dead one."""
     if (qx - px - PITCH_M * round((qx - px) / PITCH_M)) ** 2 + (qy - py) ** 2 > max_length * max_length:
         return False
+
     for row in range(len(dead)):
         for first in range(0, 3, 2):
-            ax = dead[row, first]
-            ay = dead[row, first + 1]
-            bx = dead[row, 2 - first]
-            by = dead[row, 3 - first]
+            ax, ay = dead[row, first], dead[row, first + 1]
+            bx, by = dead[row, 2 - first], dead[row, 3 - first]
             if math.hypot(ax - px, ay - py) <= BESIDE_M and math.hypot(bx - qx, by - qy) <= BESIDE_M:
                 return False
     return True
@@ -110,16 +105,16 @@ def _links_across(px: float, py: float, qx: float, qy: float, links: LinkTables)
 @borrowing
 @kernel
 def locate(x: float, y: float, links: LinkTables) -> tuple[int, int]:
-    """What :func:`linked_from` needs to know of a position: its triangle, and a bit for each router group it reaches.
+    """Return the triangle of a position, and a bit for each router group that it reaches, for :func:`linked_from`.
 
     O(R) lines of sight for R routers.
     """
     triangles, max_length, dead, routers, walls, radio, layers = links
     triangle = find_triangle(x, y, triangles[0], triangles[2], triangles[3])
+
     groups = 0
     for row in range(len(routers)):
-        u = routers[row, 0]
-        v = routers[row, 1]
+        u, v = routers[row, 0], routers[row, 1]
         if abs(u - x) > APART_M and len(layers):
             is_linked = _links_across(x, y, u, v, links)
         else:

@@ -1,4 +1,4 @@
-"""The direct links among the same placements and a few changing points, without working out any link twice."""
+"""A cache of the direct links among fixed placements and a few changing points."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from planning.arrays import Bools, Floats
 from planning.links.link_model import LinkModel
 
 KEPT_POINTS: Final = 2048
-"""Points whose links to all placements are remembered."""
+"""Number of points whose links to all placements are cached."""
 
 
 class LinkMemory:
@@ -28,6 +28,6 @@ class LinkMemory:
         self._row = lru_cache(KEPT_POINTS)(lambda x, y: links.between([(x, y)], placements)[0])
 
     def matrix(self, points: Floats) -> Bools:
-        """Which of m points (m, 2), and then the N placements, are linked without a router: (m + N, m + N) bool."""
+        """Return the direct links among m points (m, 2), followed by the N placements: (m + N, m + N) bool."""
         rows = np.array([self._row(x, y) for x, y in points.tolist()])
         return np.block([[self._links.matrix(points), rows], [rows.T, self._among]])

@@ -1,4 +1,4 @@
-"""The link model: the one answer to "are these two positions linked?" for planner, motion, tree, reports and figures.
+"""The link model, by which planners, motion, tree, reports and figures all decide whether two positions are linked.
 
 The motion certificate does not use it. The certificate takes the greatest length as a number, and checks walls and
 lengths by its own code (:mod:`planning.certificate`).
@@ -26,15 +26,15 @@ from planning.radio.path_loss import fading_margin_db, surviving_share
 from planning.radio.radio_map import RadioMap
 
 Position: TypeAlias = tuple[float, float]
-"""Metres, map frame."""
+"""A position in metres, in the map frame."""
 
 IN_SIGHT_DB: Final = 30.0
-"""A link by sight counts as one by radio with this ample margin."""
+"""The ample margin that is assumed for a link by sight."""
 
 
 @dataclass(frozen=True)
 class LinkModel:
-    """Which positions are linked, given walls, the greatest length of a link, dead links and routers.
+    """Decides which positions are linked, given walls, the greatest length of a link, dead links and routers.
 
     The value is immutable and can be hashed. All positions are metres in the map frame. The rules are those of
     :mod:`planning.links.link_kernels`.
@@ -45,7 +45,7 @@ class LinkModel:
         routers: name and position of each relay that is no robot; at most 63.
         dead: both ends of each link that was expected to hold, and was measured to carry nothing.
         silent_routers: names of the routers that were measured to pass nothing on.
-        radio: decides on links in the place of sight; None: a link needs a line of sight.
+        radio: the radio model that decides on links; None: a link needs a line of sight.
     """
 
     sight: Environment
@@ -57,7 +57,7 @@ class LinkModel:
 
     @classmethod
     def of(cls, links: Environment | LinkModel) -> LinkModel:
-        """The model itself, or that of a map in which every line of sight is a link."""
+        """Return a link model unchanged, or turn a map into a model in which every line of sight is a link."""
         return links if isinstance(links, LinkModel) else cls(links)
 
     @property
@@ -96,7 +96,7 @@ class LinkModel:
         return replace(self, radio=self.radio and replace(self.radio, caution=KEPT))
 
     def knowing(self, known: RadioMap) -> LinkModel:
-        """The same model with what has been learned of the building; this object if that changes nothing."""
+        """Return the model with the radio map ``known``; this object if that changes nothing."""
         if self.radio is None or self.radio.known is known:
             return self
         return replace(self, radio=replace(self.radio, known=known))
@@ -135,7 +135,7 @@ class LinkModel:
         return np.asarray(np.hypot(arms[..., 0], arms[..., 1]))
 
     def spare_db(self, p: ArrayLike, q: ArrayLike) -> Floats:
-        """What links by radio from p to q have beyond their margin, dB; below 0 if they lack it. Shapes broadcast."""
+        """Return the surplus of radio links from p to q over their margin, dB; below 0 if short. Shapes broadcast."""
         starts, ends = np.broadcast_arrays(np.asarray(p, dtype=np.float64), np.asarray(q, dtype=np.float64))
         assert self.radio is not None
         found: Floats = pairs_spare_db(_read(starts), _read(ends), *self._radio_tables)
@@ -156,7 +156,7 @@ class LinkModel:
         return replace(self, radio=self.radio and replace(self.radio, caution=AUDIBLE))
 
     def sure_share(self, p: ArrayLike, q: ArrayLike) -> Floats:
-        """The share of packets that links by radio from p to q deliver if they are as bad as the margin allows for."""
+        """Return the share of packets that radio links from p to q deliver at the worst loss that the margin covers."""
         assert self.radio is not None
         return surviving_share(np.maximum(self.spare_db(p, q), 0.0) + fading_margin_db(self.radio.caution.share))
 
@@ -185,7 +185,7 @@ class LinkModel:
         return bool(self.carries(p, q)) if isinstance(seen, bool) else seen & self.carries(p, q)
 
     def matrix(self, points: ArrayLike) -> Bools:
-        """Which of ``points`` (n, 2) are linked without a router: (n, n) bool, symmetric, True on the diagonal."""
+        """Return the direct links among ``points`` (n, 2): (n, n) bool, symmetric, True on the diagonal."""
         positions = _read(points)
         if self.radio is None:
             seen = self._with_flights(self.sight.visibility_matrix(positions), positions, positions)
@@ -196,7 +196,7 @@ class LinkModel:
         return linked
 
     def between(self, points: ArrayLike, others: ArrayLike) -> Bools:
-        """Which of ``points`` (m, 2) are linked without a router with which ``others`` (n, 2): (m, n) bool."""
+        """Return the direct links between ``points`` (m, 2) and ``others`` (n, 2): (m, n) bool."""
         rows = _read(points)
         columns = _read(others)
         if self.radio is None:
@@ -237,7 +237,7 @@ class LinkModel:
         return linked
 
     def linked(self, points: ArrayLike, others: ArrayLike) -> Bools:
-        """Which of ``points`` (m, 2) are linked with which ``others`` (n, 2), directly or over routers: (m, n) bool."""
+        """Return the links between ``points`` (m, 2) and ``others`` (n, 2), direct or over routers: (m, n) bool."""
         rows = _read(points)
         columns = _read(others)
         return self.add_routers(self.between(rows, columns), rows, columns)

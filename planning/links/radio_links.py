@@ -1,7 +1,7 @@
 """Links by radio: two positions are linked if the radio carries between them with a margin, in sight or not.
 
-The margin follows what is not known (:mod:`planning.radio.radio_map`). It grows with each wall whose loss is in doubt,
-and shrinks as the team measures its building.
+The required margin depends on the uncertainty of the radio map (:mod:`planning.radio.radio_map`). It grows with each
+wall whose loss is uncertain, and shrinks as the team measures its building.
 """
 
 from __future__ import annotations
@@ -32,27 +32,30 @@ from planning.radio.radio_model import RadioModel
 
 
 class Caution(NamedTuple):
-    """What is asked of a link."""
+    """The reliability that is required of a link."""
 
     share: float
     """Share of the link's packets that have to arrive."""
     deviations: float
-    """That share has to arrive even if the loss is greater than expected by this many standard deviations."""
+    """The required share has to arrive even if the loss is greater than expected by this many standard deviations."""
 
 
 PLANNED: Final = Caution(PLANNED_SHARE, 1.645)
-"""Of the links that a plan makes. Real links fall short more often than a normal error would
+"""The caution for links that a plan makes. Real links fall short more often than a normal error predicts
 (docs/reference/radio.md)."""
 
 KEPT: Final = Caution(LIVE_SHARE, 1.0)
-"""Of the links that the team still counts on. The gap to :data:`PLANNED` is the time that robots have to move."""
+"""The caution for links that the team still counts on. The gap to :data:`PLANNED` gives the robots time to move."""
 
 AUDIBLE: Final = Caution(LEAST_SHARE, 0.0)
+"""The caution for a link that is expected to carry anything at all."""
+
 NOTHING_DB: Final = fading_margin_db(LEAST_SHARE)
-"""Of a link that is expected to carry anything at all, and the margin below which none does."""
+"""The margin below which a link carries nothing."""
 
 MOST_CELLS: Final = 10_000_000
-"""Most cells of the grid of places. The largest building has fewer, so only a peer that lies can ask for more."""
+"""Largest number of cells in the grid of places. The largest building has fewer, so only a peer that lies can ask for
+more."""
 
 _ALLOWED, _WALL, _DEVIATIONS, _A, _B, _C, _FLOOR, _FLOOR_DOUBT, _X, _Y, _COLUMNS, _ROWS, _HEAD = range(13)
 
@@ -71,16 +74,18 @@ class RadioLinks:
         return distance_in_sight_m(self.radio, self._allowed_db - self.caution.deviations * self.known.doubt_db(0))
 
     def table(self, bounds: tuple[float, float, float, float]) -> Floats:
-        """The same as one flat array for the kernels, without the places beyond the bounds of a map, metres."""
+        """Return this model as one flat array for the kernels, without the places beyond a map's bounds, metres."""
         known = self.known
         places = np.array(self.known.places).reshape(-1, 3)
         is_inside = (places[:, :2] > np.subtract(bounds[:2], PLACE_M)) & (places[:, :2] < np.add(bounds[2:], PLACE_M))
         places = places[is_inside.all(axis=1)]
         places = _within_most_cells(places)
+
         cells = np.floor(places[:, :2] / PLACE_M).astype(np.int64)
         low = cells.min(axis=0) if len(cells) else np.zeros(2, dtype=np.int64)
         losses_db = np.zeros((cells - low).max(axis=0, initial=-1)[::-1] + 1)
         losses_db[*(cells - low).T[::-1]] = places[:, 2]
+
         head = [self._allowed_db - first_metre_db(self.radio), known.wall_db, self.caution.deviations, *known.variances]
         return np.concatenate(
             [head, (known.floor_db, known.floor_doubt_db), low, losses_db.shape[::-1], losses_db.ravel()]
@@ -103,19 +108,16 @@ def _within_most_cells(places: Floats) -> Floats:
 @borrowing
 @callee
 def _add_up_places_db(px: float, py: float, qx: float, qy: float, length_m: float, table: Floats) -> float:
-    columns = int(table[_COLUMNS])
-    rows = int(table[_ROWS])
+    columns, rows = int(table[_COLUMNS]), int(table[_ROWS])
     if columns == 0:
         return 0.0
+
     steps = 1 + int(STEPS_PER_PLACE * length_m / PLACE_M)
     total_db = 0.0
-    dx = (qx - px) / (steps * PLACE_M)
-    dy = (qy - py) / (steps * PLACE_M)
-    x = px / PLACE_M - table[_X] + 0.5 * dx
-    y = py / PLACE_M - table[_Y] + 0.5 * dy
+    dx, dy = (qx - px) / (steps * PLACE_M), (qy - py) / (steps * PLACE_M)
+    x, y = px / PLACE_M - table[_X] + 0.5 * dx, py / PLACE_M - table[_Y] + 0.5 * dy
     for step in range(steps):
-        column = x + step * dx
-        row = y + step * dy
+        column, row = x + step * dx, y + step * dy
         if 0.0 <= column < columns and 0.0 <= row < rows:
             total_db += table[_HEAD + int(row) * columns + int(column)]
     return total_db * length_m / (steps * PLACE_M)
@@ -132,7 +134,7 @@ def _spare_in_sight_db(length_m: float, table: Floats) -> float:
 @borrowing
 @callee
 def spare_db(px: float, py: float, qx: float, qy: float, walls: Floats, table: Floats) -> float:
-    """What the link from p to q has beyond the margin that is asked of it, dB. Below 0, only the sign is right.
+    """Return the surplus of the link from p to q over its required margin, dB. Below 0, only the sign is right.
 
     Positions are metres in the map frame. ``walls`` is the :attr:`~planning.environment.Environment.wall_grid` of the
     map, and ``table`` comes from :meth:`RadioLinks.table`.
@@ -184,16 +186,14 @@ def pairs_spare_db(p: Floats, q: Floats, walls: Floats, table: Floats, layers: F
 
 @kernel
 def heard_places(points: Floats, others: Floats, walls: Floats, table: Floats, layers: Floats, are_same: bool) -> Bools:
-    """Which ``points`` (m, 2) have the margin to which ``others`` (n, 2): (m, n) bool."""
+    """Return which ``points`` (m, 2) have the required margin to which ``others`` (n, 2): (m, n) bool."""
     heard = np.empty((len(points), len(others)), np.bool_)
     for i in range(len(points)):
         for j in range(len(others)):
             if are_same and j < i:
                 heard[i, j] = heard[j, i]
             else:
-                px = points[i, 0]
-                py = points[i, 1]
-                qx = others[j, 0]
-                qy = others[j, 1]
+                px, py = points[i, 0], points[i, 1]
+                qx, qy = others[j, 0], others[j, 1]
                 heard[i, j] = _spare_anywhere_db(px, py, qx, qy, walls, table, layers) >= 0.0
     return heard

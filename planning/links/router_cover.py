@@ -20,8 +20,9 @@ from planning.environment.connectivity import component_labels
 BEAM: Final = 40
 """Number of choices that are kept for each number of routers."""
 
-HEIRS: Final = 4
-"""From the second router on, a choice passes on this many extensions. Otherwise near copies of one fill the beam."""
+MOST_EXTENSIONS: Final = 4
+"""Number of extensions of each choice that are kept, from the second router on. Without this limit, near copies of one
+choice would fill the beam."""
 
 _Choice: TypeAlias = tuple[int, ...]
 
@@ -41,11 +42,13 @@ def grow_cover(linked: Bools, values: Floats) -> Iterator[tuple[tuple[int, ...],
     found: dict[_Choice, float] = {(0,): float(values[0].mean())}
     while found:
         beam = sorted(found, key=found.__getitem__, reverse=True)[:BEAM]
-        best, value = max((_improve(linked, values, one, found[one]) for one in beam[:HEIRS]), key=lambda one: one[1])
+        best, value = max(
+            (_improve(linked, values, one, found[one]) for one in beam[:MOST_EXTENSIONS]), key=lambda one: one[1]
+        )
         yield best, value
         found = {}
         for choice in dict.fromkeys([best, *beam]):
-            found |= _extend(linked, values, choice, HEIRS if len(choice) > 1 else BEAM)
+            found |= _extend(linked, values, choice, MOST_EXTENSIONS if len(choice) > 1 else BEAM)
 
 
 def _extend(linked: Bools, values: Floats, choice: _Choice, most: int) -> dict[_Choice, float]:
@@ -62,7 +65,7 @@ def _extend(linked: Bools, values: Floats, choice: _Choice, most: int) -> dict[_
 
 
 def _improve(linked: Bools, values: Floats, choice: _Choice, value: float) -> tuple[_Choice, float]:
-    """Make the best move of a single router, until none gains anything."""
+    """Repeat the best move of a single router, until no move raises the value."""
     while True:
         moves = {choice: value}
         for row in range(1, len(choice)):

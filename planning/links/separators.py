@@ -20,7 +20,7 @@ def separating_nodes(linked: Bools, source: int, target: int) -> list[int] | Non
     neighbours = [int.from_bytes(row.tobytes(), "little") for row in np.packbits(linked, axis=1, bitorder="little")]
 
     def reach(without: int) -> int:
-        """The nodes that paths from the source reach without a set of nodes. Bit k of a set stands for node k."""
+        """The nodes that the source reaches if the nodes ``without`` are removed. Bit k of a set stands for node k."""
         reached = waiting = 1 << source
         while waiting:
             node = waiting.bit_length() - 1
