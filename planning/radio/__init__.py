@@ -1,1 +1,1 @@
-"""How well does a radio carry from one place to another? Start with :mod:`planning.radio.coverage`."""
+"""Models of radio propagation between two positions. Start with :mod:`planning.radio.coverage`."""

@@ -1,4 +1,4 @@
-"""How many of the packets arrive that are sent from one place of a map to another?"""
+"""Computes the share of packets that arrive between two positions of a map."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from planning.radio.radio_model import RadioModel
 from planning.radio.shadowing import Shadowing
 
 LEAST_SHARE: Final = 0.1
-"""Radios that lose more than nine packets in ten lose each other, and nothing arrives."""
+"""Least share of packets on a working link. Below it, the radios lose their connection, and nothing arrives."""
 
 LIVE_SHARE: Final = 0.5
 """A link by radio holds while it carries this share of packets."""
@@ -29,16 +29,16 @@ PLANNED_SHARE: Final = 0.8
 """A plan makes a link by radio only if it carries this share of packets."""
 
 LossyThings: TypeAlias = tuple[tuple[shapely.Polygon, float], ...]
-"""The outline of each thing that has a loss of its own, metres, and that loss in dB."""
+"""The outline of each obstacle that has a loss of its own, metres, and that loss in dB."""
 
 
 class Coverage:
-    """What radios carry on a map, directly or over routers; the same in both directions.
+    """The delivery of packets on a map, directly or over routers. It is the same in both directions.
 
     Args:
         radio: the model.
         environment: the map as drawn. Unexplored space stops no radio.
-        seed: of the shadowing; None: there is none, so that losses are the median of what they can be.
+        seed: the seed of the shadowing; None: there is no shadowing, and each loss is its median.
         sees: says for the model ``sight`` whether two positions see each other; None: the walls decide.
     """
 
@@ -64,10 +64,10 @@ class Coverage:
         for router in range(len(among)):
             among = np.maximum(among, among[:, router, None] * among[router])
         self._among = among
-        """(R, R) float: share of packets that arrive from router to router, by the best way over others."""
+        """(R, R) float: share of packets that arrive from router to router, by the best route over other routers."""
 
     def among(self, nodes: Sequence[tuple[float, float]]) -> Coverage:
-        """The same with further routers at these places, metres."""
+        """Return this coverage with further routers at these positions, metres."""
         if nodes == self._nodes:
             return self
         other = copy(self)
@@ -76,7 +76,7 @@ class Coverage:
         return other
 
     def on(self, environment: Environment, lossy: LossyThings = ()) -> Coverage:
-        """The same on another floor: the true floor at a later time."""
+        """Return this coverage on another floor, such as the true floor at a later time."""
         free = environment.unwalled or environment
         if free is self._free and lossy == self._lossy:
             return self
@@ -87,7 +87,7 @@ class Coverage:
         return other
 
     def facing(self, headings: Headings) -> Coverage:  # noqa: ARG002 - a traced radio needs them
-        """The same with persons at these positions. The formula ignores their bodies."""
+        """Return this coverage with persons at these positions. The formula ignores their bodies."""
         return self
 
     def delivery(self, margins_db: Floats) -> Floats:
@@ -105,6 +105,7 @@ class Coverage:
         direct = self.direct_shares(starts, ends)
         if not len(self._routers) or np.all(direct == 1.0):
             return direct
+
         places, rows = np.unique(np.concatenate((starts, ends)), axis=0, return_inverse=True)
         heard = self._heard_from_routers(places)
         first = heard[:, rows.ravel()[: len(starts)]]
@@ -113,12 +114,12 @@ class Coverage:
         return np.maximum(direct, over)
 
     def _heard_from_routers(self, places: Floats) -> Floats:
-        """Share of packets that arrive from each router at each place (m, 2): (R, m)."""
+        """Share of packets that arrive from each router at each position (m, 2): (R, m)."""
         pairs = np.repeat(self._routers, len(places), axis=0), np.tile(places, (len(self._routers), 1))
         return self.direct_shares(*pairs).reshape(len(self._routers), len(places))
 
     def direct_shares(self, p: ArrayLike, q: ArrayLike) -> Floats:
-        """As :meth:`shares`, without routers."""
+        """Return :meth:`shares` without the help of routers."""
         starts = _points(p)
         ends = _points(q)
         shares = self._by_model(starts, ends)
@@ -141,7 +142,7 @@ class Coverage:
                 return np.where(share >= LEAST_SHARE, share, 0.0)
 
     def margins_db(self, p: ArrayLike, q: ArrayLike) -> Floats:
-        """How much more power than a packet needs arrives straight from ``p[i]`` at ``q[i]``: (n,) dB."""
+        """Return the power above the sensitivity that arrives directly from ``p[i]`` at ``q[i]``: (n,) dB."""
         return self._radio.budget_db - self.losses_db(p, q)
 
     def signals_dbm(self, p: ArrayLike, q: ArrayLike) -> Floats:
@@ -151,7 +152,7 @@ class Coverage:
         return np.where(is_heard, self._radio.power_dbm - losses_db, -np.inf)
 
     def losses_db(self, p: ArrayLike, q: ArrayLike) -> Floats:
-        """Loss between ``p[i]`` and ``q[i]`` by distance, walls, things and shadowing, whatever the model: (n,) dB."""
+        """Loss from ``p[i]`` to ``q[i]`` by distance, walls, obstacles and shadowing, whatever the model: (n,) dB."""
         starts = _points(p)
         ends = _points(q)
         straight = trace_links(self._free, starts, ends)
@@ -162,7 +163,7 @@ class Coverage:
         return loss_db if self._shadowing is None else loss_db + self._shadowing.between(starts, ends)
 
     def _median_db(self, starts: Floats, ends: Floats, lines: TracedLinks) -> Floats:  # noqa: ARG002 - as in `facing`
-        """The loss without shadowing, and without the things that have a loss of their own."""
+        """The loss without shadowing, and without the obstacles that have a loss of their own."""
         return path_loss_db(self._radio, lines.lengths_m, lines.walls) + self._radio.floor_db * lines.floors
 
 

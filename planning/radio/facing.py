@@ -1,4 +1,4 @@
-"""Which way persons face, as their steps tell. Their bodies shadow the radios that they wear on the chest."""
+"""Derives the headings of persons from their steps. Their bodies shadow the radios that they wear on the chest."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ import numpy as np
 from planning.arrays import Floats
 
 Headings: TypeAlias = Mapping[tuple[float, float], float]
-"""The exact position of a person, metres → where they face there, radians counter-clockwise from the x axis."""
+"""The exact position of a person, metres → their heading there, radians counter-clockwise from the x axis."""
 
 LEAST_STEP_M: Final = 0.1
 """A shorter step does not turn a person."""
@@ -21,7 +21,7 @@ BODY_DB: Final = 12.0
 
 
 class Facing:
-    """Follows the persons of these names. Each faces along their last step, and has no heading before the first."""
+    """Tracks the headings of the named persons. Each faces along their last step, and has no heading before it."""
 
     def __init__(self, persons: Iterable[str]) -> None:
         self._persons = tuple(persons)
@@ -29,7 +29,7 @@ class Facing:
         """Where each person's last step ended, and its direction."""
 
     def note(self, places: Mapping[str, tuple[float, float]]) -> Headings:
-        """The headings of the persons among some bodies, who are at these positions now; NaN before the first step."""
+        """Take the present positions of some bodies, and return the persons' headings; NaN before the first step."""
         headings = {}
         for name in (name for name in self._persons if name in places):
             x, y = places[name]
@@ -47,9 +47,9 @@ def headings_along(walk: Floats) -> Floats:
 
 
 def body_losses_db(headings: Headings, p: Floats, q: Floats) -> Floats:
-    """What the body of a person at ``p[i]`` takes from the link to ``q[i]``, each (n, 2) metres: (n,) dB.
+    """Return the loss in the body of a person at ``p[i]`` on the link to ``q[i]``, each (n, 2) metres: (n,) dB.
 
-    The loss begins 90° off the heading, and is whole from 135°. It is 0 where ``p[i]`` has no heading.
+    The loss begins 90° off the heading, and has its full value from 135°. It is 0 where ``p[i]`` has no heading.
     """
     off_rad = np.arctan2(*(q - p).T[::-1]) - [headings.get((x, y), math.nan) for x, y in p.tolist()]
     losses_db: Floats = BODY_DB * np.clip(np.arccos(np.cos(np.nan_to_num(off_rad))) / (0.25 * np.pi) - 2.0, 0.0, 1.0)

@@ -1,9 +1,9 @@
 """Learns the radio map of a building from measured links.
 
 The loss of a link is linear in the unknowns of :mod:`planning.radio.radio_map`, so this is a Bayesian linear
-regression, as in radio tomography. Two things make it iterative. A link that only *works* or *fails* bounds its loss
-from one side, and Newton's method takes such a bound for a reading with a large error. And most places cost nothing
-while a few cost much, so a place that seems to cost more is allowed more in the next round (a Student's t prior).
+regression, as in radio tomography. It is iterative for two reasons. First, a link that only *works* or *fails* bounds
+its loss from one side. Newton's method treats such a bound as a reading with a large error. Second, most places have no
+loss while a few have a high one. So a place that seems lossy gets a wider prior in the next round (Student's t).
 """
 
 from __future__ import annotations
@@ -33,60 +33,65 @@ SHADOW_DB = 4.0
 """Standard deviation by which furniture shadows a link."""
 
 SHADOW_M = 4.0
-"""Two links share 1/e of their shadowing if their ends are this far apart in sum.
-Without that, many readings of nearly one link would pass for much knowledge of walls and places."""
+"""Correlation length of the shadowing: two links share 1/e of it if the distances between their ends add up to this.
+Without this correlation, many readings of nearly the same link would count as independent evidence on walls and
+places."""
 
 ASTRAY_M: Final = 0.4
-"""A robot may have driven this far since it measured. Near a corner, the link then had more or fewer walls."""
+"""Distance that a robot may have driven since it measured. Near a corner, the link then had more or fewer walls."""
 
 PLACE_DB: Final = 1.0
 """The scale of a usual place's loss."""
 
 FREEDOM: Final = 1.0
-"""The degrees of freedom of the prior of a place. The fewer, the more the losses gather in few places."""
+"""The degrees of freedom of the prior of a place. With fewer, the losses gather in fewer places."""
 
 ROUNDS: Final = 8
 
-SPARED: Final = 0.02
-"""Weight of keeping the losses of the other links through some places, when these take the loss of a weak link."""
+OTHER_LINKS_WEIGHT: Final = 0.02
+"""Weight for leaving the other links unchanged, when the loss of a weak link is assigned to the places that it
+passes."""
 
 LEAST_PLACE_DB: Final = 0.3
 """A place with less loss or gain is left out of the map."""
 
 DRIFT_DB: Final = (1.0, 0.5, 0.5)
-"""Offset and wall may differ by this much from those of the part of the building that was measured before."""
+"""Standard deviations by which offset, wall loss and floor loss may differ from those in the part of the building that
+was measured before."""
 
 SPREAD_READINGS: Final = 60
-"""The spread that is known counts as much as this many new readings, for neighbouring links share their shadows."""
+"""Weight of the known spread, as a number of new readings. It is large because neighbouring links share their
+shadowing."""
 
 ODD_SPREADS: Final = 2.5
-"""A reading more than this many spreads off the building's loss is put down to a place, and its error is clipped."""
+"""A reading that is more than this many spreads off the building's loss is attributed to a place, and its error is
+clipped."""
 
 MOST_COUNTED: Final = 2**40
-"""No message holds a greater number of readings."""
+"""Largest number of readings that a message can state."""
 
 MOST_DB: Final = 100.0
-"""No loss is taken to be greater, whatever is measured."""
+"""Upper limit of any learned loss, whatever is measured."""
 
 
 class Reading(NamedTuple):
-    """What is measured of the loss of one link."""
+    """A measurement of the loss of one link."""
 
     p: tuple[float, float]
     q: tuple[float, float]
-    """The ends; metres, map frame."""
+    """``p`` and ``q`` are the ends of the link; metres, map frame."""
     least_db: float
     most_db: float
-    """Equal if the loss itself is measured. Otherwise one of the two is infinite."""
+    """The two bounds are equal if the loss itself is measured. Otherwise one of them is infinite."""
 
 
 def learn(radio: RadioModel, floor: Environment, before: RadioMap, readings: Sequence[Reading]) -> RadioMap:
-    """The map that follows from an earlier one and from some readings, none of which that one rests on.
+    """Return the radio map updated with new readings. The earlier map must not contain any of them.
 
     Args:
-        radio: has the frequency.
-        floor: has the walls.
-        before: what was known.
+        radio: gives the frequency.
+        floor: gives the walls.
+        before: the earlier map.
         readings: at least one, with both ends within the bounds of the floor.
 
     Complexity: O(n³ + n² k) for n readings whose links pass k places.
@@ -98,6 +103,7 @@ def learn(radio: RadioModel, floor: Environment, before: RadioMap, readings: Seq
     crossed = np.column_stack([np.ones(len(p)), walls, floors])
     by_distance_db = path_loss_db(radio, lengths_m, np.zeros(len(p), dtype=np.int64))
     least_db, most_db = np.array([(one.least_db, one.most_db) for one in readings]).T - by_distance_db
+
     cells, passes = _pass_places(pieces)
     known = {(math.floor(x / PLACE_M), math.floor(y / PLACE_M)): loss_db for x, y, loss_db in before.places}
     keys = [(column, row) for column, row in cells.tolist()]
@@ -105,11 +111,12 @@ def learn(radio: RadioModel, floor: Environment, before: RadioMap, readings: Seq
         before,
         crossed,
         passes,
-        np.array([known.get(key, 0.0) for key in keys]),
-        least_db,
-        most_db,
-        _share_shadows(p, q) + np.diag(before.wall_db**2 * walls_variance),
+        known_db=np.array([known.get(key, 0.0) for key in keys]),
+        least_db=least_db,
+        most_db=most_db,
+        shadows=_share_shadows(p, q) + np.diag(before.wall_db**2 * walls_variance),
     )
+
     errors_db = least_db - crossed @ building
     doubts_db = np.sqrt(np.diag(covariance))
     learned = RadioMap(
@@ -123,11 +130,14 @@ def learn(radio: RadioModel, floor: Environment, before: RadioMap, readings: Seq
         spread_db=_find_spread_db(before, errors_db[least_db == most_db]),
         readings=min(before.readings + len(readings), MOST_COUNTED),
     )
-    # A shadow may explain a weak link, but the map has no shadows. So its places take the loss, unless it shows anyway.
+
+    # Shadowing may explain a weak link, but the map stores no shadowing. So the places on the link take the loss,
+    # unless the map already predicts a weak link.
     too_weak_db = radio.budget_db - fading_margin_db(PLANNED_SHARE) - by_distance_db
     mapped_db = crossed @ building + passes @ places_db
     is_hidden = (least_db > too_weak_db) & (mapped_db + learned.spread_db < too_weak_db)
     places_db += _spread_along_links(passes, np.where(is_hidden, least_db - mapped_db, 0.0))
+
     known |= zip(keys, places_db.clip(-MOST_DB, MOST_DB).tolist(), strict=True)
     greatest = sorted(known, key=lambda key: -abs(known[key]))[:MOST_PLACES]
     places = (
@@ -139,7 +149,7 @@ def learn(radio: RadioModel, floor: Environment, before: RadioMap, readings: Seq
 
 
 def expected_loss_db(radio: RadioModel, floor: Environment, known: RadioMap, p: Floats, q: Floats) -> Floats:
-    """The median loss by a map between ``p[i]`` and ``q[i]``, each (n, 2) metres: (n,) dB."""
+    """Return the median loss that a radio map predicts between ``p[i]`` and ``q[i]``, each (n, 2) metres: (n,) dB."""
     lengths_m, walls, floors, pieces = trace_links(floor, p, q)
     places_db = np.zeros(len(walls))
     if known.places:  # finding the places on the way takes most of the time
@@ -153,7 +163,7 @@ def expected_loss_db(radio: RadioModel, floor: Environment, known: RadioMap, p: 
 def _count_walls_nearby(floor: Environment, p: Floats, q: Floats) -> tuple[Floats, Floats]:
     """Mean (n,) and variance (n,) of the number of walls of each link, if one of its ends is moved across it.
 
-    A fit to the count at the reported positions alone would take the loss of a wall for too small.
+    A fit to the count at the reported positions alone would underestimate the loss of a wall.
     """
     arms = (q if floor.building is None else all_beside(q, p)) - p
     across = arms[:, ::-1] * (-ASTRAY_M, ASTRAY_M) / np.maximum(np.hypot(*arms.T), ASTRAY_M)[:, None]
@@ -164,7 +174,7 @@ def _count_walls_nearby(floor: Environment, p: Floats, q: Floats) -> tuple[Float
 
 
 def _pass_places(pieces: Floats) -> tuple[Ints, Floats]:
-    """Column and row (k, 2) of the places that some links pass, and for how many sides each passes each: (n, k)."""
+    """Column and row (k, 2) of the places that n links pass, and each link's length in each place, in sides: (n, k)."""
     p, q = pieces.reshape(-1, 2, 2).transpose(1, 0, 2)
     lengths_m = np.hypot(*(q - p).T)
     steps = 1 + (STEPS_PER_PLACE * lengths_m / PLACE_M).astype(np.int64)
@@ -193,25 +203,27 @@ def _regress(
     most_db: Floats,
     shadows: Floats,
 ) -> tuple[Floats, Floats, Floats]:
-    """Offset and wall's loss (2,), their covariance (2, 2), and the loss of each place (k,).
+    """Return offset, wall loss and floor loss (3,), their covariance (3, 3), and the loss of each place (k,).
 
     Args:
-        before: what was known.
-        crossed: (n, 2): 1 and the number of walls, for each reading.
+        before: the earlier map.
+        crossed: (n, 3): 1, the number of walls and the number of floors, for each reading.
         passes: (n, k): as :func:`_pass_places` returns it.
-        known_db: (k,): the losses of these places as they were known.
-        least_db: (n,): the bound from below on each loss beyond that by distance.
-        most_db: (n,): that from above.
-        shadows: (n, n): the covariance of what neither building, places nor noise explain, dB².
+        known_db: (k,): the losses of these places in the earlier map.
+        least_db: (n,): the lower bound of each loss, without the loss by distance.
+        most_db: (n,): the upper bound of the same loss.
+        shadows: (n, n): the covariance of the loss that building, places and noise do not explain, dB².
     """
     doubts_db = np.array([before.offset_doubt_db, before.wall_doubt_db, before.floor_doubt_db])
     correlations = np.eye(3)
     correlations[0, 1] = correlations[1, 0] = before.correlation
     drifts_db = np.array(DRIFT_DB) * (1.0, 1.0, crossed[:, 2].any())  # on one storey, the floors stay as they are
     prior = np.outer(doubts_db, doubts_db) * correlations + np.diag(np.square(drifts_db))
+
     building = np.array([before.offset_db, before.wall_db, before.floor_db])
     expected_db = crossed @ building + passes @ known_db
     of_building = crossed @ prior @ crossed.T + shadows
+
     fitted_db = expected_db
     places_db = known_db
     doubts = np.full(len(known_db), PLACE_DB**2)
@@ -223,13 +235,14 @@ def _regress(
         fitted_db = read_db - noises * weights
         places_db = known_db + variances * (weights @ passes)
         doubts = variances - variances**2 * np.sum(passes * (inverse @ passes), axis=0)
+
     gain = prior @ crossed.T
     return building + gain @ weights, prior - gain @ inverse @ gain.T, places_db
 
 
 def _spread_along_links(passes: Floats, excess_db: Floats) -> Floats:
     """Small losses of places (k,) that give each link its excess (n,), and add little to the links that have none."""
-    weights = np.where(excess_db > 0.0, 1.0, SPARED)
+    weights = np.where(excess_db > 0.0, 1.0, OTHER_LINKS_WEIGHT)
     shares = np.linalg.solve(passes @ passes.T + np.diag(0.1 / weights), excess_db)
     return np.asarray(shares @ passes)
 
@@ -245,7 +258,7 @@ def _as_readings(fitted_db: Floats, least_db: Floats, most_db: Floats) -> tuple[
 
 
 def _find_spread_db(before: RadioMap, errors_db: Floats) -> float:
-    """The spread, given by how much some measured losses differ from the building's."""
+    """Return the updated spread, given the residuals of some measured losses against the building's loss."""
     squares = np.minimum(np.abs(errors_db), ODD_SPREADS * max(before.spread_db, NOISE_DB)) ** 2
     variance = (SPREAD_READINGS * before.spread_db**2 + squares.sum()) / (SPREAD_READINGS + len(squares))
     return round(min(math.sqrt(variance), MOST_DB), 2)

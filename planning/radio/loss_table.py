@@ -20,7 +20,7 @@ from planning.radio.radio_model import RadioModel
 from planning.radio.ray_launching import STEP_M, RayScene, launch_rays
 
 SPACING_M: Final = 1.0
-"""Between two positions of the table."""
+"""Distance between two neighbouring positions of the table."""
 
 LARGEST_M2 = 6000.0
 LONGEST_M = 300.0
@@ -33,7 +33,8 @@ SLAB_M = 0.25
 
 WALLS_APART_M = 3.0
 DRAWN_WALL_M = 0.15
-"""A solid block of the map hides a wall every 3 m. A wall that is drawn 15 cm thick loses ``wall_db`` in all."""
+"""The model assumes a wall every 3 m inside a solid block of the map. A wall that is drawn 15 cm thick loses
+``wall_db`` in all."""
 
 FURNITURE_M = (0.3, 2.5)
 FURNITURE_DB_M = 2.0
@@ -66,21 +67,28 @@ class LossTable:
             pixels = corner + STEP_M * (np.indices((columns, rows)).reshape(2, -1).T + 0.5)
             clear = np.flatnonzero(shapely.contains_xy(floor.polygon.buffer(-0.48 * STEP_M), *pixels.T))
             positions = _thin_out(pixels[clear])
+
             receivers = np.full(len(pixels), -1)
             nearest = np.asarray(KDTree(positions).query(pixels[clear])[1])
             # A position receives over the pixels that it sees, so that no power leaks through a wall.
             receivers[clear] = np.where(floor.line_of_sight(pixels[clear], positions[nearest]), nearest, -1)
+
             is_furnished = shapely.contains_xy(shapely.MultiPolygon([*filter(_is_furniture, holes)]), *pixels.T)
+            scene_walls, first, listed = _index_walls(floor.walls - corner, pixels - corner)
+            reflected, transmitted = _wall_shares(wall_db, frequency_ghz)
             scene = RayScene(
-                columns,
-                rows,
-                *_index_walls(floor.walls - corner, pixels - corner),
-                receivers,
-                np.where(is_furnished, _share(FURNITURE_DB_M * STEP_M), 1.0),
-                _share(wall_db * STEP_M / WALLS_APART_M),
-                *_wall_shares(wall_db, frequency_ghz),
-                _open_gains(frequency_ghz),
-                _share(most_db),
+                columns=columns,
+                rows=rows,
+                walls=scene_walls,
+                first=first,
+                listed=listed,
+                receivers=receivers,
+                kept=np.where(is_furnished, _share(FURNITURE_DB_M * STEP_M), 1.0),
+                kept_in_wall=_share(wall_db * STEP_M / WALLS_APART_M),
+                reflected=reflected,
+                transmitted=transmitted,
+                gains=_open_gains(frequency_ghz),
+                least_gain=_share(most_db),
             )
             return {"positions": positions, "losses_db": _trace_losses_db(scene, positions - corner)}
 
@@ -119,14 +127,14 @@ def _share(loss_db: float) -> float:
 
 
 def _is_furniture(obstacle: shapely.Polygon) -> bool:
-    """Short pieces of wall are not: they are thin, or fill little of the rectangle around them."""
+    """Whether an obstacle is furniture. A short piece of wall is not: it is thin, or fills little of its rectangle."""
     box = shapely.oriented_envelope(obstacle)
     sides_m = np.hypot(*np.diff(shapely.get_coordinates(box), axis=0).T)
     return bool(FURNITURE_M[0] <= sides_m.min() <= sides_m.max() <= FURNITURE_M[1] and obstacle.area > 0.6 * box.area)
 
 
 def _thin_out(pixels: Floats) -> Floats:
-    """Of the pixels (n, 2) in each square of :data:`SPACING_M`, the one that is nearest to its middle."""
+    """Keep one of the pixels (n, 2) in each square of :data:`SPACING_M`: the nearest to the square's middle."""
     squares, within = np.divmod(pixels / SPACING_M, 1.0)
     order = np.argsort(np.hypot(*(within - 0.5).T).round(6), kind="stable")
     return pixels[order[np.unique(squares[order], axis=0, return_index=True)[1]]]
@@ -156,7 +164,7 @@ def _slab_shares(
 
 
 def _wall_shares(wall_db: float, frequency_ghz: float) -> tuple[Floats, Floats]:
-    """The fields ``reflected`` and ``transmitted`` of a scene: those of the thinnest slab that loses enough."""
+    """The fields ``reflected`` and ``transmitted`` of a scene, for the thinnest slab that loses enough."""
     thicknesses_m = np.arange(0.0, 3.0, 0.001)
     most = _share(wall_db * (1.0 - DRAWN_WALL_M / WALLS_APART_M))
     suffices = _slab_shares(1.0, thicknesses_m, frequency_ghz)[1] <= most

@@ -16,12 +16,12 @@ from planning.arrays import Floats, Ints
 from planning.radio.radio_model import RadioModel
 
 NEAREST_M: Final = 1.0
-"""Nearer antennas lose no less."""
+"""Antennas that are closer than this have the same loss as at this distance."""
 BREAK_M: Final = 10.0
-"""Up to here radio spreads as in free space."""
+"""The breakpoint: up to this distance, radio spreads as in free space."""
 NEAR_DB = 20.0
 FAR_DB = 35.0
-"""What ten times the distance costs, before and beyond that."""
+"""The loss for a tenfold distance, before and beyond the breakpoint."""
 
 
 def first_metre_db(radio: RadioModel) -> float:
@@ -33,9 +33,9 @@ def path_loss_db(radio: RadioModel, distance_m: Floats, walls: Ints) -> Floats:
     """Median loss between two antennas, dB.
 
     Args:
-        radio: frequency, and loss in a wall.
-        distance_m: any shape.
-        walls: number of walls between them, the same shape.
+        radio: gives the frequency, and the loss in a wall.
+        distance_m: distance between the antennas, any shape.
+        walls: number of walls between the antennas, the same shape.
     """
     far_m = np.maximum(distance_m, NEAREST_M)
     free_db = first_metre_db(radio) + NEAR_DB * np.log10(np.minimum(far_m, BREAK_M))
@@ -60,9 +60,9 @@ def fading_margin_db(share: float) -> float:
 def surviving_share(margin_db: Floats) -> Floats:
     """Share of packets that arrive with ``margin_db`` more power than they need, on average: exp(-1 / margin).
 
-    Rayleigh fading: waves come from all sides, so power is distributed exponentially, and a packet is lost whenever it
-    is too little. Repetitions come within milliseconds, before a robot has moved on by a part of a wavelength, and
-    would be lost as well.
+    This is Rayleigh fading: waves come from all sides, so the power is distributed exponentially. A packet is lost
+    whenever its power is too low. Retransmissions are lost as well, because they come within milliseconds, before a
+    robot has moved by a fraction of a wavelength.
     """
     share: Floats = np.exp(-(10.0 ** (-margin_db / 10.0)))
     return share

@@ -1,4 +1,4 @@
-"""What a team knows of radio in its building: the loss of a wall, the places that cost more, and how sure that is.
+"""A team's radio map of its building: the loss of a wall, the places with extra loss, and their uncertainty.
 
 The loss between two positions with W walls between them is taken to be
 
@@ -19,7 +19,7 @@ PLACE_M: Final = 1.5
 """The side of a place. Its corners are multiples of this in the map frame."""
 
 STEPS_PER_PLACE: Final = 3
-"""The losses of places are added up at this many points of a link for each side of a place."""
+"""Number of points per :data:`PLACE_M` of a link at which the losses of places are sampled."""
 
 MOST_PLACES: Final = 128
 
@@ -27,10 +27,10 @@ LOSSY_DB: Final = 12.0
 """A place is reported if it loses this much together with its neighbours. Links seldom tell neighbours apart."""
 
 OFFSET_DOUBT_DB: Final = 2.0
-"""Before anything is measured: the standard deviation of what antennas, bodies and furniture add to every link."""
+"""Prior standard deviation of the loss that antennas, bodies and furniture add to every link."""
 
 WALL_DOUBT: Final = 0.3
-"""The same for the loss of a wall, as a share of the loss that is believed. Chosen."""
+"""Prior standard deviation of a wall's loss, as a share of the assumed loss. Chosen, not measured."""
 
 
 FLOOR_DB: Final = 16.0
@@ -39,27 +39,27 @@ FLOOR_DB: Final = 16.0
 
 @dataclass(frozen=True, kw_only=True)
 class RadioMap:
-    """The unknowns of the formula above. All are in dB, and each doubt is a standard deviation."""
+    """The unknowns of the module's formula. All are in dB, and each doubt is a standard deviation."""
 
     offset_db: float
     offset_doubt_db: float
     wall_db: float
     wall_doubt_db: float
     correlation: float = 0.0
-    """Of the errors of the offset and of a wall's loss."""
+    """The correlation between the errors of the offset and of a wall's loss."""
     spread_db: float
     """The standard deviation of a link's loss about the building's."""
     floor_db: float = FLOOR_DB
     floor_doubt_db: float = WALL_DOUBT * FLOOR_DB
     """The loss in each floor between two storeys, and its standard deviation."""
     places: tuple[tuple[float, float, float], ...] = ()
-    """x and y of the centre of each place that differs, metres in the map frame, and its loss."""
+    """For each place with a loss of its own: x and y of its centre, metres in the map frame, and that loss."""
     readings: int = 0
-    """The number of measured links that all this rests on."""
+    """The number of measured links on which this map rests."""
 
     @classmethod
     def believed(cls, wall_db: float, shadowing_db: float, floor_db: float = FLOOR_DB) -> RadioMap:
-        """What is known before anything is measured."""
+        """Return the prior map, before anything is measured."""
         return cls(
             offset_db=0.0,
             offset_doubt_db=OFFSET_DOUBT_DB,

@@ -1,4 +1,4 @@
-"""How the peers' radios reach each other, as all of a team know it."""
+"""The parameters of the peers' radios, which the whole team knows."""
 
 from __future__ import annotations
 
@@ -11,30 +11,30 @@ from planning.radio.radio_map import FLOOR_DB, RadioMap
 
 @dataclass(frozen=True, kw_only=True)
 class RadioModel:
-    """What air and walls do to packets (:mod:`planning.radio.coverage`)."""
+    """The parameters that decide which packets arrive (:mod:`planning.radio.coverage`)."""
 
     model: Literal["ideal", "sight", "path-loss"] = "ideal"
-    """``ideal``: everybody hears everybody; ``sight``: radio ends at walls; ``path-loss``: distance and walls weaken
-    it. What follows is for that."""
+    """``ideal``: every packet arrives; ``sight``: radio ends at walls; ``path-loss``: distance and walls weaken the
+    signal. The frequency, powers and losses below apply to ``path-loss``."""
     frequency_ghz: float = 2.4
     power_dbm: float = 15.0
     """Transmitted power with the gain of both antennas."""
     sensitivity_dbm: float = -82.0
-    """Received power that a packet needs. The default is the least that IEEE 802.11 asks at 6 Mbit/s."""
+    """Received power that a packet needs. The default is the least that IEEE 802.11 requires at 6 Mbit/s."""
     wall_db: float = 7.0
     """Loss in each wall."""
     floor_db: float = FLOOR_DB
     """Loss in each floor between two storeys."""
     shadowing_db: float = 5.0
-    """Standard deviation of what furniture, people and pipes do. Chosen, not measured."""
+    """Standard deviation of the loss by furniture, people and pipes. Chosen, not measured."""
     routers: tuple[tuple[float, float], ...] = ()
-    """Where routers stand that pass on what they hear, metres, map frame; with every model."""
+    """Positions of the routers, metres, map frame. They forward packets with every model."""
     max_link_m: float | None = None
     """Greatest length of a link, metres; with every model. None: only the model limits it."""
     links: Literal["sight", "radio"] = "sight"
-    """What a link needs. ``sight``: a line of sight. ``radio``: that packets get through; only with ``path-loss``."""
+    """The condition for a link. ``sight``: a line of sight. ``radio``: packets get through; only with ``path-loss``."""
     learned: RadioMap | None = None
-    """What an earlier mission has learned of the building."""
+    """The radio map that an earlier mission has learned."""
 
     @property
     def budget_db(self) -> float:
@@ -43,5 +43,5 @@ class RadioModel:
 
     @cached_property
     def known(self) -> RadioMap:
-        """What is known of the building when a mission begins."""
+        """The radio map with which a mission begins."""
         return self.learned or RadioMap.believed(self.wall_db, self.shadowing_db, self.floor_db)

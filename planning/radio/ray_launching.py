@@ -25,7 +25,7 @@ MOST_WALLS: Final = 100
 
 _MODULUS = 2**31 - 1
 _MULTIPLIER = 48271
-"""Of Park and Miller's random numbers, which are the same on every host."""
+"""Modulus and multiplier of Park and Miller's random number generator, which gives the same numbers on every host."""
 
 
 class RayScene(NamedTuple):
@@ -49,7 +49,7 @@ class RayScene(NamedTuple):
     gains: Floats
     """(s,): the share of power that arrives after each number of steps without walls. Rays end after s steps."""
     least_gain: float
-    """Weaker rays end."""
+    """A ray ends when its gain falls below this value."""
 
 
 @kernel
@@ -63,27 +63,29 @@ def launch_rays(scene: RayScene, from_x: float, from_y: float, seed: int, sums: 
     kept = scene.kept
     reflected = scene.reflected
     transmitted = scene.transmitted
+
     waiting = np.empty((SPLITS + 1, 7))
-    chance = (seed + 1) * 1_327_217_885 % _MODULUS
-    turn = chance / _MODULUS
+    random_state = (seed + 1) * 1_327_217_885 % _MODULUS
+    turn = random_state / _MODULUS
     between_rad = 2.0 * math.pi / RAYS
+
     for ray in range(RAYS):
         angle = between_rad * (ray + turn)
         count = 1
         _put(waiting, 0, (from_x, from_y, math.cos(angle), math.sin(angle), 1.0, 0.0, 0.0))
         while count:
             count = count - 1
-            chance = chance * _MULTIPLIER % _MODULUS
-            x = waiting[count, 0]
-            y = waiting[count, 1]
-            dx = waiting[count, 2]
-            dy = waiting[count, 3]
+            random_state = random_state * _MULTIPLIER % _MODULUS
+
+            x, y = waiting[count, 0], waiting[count, 1]
+            dx, dy = waiting[count, 2], waiting[count, 3]
             power = waiting[count, 4]
             path_m = waiting[count, 5]
-            met = waiting[count, 6]
+            walls_met = waiting[count, 6]
             in_wall = False
-            left_m = STEP_M * chance / _MODULUS
-            while met < MOST_WALLS and 0.0 <= x < STEP_M * scene.columns and 0.0 <= y < STEP_M * scene.rows:
+            left_m = STEP_M * random_state / _MODULUS
+
+            while walls_met < MOST_WALLS and 0.0 <= x < STEP_M * scene.columns and 0.0 <= y < STEP_M * scene.rows:
                 pixel = int(x / STEP_M) * scene.rows + int(y / STEP_M)
                 steps = int(path_m / STEP_M)
                 if steps >= len(gains) or power * gains[steps] < scene.least_gain:
@@ -93,14 +95,14 @@ def launch_rays(scene: RayScene, from_x: float, from_y: float, seed: int, sums: 
                     power = power * (scene.kept_in_wall if in_wall else kept[pixel])
                     if not in_wall and receivers[pixel] >= 0:  # a sample stands for the area between two rays
                         sums[receivers[pixel]] += power * gains[steps] * path_m * between_rad / STEP_M
+
+                # Find the first wall within the rest of this step.
                 hit = -1
                 ahead_m = left_m
                 for entry in range(first[pixel], first[pixel + 1]):
                     wall = listed[entry]
-                    ax = walls[wall, 0] - x
-                    ay = walls[wall, 1] - y
-                    ux = walls[wall, 2]
-                    uy = walls[wall, 3]
+                    ax, ay = walls[wall, 0] - x, walls[wall, 1] - y
+                    ux, uy = walls[wall, 2], walls[wall, 3]
                     inward = dx * uy - dy * ux
                     if (-inward if in_wall else inward) > 1e-9:
                         far_m = (ax * uy - ay * ux) / inward
@@ -108,31 +110,31 @@ def launch_rays(scene: RayScene, from_x: float, from_y: float, seed: int, sums: 
                         if -1e-9 <= far_m <= ahead_m and 0.0 <= along_m <= walls[wall, 4]:
                             hit = wall
                             ahead_m = max(far_m, 0.0)
-                x = x + ahead_m * dx
-                y = y + ahead_m * dy
+
+                x, y = x + ahead_m * dx, y + ahead_m * dy
                 path_m = path_m + ahead_m
                 left_m = left_m - ahead_m
                 if hit < 0:
                     continue
+
+                # On entering a wall, the ray splits, or takes one of the two directions at random.
                 in_wall = not in_wall
                 if in_wall:
                     cosine = dx * walls[hit, 3] - dy * walls[hit, 2]
-                    met = met + 1.0
-                    back_x = dx - 2.0 * cosine * walls[hit, 3]
-                    back_y = dy + 2.0 * cosine * walls[hit, 2]
+                    walls_met = walls_met + 1.0
+                    back_x, back_y = dx - 2.0 * cosine * walls[hit, 3], dy + 2.0 * cosine * walls[hit, 2]
                     slant = min(int(cosine * len(reflected)), len(reflected) - 1)
                     back = reflected[slant]
                     through = transmitted[slant]
-                    if met <= SPLITS:
-                        _put(waiting, count, (x, y, back_x, back_y, power * back, path_m, met))
+                    if walls_met <= SPLITS:
+                        _put(waiting, count, (x, y, back_x, back_y, power * back, path_m, walls_met))
                         count = count + 1
                         power = power * through
                     else:
                         power = power * (back + through)
-                        chance = chance * _MULTIPLIER % _MODULUS
-                        if chance / _MODULUS * (back + through) < back:
-                            dx = back_x
-                            dy = back_y
+                        random_state = random_state * _MULTIPLIER % _MODULUS
+                        if random_state / _MODULUS * (back + through) < back:
+                            dx, dy = back_x, back_y
                             in_wall = False
 
 

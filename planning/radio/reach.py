@@ -1,4 +1,4 @@
-"""How long a link in sight may be for a radio."""
+"""Computes the greatest length of a radio link that has a line of sight."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def reliable_reach_m(radio: RadioModel, *, weighed: bool = False) -> float:
 
     Args:
         radio: the model.
-        weighed: whether its powers count although its model is not ``path-loss``.
+        weighed: whether to apply the radio's power budget even if its model is not ``path-loss``.
     """
     if radio.model != "path-loss" and not weighed:
         return radio.max_link_m or math.inf

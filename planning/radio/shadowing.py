@@ -1,4 +1,4 @@
-"""What furniture, people and pipes do to a radio link: a random field over both of its ends.
+"""The shadowing of a radio link by furniture, people and pipes: a random field over both ends of the link.
 
 A sum of sinusoids after Z. Wang, E. K. Tameh and A. R. Nix, Joint Shadowing Process in Urban Peer-to-Peer Radio
 Channels, IEEE Transactions on Vehicular Technology 57 (2008). Moving either end changes the link equally, and
@@ -21,20 +21,20 @@ WAVES: Final = 128
 
 
 class Shadowing:
-    """The same places always have the same shadowing, in both directions.
+    """A field of shadowing. The same two positions always have the same value, in both directions.
 
     Args:
-        seed: of the field.
-        deviation_db: standard deviation over all places.
+        seed: the seed of the field.
+        deviation_db: standard deviation over all positions.
     """
 
     def __init__(self, seed: int, deviation_db: float) -> None:
-        chance = np.random.default_rng([seed, 0x5AD0])
+        rng = np.random.default_rng([seed, 0x5AD0])
         # Two-dimensional spectrum of exp(-a / D): a wave number is below k with probability 1 - 1 / sqrt(1 + (k D)²).
-        number = np.sqrt((1.0 - chance.random((2, WAVES))) ** -2 - 1.0) / CORRELATED_M
-        angle = chance.uniform(0.0, 2.0 * np.pi, (2, WAVES))
+        number = np.sqrt((1.0 - rng.random((2, WAVES))) ** -2 - 1.0) / CORRELATED_M
+        angle = rng.uniform(0.0, 2.0 * np.pi, (2, WAVES))
         self._waves = np.stack([number * np.cos(angle), number * np.sin(angle)], axis=1)
-        self._phases = chance.uniform(0.0, 2.0 * np.pi, WAVES)
+        self._phases = rng.uniform(0.0, 2.0 * np.pi, WAVES)
         self._scale_db = deviation_db / np.sqrt(WAVES)
 
     def between(self, p: Floats, q: Floats) -> Floats:

@@ -1,4 +1,4 @@
-"""A true radio that is not the planner's formula: traced rays, the persons' bodies, and a steep loss of packets."""
+"""The traced radio, a ground truth that differs from the formula: rays, persons' bodies, and a steep packet loss."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ EDGE_DB: Final = 4.5
 
 
 class TracedCoverage(Coverage):
-    """What radios carry by :mod:`planning.radio.loss_table`. Things weaken only links whose straight line they cross.
+    """Coverage by :mod:`planning.radio.loss_table`. Obstacles weaken only links whose straight line they cross.
 
     Args:
-        radio: with the model ``path-loss``.
-        environment: a single floor, without things.
-        seed: of the shadowing; None: there is none.
+        radio: a radio with the model ``path-loss``.
+        environment: a single floor, without temporary obstacles.
+        seed: the seed of the shadowing; None: there is no shadowing.
     """
 
     def __init__(self, radio: RadioModel, environment: Environment, seed: int | None = None) -> None:
@@ -38,7 +38,7 @@ class TracedCoverage(Coverage):
         super().__init__(radio, environment, seed)
 
     def facing(self, headings: Headings) -> Coverage:
-        """The same with persons at these positions, whose bodies shadow their own radios."""
+        """Return this coverage with persons at these positions, whose bodies shadow their own radios."""
         other = copy(self)
         other._headings = headings
         return other

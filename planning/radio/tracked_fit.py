@@ -1,9 +1,9 @@
 """Fits the offset and the loss of a wall to links of which one end is only tracked.
 
 A metre of error can put a wall into a link, and a track can be wrong for a whole corridor. A regression on the mean
-track takes the loss of a wall for far too small. So the track enters as a set of equally likely paths for each
-*leg* of a few seconds, and the likelihood of a leg's signals is the mean over its paths. With a small chance, none of
-them is right, and the person was anywhere. The posterior is evaluated on a grid, so it needs no first guess.
+track greatly underestimates the loss of a wall. So the track enters as a set of equally likely paths for each *leg* of
+a few seconds, and the likelihood of a leg's signals is the mean over its paths. With a small probability, no path is
+right, and the person was anywhere. The posterior is evaluated on a grid, so it needs no first guess.
 """
 
 from __future__ import annotations
@@ -25,26 +25,26 @@ from planning.radio.radio_model import RadioModel
 
 WALLS_DB: Final = np.arange(0.0, 36.1, 1.5)
 OFFSETS_DB: Final = np.arange(-20.0, 24.1, 2.0)
-"""The grid."""
+"""The wall losses and offsets that form the grid."""
 
 SCALE_DB: Final = 2.5
 """A reading errs by a logistic distribution of this scale, which has a standard deviation of 4.5 dB. Besides, all
 readings of a link in one leg share a shadow."""
 
-ASTRAY: Final = 0.1
-"""The chance that no path of a leg is right."""
+OUTLIER_PROBABILITY: Final = 0.1
+"""The probability that no path of a leg is right."""
 
 
 ALIKE_M: Final = 3.0
 """Legs whose middles are within this distance have the same shadows, and count as one."""
 
 LEG_SHARE: Final = 0.5
-"""What a leg counts for. Neighbouring legs share the errors of the track."""
+"""The weight of one leg. It is below 1 because neighbouring legs share the errors of the track."""
 
 WALL_SHARE: Final = 0.1
 FIXED_END_DB: Final = 3.0
-"""Errors that no walk evens out, as standard deviations: of a wall's loss as a share, and of the offset from the
-shadows at the few fixed ends."""
+"""Standard deviations of errors that a longer walk does not reduce: that of a wall's loss, as a share, and that of the
+offset, from the shadowing at the few fixed ends."""
 
 
 class Leg(NamedTuple):
@@ -53,13 +53,13 @@ class Leg(NamedTuple):
     ends: Floats
     """(s, n, 2, 2), metres, map frame: the ends of the links on s equally likely paths; the tracked end is last."""
     strays: Floats
-    """(r, n, 2, 2): the same on r paths anywhere."""
+    """(r, n, 2, 2): the ends of the links on r paths anywhere on the floor."""
     losses_db: Floats
-    """(n,)."""
+    """(n,): the measured losses."""
     is_bound: Bools
-    """(n,): whether the loss is only known to be at least that."""
+    """(n,): whether a measured loss is only a lower bound."""
     links: Ints
-    """(n,): equal for the readings of one link."""
+    """(n,): the number of each reading's link."""
 
 
 class TrackedFit(NamedTuple):
@@ -67,17 +67,18 @@ class TrackedFit(NamedTuple):
 
     known: RadioMap
     support: float
-    """The log-likelihood ratio of the track against paths anywhere. Near 0, the signals do not bear the track out."""
+    """The log-likelihood ratio of the track against paths anywhere. Near 0, the signals do not confirm the track."""
 
 
 def fit_legs(radio: RadioModel, floor: Environment, before: RadioMap, legs: Sequence[Leg]) -> TrackedFit:
-    """The map that follows from an earlier one and from at least one leg. Its floors and places stay as they are.
+    """Return the radio map updated with at least one leg. Its floors and places stay as they are.
 
     Complexity: O(g n s) for g points of the grid, and n readings on s paths.
     """
     traced = [_trace_leg(radio, floor, before, leg) for leg in legs]
     middles = np.array([np.median(leg.ends[:, :, 1], axis=(0, 1)) for leg in legs])
     shares = LEG_SHARE / np.count_nonzero(cdist(middles, middles) <= ALIKE_M, axis=1)
+
     grid = np.stack(np.meshgrid(OFFSETS_DB, WALLS_DB), axis=-1).reshape(-1, 2)
     prior_db = np.hypot((before.offset_doubt_db, before.wall_doubt_db), DRIFT_DB[:2])
     tracked = anywhere = -0.5 * np.square((grid - (before.offset_db, before.wall_db)) / prior_db).sum(axis=1)
@@ -85,12 +86,14 @@ def fit_legs(radio: RadioModel, floor: Environment, before: RadioMap, legs: Sequ
     for leg, share, of_paths in zip(legs, shares, weighed, strict=True):
         tracked = tracked + share * logsumexp(of_paths, axis=1, b=_chances(leg))
         anywhere = anywhere + share * logsumexp(of_paths[:, len(leg.ends) :], axis=1, b=1.0 / len(leg.strays))
+
     mean_db = (posterior := softmax(tracked)) @ grid
     covariance = (grid - mean_db).T * posterior @ (grid - mean_db)
     steps_db = np.array([OFFSETS_DB[1] - OFFSETS_DB[0], WALLS_DB[1] - WALLS_DB[0]])
     doubts_db = np.sqrt(np.diag(covariance) + steps_db**2 / 12.0 + np.square([FIXED_END_DB, WALL_SHARE * mean_db[1]]))
     offset_db, wall_db = mean_db.round(2).tolist()
     offset_doubt_db, wall_doubt_db = doubts_db.round(2).tolist()
+
     likeliest = [
         int((one[tracked.argmax()] + np.log(_chances(leg))).argmax()) for leg, one in zip(legs, weighed, strict=True)
     ]
@@ -98,6 +101,7 @@ def fit_legs(radio: RadioModel, floor: Environment, before: RadioMap, legs: Sequ
         (left_db[path] - offset_db - wall_db * walls[path])[~leg.is_bound]
         for leg, (left_db, walls), path in zip(legs, traced, likeliest, strict=True)
     ]
+
     known = replace(
         before,
         offset_db=offset_db,
@@ -112,7 +116,7 @@ def fit_legs(radio: RadioModel, floor: Environment, before: RadioMap, legs: Sequ
 
 
 def _trace_leg(radio: RadioModel, floor: Environment, before: RadioMap, leg: Leg) -> tuple[Floats, Floats]:
-    """On all paths, strays last: the losses beyond distance, floors and places, and the walls. Each is (s + r, n)."""
+    """Return the losses beyond distance, floors and places, and the wall counts. Each is (s + r, n), strays last."""
     ends = np.concatenate([leg.ends, leg.strays])
     p = ends[:, :, 0].reshape(-1, 2)
     q = ends[:, :, 1].reshape(-1, 2)
@@ -128,6 +132,7 @@ def _weigh_paths(leg: Leg, left_db: Floats, walls: Floats) -> Floats:
     beyond = -np.maximum(off, 0.0) - np.log1p(np.exp(-np.abs(off)))  # the log of the chance of a still greater loss
     of_readings = beyond + (beyond + off) * ~leg.is_bound
     of_links = (of_readings @ (leg.links[:, None] == np.unique(leg.links))).astype(np.float64)
+
     # A shadow shifts the offset of one link, so it blurs that link's likelihood along the offsets.
     blur = softmax(-0.5 * np.square((OFFSETS_DB[:, None] - OFFSETS_DB) / SHADOW_DB), axis=1)
     most = of_links.max(axis=1, keepdims=True)
@@ -136,7 +141,10 @@ def _weigh_paths(leg: Leg, left_db: Floats, walls: Floats) -> Floats:
 
 
 def _chances(leg: Leg) -> Floats:
-    return np.repeat([(1.0 - ASTRAY) / len(leg.ends), ASTRAY / len(leg.strays)], [len(leg.ends), len(leg.strays)])
+    return np.repeat(
+        [(1.0 - OUTLIER_PROBABILITY) / len(leg.ends), OUTLIER_PROBABILITY / len(leg.strays)],
+        [len(leg.ends), len(leg.strays)],
+    )
 
 
 def _find_spread_db(errors_db: Floats) -> float:
