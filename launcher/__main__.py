@@ -4,7 +4,7 @@ import os
 import sys
 
 INTERRUPTED = 130
-"""The exit status by which shells know an interruption."""
+"""The exit status that shells use for a process that Ctrl-C has ended."""
 
 ROUTERS_ENVIRONMENT = "sightline-router"
 """The folder into which launcher/run/hosts/services/software.sh installs."""
@@ -12,7 +12,8 @@ ROUTERS_ENVIRONMENT = "sightline-router"
 
 def main() -> None:
     """Run the console script."""
-    # Peers record without an index on purpose. Rerun would warn of that in each log; it reads this when it is imported.
+    # Peers record without an index on purpose, and Rerun would warn of that in each log. Rerun reads this variable when
+    # it is imported.
     os.environ.setdefault("RUST_LOG", "warn,re_log_encoding::rrd::file_sink=error")
     try:
         from launcher import cli

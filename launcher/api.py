@@ -53,11 +53,11 @@ class SimulatedRanges:
     """A team's ranges to one person in a simulated mission, with the truth."""
 
     site: RangingSite
-    """What an estimator is built from."""
+    """The description of the site, from which an estimator is built."""
     ranges: tuple[Range, ...]
-    """All ranges that reached the leader, by the time of their measurement."""
+    """All ranges that reached the leader, sorted by the time of their measurement."""
     true_positions: Floats
-    """(n, 2), metres in the map frame: where the person was at the time of each range."""
+    """The person's true position at the time of each range; (n, 2), metres in the map frame."""
 
 
 def simulate_scenario(
@@ -199,8 +199,8 @@ def simulate_prepared(
 ) -> Metrics:
     """Run and measure one mission of a checked scenario, and write its report (HTML) and picture (GIF) if asked.
 
-    ``recording_id`` replaces the id that stands for the mission, as when an operator's orders decide on it. The other
-    arguments are those of :func:`launcher.simulate.virtual_team.simulate`.
+    ``recording_id`` replaces the id that is derived from the mission. That is needed if an operator's orders can change
+    the mission. The other arguments are those of :func:`launcher.simulate.virtual_team.simulate`.
     """
     faults = preparation.scenario.faults + (() if more_faults is None else more_faults.faults)
     rehearse_policy(preparation)
@@ -223,6 +223,7 @@ def simulate_prepared(
             conduct=conduct,
         ),
     )
+
     if report is not None or picture is not None:
         from launcher.review.judging.conclusion import MeasuredRun
 

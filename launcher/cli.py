@@ -47,8 +47,8 @@ app = typer.Typer(
     pretty_exceptions_enable=False,
 )
 
-# The parser takes a place like -3,4 for an option. It shall pass on unknown options as arguments.
-_PLACES = {"ignore_unknown_options": True}
+# The parser takes a position like -3,4 for an option. These settings make it pass unknown options on as arguments.
+_TAKES_POSITIONS = {"ignore_unknown_options": True}
 
 _TRY = "Try it in simulation"
 _PLAN = "Plan for your floor"
@@ -77,8 +77,8 @@ app.command(rich_help_panel=_RUN)(live.run)
 app.command(rich_help_panel=_RUN)(hosts.join)
 app.command(rich_help_panel=_RUN)(device.device)
 app.command(hidden=True)(device.hotspot_code)
-app.command(rich_help_panel=_RUN, context_settings=_PLACES)(live.order)
-app.command(rich_help_panel=_RUN, context_settings=_PLACES)(live.goal)
+app.command(rich_help_panel=_RUN, context_settings=_TAKES_POSITIONS)(live.order)
+app.command(rich_help_panel=_RUN, context_settings=_TAKES_POSITIONS)(live.goal)
 app.command(rich_help_panel=_RUN, cls=live.FaultCommand)(live.fault)
 
 app.command(rich_help_panel=_WATCH)(console.console)

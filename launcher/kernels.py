@@ -1,11 +1,13 @@
-"""Compiling the numerical kernels once, before a team of processes needs them all at the same time.
+"""Compiles the numerical kernels once, before a team of processes needs them all at the same time.
 
-Each package with kernels has a module ``warm_up`` whose `PARTS` run them with the types of real use. What they compile
-is kept in the user's cache (`maps.compilation.kernel_files`), where everybody finds it. A list beside it names the
-kernels that a part needs, by the digest of all sources: while these are there and whole, nothing is to do.
+Each package with kernels has a module ``warm_up``. Its `PARTS` are lists of steps that call the kernels with the types
+of real use. The compiled kernels are kept in the user's cache (`maps.compilation.kernel_files`), where every process
+finds them. For each part, the cache also has a list of the kernels that the part needs. The list's name contains the
+digest of all sources. Nothing is compiled while that list and its kernels are present and intact.
 
-It takes minutes of processor time, so as many processes as processors and memory allow take one step after the other.
-A second process waits for the one that compiles. Kernels of no part that was asked for are compiled at their first use.
+Compiling takes minutes of processor time. So the steps are shared among as many processes as the processors and the
+memory allow. A second launcher waits for the one that compiles. A kernel outside the requested parts is compiled at its
+first use.
 """
 
 from __future__ import annotations
@@ -45,20 +47,20 @@ PARTS: tuple[str, ...] = (
     "estimation.others",
     "planning.others",
 )
-"""Each is a part of a package."""
+"""All parts, each named ``package.part``."""
 
 SAY_EVERY_S: Final = 8.0
-"""How often it is said how far the compilation is."""
+"""Least time between two reports of the compilation's progress."""
 
 WORKER_BYTES: Final = 800_000_000
 """Each compiling process gets at least this share of the memory, if there are several."""
 
 STEP_BYTES: Final = 300_000_000
-"""The room that a process leaves in its share for its next step."""
+"""The memory that a process keeps free in its share for its next step."""
 
 
 class CompilationFailed(RuntimeError):
-    """A kernel did not compile or failed at its first run; the text is what the process said."""
+    """A kernel did not compile or failed at its first run; the text is the process's error output."""
 
 
 def parts_for(
@@ -76,7 +78,7 @@ def parts_for(
 
     Args:
         placements: where relays may stand, as in the scenario.
-        announces: whether the agent tells where it is, so that nobody ranges it.
+        announces: whether the agent reports its position, so that nobody ranges it.
         own_policy: whether Sightline's own policy plans, and neither a reference policy nor the user's.
         scans: whether robots may have scanners.
         crew: whether there are several persons, of whom any may announce.
@@ -104,21 +106,23 @@ def parts_for(
 
 
 DEMO_PARTS: Final = parts_for("points", announces=False, own_policy=True, scans=True)
-"""These are compiled during the installation, and in one go: each new process compiles numba's own functions again."""
+"""The parts that are compiled during the installation. They are compiled together, because each new process compiles
+numba's own functions again."""
 
 
 def warm_up(announce: Callable[[str], None] = lambda _: None, parts: Sequence[str] = ()) -> bool:
     """Compile the kernels of some parts unless that has been done.
 
     Args:
-        announce: is told before anything that takes long, then how far it is, and if kernels cannot be kept.
-        parts: of `PARTS`; a package stands for all that it has. All if empty.
+        announce: receives a message before anything that takes long, then the progress, and a message if the kernels
+            cannot be kept.
+        parts: names from `PARTS`; a package's name stands for all of its parts. If empty, all parts are compiled.
 
     Returns:
-        Whether anything had to be compiled, or looked through after a change of sources.
+        Whether any kernel had to be compiled, or checked after a change of the sources.
 
     Raises:
-        CompilationFailed: it cannot be done.
+        CompilationFailed: a kernel does not compile.
     """
     from maps.compilation.host_kind import host_kind
     from maps.compilation.kernel_files import drop_oldest, keep_file
@@ -127,6 +131,7 @@ def warm_up(announce: Callable[[str], None] = lambda _: None, parts: Sequence[st
     lists = _name_lists(parts, host_kind())
     if not _find_lacking(lists):
         return False
+
     try:
         with _compiling_alone(announce):
             wanted = _find_lacking(lists)
@@ -149,11 +154,11 @@ def are_compiled(parts: Sequence[str]) -> bool:
 
 
 def read_compiled(parts: Sequence[str], kind: str) -> dict[str, bytes]:
-    """The files that are kept here of these parts for a kind of host, by their names. None of them is loaded.
+    """Return the cached files of these parts for a kind of host, by file name. No kernel is loaded.
 
     Args:
-        parts: of `PARTS`.
-        kind: as :func:`maps.compilation.host_kind.host_kind` names it on such a host.
+        parts: names from `PARTS`.
+        kind: the result of :func:`maps.compilation.host_kind.host_kind` on such a host.
     """
     from maps.compilation.kernel_files import read_file
 
@@ -165,20 +170,20 @@ def read_compiled(parts: Sequence[str], kind: str) -> dict[str, bytes]:
 def load(parts: Sequence[str]) -> None:
     """Load the kernels of some parts into this process, whose forks inherit them.
 
-    That takes 25 ms for each. A team of processes that all did so at their start would be busy with it for seconds, and
-    a peer that is started again would be silent meanwhile.
+    Loading takes 25 ms for each kernel. If all processes of a team loaded them at their start, the team would be busy
+    for seconds, and a restarted peer would be silent meanwhile.
     """
     for _, step in _steps(parts):
         step()
 
 
 def run_steps(parts: Sequence[str], queue: int, folders: Sequence[str]) -> None:
-    """Take steps until none is left, and write the names of the kernels that they use; an empty name ends a step.
+    """Run steps until none is left, and print the names of the kernels that they use. An empty name ends a step.
 
     Args:
-        parts: whose steps are to be run.
-        queue: file descriptor that other processes read from too: a byte for each step that is left.
-        folders: hold kernels, besides the cache.
+        parts: the parts whose steps are run.
+        queue: a file descriptor that holds one byte for each step that is left. Other processes read from it too.
+        folders: the folders that hold kernels, besides the cache.
     """
     from maps.compilation.kernel_cache import observers
     from maps.compilation.kernel_files import other_folders
@@ -193,6 +198,7 @@ def run_steps(parts: Sequence[str], queue: int, folders: Sequence[str]) -> None:
     observers.append(tell)
     other_folders.extend(map(Path, folders))
     take_shortcuts()
+
     steps = list(_steps(parts))
     _, share_bytes = _share_memory()
     while number := os.read(queue, 1):
@@ -205,13 +211,13 @@ def run_steps(parts: Sequence[str], queue: int, folders: Sequence[str]) -> None:
 
 
 def _steps(parts: Sequence[str]) -> Iterator[tuple[str, Callable[[], object]]]:
-    """All steps with their parts, those of different packages in turn, as they have the least in common."""
+    """Yield all steps with their parts. The parts take turns, because different packages share the fewest kernels."""
     for steps in zip_longest(*([(part, step) for step in _read_part(part)] for part in parts)):
         yield from filter(None, steps)
 
 
 def _compile(parts: Sequence[str], announce: Callable[[str], None]) -> dict[str, set[str]]:
-    """Run steps in several processes; the names of the kernels that they use, for each package.
+    """Run the steps in several processes. Return the names of the kernels that they use, for each package.
 
     A process names a kernel only at its first use, so it cannot tell which other parts of the package need it too.
 
@@ -224,11 +230,13 @@ def _compile(parts: Sequence[str], announce: Callable[[str], None]) -> dict[str,
     found: dict[str, set[str]] = {_package(part): set() for part in parts}
     if not parts:
         return found
+
     count = len(list(_steps(parts)))
-    queue, entry = os.pipe()
-    os.write(entry, bytes(range(count)))
-    os.close(entry)
-    names, said = os.pipe()
+    queue, queue_entry = os.pipe()
+    os.write(queue_entry, bytes(range(count)))
+    os.close(queue_entry)
+    names, names_entry = os.pipe()
+
     folders = list(map(str, other_folders))
     code = f"from launcher.kernels import run_steps; run_steps({list(parts)!r}, {queue}, {folders!r})"
     environment = os.environ | {"PYTHONPATH": os.pathsep.join(path or "." for path in sys.path)}
@@ -238,12 +246,12 @@ def _compile(parts: Sequence[str], announce: Callable[[str], None]) -> dict[str,
     with tempfile.TemporaryFile() as errors:
         workers = [
             subprocess.Popen(
-                [sys.executable, "-c", code], env=environment, pass_fds=[queue], stdout=said, stderr=errors
+                [sys.executable, "-c", code], env=environment, pass_fds=[queue], stdout=names_entry, stderr=errors
             )
             for _ in range(min(count, _share_memory()[0]))
         ]
         os.close(queue)
-        os.close(said)
+        os.close(names_entry)
         with os.fdopen(names, encoding="utf-8") as lines:
             for line in lines:
                 part, name, problem = line.rstrip("\n").split("\t")
@@ -253,6 +261,7 @@ def _compile(parts: Sequence[str], announce: Callable[[str], None]) -> dict[str,
                 else:
                     steps_done += 1
                 progress.show(steps_done, len(set().union(*found.values())))
+
         if max([worker.wait() for worker in workers], key=abs):
             errors.seek(0)
             raise CompilationFailed(f"the kernels of {', '.join(parts)} do not compile:\n{errors.read().decode()}")
@@ -262,7 +271,7 @@ def _compile(parts: Sequence[str], announce: Callable[[str], None]) -> dict[str,
 
 
 def _share_memory() -> tuple[int, int]:
-    """How many processes may compile at once, and the bytes for each. Half of the memory is left to other programs."""
+    """Return how many processes may compile at once, and the bytes for each. Other programs keep half the memory."""
     usable_bytes = os.sysconf("SC_PHYS_PAGES") * resource.getpagesize() // 2
     workers = max(min(len(os.sched_getaffinity(0)), usable_bytes // WORKER_BYTES), 1)
     return workers, usable_bytes // workers
@@ -295,7 +304,7 @@ class CompilationProgress:
 
 @contextlib.contextmanager
 def _compiling_alone(announce: Callable[[str], None]) -> Iterator[None]:
-    """Wait until nobody else compiles. The system opens the lock when this process dies.
+    """Wait until no other process compiles. The operating system releases the lock when this process dies.
 
     Raises:
         OSError: no folder can be written.
@@ -303,7 +312,7 @@ def _compiling_alone(announce: Callable[[str], None]) -> Iterator[None]:
     from maps.compilation.host_kind import host_kind
     from maps.compilation.kernel_files import keep_file
 
-    # Each write makes a new file, so the lock is another one beside it.
+    # Each write replaces the file, so the lock is a second file beside it.
     with keep_file(f"{host_kind()}/compiling.trial", b"").with_suffix(".lock").open("w") as lock:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -336,7 +345,7 @@ def _compile_here(parts: Sequence[str], announce: Callable[[str], None]) -> None
 
 
 def _name_lists(parts: Sequence[str], kind: str) -> dict[str, str]:
-    """The name of each part's list for a kind of host. Any host can tell it, since only the sources decide on it."""
+    """Return the name of each part's list for a kind of host. Only the sources determine it, so any host knows it."""
     from maps.compilation.digest import digest
 
     root = Path(__file__).parents[1]

@@ -99,7 +99,7 @@ PUBLIC: Final = {
         "estimation:TightSet": "started area_m2 centroid covariance polygons contains",
     },
 }
-"""Heading → ``module:name`` → the members that are listed. ``ALL`` stands for those that the class itself defines."""
+"""Heading → ``module:name`` → the members that are listed. ``ALL`` means all members that the class itself defines."""
 
 _ABRIDGED: Final = ("Metrics", "PlanRequest")
 """The classes whose entries link to their source for the fields that are not listed."""
@@ -152,7 +152,7 @@ class _ConstantValues(ast.NodeTransformer):
 
 
 def _parse(public: Any) -> ast.FunctionDef | ast.ClassDef:
-    """The source of a function or class. It has the annotations as they were written, and attributes' docstrings."""
+    """Parse a function or class. Its source has the annotations as they were written, and attributes' docstrings."""
     (node,) = _ConstantValues(public.__module__).visit(ast.parse(inspect.getsource(public))).body
     assert isinstance(node, ast.FunctionDef | ast.ClassDef)
     return node
@@ -166,6 +166,7 @@ def _describe(name: str, listed: str) -> Iterator[str]:
     yield _markdown(ast.get_docstring(node) or "")
     if node.name in _ABRIDGED:
         yield f"[The source of `{node.name}`](../../{public.__module__.replace('.', '/')}.py) has its other fields."
+
     if listed:
         package = public.__module__.partition(".")[0]
         bases = [base for base in public.__bases__ if base.__module__.partition(".")[0] == package]
@@ -177,7 +178,7 @@ def _describe(name: str, listed: str) -> Iterator[str]:
 
 
 def _members(owner: ast.ClassDef | ast.FunctionDef) -> Iterator[tuple[str, str, str]]:
-    """Name, signature and docstring of each method, property and annotated attribute."""
+    """Yield the name, signature and docstring of each method, property and annotated attribute."""
     for node, following in pairwise([*owner.body, None]):
         if isinstance(node, ast.FunctionDef):
             yield node.name, _signature(node), ast.get_docstring(node) or ""

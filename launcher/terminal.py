@@ -1,4 +1,4 @@
-"""What all commands share: output, exit statuses, and how a place or a number on the command line is read."""
+"""Output, exit statuses, and the reading of positions and numbers, which all commands share."""
 
 from __future__ import annotations
 
@@ -28,20 +28,20 @@ FARTHEST_M = 1e7
 """Largest coordinate, as in :data:`protocol.messages.Coordinate`."""
 
 LONGEST_S = 86400.0
-"""A mission lasts a day at most, as in scenario files."""
+"""Longest duration of a mission: one day, as in scenario files."""
 
 BAD_INPUT = 2
 """Exit status of a command that cannot do what it was asked."""
 
 EVENT_WIDTH = 100
-"""Most characters in a line that a live run prints."""
+"""Greatest number of characters in a line that a live run prints."""
 
 HEADING_WIDTH = 10
 """Least number of characters that the heading of an event takes."""
 
 _PIPE_WIDTH = 10_000
 
-_OURS = {"agents", "estimation", "launcher", "maps", "planning", "protocol"}
+_OWN_PACKAGES = {"agents", "estimation", "launcher", "maps", "planning", "protocol"}
 
 _json_stream: ContextVar[TextIO | None] = ContextVar("stream for JSON", default=None)
 
@@ -56,7 +56,7 @@ def plainly() -> Iterator[None]:
     try:
         yield
     except ValueError as problem:
-        if type(problem).__module__.partition(".")[0] not in _OURS:
+        if type(problem).__module__.partition(".")[0] not in _OWN_PACKAGES:
             raise
         complain(str(problem))
         raise typer.Exit(BAD_INPUT) from problem
@@ -71,9 +71,9 @@ def plainly() -> Iterator[None]:
 
 
 def tell(text: str, console: Console = out, style: str = "") -> None:
-    """Print a sentence in one line as it is, without markup or line breaks of our own: logs and pipes get whole lines.
+    """Print a text as one line, without markup and without wrapping, so that logs and pipes get whole lines.
 
-    Names in users' files cannot steer the terminal, nor add lines: characters that do not print are escaped.
+    Unprintable characters are escaped. So a name in a user's file can neither control the terminal nor add lines.
     """
     text = printable(text)
     console.print(text, style=style, markup=False, emoji=False, highlight=False, soft_wrap=True)
@@ -132,7 +132,7 @@ def busy(text: str) -> Iterator[None]:
 
 @contextlib.contextmanager
 def progress_bar(text: str) -> Iterator[Callable[[float], None]]:
-    """Show a bar on a terminal while the block runs. The block reports its share from 0 to 1. There is no thread."""
+    """Show a bar on a terminal while the block runs. The block reports its progress from 0 to 1. No thread is used."""
     from rich.progress import BarColumn, Progress, TaskProgressColumn, TextColumn
 
     columns = TextColumn("{task.description}", markup=False), BarColumn(bar_width=24), TaskProgressColumn()
@@ -155,7 +155,7 @@ def complain(text: str) -> None:
 def only_json(is_wanted: bool) -> Iterator[None]:
     """If wanted, keep standard output for :func:`print_json` and :func:`print_json_text` during the block.
 
-    All else goes to standard error: also what a user's compiled code prints, and what child processes do.
+    All other output goes to standard error, including that of a user's compiled code and of child processes.
     """
     if not is_wanted:
         yield
@@ -176,7 +176,7 @@ def only_json(is_wanted: bool) -> Iterator[None]:
 
 
 def print_json_text(text: str) -> None:
-    """Print JSON that has been encoded."""
+    """Print JSON that is already encoded."""
     typer.echo(text, _json_stream.get())
 
 
@@ -196,7 +196,7 @@ def print_json(*parts: Any) -> None:
 
 
 def read_point(text: str, place: str) -> Point:
-    """Read a place, ``X,Y`` in metres.
+    """Read a position, ``X,Y`` in metres. ``place`` names the option for an error message.
 
     Raises:
         ScenarioFault: the text is not two numbers, or a number is larger than any map.

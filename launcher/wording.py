@@ -1,4 +1,4 @@
-"""How messages word counts, places, and values that do not fit."""
+"""The wording of counts, positions and invalid values in messages."""
 
 from __future__ import annotations
 
@@ -21,7 +21,8 @@ _BOUNDS = {">=": "at least", ">": "more than", "<=": "at most", "<": "less than"
 
 def counted(number: int, noun: str) -> str:
     """A count with its noun, such as ``1 robot`` or ``2 robots``."""
-    return f"{number} {noun}" + "s" * (number != 1)
+    plural = "s" if number != 1 else ""
+    return f"{number} {noun}{plural}"
 
 
 def text_of_size(sides_m: tuple[float, float]) -> str:
@@ -43,7 +44,7 @@ def named_persons(persons: Iterable[str]) -> list[str]:
 
 
 def in_prose(peer: str, article: str = "the") -> str:
-    """What users read for a peer, in a sentence that is never about a robot agent (else: :mod:`agents.naming`)."""
+    """Return a peer's name for use in a sentence. If the agent may be a robot, use :mod:`agents.naming` instead."""
     return peer if is_named(peer) else f"{article} person".lstrip()
 
 
@@ -53,7 +54,7 @@ def table_of(person: str) -> str:
 
 
 def text_of(point: Point, building: Building | None = None) -> str:
-    """A place as scenario files write it; in a building, with its storey."""
+    """A position as scenario files write it; in a building, with its storey."""
     if building is None:
         return f"[{text_of_metres(point[0])}, {text_of_metres(point[1])}]"
     from planning.space import Space  # loads numpy
@@ -64,22 +65,22 @@ def text_of(point: Point, building: Building | None = None) -> str:
 
 
 def text_of_bounds(x0: float, y0: float, x1: float, y1: float) -> str:
-    """The extent of a map; metres."""
+    """The extent of a map as text, in metres."""
     return f"x {text_of_metres(x0)} to {text_of_metres(x1)}, y {text_of_metres(y0)} to {text_of_metres(y1)}"
 
 
 def text_of_metres(value: float) -> str:
-    """Six digits, and centimetres also far from the origin, as in a survey's coordinates."""
+    """Format metres with six digits. Far from the origin, as in a survey's coordinates, keep the centimetres."""
     return f"{value:.2f}" if 1e4 <= abs(value) < 1e9 else f"{value:g}"
 
 
 def printable(text: str) -> str:
-    """Text of users and their files without signs that could steer a terminal or spoil a picture: they are escaped."""
+    """Escape the characters in a user's text that could control a terminal or spoil a picture."""
     return "".join(sign if sign.isprintable() else ascii(sign)[1:-1] for sign in text)
 
 
 def misfit(said: str) -> str:
-    """The end of a sentence on a value that does not fit; empty if msgspec ``said`` something else."""
+    """Turn msgspec's error ``said`` into the end of a sentence on an invalid value; empty for other errors."""
     if kinds := re.fullmatch(r"Expected `([^`]*)`, got `(.*)`", said):
         wanted = " or ".join(_KINDS.get(kind, kind) for kind in kinds[1].split(" | ") if kind != "null")
         return f"is {_KINDS.get(kinds[2], f'a {kinds[2]}')}; it must be {wanted}"

@@ -1,4 +1,4 @@
-"""What ``map`` answers about a building, for programs and for people. All positions are in the building's frame."""
+"""The output of ``map`` for a building, as JSON and as text. All positions are in the building's frame."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 
 class StoreyFacts(Struct, frozen=True, kw_only=True):
-    """One storey."""
+    """The facts of one storey."""
 
     name: str
     elevation_m: float
@@ -28,22 +28,23 @@ class StoreyFacts(Struct, frozen=True, kw_only=True):
 
 
 class BuildingFacts(Struct, frozen=True, kw_only=True):
-    """What ``--json`` has of a building, after the fields of :class:`MapFacts`, which count all storeys."""
+    """The fields that ``--json`` adds for a building, after those of :class:`MapFacts`, which count all storeys."""
 
     file: str
     source: str
     assumptions: tuple[str, ...]
     storeys: tuple[StoreyFacts, ...]
-    """A position that names no storey is on the first."""
+    """All storeys. A position that names no storey is on the first one."""
     stairs: tuple[DrawnStairs, ...]
     lifts: tuple[DrawnLift, ...]
-    """Both as scenarios write them."""
+    """The lifts. Stairs and lifts have the form in which scenarios write them."""
 
 
 def state_building(floor: BuildingFloor, file: Path) -> tuple[MapFacts, BuildingFacts]:
     """The facts of a building that was read from a file."""
     drawn = unstack(floor)
     layers = floor.layers[: len(drawn.storeys)]
+
     whole = MapFacts(
         name=floor.name or file.stem,
         bounds=find_bounds(floor),
@@ -52,6 +53,7 @@ def state_building(floor: BuildingFloor, file: Path) -> tuple[MapFacts, Building
         reflex_vertices=sum(len(layer.reflex_vertices) for layer in layers),
         holes=sum(len(layer.holes) for layer in layers),
     )
+
     storeys = (
         StoreyFacts(
             name=storey.name,
@@ -62,6 +64,7 @@ def state_building(floor: BuildingFloor, file: Path) -> tuple[MapFacts, Building
         )
         for storey, layer in zip(drawn.storeys, layers, strict=True)
     )
+
     return whole, BuildingFacts(
         file=str(file),
         source=floor.source,
@@ -73,7 +76,7 @@ def state_building(floor: BuildingFloor, file: Path) -> tuple[MapFacts, Building
 
 
 def tell_building(whole: MapFacts, facts: BuildingFacts, floor: BuildingFloor, picture: Path | None) -> None:
-    """Say in lines what was read, and what was assumed in reading it."""
+    """Print what was read of a building, and what was assumed in reading it."""
     from planning.environment.plan_doubts import describe_doubts
 
     tell(f"{whole.name}  ({facts.file})")
@@ -81,17 +84,20 @@ def tell_building(whole: MapFacts, facts: BuildingFacts, floor: BuildingFloor, p
         tell(f"  assumed    {assumption}")
     tell(f"  size       {text_of_size(floor.sides_m)}, {text_of_bounds(*whole.bounds)}")
     tell(f"  free       {whole.area_m2:.1f} m² on {counted(len(facts.storeys), 'storey')}")
+
     for storey, drawn in zip(facts.storeys, floor.drawn, strict=True):
         rooms = f"; {name_rooms(storey.rooms)}" if storey.rooms else ""
         tell(f"  storey     {storey.name}, at {storey.elevation_m:g} m: {storey.area_m2:.1f} m²{rooms}")
         for line in describe_doubts(drawn.doubts):
             tell(f"  in doubt   {storey.name}: {line.removeprefix('doubt ')}", style="yellow")
+
     for stairs in facts.stairs:
         foot, head = (f'[{text_of_metres(x)}, {text_of_metres(y)}, "{name}"]' for x, y, name in stairs.ends)
         turns = f", with {counted(len(stairs.turns), 'turn')}" if stairs.turns else ""
         tell(f"  {'ramp' if stairs.ramp else 'stairs':<10} from {foot} up to {head}, {stairs.width_m:g} m wide{turns}")
     if not facts.stairs:
         tell("  stairs     none")
+
     for lift, stated in zip(floor.building.lifts, facts.lifts, strict=True):
         place = text_of(lift.middle)
         stops = ", ".join(stated.storeys)
@@ -99,4 +105,5 @@ def tell_building(whole: MapFacts, facts: BuildingFacts, floor: BuildingFloor, p
             tell(f"  lift       at {place}, stops at {stops}")
         else:
             tell(f"  no robots  {lift.kind} at {place}, between {stops}")
+
     tell_files(facts.source, picture)

@@ -49,10 +49,10 @@ def check(scenario: ScenarioOrMap) -> None:
 
 
 def _verdict(file: Path, preparation: Preparation) -> str:
-    """Which commands take the scenario: simulators and some faults need virtual time, and some drivers need real time.
+    """Say which commands accept the scenario. Simulators and some faults need virtual time, some drivers real time.
 
     Raises:
-        ScenarioFault: neither ``run`` nor ``simulate`` takes it.
+        ScenarioFault: neither ``run`` nor ``simulate`` accepts the scenario.
     """
     from launcher.describe.scenario_file.drivers import check_real_time, check_virtual
     from launcher.run.live.chaos import check_live
@@ -69,6 +69,7 @@ def _verdict(file: Path, preparation: Preparation) -> str:
         check_virtual(file, mission)
     except ScenarioFault as problem:
         not_virtual = str(problem).removeprefix(f"{file}: ")
+
     driven = sum(robot.name in mission.drivers for robot in mission.robots)
     team = counted(len(mission.robots), "robot") + (f", {driven} of them with drivers" if driven else "")
     if routers := mission.router_traits:
@@ -76,6 +77,7 @@ def _verdict(file: Path, preparation: Preparation) -> str:
     for name in mission.naming.robots:
         called = mission.naming.call(name)
         team += f"; {called} is a {'simulated' if mission.person_traits[name].simulated else 'real'} robot"
+
     if not_live and not_virtual:
         raise ScenarioFault(f"{file} can be neither run nor simulated: {not_live}. Also, {not_virtual}")
     if not_live:

@@ -65,7 +65,7 @@ def console(
 
 
 def is_exposed_address(address: str) -> bool:
-    """Whether other machines can reach an address. Raises ScenarioFault if it is none."""
+    """Whether other machines can reach an address. Raises ScenarioFault if the text is not an IP address."""
     try:
         return not ip_address(address).is_loopback
     except ValueError as problem:

@@ -59,19 +59,20 @@ if TYPE_CHECKING:
 
 
 MOST_DRAWN = 200_000
-"""Cells that a map is divided into for its description. More take gigabytes, and a picture of them is black."""
+"""Greatest number of cells into which a map is divided for its description. More cells take gigabytes, and their
+picture is black."""
 
 
-ALWAYS_S = 10.0
-"""Points and team sizes that are quicker to look at are never left out."""
+LEAST_PATIENCE_S = 10.0
+"""Points and team sizes are always computed if that takes at most this long, whatever ``--patience`` says."""
 
-ABOUT_DETAILS = ("decomposition", "max_bitangent_m", "radius_m", "patience_s", "base")
-"""Options that matter only for the details, and so ask for them."""
+DETAIL_OPTIONS = ("decomposition", "max_bitangent_m", "radius_m", "patience_s", "base")
+"""Options that matter only for the detailed description. Giving one of them selects that description."""
 
 
 @dataclass(frozen=True)
 class TeamQuestion:
-    """For how many robots is asked."""
+    """The base station and the speeds for which the number of robots is computed."""
 
     base: Point
     agent_speed_m_s: float
@@ -129,11 +130,13 @@ def show(
         if name is None:
             _list_maps(as_json)
             return
+
         check_option("--tolerance", tolerance_m, 0, LARGEST_M, "metres")
         check_option("--radius", radius_m, 0, LARGEST_M, "metres")
         check_option("--patience", patience_s, 0, LONGEST_S, "seconds")
         check_option("--speed", speed_m_s, 1e-3, LARGEST_M, "m/s")
         check_option("--robot-speed", robot_speed_m_s, 1e-3, LARGEST_M, "m/s")
+
         file = Path(at_resolution(str(_find_file(name)), resolution_m))
         own_radius_m, person_m_s, robot_m_s = _read_team(file)
         radius_m = own_radius_m if radius_m is None else radius_m
@@ -142,12 +145,14 @@ def show(
             question = TeamQuestion(read_point(base, "--base"), speed_m_s or person_m_s, robot_speed_m_s or robot_m_s)
         elif speed_m_s is not None or robot_speed_m_s is not None:
             raise ScenarioFault("speeds matter only with --base X,Y, the position of the base station: give it, too")
+
         options = PlacementOptions("cells", radius_m, decomposition, max_bitangent_m)
         options.check()
-        sources = [context.get_parameter_source(option) for option in ABOUT_DETAILS]
+        sources = [context.get_parameter_source(option) for option in DETAIL_OPTIONS]
         details = details or any(source is not None and source.name != "DEFAULT" for source in sources)
         # For other commands, the name of a packaged scenario means that scenario, and not its bare map.
         named = str(file) if is_packaged(name) and not _is_scenario(file) else at_resolution(name, resolution_m)
+
         check_picture(picture)
         _check_saving(save, file)
         environment = _load(file, question, tolerance_m)
@@ -158,6 +163,7 @@ def show(
                 f"{file}: cells and proofs are for one floor, and this map has storeys; {remedy}, or leave out the "
                 "options for them"
             )
+
         if save is not None:
             environment.save(save)
         if environment.building is not None:
@@ -171,7 +177,7 @@ def show(
 
 
 def _find_file(name: str) -> Path:
-    """A map, or else a packaged scenario."""
+    """Find the file of a map, or else of a packaged scenario."""
     import maps
 
     is_scenario = is_packaged(name) and name not in maps.names() and not Path(name).is_file()
@@ -183,7 +189,7 @@ def _is_scenario(file: Path) -> bool:
 
 
 def _read_team(file: Path) -> tuple[float, float, float]:
-    """The largest robot's radius, the fastest person's speed and the slowest robot's; for a map, the usual ones."""
+    """The largest robot's radius, the fastest person's speed and the slowest robot's speed; defaults for a map."""
     if not _is_scenario(file):
         return 0.2, 0.5, 1.0
     scenario = read_scenario(file)
@@ -327,6 +333,7 @@ def _answer_roughly(named: str, file: Path, environment: Environment, patience_s
             rough = reach.answer_roughly()
     except ScenarioFault as problem:
         return [("robots", f"not computed: {problem}")]
+
     base = text_of(opened.scenario.base.position, environment.building)
     person_m_s, robot_m_s = _speeds_of(opened.scenario)
     which, why = ("the scenario's", "") if _is_scenario(file) else ("small", ", where it sees far")
@@ -339,6 +346,7 @@ def _answer_roughly(named: str, file: Path, environment: Environment, patience_s
         f"That is for {which} robots at {robot_m_s:g} m/s, a person at {person_m_s:g} m/s, and a base station "
         f"at {base}{why}. It assumes links {links}.{wifi}"
     )
+
     return [
         ("robots", state_rough(rough)),
         *(("", sentence) for sentence in (*explain_rough(rough), team)),
@@ -360,9 +368,9 @@ def _name_scenario_beside(file: Path) -> list[tuple[str, str]]:
     """A line on the scenario that ``new`` has written beside a map, whose team may differ from that of a bare map."""
     scenario_file = split_level(file)[0].with_suffix(".toml")
     command = f"sightline map {shlex.quote(str(scenario_file))}"
-    return [
-        ("team", f"That is not the team of {scenario_file.name}. For that team: {command}")
-    ] * scenario_file.is_file()
+    if not scenario_file.is_file():
+        return []
+    return [("team", f"That is not the team of {scenario_file.name}. For that team: {command}")]
 
 
 def _draw(environment: Environment, cells: Sequence[Floats] | None, picture: Path, title: str) -> None:
@@ -398,10 +406,12 @@ def _describe(
     if forecast.decomposition_s <= patience_s and forecast.cells <= MOST_DRAWN:
         with busy("Decomposing ..."):
             cells = CompiledMap(environment, kind, max_bitangent_m=options.max_bitangent_m, announce=announce).cells
+
     facts = _state_facts(environment.name or file.stem, environment)
     team = None
     if question is not None:
         team = _leave_out_team(environment, patience_s) or _ask_team(file, environment, options, question, announce)
+
     demand = MapDemand(
         file=str(file),
         source=environment.source,
@@ -424,6 +434,7 @@ def _describe(
         ),
         team=team if team is None or isinstance(team, LeftOut) else team.demand,
     )
+
     if picture is not None and not (team is None or isinstance(team, LeftOut)):
         team.draw(environment, picture, facts.name)
     elif picture is not None:
@@ -442,24 +453,24 @@ def _leave_out(forecast: Forecast, patience_s: float) -> LeftOut | None:
 
     if forecast.cells > MOST_CELLS:
         return LeftOut(left_out=f"more than {MOST_CELLS:,} cells")
-    return _be_patient(forecast.seconds, patience_s)
+    return _leave_out_if_slow(forecast.seconds, patience_s)
 
 
 def _leave_out_points(environment: Environment, patience_s: float) -> LeftOut | None:
     """Say why points are not examined; None if they are."""
     from planning.placements.placement_points import forecast_points
 
-    return _be_patient(forecast_points(environment), max(patience_s, ALWAYS_S))
+    return _leave_out_if_slow(forecast_points(environment), max(patience_s, LEAST_PATIENCE_S))
 
 
 def _leave_out_team(environment: Environment, patience_s: float) -> LeftOut | None:
-    """Say why it is not looked how many robots hold an agent; None if it is."""
+    """Say why the size of a team that keeps the agent in contact is not computed; None if it is computed."""
     from planning.lookouts.team_sizes import forecast_team_sizes
 
-    return _be_patient(forecast_team_sizes(environment), max(patience_s, ALWAYS_S))
+    return _leave_out_if_slow(forecast_team_sizes(environment), max(patience_s, LEAST_PATIENCE_S))
 
 
-def _be_patient(seconds: float, patience_s: float) -> LeftOut | None:
+def _leave_out_if_slow(seconds: float, patience_s: float) -> LeftOut | None:
     if seconds <= patience_s:
         return None
     return LeftOut(
@@ -471,7 +482,7 @@ def _be_patient(seconds: float, patience_s: float) -> LeftOut | None:
 def _count_relays(
     file: Path, environment: Environment, options: PlacementOptions, announce: Callable[[str], None]
 ) -> RelaysNeeded | LeftOut:
-    """Count the relays that two placements need at most."""
+    """Count the most relays that are needed to join any two placements."""
     from planning.environment.inflation import NothingLeft
     from planning.placements.placement_graph import NoPlacement
     from planning.trees.relays import most_relays
@@ -492,7 +503,7 @@ def _ask_team(
     question: TeamQuestion,
     announce: Callable[[str], None],
 ) -> TeamAnswer | LeftOut:
-    """Find how many robots hold an agent whatever it does."""
+    """Find how many robots keep the agent in contact, wherever it goes."""
     from launcher.plan.team_demand import ask_team
     from planning.environment.inflation import NothingLeft
 

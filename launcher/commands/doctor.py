@@ -58,7 +58,7 @@ def doctor(
 
 
 def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
-    """The scenario, and what it needs of network, kit and robots. What cannot run at all ends the command."""
+    """Check a scenario, and the network, kit and robots that it needs. A scenario that cannot run ends the command."""
     from launcher.describe.scenario_file.keys import key_folder
     from launcher.describe.starter.first_scenario import is_bare_map
     from launcher.run.hosts.finding import Finding
@@ -73,6 +73,7 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
         fault, _, remedy = str(problem).removeprefix(f"{file}: ").rpartition("; ")
         yield Finding("keys", fault, remedy)
         keys_fit = False
+
     from launcher.describe.scenario_file.preparation import prepare
     from launcher.run.hosts.kit.checks import check_kit
     from launcher.run.hosts.network_checks import check_network
@@ -84,6 +85,7 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
         preparation = prepare(file, lambda text: tell(text, err), opened.read if opened else None)
     if not keys_fit:
         return
+
     check_network_table(file, preparation.scenario)
     mission = on_network(file, preparation)
     yield Finding("scenario", f"{file} is sound")
@@ -98,7 +100,7 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
 
 
 def check_host_folder(folder: str, wait_s: float) -> Iterator[Finding]:
-    """The ROS 2 robots of this host. The main host checks network and kit, because only it has the launcher's key."""
+    """Check this host's ROS 2 robots. The main host checks network and kit, because only it has the launcher's key."""
     from agents.peer.floor_files import load_floors
     from launcher.run.hosts.host_folder import SCENARIO, read_host_folder
     from launcher.run.hosts.robot_checks import check_robots
@@ -108,7 +110,7 @@ def check_host_folder(folder: str, wait_s: float) -> Iterator[Finding]:
 
 
 def _tell_all(findings: Iterable[Finding]) -> int:
-    """Print findings as they come. Return how many are wrong."""
+    """Print findings as they come. Return the number of findings that need a remedy."""
     wrong = 0
     for finding in findings:
         wrong += bool(finding.remedy)

@@ -1,4 +1,4 @@
-"""How ``demo``, ``run``, ``simulate`` and ``review`` end: with the verdict, the files, and the failures."""
+"""The last output of ``demo``, ``run``, ``simulate`` and ``review``: the verdict, the files, and the failures."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from launcher.review.judging.measured_missions import MeasuredMissions
 
 REPORT: Final = "report.html"
-"""The page in the folder of a run."""
+"""The name of the report in the folder of a run."""
 
 
 def print_verdict(missions: MeasuredMissions, files: Sequence[tuple[str, str]], *, verbose: bool) -> None:
@@ -29,7 +29,7 @@ def print_verdict(missions: MeasuredMissions, files: Sequence[tuple[str, str]], 
 
 
 def print_failures(failures: Sequence[str]) -> None:
-    """Print on stderr what must not happen and did."""
+    """Print the failures of a mission on stderr."""
     for failure in failures:
         complain(failure)
 

@@ -30,12 +30,12 @@ if TYPE_CHECKING:
 MOST_SEEDS = 10000
 
 TABLE_WIDTH = 100
-"""Columns of the terminal that a table may fill."""
+"""Number of the terminal's columns that a table may fill."""
 
 
 @dataclass
 class _Evaluation:
-    """What the command has found so far."""
+    """The settings of an evaluation, and its results so far."""
 
     groups: dict[str, list[Floor]]
     settings: Settings
@@ -153,10 +153,12 @@ def evaluate(
             raise ScenarioFault(
                 f"--output {output}: cannot be made a folder ({problem.strerror}); name one that you may write to"
             ) from None
+
         check_recording(record)
         if record is not None and world == "fast":
             raise ScenarioFault("--record needs peers, and the fast world has none; give --tracks instead")
         look_in_present_folder()
+
         walks = None if behaviours is None else [*map(read_walk, _parts(behaviours))]
         sizes = None if robots is None else [*map(read_size, _parts(robots))]
         from launcher.simulate.evaluation.settings import Options
@@ -175,6 +177,7 @@ def evaluate(
             world=world,
             keeps_tracks=tracks,
         )
+
         with machines_of(cluster) as machines:
             evaluation = _plan(maps, options, label or [])
             _run(evaluation, output, record, machines, resumes=resume)
@@ -235,7 +238,8 @@ def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: M
     stored = StoredMissions(file.read(), resumes=resumes)
     total = len(evaluation.floors) * evaluation.settings.missions_per_floor
 
-    # The tables of a large map fill much memory. The benchmark's maps are small, and have too few missions each.
+    # The tables of a large map fill much memory, so each map runs in a round of its own. A tier of the benchmark is one
+    # round, because its maps are small and each has too few missions.
     rounds: dict[str, list[Floor]] = {}
     for group, own in evaluation.groups.items():
         rounds |= {TIERS[group]: own} if group in TIERS else {floor.name: [floor] for floor in own}
@@ -246,7 +250,7 @@ def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: M
         _explain_repeats(batch, name, output)
 
         done = list(batch.reused)
-        missions = batch.run(file, machines)  # forks, so no progress bar may run by now
+        missions = batch.run(file, machines)  # forks, so it comes before the progress bar starts
         columns = (*Progress.get_default_columns()[:-1], MofNCompleteColumn(), TimeRemainingColumn())
         with Progress(*columns, console=err, transient=True, disable=not err.is_terminal) as progress:
             task = progress.add_task(name, total=total, completed=len(evaluation.outcomes) + len(done))
@@ -287,7 +291,7 @@ def _explain_repeats(batch: Batch, name: str, output: Path) -> None:
 
 
 def _parts(text: str) -> list[str]:
-    """What commas separate, each once."""
+    """Split a text at its commas, and drop empty and repeated parts."""
     return list(dict.fromkeys(part.strip() for part in text.split(",") if part.strip()))
 
 

@@ -36,6 +36,7 @@ def prepare(
                 f'{file} names no other host: add them as [network.hosts], like robot1 = "10.0.0.11" '
                 "(docs/reference/hosts.md)"
             )
+
         from launcher.describe.scenario_file.drivers import check_real_time
         from launcher.describe.scenario_file.fleet_reach import warn_of_doors
         from launcher.describe.scenario_file.keys import make_lacking_keys
@@ -47,11 +48,13 @@ def prepare(
         check_real_time(read[0], f"{file}: ")
         if made := make_lacking_keys(file, read[0]):
             tell(f"{file.parent / network.keys} has new credentials for {', '.join(made)}. Keep authority.key secret.")
+
         check_network_table(file, read[0])
         with busy("Checking ..."):
             preparation = check(file, tell, read)
         for warning in (*preparation.warnings, *warn_of_doors(preparation)):
             warn(warning, out)
+
         mission = on_network(file, preparation)
         if not network.address:
             check_guessed_address(mission)

@@ -108,7 +108,7 @@ def _folder(place: str) -> Path:
 
 
 def _offices(place: str, *, with_drivers: bool = False) -> dict[str, Office]:
-    """Each peer of a scenario, and perhaps each program of its agents → its office; empty if a folder is given."""
+    """Map each peer of a scenario, and on request each agent's driver, to its office. Empty if given a folder."""
     from launcher.describe.scenario_file.keys import driver_offices_of, offices_of
 
     if not _is_scenario(place):

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 DEMO = "demo"
 
 PARTLY_CONFIRMED = 3
-"""Exit status of an order that some voters have, but that is not confirmed."""
+"""Exit status if some voters have received an order, but the order is not confirmed."""
 
 FaultAction = Literal["kill", "pause", "radio", "cut", "partition", "heal", "start"]
 WithViewer = Annotated[bool, typer.Option("--live", help="Stream the recording to rerun's viewer during the run.")]
@@ -109,6 +109,7 @@ def order(
             what, words or (), floor, lambda: RunFolder.find(run).read_mission().person_traits
         )
         building = floor().building if floor.cache_info().currsize else None  # plain coordinates need no map
+
         folder = RunFolder.find(run)
         mission = folder.read_mission()
         instruction = addressed(instruction, mission)
@@ -122,6 +123,7 @@ def order(
             building=building,
             progress=lambda so_far: tell(f"{describe_confirmations(so_far)} Waiting …"),
         )
+
         if (outcome := outcome_of(instruction, reply)) == "refused":
             raise ScenarioFault(f"the team refused the order: {reply.reason}")
         if outcome == "partly":
@@ -154,7 +156,9 @@ def goal(
         floor = cache(lambda: floor_of(RunFolder.find(run)))
         point, room = read_goal(place, floor)
         building = floor().building if floor.cache_info().currsize else None  # plain coordinates need no map
-        there = f"{room}{' at ' * bool(room)}{tell_position(point, Space.of(building), unit='')}"
+        position = tell_position(point, Space.of(building), unit="")
+        there = f"{room} at {position}" if room else position
+
         folder = RunFolder.find(run)
         mission = folder.read_mission()
         name = choose_person(mission, person, [name for name, one in mission.person_traits.items() if one.simulated])
@@ -166,7 +170,7 @@ def goal(
 
 
 class FaultCommand(TyperCommand):
-    """Lets ``fault`` do without its first argument. The parser itself can only do without the last ones."""
+    """Makes the first argument of ``fault`` optional. The parser itself allows that only for the last arguments."""
 
     def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
         """Take the latest run, unless the second argument is an action, or a misspelt one."""
@@ -261,7 +265,17 @@ def _run(
                 stack.enter_context(serve_device(folder))
             yield
 
-    outcome = run_team(opened.file, opened.read, name, duration_s, out, chaos, beside, opened.text, factor)
+    outcome = run_team(
+        opened.file,
+        opened.read,
+        name=name,
+        duration_s=duration_s,
+        console=out,
+        timetable=chaos,
+        beside=beside,
+        scenario_text=opened.text,
+        real_time_factor=factor,
+    )
     failures = _conclude(outcome, verbose=verbose).failures
     print_failures(failures)
     if failures:
@@ -291,5 +305,5 @@ def _conclude(outcome: RunOutcome, *, verbose: bool) -> Metrics:
 
 
 def _command() -> str:
-    """How to call this program from here: by name if it is on the path, else as it was called."""
+    """The command that starts this program: its name if that is on the PATH, else the path by which it was called."""
     return "sightline" if shutil.which("sightline") else sys.argv[0]

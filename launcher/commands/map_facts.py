@@ -1,4 +1,4 @@
-"""What ``map`` answers, for programs and for people."""
+"""The output of ``map``, as JSON and as text."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 MOST_NAMED = 6
-"""Rooms that the plain description lists."""
+"""Greatest number of rooms that the plain description lists by name."""
 
 
 class MapFacts(Struct, frozen=True, kw_only=True):
-    """What a map is like. ``--json`` has these fields, then those of :class:`MapDemand`."""
+    """The size and shape of a map. ``--json`` has these fields, then those of :class:`MapDemand`."""
 
     name: str
     bounds: list[float]
@@ -36,12 +36,12 @@ class DoubtFacts(Struct, frozen=True, kw_only=True):
 
     kind: str
     position: tuple[float, float]
-    """Metres, map frame."""
+    """The position of the doubt, in metres in the map frame."""
     text: str
 
 
 class CellForecast(Struct, frozen=True, kw_only=True):
-    """What dividing a map into cells will cost."""
+    """The expected cost of dividing a map into cells."""
 
     cells: int
     decomposition_s: float
@@ -50,7 +50,7 @@ class CellForecast(Struct, frozen=True, kw_only=True):
 
 
 class RelaysNeeded(Struct, frozen=True, kw_only=True):
-    """How many relays join any two of some placements."""
+    """The number of relays that suffices to join any two placements."""
 
     placements: int
     most_relays: int
@@ -59,13 +59,13 @@ class RelaysNeeded(Struct, frozen=True, kw_only=True):
 
 
 class LeftOut(Struct, frozen=True, kw_only=True):
-    """Why the number of relays is not known."""
+    """The reason why a figure was not computed."""
 
     left_out: str
 
 
 class RobotDemand(Struct, frozen=True, kw_only=True):
-    """How many robots of one size a map asks for, by kind of placement."""
+    """The number of robots of one size that a map needs, by kind of placement."""
 
     radius_m: float
     cells: RelaysNeeded | LeftOut
@@ -73,26 +73,26 @@ class RobotDemand(Struct, frozen=True, kw_only=True):
 
 
 class MapDemand(Struct, frozen=True, kw_only=True):
-    """Where a map is from, what planning on it costs, and how many robots it asks for."""
+    """A map's source, the cost of planning on it, and the number of robots that it needs."""
 
     file: str
     source: str
     assumptions: tuple[str, ...]
-    """What was taken for granted when the file was read."""
+    """The assumptions that were made in reading the file."""
     doubts: tuple[DoubtFacts, ...] = ()
-    """Where the map may differ from its picture, the weightiest first."""
+    """The places at which the map may differ from its picture, the most important first."""
     decomposition: Literal["inflection", "aspect"]
     forecast: CellForecast
     cells: int | None
-    """None if dividing the map would take too long."""
+    """Number of cells; None if dividing the map would take too long."""
     counts: dict[str, int] | None
     robots: RobotDemand
     team: TeamDemand | LeftOut | None
-    """None without a base station."""
+    """The team that keeps a person in contact; None if no base station is given."""
 
 
 def tell_plainly(facts: MapFacts, file: Path, environment: Environment, picture: Path | None) -> None:
-    """Say in lines what was read, and what was assumed in reading it."""
+    """Print what was read of a map, and what was assumed in reading it."""
     _tell_floor(facts, str(file), environment)
     if names := [room.name for room in environment.rooms]:
         tell(f"  rooms      {name_rooms(names)}")
@@ -100,13 +100,13 @@ def tell_plainly(facts: MapFacts, file: Path, environment: Environment, picture:
 
 
 def name_rooms(names: Sequence[str]) -> str:
-    """The first of some rooms, and how many more there are."""
+    """List the first few names of rooms, and say how many more there are."""
     more = f", and {len(names) - MOST_NAMED} more" if len(names) > MOST_NAMED else ""
     return f"{', '.join(names[:MOST_NAMED])}{more}"
 
 
 def tell_map(facts: MapFacts, environment: Environment, demand: MapDemand, cost: str, picture: Path | None) -> None:
-    """Describe a map in lines; ``cost`` says what planning on it costs."""
+    """Print the detailed description of a map. ``cost`` says what planning on it costs."""
     _tell_floor(facts, demand.file, environment)
     tell(
         f"  walls      {facts.vertices} vertices, {facts.reflex_vertices} of them reflex, "

@@ -80,6 +80,7 @@ def new(
         check_option("--north", north_deg, -360, 360)
         robot = _choose_robot(agent, pose_driver)
         kind = KINDS[profile] if profile else GENERIC
+
         if hosts and (robots or robot):
             raise ScenarioFault(
                 "--hosts is for a person and routers; leave it out, and see docs/guides/robots.md for real robots"
@@ -90,7 +91,8 @@ def new(
             _check_without_robots(radio, has_kind=bool(profile or climbs))
             robots = 0
             radio = radio or "2.4ghz"
-        beyond_editor = {
+
+        not_in_editor = {
             "an agent that is a robot": robot is not None,
             "--hosts": hosts,
             "--routers": routers is not None,
@@ -98,7 +100,7 @@ def new(
             "--base": base is not None,
             "--walk": bool(walk),
         }
-        option = next((name for name, is_given in beyond_editor.items() if is_given), "")
+        option = next((name for name, is_given in not_in_editor.items() if is_given), "")
         if option and browser:
             raise ScenarioFault(
                 f"the editor does not offer {option}; leave out --browser, and for a floor that you have edited, name "
@@ -107,11 +109,12 @@ def new(
         if plan is None and (option or browser is False or resolution_m is not None):
             option = option or ("--no-browser" if browser is False else "--resolution")
             raise ScenarioFault(f"{option} needs a floor plan; name it, as in: sightline new plan.png")
-        is_unseen = bool(option) or browser is False or (browser is None and not _is_watched())
+
+        skips_browser = bool(option) or browser is False or (browser is None and not _is_watched())
         if plan is not None and plan.lower().endswith(".toml"):
-            _check_scenario(plan, is_unseen=is_unseen)
+            _check_scenario(plan, skips_browser=skips_browser)
         named = plan and at_resolution(plan, resolution_m)
-        if named is not None and is_unseen:
+        if named is not None and skips_browser:
             from launcher.commands.new_without_browser import WantedTeam, write_first_files
 
             position = None if base is None else read_point(base, "--base")
@@ -119,6 +122,7 @@ def new(
             team = WantedTeam(kind, robots, routers, RADIOS[radio or "sight"], robot, position, hosts, north_deg)
             write_first_files(named, folder, team, walks=team.has_routers and not pose_driver if walk is None else walk)
             return
+
         from launcher.editor.editing import scenario_beside
         from launcher.editor.serving import serve_editor
 
@@ -152,13 +156,13 @@ def _choose_robot(agent: str | None, pose_driver: Literal["zenoh", "ros2"] | Non
     return RobotAgent(pose_driver)
 
 
-def _check_scenario(named: str, *, is_unseen: bool) -> None:
-    """Raise unless the editor can open a scenario. It can if that has storeys, which no single map holds."""
+def _check_scenario(named: str, *, skips_browser: bool) -> None:
+    """Raise unless the editor can open a scenario. It opens only those with storeys, which no single map holds."""
     from launcher.describe.starter.storey_files import has_storeys
 
     if not has_storeys(Path(named)):
         raise ScenarioFault(f"{named} is a scenario, not a floor plan; to edit its floor, name the file of its map")
-    if is_unseen:
+    if skips_browser:
         raise ScenarioFault(f"{named} is a scenario already; add --browser to edit its storeys, or run sightline size")
 
 

@@ -50,12 +50,12 @@ class WantedTeam:
     routers: int | None
     radio: OfferedRadio
     agent: RobotAgent | None
-    """None: a person."""
+    """The agent, if it is a robot; None for a person."""
     base: Point | None
     hosts: bool
     """Whether the person and all computers are real."""
     north_deg: float | None = None
-    """Counter-clockwise from the map's x axis; None: unknown, so the user is asked for it."""
+    """The direction of north, counter-clockwise from the map's x axis. If it is None, the user is asked for it."""
 
     @property
     def has_routers(self) -> bool:
@@ -66,15 +66,17 @@ class WantedTeam:
 def write_first_files(named: str, folder: Path, team: WantedTeam, *, walks: bool) -> None:
     """Check the first scenario of a map as ``check`` does, write both, and say how to go on.
 
-    If the agent ``walks``, it goes to the weakest rooms, and that walk is simulated, also for a real person.
+    If ``walks`` is true, the agent goes to the weakest rooms, and that walk is simulated, also for a real person.
 
     Raises:
         ValueError: the map cannot be read, the team does not fit, or a file exists.
         OSError: the folder cannot be written to.
     """
-    files = NewFiles.choose(named, folder, [PICTURE] * team.has_routers + [REPORT] * walks)
+    suffixes = [suffix for suffix, is_wanted in ((PICTURE, team.has_routers), (REPORT, walks)) if is_wanted]
+    files = NewFiles.choose(named, folder, suffixes)
     with busy("Reading the map ..."):
         floor = read_bare_map(named, team.base)
+
     with busy("Choosing positions ..."):
         opened = start_scenario(
             named,
@@ -99,6 +101,7 @@ def write_first_files(named: str, folder: Path, team: WantedTeam, *, walks: bool
             scenario = with_weak_walk(structs.replace(opened.scenario, agent=person), reach, plan)
             opened = replace(opened, scenario=scenario)
         preparation = prepare(opened.file, lambda text: tell(text, err), opened.read)
+
     files.write(opened, team.kind, team.agent, hosts=team.hosts)
     for line in (*opened.chosen, *describe_reach(preparation)):
         tell(line)
@@ -107,6 +110,7 @@ def write_first_files(named: str, folder: Path, team: WantedTeam, *, walks: bool
         tell(f"  {remark}")
     for warning in preparation.warnings:
         warn(warning)
+
     if team.has_routers:
         from launcher.simulate.sizing.router_picture import draw_routers
 
@@ -114,6 +118,7 @@ def write_first_files(named: str, folder: Path, team: WantedTeam, *, walks: bool
         tell(f"  The picture {files.beside(PICTURE)} shows all positions, and the coverage.")
     if walks:
         _simulate_walk(preparation, files.beside(REPORT))
+
     if team.north_deg is None and team.agent is None:
         tell(_ask_for_north(files.scenario_file), style="bold")
     tell(f"Wrote {' and '.join(map(str, files.written))}. The scenario is short and commented. Next:")
@@ -167,8 +172,12 @@ def _list_next_commands(files: NewFiles, team: WantedTeam) -> list[str]:
         return [*commands, f"prepare {scenario} prepared"]
     if team.agent is not None and team.agent.pose_driver is not None:
         return [*commands, f"doctor {scenario}", f"run {scenario} --console"]
-    commands += [f"place {scenario}"] * (not team.has_routers)
-    return [*commands, f"simulate {scenario} --console", *[f"size {scenario}"] * (team.robots != 0)]
+    if not team.has_routers:
+        commands.append(f"place {scenario}")
+    commands.append(f"simulate {scenario} --console")
+    if team.robots != 0:
+        commands.append(f"size {scenario}")
+    return commands
 
 
 def _as_word(path: Path) -> str:

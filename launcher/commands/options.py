@@ -1,4 +1,4 @@
-"""Options that several commands take, and how these check them."""
+"""Options that several commands take, and the checks of their values."""
 
 from __future__ import annotations
 
@@ -113,7 +113,7 @@ def machines_of(cluster: str | None) -> AbstractContextManager[Machines]:
 
 
 def look_in_present_folder() -> None:
-    """Let a policy or an estimator that the command line names lie in the present folder."""
+    """Add the current folder to the import path, for a policy or an estimator that the command line names."""
     if str(Path.cwd()) not in sys.path:
         sys.path.append(str(Path.cwd()))
 
@@ -122,7 +122,7 @@ def open_and_tell(named: str, say: Callable[[str], None] = tell) -> OpenedScenar
     """Read a scenario and its map. For a bare map, make the scenario and ``say`` what was chosen.
 
     Raises:
-        ValueError: one sentence, as of :func:`launcher.describe.starter.first_scenario.open_scenario`.
+        ValueError: :func:`launcher.describe.starter.first_scenario.open_scenario` has refused the file.
     """
     from launcher.describe.starter.first_scenario import open_scenario
 
@@ -136,7 +136,7 @@ def open_and_tell(named: str, say: Callable[[str], None] = tell) -> OpenedScenar
 
 
 def at_resolution(named: str, resolution_m: float | None) -> str:
-    """The name of a picture with the scale of ``--resolution`` behind it, as a scenario has it.
+    """Append the scale of ``--resolution`` to the name of a picture, in the form that scenarios use.
 
     Raises:
         ScenarioFault: the scale is out of range, or the file is no picture.
@@ -154,7 +154,7 @@ def check_picture(picture: Path | None, option: str = "--picture") -> None:
     """Refuse a picture that cannot be written, before anything is computed for it.
 
     Raises:
-        ScenarioFault: one sentence.
+        ScenarioFault: the suffix is wrong, or the folder does not exist.
     """
     if picture is None:
         return
@@ -164,10 +164,10 @@ def check_picture(picture: Path | None, option: str = "--picture") -> None:
 
 
 def check_moving_picture(picture: Path | None) -> None:
-    """Refuse a moving picture that cannot be written, before anything is computed for it.
+    """Refuse an animation that cannot be written, before anything is computed for it.
 
     Raises:
-        ScenarioFault: one sentence.
+        ScenarioFault: the suffix is wrong, or the folder does not exist.
     """
     if picture is None:
         return
@@ -180,7 +180,7 @@ def check_page(page: Path | None, option: str = "--report") -> None:
     """Refuse a page that cannot be written, before anything is computed for it.
 
     Raises:
-        ScenarioFault: one sentence.
+        ScenarioFault: the suffix is wrong, or the folder does not exist.
     """
     if page is None:
         return
@@ -193,7 +193,7 @@ def check_recording(record: Path | None) -> None:
     """Refuse a recording that cannot be written, before anything is computed for it.
 
     Raises:
-        ScenarioFault: one sentence.
+        ScenarioFault: the suffix is wrong, or the folder does not exist.
     """
     if record is None:
         return
@@ -203,15 +203,11 @@ def check_recording(record: Path | None) -> None:
 
 
 def check_folder(file: Path, option: str) -> None:
-    """Refuse a file whose folder does not exist.
-
-    Raises:
-        ScenarioFault: one sentence.
-    """
+    """Raise ScenarioFault if a file's folder does not exist."""
     if not file.parent.is_dir():
         raise ScenarioFault(f"{option} {file}: there is no folder {file.parent}; make it, or choose another")
 
 
 def choose_teller(as_json: bool) -> Callable[[str], None]:
-    """Choose where progress is told: on stderr if stdout is for JSON."""
+    """Return the function that prints progress. It prints on stderr if stdout is reserved for JSON."""
     return (lambda text: tell(text, err)) if as_json else tell

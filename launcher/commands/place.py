@@ -59,6 +59,7 @@ def place(
         if picture == USUAL_PICTURE:
             picture.parent.mkdir(exist_ok=True)
         check_picture(picture)
+
         with busy("Placing routers ..."):
             opened = open_with_options(at_resolution(scenario, resolution_m), profile, radio, position, climbs=climbs)
             team = opened.scenario
@@ -78,6 +79,7 @@ def place(
             proposal = state_proposal(plan, planner.find_needed_doors(plan), floor.space, [*carried, *team.persons])
             headline = state_coverage(plan, floor)
             draw_routers(plan, floor, picture, headline.removesuffix("."))
+
         for caveat in opened.ground.describe_caveats():
             tell(f"{Path(team.map).name}: {caveat}", err)
         if robots and (door := _name_barring_door(opened)):
@@ -85,6 +87,7 @@ def place(
         if as_json:
             print_json(proposal, {"picture": str(picture)})
             return
+
         tell(headline, style="bold")
         for remark in explain_proposal(proposal, plan, opened, routers, aim, has_sites=planner.has_sites):
             tell(f"  {remark}")
@@ -92,7 +95,8 @@ def place(
         tell(f"Picture  {picture}")
         if proposal.routers:
             is_replacing = bool(team.radio.routers) or len(carried) < len(team.routers)
-            tell(f"Add these lines at the end of the scenario{', and remove its placed routers' * is_replacing}:")
+            removal = ", and remove its placed routers" if is_replacing else ""
+            tell(f"Add these lines at the end of the scenario{removal}:")
             typer.echo("\n".join(["", *write_tables(proposal, has_wifi="wifi" in team.base.sensors)]))
 
 

@@ -32,8 +32,8 @@ from planning.radio.radio_model import RadioModel
 if TYPE_CHECKING:
     from planning.placements.edge_weights import RobotPenalty
 
-GREATEST = 1e9
-"""Upper bound of all weights."""
+GREATEST_VALUE = 1e9
+"""Upper bound of all weights, and of the lengths that have no bound of their own."""
 
 USUAL_BUDGET_DB = RadioModel().budget_db
 
@@ -198,56 +198,81 @@ def plan(
         check_option("--vertices", vertices, 1, 2 * MOST_ROBOTS)
         check_option("--radius", radius_m, 0, LARGEST_M, "metres")
         check_option("--tolerance", tolerance_m, 0, LARGEST_M, "metres")
-        check_option("--spacing", spacing_m, 1e-3, GREATEST, "metres")
-        check_option("--max-bitangent", max_bitangent_m, 1e-6, GREATEST, "metres")
-        check_option("--distance-weight", distance_weight, 0, GREATEST)
-        check_option("--area-weight", area_weight, 0, GREATEST)
-        check_option("--mu", mu, 0, GREATEST)
-        check_option("--jump-penalty", jump_penalty_m, 0, GREATEST, "metres")
+        check_option("--spacing", spacing_m, 1e-3, GREATEST_VALUE, "metres")
+        check_option("--max-bitangent", max_bitangent_m, 1e-6, GREATEST_VALUE, "metres")
+        check_option("--distance-weight", distance_weight, 0, GREATEST_VALUE)
+        check_option("--area-weight", area_weight, 0, GREATEST_VALUE)
+        check_option("--mu", mu, 0, GREATEST_VALUE)
+        check_option("--jump-penalty", jump_penalty_m, 0, GREATEST_VALUE, "metres")
         check_option("--speed", speed_m_s, 1e-3, LARGEST_M, "m/s")
         check_option("--deadline", deadline_s, 0, LONGEST_S, "seconds")
         starts = tuple(read_point(text, "--robot") for text in robot or ())
-        came = tuple(read_point(text, "--agent-from") for text in agent_from or ())
+        agent_starts = tuple(read_point(text, "--agent-from") for text in agent_from or ())
         check_option("the number of --robot", len(starts), 0, MOST_ROBOTS)
         check_option("the number of --router", len(router or ()), 0, MOST_ROUTERS)
         check_option("--redundancy", redundancy, 1, 2)
         check_option("--budget", budget_db, 0, 200, "dB")
+
         if budget_db is not None and weights != "radio":
             raise ScenarioFault("--budget applies only to radio weights: add --weights radio, or leave it out")
         if weights == "radio":
             budget_db = USUAL_BUDGET_DB if budget_db is None else budget_db
         form = "normalised" if weights == "radio" else weights
         weighting = Weighting(form, distance_weight, area_weight, area_cost, _read_penalty(robot_penalty))
+
         places = read_places(name, base, agent or ())
-        # A certified motion is one of exact discs, and the search for two chains knows only one kind of link.
-        is_own = (placements, weighting, redundancy) == ("points", Weighting(), 1) and not starts
-        is_own &= all(option is None for option in (radius_m, spacing_m, radio, budget_db))
-        lanes = places.lanes if radius_m is None and not starts else ()  # a certified motion is one of discs
+        # The certificate of a motion needs exact discs, and the search for two chains knows only one kind of link.
+        uses_scenario_team = (placements, weighting, redundancy) == ("points", Weighting(), 1) and not starts
+        uses_scenario_team &= all(option is None for option in (radius_m, spacing_m, radio, budget_db))
+        lanes = places.lanes if radius_m is None and not starts else ()  # the certificate needs discs
         radius_m = places.radius_m if radius_m is None else radius_m
         present = read_links(link, len(places.agents), len(starts), idle) if link else ()
         table = places.radio if radio is None else RADIOS[radio].table
         by_radio = radio_model(table) if table.links == "radio" else None
         if by_radio is not None and weights == "radio":
             raise ScenarioFault("--weights radio weighs lines of sight: add --radio sight, or leave it out")
-        request = Request(
-            places.file,
-            places.base,
-            places.agents,
-            PlacementOptions(
-                placements, radius_m, decomposition, max_bitangent_m, spacing_m, weighting, budget_db, by_radio, lanes
-            ),
-            robots,
-            method,
-            vertices,
-            Moves(starts, search, mu, movement, jump_penalty_m, speed_m_s, deadline_s, idle, present, came),
-            places.tolerance_m if tolerance_m is None else tolerance_m,
-            picture,
-            None if diagram is None else (read_pair(diagram[0], len(places.agents), len(starts)), diagram[1]),
-            tuple(read_point(text, "--router") for text in router or ()) or places.radio.routers,
-            redundancy,
-            places.names,
-            places.scenario if is_own else None,
+
+        placement_options = PlacementOptions(
+            kind=placements,
+            radius_m=radius_m,
+            decomposition=decomposition,
+            max_bitangent_m=max_bitangent_m,
+            spacing_m=spacing_m,
+            weighting=weighting,
+            budget_db=budget_db,
+            radio=by_radio,
+            lanes=lanes,
         )
+        moves = Moves(
+            robots=starts,
+            search=search,
+            mu=mu,
+            movement=movement,
+            jump_penalty_m=jump_penalty_m,
+            speed_m_s=speed_m_s,
+            deadline_s=deadline_s,
+            idle=idle,
+            links=present,
+            agents=agent_starts,
+        )
+        request = Request(
+            file=places.file,
+            base=places.base,
+            agents=places.agents,
+            placements=placement_options,
+            robots=robots,
+            method=method,
+            vertices=vertices,
+            moves=moves,
+            tolerance_m=places.tolerance_m if tolerance_m is None else tolerance_m,
+            picture=picture,
+            diagram=None if diagram is None else (read_pair(diagram[0], len(places.agents), len(starts)), diagram[1]),
+            routers=tuple(read_point(text, "--router") for text in router or ()) or places.radio.routers,
+            redundancy=redundancy,
+            names=places.names,
+            team=places.scenario if uses_scenario_team else None,
+        )
+
         request.check()
         check_picture(picture)
         if diagram is not None:
@@ -265,7 +290,8 @@ def _answer(request: Request, as_json: bool) -> None:
     """Plan, draw the pictures that were asked for, and print the answer.
 
     Raises:
-        ScenarioFault: there is no such plan. Also, after the answer, if no motion to it keeps the network.
+        ScenarioFault: there is no such plan. It is also raised after the answer is printed, if no motion to the plan
+        keeps the network connected.
     """
     from launcher.describe.scenario_file.ground import Ground
 
@@ -312,5 +338,5 @@ def _read_penalty(text: str | None) -> RobotPenalty | None:
         raise ScenarioFault(
             f"--robot-penalty '{text}' is not a penalty; give a number, 'pairwise' or 'fewest'"
         ) from None
-    check_option("--robot-penalty", value, 0, GREATEST)
+    check_option("--robot-penalty", value, 0, GREATEST_VALUE)
     return value

@@ -29,15 +29,15 @@ def draw_pictures(request: Request, plan: OfflinePlan) -> None:
         draw_plan(
             plan.environment,
             plan.polygons,
-            request.base,
-            request.agents,
-            relays,
-            plan.facts.links,
-            request.picture,
-            f"{where}: {counted(len(relays), 'relay')}",
-            request.routers,
-            request.names,
-            plan.demand.links_by == "radio",
+            base=request.base,
+            agents=request.agents,
+            relays=relays,
+            links=plan.facts.links,
+            file=request.picture,
+            title=f"{where}: {counted(len(relays), 'relay')}",
+            routers=request.routers,
+            names=request.names,
+            by_radio=plan.demand.links_by == "radio",
         )
     elif request.picture is not None and plan.motion is not None:
         from launcher.plan.motion_picture import draw_motion
@@ -52,12 +52,13 @@ def draw_pictures(request: Request, plan: OfflinePlan) -> None:
             plan.environment,
             plan.polygons,
             schedule,
-            dict(zip(team.names, signs, strict=True)),
-            _places(ends, team.tree),
-            request.picture,
-            f"{where}: {_title(plan)}",
-            links_before=_places(team.starts, plan.motion.links_before),
+            markers=dict(zip(team.names, signs, strict=True)),
+            links=_link_ends(ends, team.tree),
+            file=request.picture,
+            title=f"{where}: {_title(plan)}",
+            links_before=_link_ends(team.starts, plan.motion.links_before),
         )
+
     if request.diagram is not None and plan.motion is not None:
         from launcher.plan.coordination_picture import draw_coordination
 
@@ -75,7 +76,7 @@ def _title(plan: OfflinePlan) -> str:
     return f"{plan.facts.search}: {counted(relays, 'relay')}, {idle} idle, cost {plan.facts.cost:.2f}"
 
 
-def _places(places: Floats, links: Sequence[tuple[int, int]]) -> list[tuple[Point, Point]]:
+def _link_ends(places: Floats, links: Sequence[tuple[int, int]]) -> list[tuple[Point, Point]]:
     """The two ends of each link."""
     points: list[Point] = [(float(x), float(y)) for x, y in places]
     return [(points[u], points[v]) for u, v in links]

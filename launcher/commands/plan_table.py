@@ -58,6 +58,7 @@ def _tell_tree(request: Request, demand: RelayDemand, facts: TreeFacts) -> None:
                 else "0 relays: base station and person are linked"
             )
     tell(f"{count}{spare}")
+
     _tell_places([("base", demand.base)])
     relays = enumerate(facts.relays, 1)
     for (x, y), shared in groupby(relays, key=lambda relay: relay[1]):
@@ -70,7 +71,7 @@ def _tell_tree(request: Request, demand: RelayDemand, facts: TreeFacts) -> None:
 
 
 def _tell_branches(demand: RelayDemand, facts: TreeFacts) -> None:
-    """Print over which relays each person is joined. Relays at one position go by the first one's number."""
+    """Print the relays over which each person is joined. Relays at one position take the first one's number."""
     relays = [(f"relay {number}", place) for number, place in enumerate(facts.relays, 1)]
     agents = name_agents(demand.agents, demand.agent_names)
     titles = {place: title for title, place in reversed([*relays, *name_routers(demand.routers), *agents])}
@@ -101,6 +102,7 @@ def _tell_redeployment(request: Request, demand: RelayDemand, facts: Redeploymen
         f"{_count(demand, facts)}, {idle} idle{hint}; cost {cost:.3f} = movement {facts.movement:.3f} {facts.unit}"
         f" + {facts.mu * facts.virtual:.3f} {facts.unit} for the links, whose weight --mu sets"
     )
+
     if bound is not None:
         among = "" if request.moves.idle or facts.search == "chain" else " that leaves no robot out"
         reached = "reached: this plan is optimal" if cost - bound <= 1e-9 * cost else "not reached"
@@ -108,6 +110,7 @@ def _tell_redeployment(request: Request, demand: RelayDemand, facts: Redeploymen
     if facts.present_tree is not None:
         assumed = "" if request.moves.links else ", assumed to be the present tree; give --link for another"
         tell(f"  from      {' '.join(facts.present_tree)}{assumed}")
+
     _tell_places(
         [("base", demand.base), *name_agents(demand.agents, demand.agent_names), *name_routers(demand.routers)]
     )
@@ -126,6 +129,7 @@ def _tell_motion(motion: MotionFacts, *, by_radio: bool) -> None:
         f"Motion: {WAYS[motion.way]}; {motion.duration_s:.1f} s at {motion.speed_m_s:g} m/s, "
         f"{motion.length_m:.1f} m driven, {motion.geodesic_m:.1f} m on shortest paths; {counted(stages, 'stage')}"
     )
+
     if not motion.certified:
         tell(f"  broken    for {motion.break_s:.1f} s: {_in_words(motion.violations[0])}")
     elif by_radio:
@@ -137,6 +141,7 @@ def _tell_motion(motion: MotionFacts, *, by_radio: bool) -> None:
         tell(
             "  certified no discs overlap, even if robots are late; no link is certified, as the base starts with none"
         )
+
     for move in motion.moves[:LISTED_MOVES]:
         tell(_describe_move(move))
     if len(motion.moves) > LISTED_MOVES:
@@ -162,7 +167,7 @@ def _count(demand: RelayDemand, facts: TreeFacts | RedeploymentFacts) -> str:
 
 
 def _in_words(names: str) -> str:
-    """A text with names of members, in which ``agent`` and ``agent 2`` of ``--json`` are "person" and "person 2"."""
+    """Replace the names ``agent`` and ``agent 2`` of ``--json`` in a text by "person" and "person 2"."""
     return re.sub(r"\bagent\b", "person", names)
 
 
@@ -172,7 +177,7 @@ def _tell_places(places: Sequence[tuple[str, Point]]) -> None:
 
 
 def _tell_end(request: Request, demand: RelayDemand, facts: TreeFacts | RedeploymentFacts) -> None:
-    """Print warnings about crowded places, what persons elsewhere would need, and where pictures are."""
+    """Print warnings about crowded positions, the relays that a person elsewhere would need, and the pictures."""
     stand_apart = "let them stand beside each other"
     if isinstance(facts, RedeploymentFacts):
         stand_apart = "the motion lets them stand beside each other"
@@ -182,6 +187,7 @@ def _tell_end(request: Request, demand: RelayDemand, facts: TreeFacts | Redeploy
             f"Too near: {_in_words(', '.join(crowd[:LISTED_NAMES]))}{more} share a position, or stand less than "
             f"{2 * demand.robot_radius_m:g} m apart; {stand_apart}."
         )
+
     most = counted(demand.most_relays_needed, "relay")
     elsewhere = "" if demand.placements == "cells" else " A person in sight of such a point needs at most one more."
     if (radio := request.placements.radio) is not None:

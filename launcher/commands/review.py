@@ -1,4 +1,4 @@
-"""``review`` measures a run. It changes nothing in its folder, unless it is given what other hosts have recorded."""
+"""``review`` measures a run. It changes the run's folder only to merge the recordings of other hosts into it."""
 
 from __future__ import annotations
 
@@ -78,6 +78,7 @@ def review(
             check_folder(tables, "--csv")
             if tables.exists() and not tables.is_dir():
                 raise ScenarioFault(f"--csv {tables}: that is a file; name a folder for the three tables")
+
         if run is not None and Path(run).suffix == ".rrd" and Path(run).is_file():
             if not RunFolder(Path(run).parent).owns(Path(run)):
                 needs_run = bool(others or as_json or report or picture or map_file or learned_file)
@@ -89,6 +90,7 @@ def review(
                     _open_alone(Path(run), needs_run=needs_run or show is False)
                 return
             run = str(Path(run).parent)
+
         folder = RunFolder.find(run)
         new = sum(folder.take_in(RunFolder(other)) for other in others or ())
         with busy("Measuring ..."):
@@ -101,6 +103,7 @@ def review(
             reviewed = review_run(folder)
             metrics = reviewed.metrics
         merged = folder.recording.is_file()
+
         if report is not None:
             from launcher.review.pages.run_page import RunPage
 
@@ -117,6 +120,7 @@ def review(
 
             _, last = reviewed.trace.corrections[-1] if reviewed.trace.corrections else (0.0, MapCorrections())
             save_corrected_map(reviewed.environment, last, map_file, reviewed.mission.base_station.start)
+
         surveyed: list[str] = []
         refusal = None
         if learned_file is not None:
@@ -125,11 +129,13 @@ def review(
             except ScenarioFault as problem:  # the other files and the figures do not depend on the survey
                 refusal = problem
                 learned_file = None
+
         if tables is not None:
             from launcher.review.judging.csv_tables import export_run
 
             with busy("Exporting ..."):
                 export_run(folder, reviewed, tables)
+
         asked = {"Report": report, "Picture": picture, "Map": map_file, "Learned": learned_file, "Tables": tables}
         files = [(name, str(file)) for name, file in asked.items() if file is not None]
         recording = folder.recording if merged else folder.path / RECORDINGS
@@ -142,11 +148,12 @@ def review(
             )
             if verbose:
                 print_table(render(metrics))
-            hint = [("Details", "add --verbose for all figures, or --console for a replay")] * (not verbose)
+            hint = [] if verbose else [("Details", "add --verbose for all figures, or --console for a replay")]
             print_verdict({reviewed.mission.seed: metrics}, files + hint, verbose=verbose)
             print_failures([f"failed: {failure}" for failure in metrics.failures])
             for sentence in surveyed:
                 tell(sentence)
+
         if refusal is not None:
             raise refusal
         if as_json:
@@ -172,7 +179,7 @@ def check_map_file(file: Path | None) -> None:
     """Refuse a map that cannot be written, before anything is computed for it.
 
     Raises:
-        ScenarioFault: one sentence.
+        ScenarioFault: the suffix is wrong, or the folder does not exist.
     """
     if file is None:
         return
@@ -182,21 +189,26 @@ def check_map_file(file: Path | None) -> None:
 
 
 def _save_learned(run: MeasuredRun, file: Path) -> list[str]:
-    """Write the survey, or else what the team has learned during the mission. Return sentences on it."""
+    """Write the survey, or else what the team has learned during the mission. Return the sentences to print."""
     from launcher.describe.scenario_file.learned_radio import save_learned
     from launcher.review.survey.building_survey import survey_building
     from launcher.review.survey.survey_sentences import describe_survey
 
     with busy("Surveying ..."):
         survey = survey_building(run.mission, run.environment, run.trace)
-    said = [*describe_survey(survey)]
+    sentences = [*describe_survey(survey)]
     learned = survey.learned or run.trace.learned
     if learned is None or not (survey.learned or learned.readings > run.mission.radio.known.readings):
-        raise ScenarioFault(f"--learned {file} was not written. {' '.join(said)}")
+        raise ScenarioFault(f"--learned {file} was not written. {' '.join(sentences)}")
     save_learned(file, learned, run.trace.radio.frequency_ghz, run.trace.space)
     if survey.learned is None:
-        said.append(f"The file has only what the team planned with at the end: {learned.wall_db:.1f} dB for a wall.")
-    return [*said, f'Put `learned = "{file.name}"` into [radio], keep the file beside the scenario, and call `place`.']
+        sentences.append(
+            f"The file has only what the team planned with at the end: {learned.wall_db:.1f} dB for a wall."
+        )
+    return [
+        *sentences,
+        f'Put `learned = "{file.name}"` into [radio], keep the file beside the scenario, and call `place`.',
+    ]
 
 
 def _export_alone(recording: Path, tables: Path) -> None:

@@ -40,4 +40,13 @@ def rviz(
         environment = Environment.load(folder.path / mission.map_path)
         clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
         with contextlib.suppress(KeyboardInterrupt):
-            show_in_rviz(mission, environment, domain, interface, frame, threading.Event(), zenoh_router, clock)
+            show_in_rviz(
+                mission,
+                environment,
+                domain=domain,
+                interface=interface,
+                frame=frame,
+                ended=threading.Event(),
+                zenoh_router=zenoh_router,
+                clock=clock,
+            )

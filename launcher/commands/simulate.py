@@ -52,7 +52,7 @@ if TYPE_CHECKING:
     from launcher.simulate.workers.machines import Machines
 
 MOST_SEEDS = 10000
-"""Nobody waits for more missions."""
+"""Greatest number of missions. Nobody would wait for more."""
 
 
 def simulate(
@@ -101,14 +101,14 @@ def simulate(
         with machines_of(cluster) as machines:
             _simulate(
                 opened,
-                seeds,
-                duration_s,
-                record,
-                report,
-                faults,
-                loss or 0.0,
-                as_json,
-                machines,
+                seeds=seeds,
+                duration_s=duration_s,
+                record=record,
+                report=report,
+                timetable=faults,
+                loss=loss or 0.0,
+                as_json=as_json,
+                machines=machines,
                 console=console,
                 verbose=verbose,
                 picture=picture,
@@ -182,6 +182,7 @@ def _simulate(
     check_virtual(file, preparation.mission)
     for warning in (*preparation.warnings, *warn_of_doors(preparation)):
         warn(warning)
+
     mission = preparation.mission
     environment = preparation.environment
     peers = [entry.name for entry in mission.processes]
@@ -201,6 +202,7 @@ def _simulate(
     numbers = range(mission.seed, mission.seed + seeds)
     jobs = [first, *(Job(run, preparation, (seed,)) for seed in numbers[1:])]
     missions = (job() for job in jobs) if console else machines.run_all(jobs)  # the console needs this process
+
     if not err.is_terminal and not as_json:
         tell(f"Simulating {counted(seeds, 'mission')} of {length_s:g} s ...", err)
     columns = *Progress.get_default_columns(), MofNCompleteColumn()
@@ -208,6 +210,7 @@ def _simulate(
         metrics = progress.track(missions, total=seeds, description="Simulating ...")
         results = dict(zip(numbers, metrics, strict=True))
     took_s = time.perf_counter() - begun_s
+
     if as_json:
         figures = [{"seed": seed, **to_builtins(metrics)} for seed, metrics in results.items()]
         print_json({"scenario": str(file), "took_s": round(took_s, 3), "quick": False, "missions": figures})
@@ -215,6 +218,7 @@ def _simulate(
         if verbose:
             _print_details(results, None if console else took_s)
         print_verdict(results, _name_files(report, record, picture, verbose=verbose), verbose=verbose)
+
     failures = [f"failed with seed {seed}: {failure}" for seed, one in results.items() for failure in one.failures]
     print_failures(failures)
     if failures:
@@ -224,11 +228,12 @@ def _simulate(
 def _name_files(
     report: Path | None, record: Path | None, picture: Path | None, *, verbose: bool
 ) -> list[tuple[str, str]]:
-    """The last lines of the verdict: where more can be read."""
+    """The last lines of the verdict: the files that were written, and the options that give more details."""
     named = {"Report": report, "Recording": record, "Picture": picture}
     files = [(name, str(file)) for name, file in named.items() if file is not None]
-    hints = ["--verbose or --json for all figures"] * (not verbose)
-    hints += ["--report FILE.html for a page with pictures"] * (report is None)
+    hints = [] if verbose else ["--verbose or --json for all figures"]
+    if report is None:
+        hints.append("--report FILE.html for a page with pictures")
     return [*files, ("Details", f"add {', or '.join(hints)}")] if hints else files
 
 
@@ -257,6 +262,7 @@ def _compare(results: dict[int, Metrics]) -> Any:
         box=None,
         pad_edge=False,
     )
+
     rows = []
     for seed, metrics in results.items():
         shares, _ = counted_shares(metrics)
@@ -275,9 +281,11 @@ def _compare(results: dict[int, Metrics]) -> Any:
         )
         rows.append(row)
         table.add_row(str(seed), *_cells(row))
+
     mean = tuple(None if None in column else sum(column) / len(rows) for column in zip(*rows, strict=True))
     table.add_section()
     table.add_row("mean", *_cells(mean))
+
     searched = any(one.since_found is not None for one in results.values())
     who = "everybody" if any(one.persons for one in results.values()) else naming.the
     table.caption = (

@@ -103,12 +103,14 @@ def size(
         if report == USUAL_REPORT:
             report.parent.mkdir(exist_ok=True)
         check_page(report)
+
         named = at_resolution(scenario, resolution_m)
         with busy("Reading the floor ..."):
             opened = open_with_options(named, profile, radio, position, seed, climbs=climbs)
             from launcher.simulate.sizing.search import SizeSearch
 
             search = SizeSearch(opened, aim / 100.0, fixed)
+
         from launcher.describe.scenario_file.enough_robots import name_barring_door
         from launcher.describe.scenario_file.preparation import make_mission
         from launcher.simulate.sizing.assumptions import list_assumptions
@@ -140,14 +142,16 @@ def size(
                 answer = in_frame(search.run(seconds, show, is_cancelled, machines), space)
             chosen = {"--profile": profile, "--radio": radio}
             command = _repeat_command(named, chosen, seed, answer, is_moved=base is not None or bool(answer.places))
-            command += " --climbs" * climbs
+            if climbs:
+                command += " --climbs"
             report.write_text(write_report(search, command), encoding="utf-8")
+
         assumed = list_assumptions(search.opened, search.reach.floor)  # the base station may have moved
-        besides: dict[str, object] = {"assumed": assumed, "command": command, "report": str(report)}
+        extra_fields: dict[str, object] = {"assumed": assumed, "command": command, "report": str(report)}
         if as_lines:
-            _print_line(answer, besides)
+            _print_line(answer, extra_fields)
         elif as_json:
-            print_json(answer, besides)
+            print_json(answer, extra_fields)
         else:
             _tell_end(answer, report)
 
@@ -199,7 +203,7 @@ def open_with_options(
 
 @contextlib.contextmanager
 def _interruptible() -> Iterator[Callable[[], bool]]:
-    """Turn Ctrl-C and SIGTERM into a wish to stop, and give the question whether there is one."""
+    """Catch Ctrl-C and SIGTERM during the block. Yield a function that says whether one of them has come."""
     caught: list[int] = []
     numbers = signal.SIGINT, signal.SIGTERM
     before = [signal.signal(number, lambda which, _: caught.append(which)) for number in numbers]
@@ -212,7 +216,7 @@ def _interruptible() -> Iterator[Callable[[], bool]]:
 
 @contextlib.contextmanager
 def _progress_bar() -> Iterator[Callable[[SizeAnswer], None]]:
-    """A bar with the answer so far. It has no thread of its own, because tours are forked while it shows."""
+    """Show a bar with the answer so far. The bar has no thread, because tours are forked while it is shown."""
     from rich.progress import BarColumn, Progress, TaskProgressColumn, TextColumn
 
     from launcher.simulate.sizing.sentences import percent, span_of
@@ -233,10 +237,10 @@ def _progress_bar() -> Iterator[Callable[[SizeAnswer], None]]:
         yield show
 
 
-def _print_line(answer: SizeAnswer, besides: dict[str, object] | None = None) -> None:
-    """The single tours are long, and only the last line has them."""
+def _print_line(answer: SizeAnswer, extra_fields: dict[str, object] | None = None) -> None:
+    """Print an answer as a line of JSON. Only the last line has the single tours, because they are long."""
     told = msgspec.to_builtins(answer if answer.finished else msgspec.structs.replace(answer, tours=()))
-    print_json_text(msgspec.json.encode(told | (besides or {})).decode())
+    print_json_text(msgspec.json.encode(told | (extra_fields or {})).decode())
 
 
 def _repeat_command(

@@ -32,7 +32,7 @@ def localization(
 ) -> None:
     """Robots find a target by ranges and choose where to go: thesis chapter 2, figures 10 and 12 to 18."""
     with plainly():
-        folder = _made(output, "localization", "estimation")
+        folder = _prepare_output(output, "localization", "estimation")
         from launcher.simulate.studies.localization.study import study_localization
 
         _conclude(study_localization(folder, seeds, tell), folder)
@@ -59,7 +59,7 @@ def ranges(
         from launcher.simulate.studies.ranges.data import read_range_data
 
         known = read_range_data(data)
-        folder = _made(output, f"ranges-{data.resolve().name}-{find}", "estimation")
+        folder = _prepare_output(output, f"ranges-{data.resolve().name}-{find}", "estimation")
         from launcher.simulate.studies.ranges.study import study_beacons, study_target
 
         if find == "beacons":
@@ -100,10 +100,11 @@ def scans(
         log = read_bag(bag, topic, robot.options, in_map=map_file is not None, start=first)
         name = bag.resolve().stem
         parts = "planning.maps", "planning.steering", "planning.scans"
-        folder = _made(output, f"scans-{name}", *parts, say=choose_teller(as_json))
+        folder = _prepare_output(output, f"scans-{name}", *parts, say=choose_teller(as_json))
         replay = Replay(log, robot, None if map_file is None else load_plan(map_file, log))
         with progress_bar(f"Playing {name}") as advance:
             study = study_scans(folder, name, replay, advance)
+
         if as_json:
             words = {"assumptions": study.assumptions, "remedies": study.remedies, "recording": str(study.recording)}
             print_json(study.findings, words)
@@ -150,7 +151,7 @@ def steps(
         name = log.resolve().stem
         mapped = None
         marked = None if marks is None else read_marks(marks, walk)
-        folder = _made(output, f"steps-{name}", "planning.maps")
+        folder = _prepare_output(output, f"steps-{name}", "planning.maps")
         if map_file is not None:
             north_rad = None if north_deg is None else math.radians(north_deg)
             with progress_bar(f"Tracking {name}") as advance:
@@ -167,7 +168,7 @@ def complexity(
 ) -> None:
     """Count cells and time every planning algorithm: thesis §4.1, Tables 1 to 3 and figures 41 to 50."""
     with plainly():
-        folder = _made(output, "complexity", "planning")
+        folder = _prepare_output(output, "complexity", "planning")
         from launcher.simulate.studies.complexity.study import study_complexity
 
         _conclude(study_complexity(folder, quick, tell), folder)
@@ -183,7 +184,7 @@ def weights(
 ) -> None:
     """Weigh the edges of the mutual visibility graphs: thesis §3.3.1, figures 25 to 30."""
     with plainly():
-        folder = _made(output, "weights", "planning")
+        folder = _prepare_output(output, "weights", "planning")
         from launcher.simulate.studies.weights.study import study_weights
 
         _conclude(study_weights(folder, shown, tell), folder)
@@ -193,7 +194,7 @@ def weights(
 def signal(seed: Seed = 0, output: Output = None) -> None:
     """Measure simulated radio with and without a line of sight: thesis §4.4.1, figures 70 and 71."""
     with plainly():
-        folder = _made(output, "signal", "planning")
+        folder = _prepare_output(output, "signal", "planning")
         from launcher.simulate.studies.signal.study import study_signal
 
         _conclude(study_signal(folder, seed, tell), folder)
@@ -207,7 +208,7 @@ def redeployment(
 ) -> None:
     """Compare the optimum over all trees with searches near the present tree, on the thesis' maps."""
     with plainly():
-        folder = _made(output, "redeployment", "planning")
+        folder = _prepare_output(output, "redeployment", "planning")
         from launcher.simulate.studies.redeployment.study import study_redeployment
 
         _conclude(study_redeployment(folder, number, seed, tell=tell), folder)
@@ -221,7 +222,7 @@ def motion(
 ) -> None:
     """Count how often a team stays connected while it redeploys: unscheduled, by the thesis' method, and by ours."""
     with plainly():
-        folder = _made(output, "motion", "planning")
+        folder = _prepare_output(output, "motion", "planning")
         from launcher.simulate.studies.motion.study import study_motion
 
         _conclude(study_motion(folder, number, seed, tell=tell), folder)
@@ -237,14 +238,14 @@ def topology(
 ) -> None:
     """Compare the leader's optimal trees with trees found by auction, in the same simulated missions."""
     with plainly():
-        folder = _made(output, "topology", "planning")
+        folder = _prepare_output(output, "topology", "planning")
         from launcher.simulate.studies.topology.study import study_topology
 
         _conclude(study_topology(folder, seeds, duration_s, tell=tell), folder)
 
 
 def _read_start(text: str, *, has_map: bool) -> tuple[float, float, float]:
-    """The pose of ``--start`` in metres and radians. Raises ScenarioFault if it is none."""
+    """The pose of ``--start`` in metres and radians. Raises ScenarioFault if the text is not a pose."""
     if not has_map:
         raise ScenarioFault("--start is a pose in a map; give --map, too")
     try:
@@ -257,7 +258,7 @@ def _read_start(text: str, *, has_map: bool) -> tuple[float, float, float]:
 
 
 def _read_position(text: str) -> tuple[float, float]:
-    """The position of ``--start`` in metres. Raises ScenarioFault if it is none."""
+    """The position of ``--start`` in metres. Raises ScenarioFault if the text is not a position."""
     try:
         x, y = map(float, text.split(","))
     except ValueError:
@@ -267,7 +268,7 @@ def _read_position(text: str) -> tuple[float, float]:
     return x, y
 
 
-def _made(output: Path | None, name: str, *parts: str, say: Callable[[str], None] = tell) -> Path:
+def _prepare_output(output: Path | None, name: str, *parts: str, say: Callable[[str], None] = tell) -> Path:
     """Make the output folder before any work is done, then compile these parts of the kernels.
 
     Raises:

@@ -1,4 +1,4 @@
-"""A command line that cannot be parsed gets one sentence, like every other fault, and exit status 2.
+"""Reports a command line that cannot be parsed in one sentence, like every other fault, with exit status 2.
 
 typer would print the usage and a box of several lines, which do not say which value is wrong or what belongs there.
 """
@@ -47,7 +47,7 @@ class PlainGroup(TyperGroup):
 
 
 def describe(problem: Any, asked: str = "sightline") -> str:
-    """One sentence: what cannot be parsed, why, and what to do.
+    """Return one sentence that says what cannot be parsed, why, and what to do.
 
     Args:
         problem: typer's exception. Where it lacks details, the sentence points to ``--help``.
@@ -57,16 +57,19 @@ def describe(problem: Any, asked: str = "sightline") -> str:
     parameter = getattr(problem, "param", None)
     command = asked if context is None else context.command_path
     asking = f"see {command} --help"
+
     if parameter is None:
         text = problem.message.removesuffix(".").replace(". Did", "; did")
         if nearest := getattr(problem, "possibilities", None):
             text = f"{text}; did you mean {' or '.join(sorted(nearest))}?"
         return f"{text[:1].lower()}{text[1:]}" + ("" if text.endswith("?") else f"; {asking}")
+
     metavar = parameter.metavar or ""
     is_option = parameter.param_type_name == "option"
     place = parameter.opts[-1] if is_option else metavar or parameter.name.upper()
     if problem.message == "":
         return f"{command.rpartition(' ')[2]} needs {' '.join(dict.fromkeys((place, metavar))).strip()}; {asking}"
+
     causes: list[dict[str, Any]] = getattr(problem.__cause__, "errors", list)()
     if not causes:
         return f"{place}: {problem.message.removesuffix('.')}; {asking}"

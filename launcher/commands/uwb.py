@@ -1,4 +1,4 @@
-"""``uwb`` prints what a ranging kit says, sets it up, and measures its offset."""
+"""``uwb`` prints the ranges of a ranging kit, sets the kit up, and measures its offset."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from launcher.terminal import LONGEST_S, check_option, complain, err, plainly, p
 if TYPE_CHECKING:
     from agents.uwb.kit import KitRange
 
-MEASURES_S = 10.0
+OFFSET_MEASUREMENT_S = 10.0
 """Time for which an offset is measured, unless a duration is given."""
 
 
@@ -53,7 +53,7 @@ def uwb(
             raise ScenarioFault("--scenario is given and --set-up is not; add --set-up with the peer of this kit")
         role = role_for(kind, set_up, scenario) if set_up else None
         if distance is not None and port.is_char_device():
-            duration = duration or MEASURES_S
+            duration = duration or OFFSET_MEASUREMENT_S
             _guide(distance, duration)
         ranges = ranges_of(kind, port, role, baud, duration, lambda text: tell(text, err))
         if not (_print(ranges, as_json) if distance is None else _print_offsets(ranges, distance, as_json)):
@@ -69,7 +69,8 @@ def _print(ranges: Iterable[KitRange], as_json: bool) -> bool:
     has_any = False
     with contextlib.suppress(KeyboardInterrupt):
         for to, range_m, by in ranges:
-            has_any, line = True, f"{range_m:7.3f} m  {_ends(to, by)}"
+            has_any = True
+            line = f"{range_m:7.3f} m  {_ends(to, by)}"
             typer.echo(json.dumps({"range_m": range_m, "to": to, "by": by or None}) if as_json else line)
     return has_any
 
