@@ -1,4 +1,4 @@
-"""What is the shortest way?
+"""Shortest paths among walls.
 
-Start with :mod:`planning.paths.geodesic`; :mod:`planning.paths.polyline` measures given ways.
+Start with :mod:`planning.paths.geodesic`; :mod:`planning.paths.polyline` measures given paths.
 """

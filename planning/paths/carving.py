@@ -1,4 +1,4 @@
-"""Removes standing discs from the free space, so that ways lead around them as around walls."""
+"""Removes stationary discs from the free space, so that paths lead around them as around walls."""
 
 from __future__ import annotations
 
@@ -17,13 +17,14 @@ from planning.environment.polygon_validation import InvalidEnvironment
 from planning.paths.geodesic import GeodesicMap
 
 _PIECES: Final = 8
-"""Straight pieces in a quarter circle, as around corners."""
+"""Number of straight pieces in a quarter circle, the same as around corners."""
 
 _MARGINS: Final = (16.0, 128.0, 1024.0, 8192.0)
-"""Added to a disc's radius, in tolerances, one after the other until simple rings bound the result."""
+"""Margins that are added to a disc's radius, in tolerances. They are tried in turn until simple rings bound the
+result."""
 
 KEPT: Final = 4
-"""Spaces that stay in memory: a planner looks for several motions around the same discs."""
+"""Number of carved spaces that are cached. A planner looks for several motions around the same discs."""
 
 
 def carve(
@@ -32,12 +33,12 @@ def carve(
     """Shortest paths that keep a robot's disc clear of others.
 
     Args:
-        geodesics: of the space where the robots' centres can be.
-        discs: each a place (2,), or a path (m, 2) anywhere on which the disc may be, and its radius, all in metres. A
-            disc that would cover a start shrinks until it does not.
-        radius_m: of the robots, metres.
+        geodesics: the shortest paths in the space where the robots' centres can be.
+        discs: for each disc, its position (2,) or a path (m, 2) anywhere on which it may be, and its radius, all in
+            metres. A disc that would cover a start shrinks until it does not.
+        radius_m: the radius of the robots, metres.
         starts: (n, 2) float, metres: where the robots are. If several components remain, the one with the most robots
-            is taken. Of a building, only the layer of the first remains.
+            is taken. In a building, only the layer of the first robot remains.
 
     Returns:
         Shortest paths in the remaining space; ``geodesics`` itself if nothing remains, or no disc is in the way.
@@ -48,10 +49,12 @@ def carve(
     points = shapely.points(starts)
     lines = [np.array(way, dtype=np.float64).reshape(-1, 2) for way, _ in discs]
     shapes = [shapely.Point(way[0]) if len(way) == 1 else shapely.LineString(way) for way in lines]
+
     reaches = []
     for shape, (_, radius) in zip(shapes, discs, strict=True):
         nearest = float(shapely.distance(shape, points).min(initial=math.inf))
         reaches.append(min((radius + radius_m) / math.cos(0.25 * math.pi / _PIECES), nearest * (1.0 - 1e-4)))
+
     for margin in _MARGINS:
         grown = [
             shape.buffer(reach + margin * free.tolerance_m, quad_segs=_PIECES)
@@ -63,14 +66,14 @@ def carve(
             return geodesics
         most = max(parts, key=lambda part: (int(shapely.covers(part, points).sum()), part.area))
         try:
-            return _find_ways(shapely.to_wkb(most), free.name)
+            return _geodesics_in(shapely.to_wkb(most), free.name)
         except InvalidEnvironment:
             continue
     return geodesics
 
 
 @lru_cache(maxsize=KEPT)
-def _find_ways(space: bytes, name: str) -> GeodesicMap:
+def _geodesics_in(space: bytes, name: str) -> GeodesicMap:
     """Shortest paths in a polygon, given as well-known binary.
 
     Raises:

@@ -1,4 +1,4 @@
-"""Shortest paths between the reflex vertices of a map, each vertex' paths computed when they are needed first.
+"""Shortest paths between the reflex vertices of a map. The paths from a vertex are computed on first use.
 
 A shortest path bends only at reflex vertices, and is *tangent* there: it could continue straight without immediately
 entering a wall. So the graph needs only segments between reflex vertices that are visible and tangent at both ends, a
@@ -23,24 +23,24 @@ CornerPaths: TypeAlias = tuple[Floats, Int32s, Floats, Int32s, Bools, Ints, Ints
 - ``corners`` (r, 3, 2) float, metres: each reflex vertex between its neighbours. In a building, both ends of each
   portal follow, each three times, and count as reflex vertices at which every path is tangent.
 - ``numbers`` (V,) int: which reflex vertex a vertex is, or -1.
-- ``lengths`` (r, r) float, metres, and ``before`` (r, r) int: of the shortest paths, and the last vertex but
-  one on each.
-- ``known`` (r,) bool: which rows of these two have been computed.
+- ``lengths`` (r, r) float, metres, and ``before`` (r, r) int: the length of each shortest path, and the predecessor of
+  its last vertex.
+- ``known`` (r,) bool: which rows of ``lengths`` and ``before`` have been computed.
 - ``starts`` (r + 1,), ``ends`` (e,) int, ``spans`` (e,) float, metres: the tangent segments from vertex i are entries
   ``starts[i]`` to ``starts[i + 1]`` of the other two.
-- ``possible`` int: where the list of each triangle starts in this same array, and one more; the lists of reflex
-  vertices, which hold all legs of places in the triangle, and some others.
+- ``possible`` int: first the index in this same array at which each triangle's list starts, and one more index. Then
+  the lists of reflex vertices. A list holds all legs of positions in its triangle, and some other vertices.
 """
 
 
 def prepare_corner_paths(environment: Environment, known: tuple[Floats, Int32s] | None = None) -> CornerPaths:
-    """The tangent segments of a map, and room for its paths.
+    """Find the tangent segments of a map, and allocate the arrays for its paths.
 
     Args:
         environment: the map.
         known: ``lengths`` and ``before`` of all vertices, if they have been computed before.
 
-    Complexity: O(r s) for the s triangles that a vertex sees; O(r²) memory, of which the system gives what is used.
+    Complexity: O(r s) for the s triangles that a vertex sees; O(r²) memory, of which only the used rows are resident.
     """
     corners = list_corners(environment)
     numbers = np.full(len(environment.vertices), -1, dtype=np.int32)
@@ -55,7 +55,7 @@ def prepare_corner_paths(environment: Environment, known: tuple[Floats, Int32s] 
 
 
 def _join_portals(segments: Legs, corners: Floats, numbers: Int32s, environment: Environment) -> Legs:
-    """The tangent segments with those from and to the ends of portals, and with the jumps between these."""
+    """Return the tangent segments, extended by those from and to the ends of portals and by the jumps between ends."""
     starts, ends, spans = segments
     first = len(starts) - 1
     found = [np.column_stack([np.repeat(np.arange(first), np.diff(starts)), ends, spans])]
@@ -70,7 +70,7 @@ def _join_portals(segments: Legs, corners: Floats, numbers: Int32s, environment:
 
 
 def list_bends(environment: Environment) -> Floats:
-    """All places at which a path can bend, as ``corners`` of :data:`CornerPaths`."""
+    """Return all positions at which a path can bend, as ``corners`` of :data:`CornerPaths`."""
     ends = environment.portals[:, :4].reshape(-1, 1, 2)
     corners: Floats = np.concatenate([list_corners(environment), np.repeat(ends, 3, axis=1)])
     corners.flags.writeable = False
@@ -101,42 +101,44 @@ def search_from(
 ) -> None:
     """Find the shortest paths that begin with one of some legs, by Dijkstra's algorithm with a binary heap.
 
-    Writes their lengths, metres, to all reflex vertices into ``length`` (r,), and the last vertex but one on each into
-    ``before`` (r,), or -1. O(e log e).
+    Writes the lengths of the paths to all reflex vertices, metres, into ``length`` (r,). Writes the predecessor of each
+    vertex, or -1, into ``before`` (r,). O(e log e).
 
     Lengths above ``within``, metres, may come out too great, which saves time.
     """
     for i in range(len(length)):
         length[i] = np.inf
         before[i] = -1
+
     keys = np.empty(len(ends) + len(bends))
     nodes = np.empty(len(ends) + len(bends), np.int64)
     size = 0
     for k in range(len(bends)):
         if legs[k] < length[bends[k]]:
             length[bends[k]] = legs[k]
-            _rise(legs[k], bends[k], keys, nodes, size)
+            _sift_up(legs[k], bends[k], keys, nodes, size)
             size += 1
+
     # The nearest of the vertices found last waits outside the heap: on an arc of corners it is the next one.
     key = np.inf
     node = -1
     while size > 0 or node >= 0:
         if size > 0 and keys[0] < key:
             if node >= 0:
-                _rise(key, node, keys, nodes, size)
+                _sift_up(key, node, keys, nodes, size)
                 size += 1
-            key = keys[0]
-            node = nodes[0]
+            key, node = keys[0], nodes[0]
             size -= 1
-            _sink(keys, nodes, size)
+            _sift_down(keys, nodes, size)
+
         here = node
         reached = key
-        key = np.inf
-        node = -1
+        key, node = np.inf, -1
         if reached > within:
             break
         if reached > length[here]:
             continue
+
         for e in range(starts[here], starts[here + 1]):
             other = ends[e]
             further = reached + spans[e]
@@ -146,13 +148,13 @@ def search_from(
                 if further < key:
                     other, further, node, key = node, key, other, further
                 if other >= 0:
-                    _rise(further, other, keys, nodes, size)
+                    _sift_up(further, other, keys, nodes, size)
                     size += 1
 
 
 @borrowing
 @callee
-def _rise(key: float, node: int, keys: Floats, nodes: Ints, size: int) -> None:
+def _sift_up(key: float, node: int, keys: Floats, nodes: Ints, size: int) -> None:
     """Add an entry to a heap of this size."""
     k = size
     while k > 0 and keys[(k - 1) // 2] > key:
@@ -164,8 +166,8 @@ def _rise(key: float, node: int, keys: Floats, nodes: Ints, size: int) -> None:
 
 @borrowing
 @callee
-def _sink(keys: Floats, nodes: Ints, size: int) -> None:
-    """Put the entry after a heap of this size in the place of its first one."""
+def _sift_down(keys: Floats, nodes: Ints, size: int) -> None:
+    """Replace the root of a heap of this size by the entry behind the heap, and restore the heap's order."""
     k = 0
     while 2 * k + 1 < size:
         child = 2 * k + 1

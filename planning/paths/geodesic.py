@@ -2,8 +2,8 @@
 
 A shortest path is straight, or leads from its start to a reflex vertex, from vertex to vertex, and to its end. So a
 query takes the best pair of *legs* of both ends (`planning.paths.legs`), by the lengths between vertices
-(`planning.paths.corner_paths`). What may be a leg is known for each triangle of the map. Whether something hides it is
-asked only if the path over it would be the shortest so far.
+(`planning.paths.corner_paths`). The candidate legs are known for each triangle of the map. A candidate's visibility is
+tested only if the path over it would be the shortest so far.
 
 In a building, a path also bends at the ends of portals, and jumps from one to the other (:mod:`planning.plane`).
 """
@@ -34,7 +34,7 @@ from planning.paths.legs import find_all_legs, find_legs, list_legs
 from planning.space import ONE_FLOOR
 
 NO_WAY_M: Final = 1e6
-"""Stands for the infinite length between two storeys that nothing joins, where lengths are subtracted."""
+"""A finite substitute for the infinite length between two unconnected storeys, for use where lengths are subtracted."""
 
 
 class NotInFreeSpace(ValueError):
@@ -42,7 +42,7 @@ class NotInFreeSpace(ValueError):
 
 
 class NoPath(ValueError):
-    """Both points are free, but lie in layers of a building that nothing joins."""
+    """Both points are free, but lie in layers of a building that are not connected."""
 
 
 class GeodesicMap:
@@ -80,7 +80,7 @@ class GeodesicMap:
     def length(self, p: ArrayLike, q: ArrayLike) -> float:
         """Length of the shortest path from p to q, each (2,), metres.
 
-        Raises the same errors as `path`, at the same cost. Between layers that nothing joins it is inf.
+        Raises the same errors as `path`, at the same cost. Between unconnected layers the length is inf.
         """
         start = self._read_point(p)
         end = self._read_point(q)
@@ -158,7 +158,7 @@ class GeodesicMap:
         return float(x), float(y)
 
     def _explain(self, *points: ArrayLike) -> ValueError:
-        """Why there is no path between two points."""
+        """Return the error that says why there is no path between two points."""
         for point in np.array(points, dtype=np.float64).reshape(-1, 2):
             if not self.environment.contains(point)[0]:
                 return self._refuse(point)
@@ -180,19 +180,21 @@ class GeodesicMap:
 def find_bends(
     px: float, py: float, qx: float, qy: float, triangles: Triangulation, paths: CornerPaths
 ) -> tuple[float, int, int]:
-    """Length of the shortest path, its first and its last bend, -1 for none; the length is -1 if an end is not free."""
+    """The shortest path's length, first bend and last bend (-1: none). The length is -1 if an end is not free."""
     t = find_triangle(px, py, triangles[0], triangles[2], triangles[3])
     u = find_triangle(qx, qy, triangles[0], triangles[2], triangles[3])
     if (t < 0 and find_wall(px, py, triangles) < 0) or (u < 0 and find_wall(qx, qy, triangles) < 0):
         return -1.0, -1, -1
     if sees_from(t, px, py, qx, qy, triangles):
         return math.hypot(qx - px, qy - py), -1, -1
+
     corners, numbers, lengths, _, known, _, _, _, possible = paths
     firsts, before, least = list_legs(t, px, py, qx, qy, corners, numbers, possible, triangles)
     lasts, after, least_after = list_legs(u, qx, qy, px, py, corners, numbers, possible, triangles)
+
+    # Try the first legs in the order of their lower bounds, until none can beat the best path.
     best = np.inf
-    first = -1
-    last = -1
+    first, last = -1, -1
     for _ in range(len(firsts)):
         k = 0
         for other in range(1, len(least)):
@@ -219,17 +221,17 @@ def find_bends(
                 continue
             lasts[m] = j
             best = before[k] + lengths[i, j] + after[m]
-            first = i
-            last = j
+            first, last = i, j
     return best, first, last
 
 
 @kernel
 def find_path(px: float, py: float, qx: float, qy: float, triangles: Triangulation, paths: CornerPaths) -> Floats:
-    """The shortest path (m, 2), metres, without bends that repeat the last one; empty if there is none."""
+    """Return the shortest path (m, 2), metres, without repeated points; empty if there is none."""
     length, first, last = find_bends(px, py, qx, qy, triangles, paths)
     if not 0.0 <= length < np.inf:
         return np.empty((0, 2))
+
     corners = paths[0]
     tolerance = triangles[4]
     n = 2
@@ -237,14 +239,15 @@ def find_path(px: float, py: float, qx: float, qy: float, triangles: Triangulati
     while bend >= 0:
         n = n + 1
         bend = paths[3][first, bend]
+
     path = np.empty((n, 2))
-    path[0, 0] = px
-    path[0, 1] = py
-    path[n - 1, 0] = qx
-    path[n - 1, 1] = qy
+    path[0, 0], path[0, 1] = px, py
+    path[n - 1, 0], path[n - 1, 1] = qx, qy
     for k in range(n - 2, 0, -1):
         path[k, 0], path[k, 1] = corners[last, 1]
         last = paths[3][first, last]
+
+    # Drop the bends that repeat the previous point.
     m = 1
     for k in range(1, n):
         if math.hypot(path[k, 0] - path[m - 1, 0], path[k, 1] - path[m - 1, 1]) > tolerance:
@@ -252,8 +255,7 @@ def find_path(px: float, py: float, qx: float, qy: float, triangles: Triangulati
             m += 1
     if m == 1 or path[m - 1, 0] != qx or path[m - 1, 1] != qy:  # the end is next to the last bend, or to the start
         m = max(m, 2)
-        path[m - 1, 0] = qx
-        path[m - 1, 1] = qy
+        path[m - 1, 0], path[m - 1, 1] = qx, qy
     return path[:m]
 
 
@@ -261,7 +263,7 @@ def find_path(px: float, py: float, qx: float, qy: float, triangles: Triangulati
 def reach_corners(px: float, py: float, triangles: Triangulation, paths: CornerPaths, within: float) -> Floats:
     """Lengths (r,) of the shortest paths from a free point that bend at each reflex vertex, metres. O(e log e).
 
-    Those above ``within``, metres, may come out too great.
+    Lengths above ``within``, metres, may come out too great.
     """
     corners, numbers, _, _, _, starts, ends, spans, _ = paths
     bends, legs = find_legs(px, py, corners, numbers, triangles)
@@ -283,10 +285,10 @@ def finish(
     reached: Floats,
     triangles: Triangulation,
 ) -> Floats:
-    """Lengths (n,) of the shortest paths from a free point to places, metres, of which the legs are known.
+    """Return the lengths (n,) of the shortest paths from a free point to places whose legs are known, metres.
 
     ``reached`` has the lengths to all reflex vertices, and ``in_view`` (n,) says which places the point may see.
-    O(v s + n t) for v of these and the s triangles that a line of sight passes.
+    O(v s + n t) for v places in view and the s triangles that a line of sight passes.
     """
     lengths = np.empty(len(places))
     for i in range(len(places)):
@@ -303,17 +305,13 @@ def finish(
 @kernel
 def _put_on_wall(point: Floats, walls: Floats) -> None:
     """Move a point (2,) to the nearest one on a wall."""
-    x = point[0]
-    y = point[1]
+    x, y = point[0], point[1]
     best = np.inf
     for i in range(walls.shape[0]):
-        ax = walls[i, 0, 0]
-        ay = walls[i, 0, 1]
-        wx = walls[i, 1, 0] - ax
-        wy = walls[i, 1, 1] - ay
+        ax, ay = walls[i, 0, 0], walls[i, 0, 1]
+        wx, wy = walls[i, 1, 0] - ax, walls[i, 1, 1] - ay
         t = min(1.0, max(0.0, ((x - ax) * wx + (y - ay) * wy) / (wx * wx + wy * wy)))
         distance = math.hypot(ax + t * wx - x, ay + t * wy - y)
         if distance < best:
             best = distance
-            point[0] = ax + t * wx
-            point[1] = ay + t * wy
+            point[0], point[1] = ax + t * wx, ay + t * wy

@@ -1,7 +1,7 @@
 """Geodesic lengths to fixed places: from a robot to all placements, and between all placements.
 
 The *legs* of a place are its visible tangent segments to reflex vertices. They are computed once. After that, a
-shortest path to the place is the direct way or leads through one of a few legs. So a row costs one search from its
+shortest path to the place is straight, or leads through one of a few legs. So a row costs one search from its
 start and N lines of sight.
 """
 
@@ -27,7 +27,7 @@ class GeodesicTable:
     """Lengths of shortest paths to N places.
 
     Args:
-        geodesics: of the space where the robot's centre may be.
+        geodesics: the shortest paths in the space where the robot's centre may be.
         places: (N, 2) float, metres, map frame.
         legs: :attr:`legs` of another table of the same places in the same space, if known.
 
@@ -68,12 +68,12 @@ class GeodesicTable:
 
     @cached_property
     def onward(self) -> OnwardTable:
-        """The lengths from the map's corners to the places, as kernels take and fill them."""
+        """The lengths from the map's corners to the places, in the form that kernels read and fill."""
         corners = len(self.geodesics.corners)
         return self.places, *self.legs, np.empty((corners, len(self.places))), np.zeros(corners, dtype=np.bool_)
 
     def lengths_again(self, p: Floats) -> Floats:
-        """The same as :meth:`lengths` up to rounding, for a free point; far cheaper near points that were asked before.
+        """Return :meth:`lengths` up to rounding, for a free point. This is far cheaper near earlier query points.
 
         O(l N) for the l legs of the point, and one search from each corner that is new.
         """
@@ -98,6 +98,7 @@ class GeodesicTable:
         reached = np.empty(len(self.geodesics.corners))
         before = np.empty(len(reached), dtype=np.int32)
         table = np.zeros((n, n))
+
         for i, (x, y) in enumerate(self.places.tolist()):
             own = slice(starts[i], starts[i + 1])
             search_from(bends[own], legs[own], reached, before, *segments, math.inf)

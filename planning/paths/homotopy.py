@@ -36,7 +36,7 @@ class TautPaths:
     """Shortest paths class by class.
 
     Args:
-        geodesics: of the space where the robot's centre may be.
+        geodesics: the shortest paths in the space where the robot's centre may be.
 
     Complexity: O(n) for n holes, besides the geodesics; O(d n) for each vertex of degree d that a search expands first.
     """
@@ -65,7 +65,7 @@ class TautPaths:
             q: (2,) metres.
             count: number of classes, at least 1.
             longest: leave out paths longer than this many times the shortest.
-            effort: most vertices of the graph to expand, each counted once per class.
+            effort: greatest number of vertices of the graph to expand, each counted once per class.
 
         Returns:
             One or more (m, 2) float arrays, metres, m ≥ 2, from p to q.
@@ -106,13 +106,14 @@ class TautPaths:
                 strict=True,
             )
         )
+
         firsts = bends[: starts[1]]
-        queue: list[
-            tuple[float, float, int, HomotopyWord, int]
-        ] = []  # bound, covered, vertex (-1: the end), word, came from
+        # An entry has a lower bound, the length covered, a vertex (-1: the end), a word, and the previous trail entry.
+        queue: list[tuple[float, float, int, HomotopyWord, int]] = []
         words = _write_words(np.broadcast_to(start, (len(firsts), 2)), self._corners[firsts], self._rays)
         for i, covered, word in zip(firsts.tolist(), lengths[: starts[1]].tolist(), words, strict=True):
             heapq.heappush(queue, (covered + to_go[i], covered, i, word, -1))
+
         settled: set[tuple[int, HomotopyWord]] = set()
         trail: list[tuple[int, int]] = []  # vertex, and the entry from which it was reached
         while queue and len(trail) < effort:
@@ -123,6 +124,7 @@ class TautPaths:
             if i < 0:
                 yield list(reversed([*_trace(trail, came_from)]))
                 continue
+
             trail.append((i, came_from))
             if i in finals and covered + finals[i] <= bound:
                 total = covered + finals[i]

@@ -19,8 +19,8 @@ from planning.kernel import borrowing, callee, kernel
 from planning.plane import APART_M, PITCH_M
 
 Legs: TypeAlias = tuple[Ints, Ints, Floats]
-"""``starts`` and two lists, reflex vertices and lengths in metres: place i has entries ``starts[i]`` to
-``starts[i + 1]``."""
+"""``starts``, reflex vertices, and lengths in metres. Place i has the entries ``starts[i]`` to ``starts[i + 1]`` of the
+last two arrays."""
 
 _NEXT_TO: Final = 4.0
 """Within this many tolerances of a vertex, a leg to it needs no test of tangency."""
@@ -31,17 +31,14 @@ _NEXT_TO: Final = 4.0
 def is_tangent(px: float, py: float, corners: Floats, i: int, tolerance: float) -> bool:
     """Whether the segment from p could continue straight past reflex vertex i: its neighbours are on one side.
 
-    p is known to ± tolerance, so the nearer p is, the less certain the line beyond the vertex. In doubt the answer is
-    yes, which costs time but never a path.
+    p is known to ± tolerance, so the nearer p is, the less certain is the line beyond the vertex. An uncertain case
+    counts as tangent, which costs time but never loses a path.
     """
-    vx = corners[i, 1, 0]
-    vy = corners[i, 1, 1]
-    ux = vx - px
-    uy = vy - py
+    vx, vy = corners[i, 1, 0], corners[i, 1, 1]
+    ux, uy = vx - px, vy - py
     left = right = True
     for k in range(0, 3, 2):
-        wx = corners[i, k, 0] - vx
-        wy = corners[i, k, 1] - vy
+        wx, wy = corners[i, k, 0] - vx, corners[i, k, 1] - vy
         side = ux * wy - uy * wx
         doubt = tolerance * (abs(ux) + abs(uy) + abs(wx) + abs(wy))
         left = left and side >= -doubt
@@ -52,7 +49,7 @@ def is_tangent(px: float, py: float, corners: Floats, i: int, tolerance: float) 
 @borrowing
 @callee
 def find_first_portal(corners: Floats) -> int:
-    """Where the ends of portals begin among the corners. They come last, and are their own neighbours."""
+    """Return the index at which the ends of portals begin. They come last, and are their own neighbours."""
     first = len(corners)
     while (
         first
@@ -65,13 +62,14 @@ def find_first_portal(corners: Floats) -> int:
 
 @kernel
 def find_legs(px: float, py: float, corners: Floats, numbers: Int32s, triangles: Triangulation) -> tuple[Ints, Floats]:
-    """The *legs* of a free place: reflex vertices that it sees by tangent segments, and how far they are, metres.
+    """Return the legs of a free place: reflex vertices that it sees by tangent segments, and their distances, metres.
 
     O(s) for the s triangles that it sees.
     """
     tolerance = triangles[4]
     t, px, py = enter(px, py, triangles)
     seen, _, _ = look_through(px, py, find_doors(t, px, py, triangles), triangles)
+
     lengths = np.empty(len(seen))
     n = 0
     for k in range(len(seen)):
@@ -83,6 +81,7 @@ def find_legs(px: float, py: float, corners: Floats, numbers: Int32s, triangles:
                 seen[n] = i
                 lengths[n] = length
                 n += 1
+
     first = find_first_portal(corners)
     if first == len(corners):
         return seen[:n], lengths[:n]
@@ -91,8 +90,7 @@ def find_legs(px: float, py: float, corners: Floats, numbers: Int32s, triangles:
     for k in range(n):
         bends[k], legs[k] = seen[k], lengths[k]
     for i in range(first, len(corners)):
-        x = corners[i, 1, 0]
-        y = corners[i, 1, 1]
+        x, y = corners[i, 1, 0], corners[i, 1, 1]
         if abs(x - px) < APART_M and points_see(px, py, x, y, triangles):
             bends[n] = i
             legs[n] = math.hypot(x - px, y - py)
@@ -131,24 +129,25 @@ def list_legs(
     possible: Int32s,
     triangles: Triangulation,
 ) -> tuple[Ints, Floats, Floats]:
-    """What may be legs of a free place on the way to another one, first the one with the shortest way if that is free.
+    """Return the candidate legs of a free place p on a path to q. The leg with the least lower bound comes first.
 
     Args:
-        t: the triangle that holds the place, or -1.
-        px: the place, metres, map frame.
-        py: metres.
-        qx: the other place, metres.
-        qy: metres.
-        corners: as `planning.paths.corner_paths.CornerPaths` has them, like the next two.
-        numbers: see there.
-        possible: see there.
+        t: the triangle that holds p, or -1.
+        px: x of p, metres, map frame.
+        py: y of p.
+        qx: x of q.
+        qy: y of q.
+        corners: as in `planning.paths.corner_paths.CornerPaths`.
+        numbers: as in `CornerPaths`.
+        possible: as in `CornerPaths`.
         triangles: the map.
 
     Returns:
-        bends: (n,) int: reflex vertices; -1 - i stands for a vertex i that something may hide. lengths: (n,) metres.
-        least: (n,) metres: no path over the leg is shorter.
+        bends: (n,) int: reflex vertices; -1 - i stands for a vertex i that may be hidden.
+        lengths: (n,) metres: the length of each leg.
+        least: (n,) metres: a lower bound on the length of a path over each leg.
 
-    Complexity: O(n), or O(s) for the s triangles that the place sees if it is on a side of one or sees very many.
+    Complexity: O(n). It is O(s) for the s triangles that p sees, if p is on a side of a triangle or sees very many.
     """
     size = possible[t + 1] - possible[t] if t >= 0 else 0
     sure = size == 0 or is_on_side(t, px, py, triangles)
@@ -161,12 +160,12 @@ def list_legs(
         size += len(corners) - first
         bends = np.empty(size, np.int64)
         lengths = np.empty(size)
+
     least = np.empty(size)
     n = best = 0
     for k in range(size):
         i = bends[k] if sure else possible[possible[t] + k] if k < listed else first + k - listed
-        x = corners[i, 1, 0]
-        y = corners[i, 1, 1]
+        x, y = corners[i, 1, 0], corners[i, 1, 1]
         if sure or (is_tangent(px, py, corners, i, triangles[4]) if k < listed else abs(x - px) < APART_M):
             bends[n] = i if sure else -1 - i
             lengths[n] = math.sqrt((x - px) * (x - px) + (y - py) * (y - py))
@@ -174,6 +173,7 @@ def list_legs(
             least[n] = lengths[n] + math.sqrt(dx * dx + (y - qy) * (y - qy))
             best = n if least[n] < least[best] else best
             n += 1
+
     if n > 1:
         bends[0], bends[best] = bends[best], bends[0]
         lengths[0], lengths[best] = lengths[best], lengths[0]

@@ -1,8 +1,8 @@
 """Shortest paths to fixed goals from positions that stay near each other, such as those of a walking person.
 
 A shortest path is straight, or begins with one of a few *legs* to a corner (:mod:`planning.paths.legs`). The table
-keeps the lengths from a corner to all goals, from the first time that the corner is needed. So a query searches
-nothing, and costs no more on a large map than on a small one.
+stores the lengths from a corner to all goals when that corner is first needed. So a query needs no search, and costs no
+more on a large map than on a small one.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ OnwardTable: TypeAlias = tuple[Floats, Ints, Ints, Floats, Floats, Bools]
 
 - ``goals`` (N, 2) float, metres, map frame.
 - ``starts``, ``bends``, ``legs``: the legs of the goals (:data:`planning.paths.legs.Legs`).
-- ``onward`` (r, N) float, metres: from each corner to each goal. The system gives memory to the rows that are used.
+- ``onward`` (r, N) float, metres: the length from each corner to each goal. Only the used rows take resident memory.
 - ``known`` (r,) bool: which rows have been computed.
 """
 

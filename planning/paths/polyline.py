@@ -13,7 +13,7 @@ from planning.kernel import callee, kernel
 from planning.plane import APART_M, JUMP_M, PITCH_M
 
 TINY: Final = float(np.finfo(np.float64).tiny)
-"""Least squared length of a piece that is divided by."""
+"""Lower limit of a piece's squared length, which prevents a division by zero."""
 
 
 def length(way: ArrayLike) -> float:
@@ -22,7 +22,7 @@ def length(way: ArrayLike) -> float:
 
 
 def walk(way: ArrayLike, lengths_m: ArrayLike) -> Floats:
-    """Places on a polyline (m, 2) after the given lengths (t,), or at its end if it is shorter: (t, 2) float."""
+    """Return the positions on a polyline (m, 2) after the given lengths (t,), at most its end: (t, 2) float."""
     places: Floats = walk_points(_read(way), np.array(lengths_m, dtype=np.float64, order="C"))
     return places
 
@@ -65,8 +65,7 @@ def _pieces(points: Floats) -> Floats:
     """Length of each piece of a polyline (m, 2): (m - 1,) float, metres."""
     pieces = np.empty(len(points) - 1)
     for i in range(len(pieces)):
-        dx = points[i + 1, 0] - points[i, 0]
-        dy = points[i + 1, 1] - points[i, 1]
+        dx, dy = points[i + 1, 0] - points[i, 0], points[i + 1, 1] - points[i, 1]
         pieces[i] = 0.0 if is_jump(dx, dy) else math.hypot(dx, dy)
     return pieces
 
@@ -100,7 +99,7 @@ def walk_points(points: Floats, lengths: Floats) -> Floats:
 
 @kernel
 def _cut(points: Floats, length: float) -> tuple[Floats, Floats]:
-    """What comes before and after a length; both contain the place where it ends."""
+    """Return the parts of a polyline before and after a length. Both contain the point of the cut."""
     passed = _passed(points)
     place = walk_points(points, np.array([length]))
     return np.concatenate((points[passed < length], place)), np.concatenate((place, points[passed > length]))
@@ -124,8 +123,7 @@ def _distances(points: Floats, places: Floats) -> Floats:
             ux = uy = 0.0
         square = max(ux * ux + uy * uy, TINY)
         for k in range(len(places)):
-            ox = places[k, 0] - x
-            oy = places[k, 1] - y
+            ox, oy = places[k, 0] - x, places[k, 1] - y
             share = min(max((ox * ux + oy * uy) / square, 0.0), 1.0)
             least[k] = min(least[k], math.hypot(ox - share * ux, oy - share * uy))
     return least

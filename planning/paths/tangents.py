@@ -1,4 +1,4 @@
-"""What the reflex vertices of a map see past themselves: one another, and triangles.
+"""Finds the tangent segments between the reflex vertices of a map, and the triangles that each vertex sees.
 
 Sight widens from each vertex as in `planning.environment.expansion`, but only in directions from which a path can bend
 there. So one expansion finds its tangent segments, and all triangles from which it may be a leg.
@@ -17,13 +17,13 @@ from planning.environment.triangulation import Triangulation
 from planning.kernel import callee, kernel
 from planning.paths.legs import Legs, is_tangent
 
-_MOST: Final = 200
-"""A triangle that more vertices may see has no list: to look around from a place in it takes less time."""
+_MOST_LISTED: Final = 200
+"""A triangle that more vertices than this may see gets no list. Expanding sight from a point in it is faster."""
 
 
 @kernel
 def find_tangents(corners: Floats, numbers: Int32s, triangles: Triangulation) -> tuple[Legs, Int32s]:
-    """The tangent segments between reflex vertices, and which of these each triangle may see.
+    """Return the tangent segments between reflex vertices, and the vertices that each triangle may see.
 
     Args:
         corners: (r, 3, 2) float, metres: each reflex vertex between its neighbours.
@@ -31,8 +31,8 @@ def find_tangents(corners: Floats, numbers: Int32s, triangles: Triangulation) ->
         triangles: the map.
 
     Returns:
-        The segments from each vertex, tangent at both ends. Where the list of each triangle starts in this same array,
-        and one more; the lists of reflex vertices, which hold all legs of places in the triangle, and some others.
+        The segments from each vertex, tangent at both ends, and the array ``possible`` of
+        :data:`~planning.paths.corner_paths.CornerPaths`.
 
     Complexity: O(r s) for the s triangles that a vertex sees.
     """
@@ -43,6 +43,7 @@ def find_tangents(corners: Floats, numbers: Int32s, triangles: Triangulation) ->
     entries_of = np.zeros(len(corners) + 1, np.int64)
     latest = np.full(len(triangles[0]) // 3, -1, np.int32)
     n = m = 0
+
     for i in range(len(corners)):
         x, y = corners[i, 1]
         seen, passed = _look_past(i, corners, triangles, latest)
@@ -58,6 +59,7 @@ def find_tangents(corners: Floats, numbers: Int32s, triangles: Triangulation) ->
                     spans = grow(spans)
                 ends[n], spans[n] = j, math.hypot(corners[j, 1, 0] - x, corners[j, 1, 1] - y)
                 n += 1
+
         while m + len(passed) > len(entries):
             entries = grow(entries)
         for k in range(len(passed)):
@@ -65,12 +67,13 @@ def find_tangents(corners: Floats, numbers: Int32s, triangles: Triangulation) ->
         m += len(passed)
         starts[i + 1] = n
         entries_of[i + 1] = m
+
     return (starts, ends[:n].copy(), spans[:n].copy()), _sort_by_triangle(entries, entries_of, len(latest))
 
 
 @callee
 def _look_past(i: int, corners: Floats, triangles: Triangulation, latest: Int32s) -> tuple[Ints, Int32s]:
-    """What reflex vertex i sees where paths can bend around it, and perhaps some more.
+    """Expand sight from reflex vertex i in the directions in which paths can bend around it, and perhaps some more.
 
     ``latest`` (t,) has the last vertex that has seen each triangle. Returns half-edges that start at visible vertices,
     which may repeat, and triangles.
@@ -83,6 +86,7 @@ def _look_past(i: int, corners: Floats, triangles: Triangulation, latest: Int32s
     edges = np.empty(64, np.int64)
     views = np.empty((64, 4))
     n = m = 0
+
     t, px, py = enter(corners[i, 1, 0], corners[i, 1, 1], triangles)
     for door in find_doors(t, px, py, triangles):
         if n == len(seen):
@@ -91,6 +95,7 @@ def _look_past(i: int, corners: Floats, triangles: Triangulation, latest: Int32s
         n += 1
         if door < 0:
             continue
+
         edge = door
         end = door + 1 if door % 3 < 2 else door - 2
         rx, ry = ends[door]
@@ -98,7 +103,7 @@ def _look_past(i: int, corners: Floats, triangles: Triangulation, latest: Int32s
         t = door // 3
         waiting = 0
         while True:
-            # Between two directions from which no path bends there is none from which one does.
+            # If no path bends along either border of the cone, none bends along a direction between them.
             twin = -1
             if is_tangent(rx, ry, corners, i, tolerance) or is_tangent(lx, ly, corners, i, tolerance):
                 if latest[t] != i:
@@ -108,17 +113,17 @@ def _look_past(i: int, corners: Floats, triangles: Triangulation, latest: Int32s
                     latest[t] = i
                     m += 1
                 twin = links[edge, 0]
+
             if twin < 0:
                 if waiting == 0:
                     break
                 waiting -= 1
                 edge = edges[waiting]
-                rx = views[waiting, 0]
-                ry = views[waiting, 1]
-                lx = views[waiting, 2]
-                ly = views[waiting, 3]
+                rx, ry = views[waiting, 0], views[waiting, 1]
+                lx, ly = views[waiting, 2], views[waiting, 3]
                 t = edge // 3
                 continue
+
             t = twin // 3
             right = 3 * t + (twin + 1) % 3
             left = 3 * t + (twin + 2) % 3
@@ -136,26 +141,23 @@ def _look_past(i: int, corners: Floats, triangles: Triangulation, latest: Int32s
                     edges = grow(edges)
                     views = grow_views(views)
                 edges[waiting] = left
-                views[waiting, 0] = x
-                views[waiting, 1] = y
-                views[waiting, 2] = lx
-                views[waiting, 3] = ly
+                views[waiting, 0], views[waiting, 1] = x, y
+                views[waiting, 2], views[waiting, 3] = lx, ly
                 waiting += 1
                 edge = right
-                lx = x
-                ly = y
+                lx, ly = x, y
     return seen[:n], passed[:m]
 
 
 @callee
 def _sort_by_triangle(entries: Int32s, starts: Ints, number: int) -> Int32s:
-    """From the triangles of each vertex, entries ``starts[i]`` to ``starts[i + 1]``, a list for each triangle."""
+    """Invert the lists: from the triangles of vertex i, ``starts[i]`` to ``starts[i + 1]``, to those of triangles."""
     places = np.zeros(number + 1, np.int64)
     for k in range(starts[-1]):
         places[entries[k]] += 1
     end = len(places)
     for t in range(len(places)):
-        places[t], end = end, end + (places[t] if places[t] <= _MOST else 0)
+        places[t], end = end, end + (places[t] if places[t] <= _MOST_LISTED else 0)
     lists = np.empty(end, np.int32)
     for t in range(len(places)):
         lists[t] = places[t]

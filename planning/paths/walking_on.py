@@ -1,4 +1,4 @@
-"""Where somebody goes who keeps to a shortest path, when only the present place and heading are known."""
+"""Predicts the trajectories of walkers who keep to shortest paths, from their present positions and headings."""
 
 from __future__ import annotations
 
@@ -33,60 +33,56 @@ def walk_on(
     triangles: Triangulation,
     paths: CornerPaths,
 ) -> Bools:
-    """Let each of n walkers take the shortest path to the first of its goals that lies about ahead.
+    """Let each of n walkers take the shortest path to the first of its goals that lies roughly ahead.
 
     Args:
-        tracks: (n, t, 2) float, metres, map frame: the places at some times. Those of walkers who find a goal are
-            overwritten, from the first on.
-        velocities: (n, 2) float, m/s: at the first time; overwritten with those at the last.
+        tracks: (n, t, 2) float, metres, map frame: the positions at ``times``. They are overwritten, from the first on,
+            for each walker who finds a goal.
+        velocities: (n, 2) float, m/s: the velocities at the first time; overwritten with those at the last.
         goals: (n, g) int: rows of the table's goals.
         least: (n, g) float: a goal lies ahead if the cosine between heading and path is at least this.
-        tries: (n,) int, from 0 to g: how many of its goals each tries.
+        tries: (n,) int, from 0 to g: how many of its goals each walker tries.
         times: (t,) float, seconds, from 0; t ≥ 2.
-        table: of the goals.
-        triangles: of the space in which they can walk.
-        paths: of the same.
+        table: the lengths from the corners to the goals.
+        triangles: the space in which the walkers can be.
+        paths: the paths between the corners of that space.
 
     Returns:
-        (n,) bool: who has found one. Nobody does who stands, or is outside that space.
+        (n,) bool: which walkers have found a goal. A walker who stands, or is outside that space, finds none.
 
     Complexity: O(n g l) for l legs of a position, and a shortest path for each walker who passes a corner.
     """
     found = np.zeros(len(tracks), np.bool_)
     for i in range(len(tracks)):
-        x = tracks[i, 0, 0]
-        y = tracks[i, 0, 1]
-        u = velocities[i, 0]
-        v = velocities[i, 1]
+        x, y = tracks[i, 0, 0], tracks[i, 0, 1]
+        u, v = velocities[i, 0], velocities[i, 1]
         speed = math.sqrt(u * u + v * v)
         if tries[i] == 0 or speed == 0.0 or not point_is_free(x, y, triangles):
             continue
+
         corners, legs = find_onward_legs(x, y, table, triangles, paths)
         for g in range(tries[i]):
             goal = goals[i, g]
-            gx = table[0][goal, 0]
-            gy = table[0][goal, 1]
-            bx = gx
-            by = gy
+            gx, gy = table[0][goal, 0], table[0][goal, 1]
+            bx, by = gx, gy
             shortest = math.inf
             for k in range(0 if points_see(x, y, gx, gy, triangles) else len(corners)):
                 if legs[k] > _AT_CORNER_M and legs[k] + table[4][corners[k], goal] < shortest:
                     shortest = legs[k] + table[4][corners[k], goal]
-                    bx = paths[0][corners[k], 1, 0]
-                    by = paths[0][corners[k], 1, 1]
+                    bx, by = paths[0][corners[k], 1, 0], paths[0][corners[k], 1, 1]
             first = math.sqrt((bx - x) ** 2 + (by - y) ** 2)
             if (bx - x) * u + (by - y) * v <= least[i, g] * speed * first:
                 continue
-            if first >= speed * times[-1]:  # as a rule
+
+            if first >= speed * times[-1]:  # the usual case: no bend is reached
                 path = np.empty((2, 2))
-                path[0, 0] = x
-                path[0, 1] = y
-                path[1, 0] = bx
-                path[1, 1] = by
+                path[0, 0], path[0, 1] = x, y
+                path[1, 0], path[1, 1] = bx, by
             else:
                 path = find_path(x, y, gx, gy, triangles, paths)
                 if len(path) == 0:
                     break
+
             places = walk_points(path, speed * times)
             for k in range(2):
                 step = places[-1, k] - places[-2, k]
@@ -94,7 +90,7 @@ def walk_on(
                 for t in range(len(times)):
                     tracks[i, t, k] = places[t, k]
             now = math.sqrt(velocities[i, 0] ** 2 + velocities[i, 1] ** 2)
-            for k in range(2):  # a chord is shorter than its bend; but who has arrived stands
+            for k in range(2):  # restore the speed, as a chord cuts its bend; a walker who has arrived stands still
                 velocities[i, k] *= speed / now if now > 0.5 * speed else 0.0
             found[i] = True
             break
