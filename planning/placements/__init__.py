@@ -1,4 +1,4 @@
-"""Where can a relay stand, and what does a link cost?
+"""The candidate positions for relays, and the costs of the links between them.
 
 Start with :mod:`planning.placements.placement_graph`; :mod:`planning.placements.compiled_map` caches it on disk.
 """

@@ -34,12 +34,12 @@ from planning.trees.shortest_paths import NO_PREDECESSOR, NoPath, path
 
 @dataclass(frozen=True, slots=True, eq=False)
 class AdjacencyPath:
-    """A sequence of cells, each adjacent to the next, and a way through them."""
+    """A sequence of cells, each adjacent to the next, and a polyline through them."""
 
     cells: tuple[int, ...]
-    """From the first cell to the last, both included."""
+    """The cells from the first to the last, both included."""
     points: Floats
-    """(m, 2) float, metres, map frame: from the stop of the first cell to that of the last."""
+    """(m, 2) float, metres, map frame: the polyline from the stop of the first cell to the stop of the last."""
     length_m: float
     """Sum of the distances between stops of successive cells (thesis §3.4.1); the polyline itself may be longer."""
 
@@ -67,6 +67,7 @@ class AdjacencyPaths:
         self.cells = cells
         self._penalty_m = jump_penalty_m
         self._geodesics = None if free is None else GeodesicMap(free)
+
         pairs, borders = _find_borders(cells)
         passages = borders.mean(axis=1) if free is None else _pass_borders(borders, free)
         usable = np.isfinite(passages[:, 0]) & np.isfinite(self.stops[pairs]).all(axis=(1, 2))
@@ -97,7 +98,7 @@ class AdjacencyPaths:
         """The path from one cell to another.
 
         Raises:
-            NoPath: none leads there.
+            NoPath: no path leads to the goal.
             ValueError: one of the cells does not exist.
 
         Complexity: O(N log N); for discs also two geodesics per jump.
@@ -105,6 +106,7 @@ class AdjacencyPaths:
         self._check(start, goal)
         if np.isnan(self.stops[start, 0]):
             raise NoPath(f"no path starts in cell {start}: a robot cannot be there")
+
         _, before = dijkstra(self._graph, directed=False, indices=np.array([start]), return_predecessors=True)
         cells = path(np.where(before[0] < 0, NO_PREDECESSOR, before[0]), start, goal)
         points = np.empty((2 * len(cells) - 1, 2))

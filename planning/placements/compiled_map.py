@@ -1,11 +1,11 @@
 """A map with everything that planning derives from it before the first decision, computed once and cached on disk.
 
 All processes of a team plan on the same map. The first of them, or the launcher before them, divides it into cells and
-finds who sees whom. The others, and later missions on the same map, read the results in milliseconds
+computes their visibility. The other processes, and later missions on the same map, read the results in milliseconds
 (`planning.map_cache`). Each part is computed or read on first use, so a robot that only drives never loads the cells.
 
-Some parts depend on where a robot starts. The space of its centre is cached by map, radius and the point that it holds,
-but the shortest paths by that space itself. So a team in one room has them only once.
+Some parts depend on where a robot starts. The free space of its centre is cached by map, radius and a point that it
+contains. The shortest paths are cached by that space itself, so a team in one room computes them only once.
 """
 
 from __future__ import annotations
@@ -43,32 +43,31 @@ class CompiledMap:
     """A map with the tables that planning needs, which are computed on first use and cached.
 
     Every table raises the errors of the function that computes it: `decompose`, `mutual_visibility`, `virtual_weights`,
-    `all_pairs`, `Environment.inflated`, and the makers of a `PlacementGraph`.
+    `all_pairs`, `Environment.inflated`, and the factories of a `PlacementGraph`.
     """
 
     environment: Environment
     """The map as drawn."""
     kind: CellKind = "inflection"
-    """Of the cells."""
+    """The kind of the cells."""
     radius_m: float = 0.0
     """The radius of the robots."""
     max_bitangent_m: float | None = None
-    """As in `decompose`."""
+    """Greatest length of a bitangent, as in `decompose`."""
     least_area_m2: float = 0.0
-    """Smaller cells are no placements. The agent can still be in them, so no part of the map is lost, but chains may
-    need more relays. On room3, office, maze and cityblocks leaving out cells below 0.01 m² costs no relay between the
-    worst two cells; from 0.1 m² on it does on some maps.
-    """
+    """Least area of a cell that is a placement. The agent can still be in smaller cells, so no part of the map is lost,
+    but chains may need more relays. On room3, office, maze and cityblocks, leaving out cells below 0.01 m² costs no
+    relay between the worst two cells. From 0.1 m² on, it does on some maps."""
     containing: tuple[float, float] | None = None
     """Point of the free space's component that holds the robots, metres, as in `Environment.inflated`."""
     announce: Callable[[str], None] = _say_nothing
     """Receives messages on cache files that are damaged or cannot be written, which is no error."""
     drivable: Environment | None = None
-    """The part of the map in which robots can be, if some things stop wheels and no sight."""
+    """The part of the map in which robots can be, if some obstacles block wheels but not sight."""
     is_passing: bool = False
     """Whether the map is soon replaced. Then nothing is cached on disk, and corners are rounded in fewer pieces."""
     lanes: BaseGeometry | None = None
-    """Where the robots' centres can be besides, in narrow doors (`planning.world.door_lanes`)."""
+    """Additional space for the robots' centres in narrow doors (`planning.world.door_lanes`)."""
 
     def __post_init__(self) -> None:
         if not isinstance(self.environment, Environment):
@@ -112,7 +111,7 @@ class CompiledMap:
 
     @property
     def predecessors(self) -> Int32s:
-        """The last cell but one on each of those paths, (N, N)."""
+        """The predecessor of the last cell on each cheapest path, (N, N)."""
         return self._paths["predecessors"]
 
     @cached_property
@@ -168,16 +167,16 @@ class CompiledMap:
         weights = np.ascontiguousarray(self.weights[np.ix_(kept, kept)])
         sight = CellSight(self.cells, self.weights, kept)
         return PlacementGraph(
-            "cells",
-            self.environment,
-            self.radius_m,
-            self.free,
-            positions,
-            np.isfinite(weights),
-            weights,
-            kept,
-            sight,
-            lambda: _KeptTable(self.geodesics, positions, self._fetch),
+            kind="cells",
+            environment=self.environment,
+            radius_m=self.radius_m,
+            free=self.free,
+            positions=positions,
+            visible=np.isfinite(weights),
+            weights=weights,
+            cells=kept,
+            sight=sight,
+            known_table=lambda: _CachedTable(self.geodesics, positions, self._fetch),
         )
 
     def point_placements(self, spacing_m: float | None = None) -> PlacementGraph:
@@ -199,23 +198,23 @@ class CompiledMap:
         sight = PointSight(self.environment, self.free, positions, float(arrays["greatest_m"]))
         no_cells = np.full(len(positions), -1)
         return PlacementGraph(
-            "points",
-            self.environment,
-            self.radius_m,
-            self.free,
-            positions,
-            arrays["visible"],
-            arrays["weights"],
-            no_cells,
-            sight,
-            lambda: _KeptTable(self.geodesics, positions, self._fetch),
+            kind="points",
+            environment=self.environment,
+            radius_m=self.radius_m,
+            free=self.free,
+            positions=positions,
+            visible=arrays["visible"],
+            weights=arrays["weights"],
+            cells=no_cells,
+            sight=sight,
+            known_table=lambda: _CachedTable(self.geodesics, positions, self._fetch),
         )
 
     def placements_at(self, positions: Floats) -> PlacementGraph:
         """The placements at some positions (N, 2) of :attr:`free`, metres, and their links."""
         visible = self.environment.visibility_matrix(positions)
         graph = PlacementGraph.at_points(self.environment, self.free, self.radius_m, positions, visible)
-        return replace(graph, known_table=lambda: _KeptTable(self.geodesics, positions, self._fetch))
+        return replace(graph, known_table=lambda: _CachedTable(self.geodesics, positions, self._fetch))
 
     @cached_property
     def _paths(self) -> Arrays:
@@ -239,7 +238,7 @@ class CompiledMap:
         return dict(compute()) if self.is_passing else fetch(part, key, compute, self.announce)
 
 
-class _KeptTable(GeodesicTable):
+class _CachedTable(GeodesicTable):
     """A table that takes its legs and lengths from the cache."""
 
     def __init__(
@@ -258,7 +257,7 @@ class _KeptTable(GeodesicTable):
 
     @cached_property
     def between(self) -> Floats:
-        """As in `GeodesicTable`."""
+        """The lengths between all places, as in `GeodesicTable`, but from the cache."""
         arrays = self._fetch(
             "between", self._key, lambda: {"metres": GeodesicTable(self.geodesics, self.places, self.legs).between}
         )

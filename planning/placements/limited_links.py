@@ -1,4 +1,4 @@
-"""A graph of placements with the links of a link model: without those that are too long or dead, or with radio's."""
+"""Applies a link model to a graph of placements: drops links that are too long or dead, or uses links by radio."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ class CarryingSight:
 
     sight: PlacementSight
     positions: Floats
-    """(N, 2) float, metres: of the placements."""
+    """(N, 2) float, metres: the positions of the placements."""
     links: LinkModel
 
     def weights(self, point: Floats) -> Floats:
-        """As by sight, and inf for links that carry nothing. O(L N) more."""
+        """The weights by sight, and inf for links that carry nothing. O(L N) more."""
         return np.where(self.links.carries(point, self.positions), self.sight.weights(point), np.inf)
 
     def sees_all(self, points: Floats) -> Bools:
@@ -31,7 +31,7 @@ class CarryingSight:
         return seen
 
     def first_to_see(self, points: Floats, order: Ints) -> Ints:
-        """The first that is linked. O(L m) more, and N lines of sight for each point whose first link is refused."""
+        """The first linked placement for each point. O(L m) more, and N lines of sight for each refused first link."""
         found = self.sight.first_to_see(points, order)
         gone = ~self.links.carries(points, self.positions[found])
         for row in np.flatnonzero(gone & (found >= 0)):
@@ -40,29 +40,29 @@ class CarryingSight:
         return found
 
     def direct(self, p: Floats, points: Floats) -> Floats:
-        """As by sight, and inf for links that carry nothing. O(L m) more."""
+        """The direct weights by sight, and inf for links that carry nothing. O(L m) more."""
         return np.where(self.links.carries(p, points), self.sight.direct(p, points), np.inf)
 
     @property
     def probes(self) -> Floats:
-        """As by sight."""
+        """The same sample of positions as with links by sight."""
         return self.sight.probes
 
     @property
     def outlines(self) -> tuple[Floats, ...]:
-        """As by sight."""
+        """The same outlines of cells as with links by sight."""
         return self.sight.outlines
 
 
 @dataclass(frozen=True, eq=False)
 class HeardPlacements:
-    """Links by radio of N placements on points. Each weighs as a line of sight of its length does."""
+    """Links by radio of N placements on points. Each has the weight of a line of sight of the same length."""
 
     sight: PointSight
     links: LinkModel
 
     def weights(self, point: Floats) -> Floats:
-        """By radio. O(N) links."""
+        """The weights of the radio links from a point to the placements. O(N) links."""
         return self.direct(point, self.sight.positions)
 
     def sees_all(self, points: Floats) -> Bools:
@@ -70,7 +70,7 @@ class HeardPlacements:
         return np.asarray(self.links.between(points, self.sight.positions).all(axis=0))
 
     def first_to_see(self, points: Floats, order: Ints) -> Ints:
-        """The first that is linked. O(m k) links at worst; most points are linked with one of the first."""
+        """The first linked placement for each point. O(m k) links at worst; most points link to an early one."""
         found = np.full(len(points), -1)
         for placement in order.tolist():
             if not len(rows := np.flatnonzero(found < 0)):
@@ -79,22 +79,22 @@ class HeardPlacements:
         return found
 
     def direct(self, p: Floats, points: Floats) -> Floats:
-        """By radio. O(m) links."""
+        """The weights of the radio links from p to the points. O(m) links."""
         return np.where(self.links.between(p, points)[0], self.sight.weigh(self.links.lengths_m(p, points)), np.inf)
 
     @property
     def probes(self) -> Floats:
-        """As by sight."""
+        """The same sample of positions as with links by sight."""
         return self.sight.probes
 
     @property
     def outlines(self) -> tuple[Floats, ...]:
-        """None."""
+        """An empty tuple, because points have no outlines."""
         return ()
 
 
 def limit_links(graph: PlacementGraph, links: LinkModel) -> PlacementGraph:
-    """The same placements with only those direct links that carry messages; routers are not added. O(L N²).
+    """Return the placements with only the direct links that carry messages; routers are not added. O(L N²).
 
     Raises:
         ValueError: the links are by radio, and the placements are cells.

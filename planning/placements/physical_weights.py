@@ -36,7 +36,7 @@ def geodesic_weights(geodesics: GeodesicMap, positions: ArrayLike, places: Array
     """Lengths of the shortest paths among walls (§3.4.1, §4.2.1).
 
     Args:
-        geodesics: of the space where the robots' centres may be.
+        geodesics: the shortest paths in the space where the robots' centres may be.
         positions: as for :func:`euclidean_weights`.
         places: likewise.
 
@@ -89,7 +89,7 @@ def arrival_times(lengths_m: ArrayLike, speed_m_s: ArrayLike, deadline_s: ArrayL
     """Arrival times of robots that start now; inf if too late.
 
     Args:
-        lengths_m: (k, N), metres: lengths of the robots' ways.
+        lengths_m: (k, N), metres: lengths of the robots' paths.
         speed_m_s: above 0: one for all, or (k, 1) one for each robot.
         deadline_s: seconds from now: one for all, (k, 1) for each robot, or (N,) for each placement.
 

@@ -1,4 +1,4 @@
-"""Where in a cell a robot can stand: a disc does not fit into every cell, and rarely reaches every centroid."""
+"""Finds a robot's position in each cell. A disc does not fit into every cell, and rarely reaches every centroid."""
 
 from __future__ import annotations
 
@@ -33,12 +33,14 @@ def reachable_positions(cells: Cells, free: Environment) -> NDArray[np.float64]:
     hidden = np.flatnonzero(~free.contains(positions))
     if len(hidden) == 0:
         return positions
+
     shapes = np.array([shapely.Polygon(cells.polygons[cell]) for cell in hidden])
     with free.prepared_polygon() as polygon:
         met = shapely.intersects(polygon, shapes)
     positions[hidden[~met]] = np.nan
     hidden = hidden[met]
     shapes = shapes[met]
+
     standing = shapely.intersection(shapes, free.polygon)
     nearest = shapely.shortest_line(standing, shapely.points(positions[hidden]))
     positions[hidden] = shapely.get_coordinates(shapely.get_point(nearest, 0))

@@ -1,4 +1,4 @@
-"""The graph on which deployments are planned: where relays can stand, who sees whom from there, and how far it is.
+"""The graph on which deployments are planned: the candidate positions for relays, their links, and their distances.
 
 There are two kinds of placements. *Cells* (thesis §3.2): a placement stands for a convex cell, and two placements see
 each other if every point of one cell sees every point of the other. *Points*: corners and a grid; two placements see
@@ -97,11 +97,11 @@ class PlacementGraph:
         """A placement for each cell that a robot can stand in.
 
         Args:
-            cells: of ``environment``.
+            cells: the cells of ``environment``.
             seen: their mutual visibility, (number of cells)² bool.
             environment: the map as drawn.
-            radius_m: of the robots, metres.
-            weights: of the links between all cells, e.g. from
+            radius_m: the radius of the robots, metres.
+            weights: the weights of the links between all cells, e.g. from
                 :func:`~planning.placements.edge_weights.virtual_weights`. None: the normalised ones.
             containing: (2,) metres: a point of the free space's component that holds the robots. None: the largest
                 component.
@@ -126,7 +126,7 @@ class PlacementGraph:
         radius_m: float,
         weights: ArrayLike | None = None,
     ) -> PlacementGraph:
-        """The same, for who knows already where the robots' centres can be: ``free``."""
+        """As :meth:`from_cells`, for a caller that already has ``free``, the space of the robots' centres."""
         positions = reachable_positions(cells, free)
         kept = np.flatnonzero(~np.isnan(positions[:, 0]))
         if len(kept) == 0:
@@ -134,15 +134,15 @@ class PlacementGraph:
         between = virtual_weights(cells, seen) if weights is None else _checked_between(weights, len(cells))
         among = np.ascontiguousarray(between[np.ix_(kept, kept)])
         return cls(
-            "cells",
-            environment,
-            radius_m,
-            free,
-            positions[kept],
-            np.isfinite(among),
-            among,
-            kept,
-            CellSight(cells, between, kept),
+            kind="cells",
+            environment=environment,
+            radius_m=radius_m,
+            free=free,
+            positions=positions[kept],
+            visible=np.isfinite(among),
+            weights=among,
+            cells=kept,
+            sight=CellSight(cells, between, kept),
         )
 
     @classmethod
@@ -158,8 +158,8 @@ class PlacementGraph:
 
         Args:
             environment: the map as drawn.
-            radius_m: of the robots, metres.
-            spacing_m: of the grid, metres. None: chosen to give about
+            radius_m: the radius of the robots, metres.
+            spacing_m: the spacing of the grid, metres. None: chosen to give about
                 :data:`~planning.placements.placement_points.NUMBER` points.
             containing: as in :meth:`from_cells`.
 
@@ -177,7 +177,7 @@ class PlacementGraph:
     def from_free_points(
         cls, environment: Environment, free: Environment, radius_m: float, spacing_m: float | None = None
     ) -> PlacementGraph:
-        """The same, for who knows already where the robots' centres can be: ``free``."""
+        """As :meth:`from_points`, for a caller that already has ``free``, the space of the robots' centres."""
         points, visible = choose_points(
             environment, free, choose_spacing(environment, free) if spacing_m is None else spacing_m
         )
@@ -193,10 +193,20 @@ class PlacementGraph:
         sight = PointSight(environment, free, points, float(distances[visible].max()) or 1.0)
         weights = np.where(visible, sight.weigh(distances), np.inf)
         np.fill_diagonal(weights, 0.0)
-        return cls("points", environment, radius_m, free, points, visible, weights, np.full(len(points), -1), sight)
+        return cls(
+            kind="points",
+            environment=environment,
+            radius_m=radius_m,
+            free=free,
+            positions=points,
+            visible=visible,
+            weights=weights,
+            cells=np.full(len(points), -1),
+            sight=sight,
+        )
 
     def relinked(self, sight: PlacementSight, weights: Floats) -> PlacementGraph:
-        """The same placements with other links, (N, N), and the same ways, which are computed once for both."""
+        """Return the same placements with other links, (N, N). Both graphs share one table of shortest paths."""
         return replace(
             self, sight=sight, weights=weights, visible=np.isfinite(weights), known_table=lambda: self._table
         )
@@ -280,7 +290,7 @@ class PlacementGraph:
     ) -> Ints:
         """The fewest relays between a start (2,) and each of ``points`` (m, 2), metres: (m,) int; or NO_CHAIN.
 
-        With ``over``, which has the same placements, all links but the last are of that graph.
+        With ``over``, a graph of the same placements, all links but the last are taken from that graph.
         Relays stand only at the placements ``among`` (N,).
         """
         relays = (self if over is None else over).relays_from(start, among)

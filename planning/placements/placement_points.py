@@ -24,10 +24,10 @@ NUMBER: Final = 240
 """Approximate number of points on a map if no spacing is given."""
 
 LEAST_GRID: Final = 120
-"""Least number of these that the grid gets, however many corners there are."""
+"""Least number of points on the grid, however many corners there are."""
 
 MOST: Final = 4000
-"""Most points: more would take minutes and too much memory."""
+"""Greatest number of points. More would take minutes and too much memory."""
 
 CORNER_SHARE: Final = 0.1
 """Corners nearer to each other than this share of the spacing are merged."""
@@ -40,11 +40,12 @@ HEXAGON: Final = math.sqrt(3.0) / 2.0
 
 
 SECONDS_PER_SIGHT: Final = 4e-7
-"""For a line of sight, measured in a hall of 900 pillars."""
+"""Time to test one line of sight, measured in a hall of 900 pillars."""
 
 
 LANDING: Final = ((1.0, 0.0), (1.0, -0.35), (1.0, 0.35), (2.0, 0.0))
-"""The placements in front of a gate, which see along its flight: metres away from it, and widths to its left."""
+"""The placements in front of a gate, which see along its flight. Each has its distance from the gate in metres, and its
+offset to the left in widths of the gate."""
 
 STEPS_M: Final = 1.5
 """Greatest distance between two placements on a flight."""
@@ -55,13 +56,13 @@ class UnfitSpacing(ValueError):
 
 
 def choose_spacing(environment: Environment, free: Environment) -> float:
-    """The spacing, metres, at which :func:`choose_points` finds about :data:`NUMBER`. Arguments as there."""
+    """Return the spacing, metres, at which :func:`choose_points` finds about :data:`NUMBER` points on this map."""
     least = LEAST_GRID if free.building is None else LEAST_GRID * (1 + len(free.building.storeys)) // 2
     return math.sqrt(free.area / (HEXAGON * max(NUMBER - len(environment.reflex_vertices), least)))
 
 
 def forecast_points(environment: Environment) -> float:
-    """Seconds, roughly, that it takes to find which points of a map see each other, at a spacing that suits it."""
+    """Estimate the seconds needed to find which points of a map see each other, at a spacing that suits the map."""
     number = min(len(environment.reflex_vertices), MOST // 2) + LEAST_GRID
     return SECONDS_PER_SIGHT * number**2 / 2
 
@@ -72,7 +73,7 @@ def choose_points(environment: Environment, free: Environment, spacing_m: float)
     Args:
         environment: the map as drawn.
         free: that map inflated by the robot's radius.
-        spacing_m: of the grid, metres.
+        spacing_m: the spacing of the grid, metres.
 
     Returns:
         points: (N, 2) float, metres, map frame, N ≥ 1, all in ``free``. visible: (N, N) bool, by lines of sight through
@@ -94,6 +95,7 @@ def choose_points(environment: Environment, free: Environment, spacing_m: float)
             f"a spacing of {spacing_m:g} m makes about {expected:.0f} placements, more than the {MOST} that planning "
             f"can handle: make it at least {math.ceil(1e3 * least_m) / 1e3:g} m"
         )
+
     if isinstance(free, BuildingFloor):
         points = _choose_in_layers(environment, free, spacing_m)
         return points, environment.visibility_matrix(points)

@@ -1,4 +1,4 @@
-"""Which placements see an arbitrary point, and the weights of these links, by cells or by lines of sight."""
+"""Decides which placements see an arbitrary point, and weighs these links, by cells or by lines of sight."""
 
 from __future__ import annotations
 
@@ -67,7 +67,7 @@ class CellSight:
         return np.asarray(np.isfinite(self.all_weights[np.ix_(located, self.kept)]).all(axis=0))
 
     def first_to_see(self, points: Floats, order: Ints) -> Ints:
-        """By the points' cells. O(m k)."""
+        """The first placement that sees each point's cell. O(m k)."""
         if not len(order):
             return np.full(len(points), -1)
         located = self.cells.locate(points)
@@ -87,7 +87,7 @@ class CellSight:
 
     @property
     def outlines(self) -> tuple[Floats, ...]:
-        """All cells."""
+        """The polygons of all cells."""
         return self.cells.polygons
 
 
@@ -98,7 +98,7 @@ class PointSight:
     environment: Environment
     free: Environment
     positions: Floats
-    """(N, 2) float, metres: of the placements, all in ``free``."""
+    """(N, 2) float, metres: the positions of the placements, all in ``free``."""
     greatest_m: float
     """Length of the longest link between placements."""
 
@@ -112,21 +112,21 @@ class PointSight:
         return NORMALISED_PENALTY + 0.5 * np.minimum(distances / self.greatest_m, 1.0)
 
     def weights(self, point: Floats) -> Floats:
-        """By lines of sight. O(N + v s) for v placements in view and the s triangles that a line passes."""
+        """Weights of a point's lines of sight. O(N + v s) for v placements in view and s triangles on a line."""
         return np.where(self.sees_all(point[None]), self.weigh(np.hypot(*(self.positions - point).T)), np.inf)
 
     def sees_all(self, points: Floats) -> Bools:
-        """By lines of sight. O(m (N + v s)), less if few placements see the first points."""
+        """Which placements have a line of sight to all points. O(m (N + v s)), less if few see the first points."""
         seen: Bools = _see_all(self.positions, self._sorted, points, self.environment.triangles)
         return seen
 
     def first_to_see(self, points: Floats, order: Ints) -> Ints:
-        """By lines of sight. O(m k s) at worst; most points are seen by one of the first placements."""
+        """The first placement that sees each point. O(m k s) at worst; most points are seen by an early one."""
         found: Ints = _first_to_see(self.positions, points, order, self.environment.triangles)
         return found
 
     def direct(self, p: Floats, points: Floats) -> Floats:
-        """By lines of sight. O(m s)."""
+        """Weights of the lines of sight from p to the points. O(m s)."""
         seen = np.asarray(self.environment.line_of_sight(p[None], points))
         return np.where(seen, self.weigh(np.hypot(*(points - p).T)), np.inf)
 
@@ -137,21 +137,21 @@ class PointSight:
 
     @property
     def outlines(self) -> tuple[Floats, ...]:
-        """None."""
+        """An empty tuple, because points have no outlines."""
         return ()
 
 
 @kernel
 def view_points(weights: Floats, shares: Floats) -> tuple[Floats, Floats, Bools]:
-    """What placements see of some points.
+    """Summarise how well each placement sees some points.
 
     Args:
-        weights: (m, N) float: of the links between m points and N placements, inf if there is none.
+        weights: (m, N) float: the weights of the links between m points and N placements, inf if there is none.
         shares: (m,) float: how much each point counts; their sum is 1.
 
     Returns:
         For each placement, (N,): the mean weight of its links to the points that it sees, inf if it sees none; the
-        share of these; and whether it sees all points.
+        share of the points that it sees; and whether it sees all points.
     """
     mean = np.zeros(weights.shape[1])
     share = np.zeros(weights.shape[1])
@@ -174,8 +174,7 @@ def _first_to_see(positions: Floats, points: Floats, order: Ints, triangles: Tri
     """For each point, the first of the positions in this order, all known to be free, that sees it; -1 if none does."""
     found = np.full(len(points), -1, np.int64)
     for p in range(len(points)):
-        x = points[p, 0]
-        y = points[p, 1]
+        x, y = points[p, 0], points[p, 1]
         if not point_is_free(x, y, triangles):
             continue
         for v in order:
@@ -190,8 +189,7 @@ def _see_all(positions: Floats, places: SortedPlaces, points: Floats, triangles:
     """Which of the positions, known to be free and sorted as ``places``, see all of the points."""
     seen = np.ones(len(positions), np.bool_)
     for p in range(len(points)):
-        x = points[p, 0]
-        y = points[p, 1]
+        x, y = points[p, 0], points[p, 1]
         if p == 0:
             seen = may_see(x, y, places, triangles)
         free = point_is_free(x, y, triangles)

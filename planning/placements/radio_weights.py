@@ -1,4 +1,4 @@
-"""Links that cost what they are worth to a radio: the transmissions that a packet needs on average.
+"""Weighs each link by the expected number of transmissions that a packet needs.
 
 ETX after D. De Couto, D. Aguayo, J. Bicket and R. Morris, A High-Throughput Path Metric for Multi-Hop Wireless Routing
 (MobiCom 2003), with the same share of packets in both directions and no acknowledgement. Costs add up along a chain, so
@@ -19,7 +19,7 @@ from planning.radio.path_loss import path_loss_db, surviving_share
 from planning.radio.radio_model import RadioModel
 
 GREATEST: Final = 100.0
-"""Cost of a link in sight that carries hardly anything: it is taken only where there is no other way."""
+"""Cost of a link in sight that carries hardly anything. Such a link is taken only if there is no other route."""
 
 
 def transmissions(radio: RadioModel, distances_m: Floats) -> Floats:

@@ -1,8 +1,8 @@
-"""Routers are relays that are no robots: a chain runs over them, and nobody has to stand there.
+"""Adds links over routers to a graph of placements. A chain can run over a router, and needs no robot there.
 
-So two places that a row of routers joins get a link. It costs as much as all lines of sight on the way, less what the
-weight of each contains for the robot at its end. A search on such a graph counts with routers without knowing of them;
-:meth:`RoutedSight.between` tells afterwards which of them a link runs over.
+Two positions that a row of routers joins get a link. Its weight is the sum over all lines of sight on the route,
+without the penalty that each of them contains for a robot at its end. A search on such a graph uses routers without
+knowing of them. Afterwards, :meth:`RoutedSight.between` returns the routers over which a link runs.
 """
 
 from __future__ import annotations
@@ -25,21 +25,21 @@ class RoutedSight:
     sight: PlacementSight
     """Links by sight alone."""
     routers: Floats
-    """(R, 2) float, metres."""
+    """(R, 2) float, metres: the positions of the routers."""
     among: Floats
-    """(R, R) float: least weight of a way from one router to another, over others; 0 on the diagonal. This and what
-    follows is without the price of robots, half of which belongs to each end of a line of sight."""
+    """(R, R) float: least weight of a route from one router to another, over others; 0 on the diagonal. This and
+    ``reach`` exclude the penalty for robots, half of which belongs to each end of a line of sight."""
     before: Ints
-    """(R, R) int: the last router but one on that way."""
+    """(R, R) int: the predecessor of the last router on each route of ``among``."""
     reach: Floats
-    """(R, N) float: least weight of a way from a router to a placement, over others."""
+    """(R, N) float: least weight of a route from a router to a placement, over other routers."""
     robot: float
-    """What the weight of a line of sight contains for a robot."""
+    """The penalty for a robot that the weight of each line of sight contains."""
     served: Floats | None
     """(2,) metres: the only point besides placements that routers serve; None: they serve all."""
 
     def _to_routers(self, points: Floats) -> Floats:
-        """Weights of the ways from points (m, 2) to routers, over others: (R, m)."""
+        """Weights of the routes from points (m, 2) to routers, over other routers: (R, m)."""
         if self.served is not None and not np.all(points == self.served):
             return np.full((len(self.routers), len(points)), np.inf)
         seen = _without(0.5 * self.robot, [self.sight.direct(router, points) for router in self.routers])
@@ -47,12 +47,12 @@ class RoutedSight:
         return ways
 
     def weights(self, point: Floats) -> Floats:
-        """The cheaper of both kinds. O(R N), and R lines of sight more."""
+        """The weights from a point, by sight or over routers, whichever is less. O(R N), and R lines of sight more."""
         over: Floats = np.min(self._to_routers(point[None]) + self.reach, axis=0)
         return np.minimum(self.sight.weights(point), over)
 
     def sees_all(self, points: Floats) -> Bools:
-        """Which placements have links of either kind to all of the points. Dear for points that see a router."""
+        """Which placements are linked with all points, by sight or over routers. Slow for points that see a router."""
         near = np.isfinite(self._to_routers(points)).any(axis=0)
         linked = self.sight.sees_all(points[~near])
         for point in points[near]:
@@ -60,7 +60,7 @@ class RoutedSight:
         return linked
 
     def first_to_see(self, points: Floats, order: Ints) -> Ints:
-        """The first with a link of either kind. O(m R) lines of sight more."""
+        """The first placement linked with each point, by sight or over routers. O(m R) lines of sight more."""
         rank = np.full(len(self.reach[0]) + 1, len(order))  # the last stands for "none", which is -1
         rank[order] = np.arange(len(order))
         first = np.min(np.where(np.isfinite(self.reach), rank[:-1], len(order)), axis=1)
@@ -69,7 +69,7 @@ class RoutedSight:
         return np.asarray(np.append(order, -1)[found])
 
     def direct(self, p: Floats, points: Floats) -> Floats:
-        """The cheaper of both kinds. O(R² m), and R m lines of sight more."""
+        """The weights from p to points, the lesser of sight and routers. O(R² m), and R m lines of sight more."""
         seen = self.sight.direct(p, points)
         if self.served is not None and not np.all(points == self.served):
             return seen
@@ -79,16 +79,16 @@ class RoutedSight:
 
     @property
     def probes(self) -> Floats:
-        """Those of the placements."""
+        """The same sample of positions as without routers."""
         return self.sight.probes
 
     @property
     def outlines(self) -> tuple[Floats, ...]:
-        """Those of the placements."""
+        """The same outlines of cells as without routers."""
         return self.sight.outlines
 
     def between(self, p: ArrayLike, q: ArrayLike) -> tuple[int, ...]:
-        """The routers on the cheapest way from p to q (2,), metres; none if they had better see each other."""
+        """Return the routers on the cheapest route from p to q (2,), metres; none if a direct link is no worse."""
         start = np.array(p, dtype=np.float64)
         end = np.array(q, dtype=np.float64)
         both = (start, end)
@@ -105,20 +105,20 @@ class RoutedSight:
         return tuple(way)
 
 
-def _without(price: float, weights: ArrayLike) -> Floats:
-    """Weights less a price, which one within a cell does not contain."""
-    return np.maximum(np.array(weights) - price, 0.0)
+def _without(penalty: float, weights: ArrayLike) -> Floats:
+    """Return weights minus a penalty, but at least 0: a link within one cell contains no penalty."""
+    return np.maximum(np.array(weights) - penalty, 0.0)
 
 
 def link_over_routers(
     graph: PlacementGraph, routers: ArrayLike, robot: float = NORMALISED_PENALTY, served: ArrayLike | None = None
 ) -> PlacementGraph:
-    """The same placements, with links over routers, too.
+    """Return the same placements with additional links over routers.
 
     Args:
         graph: N placements.
         routers: (R, 2) float, metres, R ≥ 1.
-        robot: what the weight of each link contains for the robot at its end, so that fewer are better.
+        robot: the penalty in each link's weight for the robot at its end, which favours fewer robots.
         served: (2,) metres: the only point besides placements that routers serve; None: they serve all.
 
     Complexity: O(R N (N + s) + R³) for the s triangles that a line of sight passes.
@@ -127,11 +127,13 @@ def link_over_routers(
     among = _without(robot, [graph.sight.direct(place, places) for place in places])
     among = np.minimum(among, among.T)
     np.fill_diagonal(among, 0.0)
+
     before = np.tile(np.arange(len(places))[:, None], len(places))
     for router in range(len(places)):
         through = among[:, router, None] + among[router]
         before = np.where(through < among, before[router], before)
         among = np.minimum(among, through)
+
     seen = _without(0.5 * robot, [graph.sight.weights(place) for place in places])
     reach = np.min(among[:, :, None] + seen, axis=1)
     weights = graph.weights.copy()
@@ -139,5 +141,7 @@ def link_over_routers(
         np.minimum(weights, one[:, None] + others, out=weights)
     np.fill_diagonal(weights, 0.0)
     point = None if served is None else np.array(served, dtype=np.float64)
-    sight = RoutedSight(graph.sight, places, among, before, reach, robot, point)
+    sight = RoutedSight(
+        sight=graph.sight, routers=places, among=among, before=before, reach=reach, robot=robot, served=point
+    )
     return graph.relinked(sight, np.minimum(weights, weights.T))

@@ -24,16 +24,16 @@ FARTHEST: Final = 1.5
 """A placement moves by at most this many times the difference of the radii: out of a right-angled corner it is √2."""
 
 ALIKE: Final = 0.9
-"""A placement that has moved stands for the original if it still sees this share of what the original sees."""
+"""A moved placement replaces its original if it still sees this share of what the original sees."""
 
 
 @dataclass(frozen=True, eq=False, repr=False, kw_only=True)
 class WiderPlacements(PlacementGraph):
-    """N placements of which wider robots reach some. ``visible``, ``weights`` and ``sight`` are of the originals.
+    """N placements, some of which wider robots reach. ``visible``, ``weights`` and ``sight`` belong to the originals.
 
     Attributes:
         reached: (r,) int: the placements whose positions are in ``free``.
-        alike: (N,) bool: those among them that see about as much as their originals.
+        alike: (N,) bool: the reached placements that see about as much as their originals.
     """
 
     reached: Ints
@@ -47,7 +47,7 @@ class WiderPlacements(PlacementGraph):
         return lengths_m
 
     def distances_from(self, point: ArrayLike) -> Floats:
-        """As for any graph; inf for the placements that the robots do not reach."""
+        """Return the path lengths from a point to the placements; inf for those that the robots do not reach."""
         lengths_m = np.full(len(self), np.inf)
         lengths_m[self.reached] = self._table.lengths(point)
         return lengths_m
@@ -66,7 +66,7 @@ def widen(
         graph: N placements on points.
         more_m: metres, at least 0.
         containing: (2,) metres, map frame: the robots are in the part of their space that is nearest to this point.
-        lanes: where they can be besides, in narrow doors.
+        lanes: additional space for the robots' centres in narrow doors.
         wheels_m: the clear radius of robots that take no stairs, in a building; None if they do.
 
     Raises:
@@ -78,6 +78,7 @@ def widen(
     if isinstance(free, BuildingFloor) and wheels_m is not None:
         free = free.without_flights(wheels_m)
     geodesics = GeodesicMap(free)
+
     positions = graph.positions.copy()
     is_reached = np.array(geodesics.environment.contains(positions))
     alike = is_reached.copy()
@@ -87,18 +88,19 @@ def widen(
             positions[row] = moved
             is_reached[row] = True
             alike[row] = graph.sees(moved)[graph.visible[row]].mean() >= ALIKE
+
     reached = np.flatnonzero(is_reached)
     return WiderPlacements(
-        graph.kind,
-        graph.environment,
-        graph.radius_m + more_m,
-        geodesics.environment,
-        positions,
-        graph.visible,
-        graph.weights,
-        graph.cells,
-        graph.sight,
-        lambda: GeodesicTable(geodesics, positions[reached]),
+        kind=graph.kind,
+        environment=graph.environment,
+        radius_m=graph.radius_m + more_m,
+        free=geodesics.environment,
+        positions=positions,
+        visible=graph.visible,
+        weights=graph.weights,
+        cells=graph.cells,
+        sight=graph.sight,
+        known_table=lambda: GeodesicTable(geodesics, positions[reached]),
         reached=reached,
         alike=alike,
     )
