@@ -17,7 +17,7 @@ from protocol.messages import AnyBody
 
 
 class Tick(msgspec.Struct, frozen=True):
-    """Time has passed. Due at the latest when :class:`TickAt` says; harmless at any other moment."""
+    """Time has passed. A tick is due by the time of the last :class:`TickAt`, and is harmless at any other moment."""
 
 
 class PeerSaid(msgspec.Struct, frozen=True):
@@ -25,7 +25,7 @@ class PeerSaid(msgspec.Struct, frozen=True):
 
     peer: str
     incarnation: int
-    """Of the sender."""
+    """The sender's incarnation."""
     body: AnyBody
 
 
@@ -34,17 +34,17 @@ class Written(msgspec.Struct, frozen=True):
 
     token: int
     failure: str = ""
-    """Why the content may not be on disk. Empty: it is on disk, and survives a power failure from now on."""
+    """Why the content may not be on disk. If this is empty, the content is on disk, and survives a power failure."""
 
 
 class Say(msgspec.Struct, frozen=True):
-    """Publish this to all peers, or to its addressee (:func:`protocol.messages.addressee_of`)."""
+    """Asks to publish a message to all peers, or to its addressee (:func:`protocol.messages.addressee_of`)."""
 
     body: AnyBody
 
 
 class Persist(msgspec.Struct, frozen=True):
-    """Replace the file's content by this; once it is on disk, send :class:`Written` with the same token.
+    """Asks to replace the file's content, and to send :class:`Written` with the same token once that is on disk.
 
     The write is atomic: write a file beside the old one, synchronise it, rename it, synchronise the folder. Writes are
     carried out one after the other.
@@ -55,7 +55,7 @@ class Persist(msgspec.Struct, frozen=True):
 
 
 class TickAt(msgspec.Struct, frozen=True):
-    """Send :class:`Tick` at this time; infinite: only after the next event. Replaces the previous request."""
+    """Asks for a :class:`Tick` at this time, in place of the previous request. An infinite time asks for none."""
 
     time_s: float
 

@@ -41,6 +41,6 @@ def as_markdown(docstring: str) -> str:
 
 
 def markdown_table(head: tuple[str, ...], rows: Iterable[tuple[str, ...]]) -> str:
-    """A table with these titles and rows."""
+    """Return a Markdown table with the column titles ``head``."""
     lines = [head, tuple("---" for _ in head), *rows]
     return "\n".join("| " + " | ".join(line) + " |" for line in lines)

@@ -1,8 +1,9 @@
 """Key expressions: ``<team>/v1/<peer>/<kind>``, and ``<team>/v1/operator/<name>/<kind>`` for people and their programs.
 
-Each speaker publishes under its own prefix, so that a certificate can be tied to a key. A message for one peer only has
-that peer's name behind its kind, ``<team>/v1/<peer>/<kind>/<to>``; the other peers then need not receive it.
-A message about one person of a crew has that person's name there, so that it replaces no message about another.
+Each peer or operator publishes under its own prefix, so that a certificate can be tied to a key. The key of a message
+for one peer ends with that peer's name, ``<team>/v1/<peer>/<kind>/<to>``, so the other peers need not receive it.
+The key of a message about one person of a crew ends with that person's name, so that the message replaces none about
+another person.
 
 Everything under ``<team>/v1`` is JSON. The binary frames of relaying are under ``<team>/@relay2/<peer>/hop/<to>``.
 No wildcard of zenoh matches a chunk that begins with ``@``, so a program gets frames only if it asks for them by name.
@@ -25,16 +26,16 @@ ALIVE = "alive"
 """Kind of a liveliness token."""
 
 HOP = "hop"
-"""Kind of what neighbours send each other in a team whose peers pass on messages (:mod:`protocol.relaying`)."""
+"""Kind of the frames that neighbours send each other in a team whose peers relay (:mod:`protocol.relaying`)."""
 
 RELAY = "@relay2"
-"""Stands in place of :data:`VERSION` in the keys of these frames."""
+"""Stands in place of :data:`VERSION` in the keys of frames (:data:`HOP`)."""
 
 CARRY = "carry"
 """Kind of the packets in which a peer hands users' data to the next one."""
 
 CARRYING = "@carry1"
-"""Stands in place of :data:`VERSION` in the keys of these packets."""
+"""Stands in place of :data:`VERSION` in the keys of packets with users' data (:data:`CARRY`)."""
 
 DATA = "data"
 """Stands in place of :data:`VERSION` in the keys under which programs put and get users' data."""
@@ -72,9 +73,9 @@ class Address:
     kind: str
     operator: bool = False
     to: str = ""
-    """The addressee, for the :data:`ADDRESSED_KINDS`; empty: all peers."""
+    """The addressee of one of the :data:`ADDRESSED_KINDS`. It is empty in a message for all peers."""
     about: str = ""
-    """The person, for the :data:`PERSONAL_KINDS`; empty: the one named :data:`AGENT`."""
+    """The person whom one of the :data:`PERSONAL_KINDS` is about. It is empty for the person named :data:`AGENT`."""
 
     @property
     def key(self) -> str:
@@ -83,6 +84,7 @@ class Address:
             return f"{self.team}/{RELAY}/{self.speaker}/{HOP}/{self.to}"
         if self.kind == CARRY:
             return f"{self.team}/{CARRYING}/{self.speaker}/{CARRY}/{self.to}"
+
         middle = f"{OPERATOR}/{self.speaker}" if self.operator else self.speaker
         last = self.to or self.about
         return f"{self.team}/{VERSION}/{middle}/{self.kind}" + (f"/{last}" if last else "")
@@ -94,12 +96,12 @@ def is_name(text: str) -> bool:
 
 
 def among_peers(key: str) -> str:
-    """The key under which the other peers get what programs get under this key."""
+    """Return the key under which peers receive the messages that programs receive under ``key``."""
     return key.replace(f"/{VERSION}/", f"/{PEERS}/", 1)
 
 
 def without_echoes(key: str) -> str:
-    """The key under which the messages of this key come from their speaker alone."""
+    """Return the key under which the messages of ``key`` come only from their sender, and from no relay."""
     team, _, rest = key.split("/", 2)
     return f"{team}/{OWN}/{rest}"
 
@@ -145,12 +147,15 @@ def data_key(team: str, sender: str, channel: str, agent: str = "") -> str:
 
 
 def receipt_key(team: str, sender: str, channel: str) -> str:
-    """The key under which the peer that took the data says what has become of it."""
+    """Return the key under which a peer reports what has become of the data that it took from a program."""
     return f"{team}/receipt/{sender}/{channel}"
 
 
 def capacity_key(team: str, peer: str, agent: str = "") -> str:
-    """The key under which an end of the chain says what the chain can carry; the base station, to ``agent``."""
+    """Return the key under which an end of the chain publishes the chain's capacity.
+
+    The base station of a crew publishes one capacity for each person, whom ``agent`` names.
+    """
     return f"{team}/capacity/{peer}" + (f"/{agent}" if agent else "")
 
 
@@ -160,13 +165,16 @@ def texts_key(team: str, peer: str) -> str:
 
 
 def parse_data(key: str) -> tuple[str, str] | None:
-    """Sender and channel of a :func:`data_key`; None if the key is none."""
+    """Return the sender and channel of a :func:`data_key`, or None for any other key."""
     chunks = key.split("/")
     return (chunks[2], chunks[3]) if len(chunks) in (4, 5) and chunks[1] == DATA else None
 
 
 def route(key: str) -> tuple[str, str]:
-    """Kind and addressee (empty: all) of a key, which is all that a bus needs. Cheap; accepts any text."""
+    """Return the kind and addressee of a key, which is all that a bus needs. An empty addressee means all peers.
+
+    This is cheaper than :func:`parse`, and accepts any text.
+    """
     chunks = key.rsplit("/", 4)
     if len(chunks) >= 4 and chunks[1] == DATA:
         return DATA, ""

@@ -1,8 +1,8 @@
-"""The messages as a reader of any language wants them: ``python -m protocol.schemas docs/reference/messages``.
+"""Writes the reference of the messages: ``python -m protocol.schemas docs/reference/messages``.
 
-Writes a JSON Schema of the envelope and of each body, and a page with keys, fields and a checked example of each. All
-of it comes from :mod:`protocol.messages` and the files that it joins, the text included; a test keeps the committed
-files equal to what is made.
+The reference has a JSON Schema of the envelope and of each body, and a page with the key, the fields and a checked
+example of each body. It is generated from the classes and docstrings of :mod:`protocol.messages`. A test keeps the
+committed files equal to the generated ones.
 """
 
 from __future__ import annotations
@@ -72,7 +72,7 @@ USUAL: Final = {
     "state": "to learn where each robot is, and what it does",
     "order": "to tell the team what to do",
 }
-"""The kinds that a program usually wants, and what for. The page begins with them."""
+"""The kinds that a program usually needs, each with its purpose. The page begins with them."""
 
 INTERNAL: Final = (
     "vote_request", "vote", "confirmation", "auction", "bid", "range_request", "range_reply", "range_digest",
@@ -254,7 +254,7 @@ def documents() -> dict[str, str]:
 
 
 def example_payloads() -> dict[str, bytes]:
-    """Kind → a payload of that kind as it stands on the wire."""
+    """Kind → an example of that kind, encoded as it is sent."""
     return {
         messages.kind_of(body): messages.encode(
             Envelope(sender=_speaker(body), incarnation=0, sequence=311, sent_at_s=1767225600.25, body=body)
@@ -296,7 +296,7 @@ def _schema(struct: type[msgspec.Struct]) -> str:
 
 
 def _allow_layers(schema: dict[str, Any], hint: Any, layer: Any) -> None:
-    """Let each list of numbers that holds positions end with their layers, in the schema of a field of some type."""
+    """Extend the schema of a field of the type ``hint``, so that each position in it may end with its layer."""
     parts = get_args(hint)
     if (marks := marks_of(hint)) is not None:
         schema["prefixItems"] += [msgspec.json.schema(layer)] * len(marks.groups)
@@ -315,7 +315,7 @@ def _allow_layers(schema: dict[str, Any], hint: Any, layer: Any) -> None:
 
 
 def _audiences() -> str:
-    """The table of who gets each kind. Kinds that travel alike share a row."""
+    """Return the table that says which peers receive each kind. Kinds that travel alike share a row."""
     rows: dict[tuple[str, str, str], list[str]] = {}
     for kind, one in sorted(TRAFFIC.items(), key=lambda entry: entry[1].urgency):
         others = f"every {one.others_s:g} s" if math.isfinite(one.others_s) else "never"
@@ -329,6 +329,7 @@ def _page() -> str:
     payloads = example_payloads()
     if lacking := sorted(BODIES.keys() - payloads.keys()):
         raise SystemExit(f"'{lacking[0]}' has no example; add one to EXAMPLES in protocol/messages/examples.py")
+
     kinds = {kind: BODIES[kind] for kind in (*USUAL, *BODIES)}
     rows: list[tuple[str, ...]] = []
     for kind, body in kinds.items():
@@ -345,18 +346,21 @@ def _page() -> str:
             "The token disappears when the peer exits, or 1 s after its link is cut",
         )
     )
+
     bodies = [
         f"### {kind}\n\n{as_markdown(inspect.getdoc(body) or '')} [Schema]({kind}.schema.json).\n\n"
         + ("" if kind in INTERNAL else f"{_field_table(body)}\n\n")
         + f"`{_key(kind).removesuffix(_PERSON)}`\n\n```json\n{_readable(payloads[kind])}\n```"
         for kind, body in kinds.items()
     ]
+
     types = _named_types(Envelope, *(body for kind, body in BODIES.items() if kind not in INTERNAL))
     parts = [
         f"### {part.__name__}\n\n{as_markdown(inspect.getdoc(part) or '')}\n\n{_field_table(part)}"
         for part in (_definitions()[name].value for name in types)
         if _is_struct(part)
     ]
+
     usual = [(f"[{kind}](#{kind})", use, f"`{_key(kind)}`") for kind, use in USUAL.items()]
     return PAGE.format(
         usual=markdown_table(("message", "use it", "key"), usual),
@@ -407,7 +411,7 @@ def _fields(struct: type[msgspec.Struct]) -> Iterator[tuple[str, str, str]]:
 
 
 def _default(value: ast.expr | None) -> str:
-    """What a field is if it is left out, in words; empty if it is required."""
+    """Describe the default of a field in words. The text is empty for a required field."""
     if value is None:
         return ""
     return "; may be left out" if ast.unparse(value) == "msgspec.UNSET" else f"; `{_json(value)}` if left out"
@@ -423,7 +427,7 @@ class Definition(NamedTuple):
 
 @cache
 def _definitions() -> dict[str, Definition]:
-    """All that an annotation of a field can name."""
+    """Return every struct, alias and constant that the annotation of a field can name, by its name."""
     found: dict[str, Definition] = {}
     for file in pkgutil.iter_modules(messages.__path__, f"{messages.__name__}."):
         module = import_module(file.name)

@@ -1,12 +1,13 @@
 """Anti-entropy: peers repeat records for each other until every peer has all of them.
 
 This module sees only the records' names, not their content. Every peer regularly publishes a *digest* of the records
-that it has. A peer that has records which the digest lacks owes them to its sender. Everybody hears everybody, so one
-answer pays the debts of all. Therefore each debtor waits for a random moment within :data:`TURN_S`, and then sends only
-the records that nobody else has sent meanwhile. Digests and answers may be lost: the next digest asks again.
+that it has. A peer that has records which the digest lacks *owes* them to the digest's sender. All peers receive all
+messages, so one answer serves them all. Each peer therefore waits for a random time of up to :data:`TURN_S`, and then
+sends only the records that no other peer has sent meanwhile. If a digest or an answer is lost, the next digest asks
+again.
 
-Memory and messages are bounded: debts come from each peer's last digest only, and the caller limits the records per
-answer; the rest follows a little later. Pure; times are mission time.
+Memory and messages are bounded. Only each peer's last digest counts, and the caller limits the number of records in an
+answer. The other records follow a little later. The module is pure, and its times are mission time.
 """
 
 from __future__ import annotations
@@ -18,27 +19,27 @@ from random import Random
 from typing import Final, TypeAlias
 
 RecordName: TypeAlias = tuple[str, int]
-"""Name of a record: its source, and the source's own count."""
+"""Name of a record: its source, and the number that the source has given it."""
 
 BASE: Final[RecordName] = ("", 0)
-"""Stands for the summary of all dropped records, which a peer needs that lacks some of them."""
+"""Name of the summary of all dropped records. A peer needs that summary if it lacks some of those records."""
 
 TURN_S: Final = 0.2
-"""Debts are paid at a random moment within this time, so that the first answer makes the others unnecessary."""
+"""Longest random delay of an answer. The delay lets the first answer make the other peers' answers unnecessary."""
 
 PAUSE_S: Final = 0.02
 """Pause between two parts of a long answer."""
 
 MOST_OWED: Final = 512
-"""Records owed to one peer at a time; its next digest asks for more."""
+"""Most records that are owed to one peer at a time. That peer's next digest asks for the rest."""
 
 
 class Debts:
     """The records that one peer owes the others.
 
     Args:
-        creditors: names of the other peers; strangers are owed nothing.
-        seed: of the random moments; different for each peer, or all answer at once.
+        creditors: the names of the other peers. Digests from any other name are ignored.
+        seed: the seed of the random delays. It must differ between the peers, or all of them answer at once.
     """
 
     def __init__(self, creditors: Collection[str], seed: str) -> None:
@@ -46,31 +47,31 @@ class Debts:
         self._owed: dict[str, tuple[float, dict[RecordName, None]]] = {}
         self._turns = Random(seed)
         self.next_s = math.inf
-        """When the next debt is due; infinite if none is."""
+        """The time at which the next answer is due; infinite if nothing is owed."""
 
     def owe(self, peer: str, records: Iterable[RecordName], now_s: float) -> None:
-        """Replace what is owed to a peer, after its latest digest."""
+        """Replace the records that are owed to a peer by those that its latest digest lacks."""
         before = self._owed.pop(peer, None)
         owed = dict.fromkeys(islice(records, MOST_OWED))
         if owed and peer in self._creditors:
             due_s = now_s + TURN_S * self._turns.random()
             self._owed[peer] = (due_s if before is None else min(before[0], due_s), owed)
-        self._look_ahead()
+        self._update_next_time()
 
     def settle(self, records: Iterable[RecordName]) -> None:
-        """Cancel the debts for these records: somebody has sent them to everybody."""
+        """Stop owing these records, because some peer has published them."""
         if not self._owed:
             return
-        said = frozenset(records)
+        published = frozenset(records)
         for peer, (_, owed) in list(self._owed.items()):
-            for record in said & owed.keys():
+            for record in published & owed.keys():
                 del owed[record]
             if not owed:
                 del self._owed[peer]
-        self._look_ahead()
+        self._update_next_time()
 
     def pay(self, now_s: float, most: int) -> list[RecordName]:
-        """Records to send now, at most ``most``, in the order in which they were owed. Their debts are settled."""
+        """Return up to ``most`` records to send now, in the order in which they were owed, and stop owing them."""
         if now_s < self.next_s:
             return []
         due = dict.fromkeys(record for due_s, owed in self._owed.values() if due_s <= now_s for record in owed)
@@ -79,8 +80,8 @@ class Debts:
         for peer, (due_s, owed) in self._owed.items():
             if due_s <= now_s:
                 self._owed[peer] = (now_s + PAUSE_S, owed)
-        self._look_ahead()
+        self._update_next_time()
         return paid
 
-    def _look_ahead(self) -> None:
+    def _update_next_time(self) -> None:
         self.next_s = min((due_s for due_s, _ in self._owed.values()), default=math.inf)

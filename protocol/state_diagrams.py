@@ -21,7 +21,7 @@ class Page:
     """A page that shows a table of transitions."""
 
     name: str
-    """Of the file in ``docs/design/``."""
+    """The name of the page's file in ``docs/design/``."""
     source: str
     """The file that defines the table."""
     transitions: Mapping[Any, Mapping[Any, Any]]
@@ -30,7 +30,7 @@ class Page:
 
     @property
     def file(self) -> Path:
-        """The page."""
+        """The path of the page."""
         return _DOCS / self.name
 
     @property
@@ -50,7 +50,7 @@ PAGES: Final = (
 
 
 def diagram(page: Page) -> str:
-    """The table as a state diagram in Mermaid's language."""
+    """Return a page's table of transitions as a state diagram in Mermaid's language."""
     lines = ["stateDiagram-v2"]
     lines += [f"    [*] --> {state.value}" for state in page.initial]
     for before, row in page.transitions.items():

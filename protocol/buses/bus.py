@@ -19,7 +19,7 @@ class Received(msgspec.Struct, frozen=True):
     key: str
     payload: bytes
     seal: bytes = b""
-    """Its sender's, in a team with keys, for whoever passes it on."""
+    """The sender's signature, in a team with credentials. A peer that relays the publication passes it on too."""
 
 
 class PeerAppeared(msgspec.Struct, frozen=True):
@@ -35,7 +35,7 @@ class PeerVanished(msgspec.Struct, frozen=True):
 
 
 class Refused(msgspec.Struct, frozen=True):
-    """A publication is not authentic. Reported once for each speaker and reason, and only counted from then on."""
+    """A publication is not authentic. The first refusal of each sender and reason is reported, and the rest counted."""
 
     key: str
     why: str
@@ -44,8 +44,8 @@ class Refused(msgspec.Struct, frozen=True):
 BusEvent: TypeAlias = Received | PeerAppeared | PeerVanished | Refused
 
 Deliver: TypeAlias = Callable[[BusEvent], None]
-"""Callback given to a bus when it opens. Called from any thread; it must only enqueue, and neither call the bus nor
-block."""
+"""The callback that a bus gets when it opens. The bus calls it from any thread, so it must only enqueue the event. It
+must neither call the bus nor block."""
 
 
 class Bus(Protocol):

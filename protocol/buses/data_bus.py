@@ -1,7 +1,8 @@
 """Joins a peer's :class:`~protocol.carrying.carrier.Carrier` to its zenoh session, in threads of its own.
 
-So data never waits for the peer's mind, and the mind never handles data. Where peers relay, packets travel in their
-frames. Otherwise they go over the session, with a lower priority than the team's messages.
+Because of these threads, users' data never waits for the peer's control loop, and that loop never handles it. Where
+peers relay, packets travel in their frames. Otherwise they go over the session, with a lower priority than the team's
+messages.
 """
 
 from __future__ import annotations
@@ -36,7 +37,8 @@ REDIAL_S: Final = 4.5
 """Programs with zenoh's usual settings dial a peer that has restarted at least once in this time."""
 
 _PRIORITIES: Final = {MAYDAY: zenoh.Priority.DATA, "text": zenoh.Priority.DATA_LOW, "bulk": zenoh.Priority.BACKGROUND}
-"""What programs must not miss is published in three lanes, so that a call for help waits behind no picture."""
+"""zenoh's priority for each queue of messages that programs must not miss. There are three queues, so that a call for
+help never waits behind a picture."""
 
 
 class DataBus:
@@ -45,18 +47,18 @@ class DataBus:
     Its threads end with the session.
 
     Args:
-        session: the peer's.
-        team, name: of the peer.
+        session: the peer's zenoh session.
+        team, name: the names of the team and of the peer.
         carrier: decides what to send.
-        others: the names of the other peers. Messages under these names are theirs to take.
-        is_end: whether it takes messages under any other name too, as base station and person do.
-        now: mission time, seconds.
-        identity: signs packets, and judges packets and messages; None: the team has no keys.
-        keep: puts the texts on the disk.
-        note: is told of each text and bulk message that arrives, and of each text that this peer takes on ``mayday``.
-        passes: says whether a packet of this neighbour gets through the faults that are simulated.
-        relay: takes a packet for a peer in a lane, where peers relay; None: packets go over the session.
-        has_restarted: whether programs have yet to find this process. Messages and receipts wait for them then.
+        others: the names of the other peers. Each of them takes the messages that programs put under its name.
+        is_end: whether this peer is an end of the chain, which also takes messages under names that no peer has.
+        now: returns the mission time, in seconds.
+        identity: signs packets, and verifies packets and messages; None in a team without credentials.
+        keep: writes the texts to the disk.
+        note: is called with each text or bulk message that arrives, and each text that this peer takes on ``mayday``.
+        passes: says whether a packet of a neighbour gets through the simulated faults.
+        relay: sends a packet to a peer in a lane, where peers relay; None if packets go over the session.
+        has_restarted: whether programs have yet to find this process. Messages and receipts then wait for them.
     """
 
     def __init__(
@@ -88,12 +90,14 @@ class DataBus:
         self._passes = passes
         self._relay = relay
         self._relayed: SimpleQueue[tuple[bytes, Sequence[str]]] = SimpleQueue()
-        self._turn = threading.Condition()
+        self._condition = threading.Condition()
         """Held while the carrier is called and its effects are carried out, so that they stay in order."""
+
         self._lanes: dict[str, SimpleQueue[tuple[str, bytes, str, bytes | None]]] = {}
         for lane, priority in _PRIORITIES.items():
             self._lanes[lane] = SimpleQueue()
             _spawn(self._publish_reliably, self._lanes[lane], priority, REDIAL_S * has_restarted)
+
         senders = "*" if is_end else name
         remote = zenoh.Locality.REMOTE
         readers: dict[str, Callable[[Any], None]] = {
@@ -104,10 +108,15 @@ class DataBus:
             readers[keys.Address(team, "*", keys.CARRY, to=name).key] = self._hear
         else:
             _spawn(self._hear_relayed)
+
         for expression, handle in readers.items():
             ring: Any = zenoh.handlers.RingChannel(MOST_WAITING)
             _spawn(_read, session.declare_subscriber(expression, ring, allowed_origin=remote), handle)
-        _spawn(_read, session.declare_queryable(keys.texts_key(team, name), zenoh.handlers.RingChannel(16)), self._tell)
+        _spawn(
+            _read,
+            session.declare_queryable(keys.texts_key(team, name), zenoh.handlers.RingChannel(16)),
+            self._answer_with_texts,
+        )
         _spawn(self._keep_time)
 
     def put(self, channel: str, payload: bytes) -> None:
@@ -125,7 +134,7 @@ class DataBus:
             _attempt(self._call, partial(self._carrier.hear, payload, over=over))
 
     def _take(self, sample: Any, *, maydays: bool) -> None:
-        """Take what a program has put, if it is this reader's. Maydays have their own, so no flood delays them."""
+        """Take a message that a program has put. Maydays have a reader of their own, so that no flood delays them."""
         key = str(sample.key_expr)
         attachment = _attachment(sample)
         _, _, sender, channel = (*key.split("/", 3), "")[:4]
@@ -133,6 +142,7 @@ class DataBus:
             return
         if sample.kind != zenoh.SampleKind.PUT or attachment == CARRIED or sender in self._others:
             return
+
         payload = sample.payload.to_bytes()
         encoding = str(sample.encoding)
         if self._identity is not None and (doubt := self._identity.judge(key, payload, attachment)):
@@ -156,23 +166,23 @@ class DataBus:
         if self._identity is None or not self._identity.judge(key, payload, _attachment(sample), asked=True):
             self._call(lambda now_s: self._carrier.hear(payload, now_s))
 
-    def _tell(self, query: Any) -> None:
+    def _answer_with_texts(self, query: Any) -> None:
         with query:
             texts = msgspec.json.encode(self._carrier.past_texts)
             query.reply(keys.texts_key(self._team, self._name), texts, encoding=zenoh.Encoding.APPLICATION_JSON)
 
     def _call(self, decide: Callable[[float], list[CarrierEffect]]) -> None:
-        with self._turn:
+        with self._condition:
             due_s = self._carrier.next_s
             for effect in decide(self._now()):
                 self._carry_out(effect)
             if self._carrier.next_s < due_s:
-                self._turn.notify()
+                self._condition.notify()
 
     def _keep_time(self) -> None:
-        with self._turn:
+        with self._condition:
             while not self._session.is_closed():
-                self._turn.wait(min(max(self._carrier.next_s - self._now(), 0.0), 10.0))
+                self._condition.wait(min(max(self._carrier.next_s - self._now(), 0.0), 10.0))
                 _attempt(self._call, self._carrier.wake)
 
     def _carry_out(self, effect: CarrierEffect) -> None:
@@ -198,8 +208,8 @@ class DataBus:
                 self._keep(content)
             case Receipt():
                 key = keys.receipt_key(self._team, effect.sender or "_", effect.channel.strip("/") or "_")
-                told = self._lanes[MAYDAY if effect.channel == MAYDAY else "text"]
-                told.put((key, msgspec.json.encode(effect), "application/json", None))
+                lane_queue = self._lanes[MAYDAY if effect.channel == MAYDAY else "text"]
+                lane_queue.put((key, msgspec.json.encode(effect), "application/json", None))
             case Capacity():
                 key = keys.capacity_key(self._team, self._name, effect.agent)
                 self._put_now(key, msgspec.json.encode(effect), "application/json", None)
@@ -220,7 +230,7 @@ class DataBus:
     def _publish_reliably(
         self, lane: SimpleQueue[tuple[str, bytes, str, bytes | None]], priority: Any, after_s: float
     ) -> None:
-        """Publish what waits in a lane. A program that hangs holds that up for 5 s, until zenoh closes its link."""
+        """Publish the messages of one queue. A program that hangs blocks this for 5 s, until zenoh closes its link."""
         time.sleep(after_s)
         while not self._session.is_closed():
             key, payload, encoding, attachment = lane.get()

@@ -28,19 +28,19 @@ ANSWER_WITHIN_S: Final = 1.0
 """Longest wait for the peer's texts, and for the end of the session."""
 
 Tidings: TypeAlias = Datum | Receipt | Capacity
-"""What a peer tells its programs."""
+"""Anything that a peer publishes for its programs."""
 
 
 class DataClient:
     """Sends and receives users' data at one end of the chain.
 
     Args:
-        team: its name.
-        peer, endpoint: name and endpoint of the base station, or of the person's peer.
-        deliver: is called from a thread of the client with each message from the other end, each receipt of the peer,
-            and its capacity once a second.
-        identity: signs the messages, and gives them its name as their sender; None: they bear the peer's name.
-        channels: those whose messages and receipts it receives; ``*`` stands for all.
+        team: the team's name.
+        peer, endpoint: the name and endpoint of the base station, or of the person's peer.
+        deliver: is called from a thread of the client with each message from the other end, with each receipt of the
+            peer, and once a second with the chain's capacity.
+        identity: signs the messages, and gives them its name as their sender. Without one, they bear the peer's name.
+        channels: the channels whose messages and receipts the client receives; ``*`` stands for all.
 
     Raises:
         BusUnavailable: the endpoint is malformed.
@@ -75,7 +75,7 @@ class DataClient:
             self._readers.append(reader)
 
     def put(self, channel: str, payload: bytes, agent: str = "") -> None:
-        """Send a message to the other end, or to one person of a crew. Only a receipt tells that the peer has it."""
+        """Send a message to the other end, or to one person of a crew. Only a receipt proves that the peer has it."""
         key = keys.data_key(self._team, self.sender, channel, agent)
         is_voice = channel == VOICE
         with suppress(zenoh.ZError):  # the session is closed
@@ -97,7 +97,7 @@ class DataClient:
         return None
 
     def close(self) -> None:
-        """Leave. Returns within a second."""
+        """Close the session. This returns within a second."""
         closing = threading.Thread(target=self._session.close, name="data client ends", daemon=True)
         closing.start()
         until_s = time.monotonic() + ANSWER_WITHIN_S
@@ -122,5 +122,5 @@ def _read_json(form: type[Receipt | Capacity], sample: Any) -> Receipt | Capacit
 def _pass_on(subscriber: Any, read: Callable[[Any], Tidings | None], deliver: Callable[[Tidings], None]) -> None:
     with suppress(zenoh.ZError):  # until the session is closed
         while True:
-            if (tidings := read(subscriber.recv())) is not None:
-                deliver(tidings)
+            if (news := read(subscriber.recv())) is not None:
+                deliver(news)

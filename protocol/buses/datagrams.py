@@ -3,18 +3,19 @@
 Each peer listens at the UDP port that has the number of its TCP port. It sends to each other peer through a client
 session of its own. The reasons:
 
-- A client sends whatever it is given, and so needs no declaration of the other end. zenoh would not repeat a lost one.
+- A client sends whatever it is given, so it needs no declaration from the other end. zenoh would not repeat a lost
+  declaration.
 - zenoh does not repeat a lost handshake either, and a session cannot dial one of its links anew. So a dial that is not
-  answered at once is given up, and the next one is a new session.
-- The lease is long, so a fade needs no new handshake. Whether a link carries shows by the frames.
+  answered at once is given up, and the next dial opens a new session.
+- The session's lease is long, so a fade of the radio needs no new handshake. The frames show whether a link works.
 - A session does not notice that its listener has restarted. So it is replaced while that peer does not answer.
 - A full queue makes the sender wait, since a session that has dropped a datagram may drop all later ones. On a slow
-  link that takes seconds, and zenoh sets no limit over UDP. So each peer on another host has its own sending thread.
+  link that wait takes seconds, and zenoh sets no limit over UDP. So each peer on another host has a sending thread.
 - A datagram that follows the end of its session can stop the other peer's listener (:mod:`protocol.buses.listener`).
   So a session ends with a single datagram, and only when no thread sends on it.
 
-Anybody can join these sessions, so they carry only what protects itself (:mod:`protocol.relaying.frames`). If UDP does
-not reach a peer and TCP does, datagrams go to that peer's TCP port.
+Anybody can join these sessions, so they carry only frames, which protect themselves (:mod:`protocol.relaying.frames`).
+If UDP does not reach a peer and TCP does, datagrams go to that peer's TCP port.
 """
 
 from __future__ import annotations
@@ -43,13 +44,14 @@ if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
 
 ANSWERS_MS: Final = (120, 120, 120, 120, 1000)
-"""How long dials wait for an answer, in turn. The short ones get past loss, and the long one past a full channel."""
+"""The times for which successive dials wait for an answer. The short waits retry quickly after a loss, and the long one
+succeeds on a congested channel."""
 
 TCP_AFTER = 8
 """TCP is tried each time that this many dials over UDP have failed."""
 
 TCP_WITHIN_MS = 700
-"""Time for which TCP is tried."""
+"""Time for which a dial over TCP waits for an answer."""
 
 BLOCKED_S: Final = 5.0
 """UDP counts as blocked if it has failed for this long while TCP works. It is tried again at this interval."""
@@ -57,13 +59,13 @@ BLOCKED_S: Final = 5.0
 CLOSED_WITHIN_S: Final = 0.3
 
 RENEW_S: Final = (0.3, 10.0)
-"""Least and greatest age at which the session to a peer that does not answer is replaced. Only the greatest counts if
-that peer is not heard either, since it is probably out of range."""
+"""Least and greatest age at which the session to a peer that does not answer is replaced. If nothing is received from
+that peer either, it is probably out of range, and the greatest age applies."""
 
 
 @dataclass(slots=True)
 class _Line:
-    """The way to one peer."""
+    """The state of the connection to one peer."""
 
     name: str
     endpoint: str
@@ -80,7 +82,7 @@ class _Line:
     renews_s: float = RENEW_S[0]
     is_heard: bool = False
     answers_s: float | None = None
-    """Since when the peer answers; None: it does not."""
+    """The time since which the peer has been answering; None while it does not answer."""
     last: bytes = b""
     """The datagram that waits for a session."""
     is_blocked: bool = False
@@ -90,11 +92,11 @@ class Datagrams:
     """Sends datagrams to the other peers, and receives theirs. Any thread may call it.
 
     Args:
-        team, name: of this peer.
+        team, name: the names of the team and of this peer.
         endpoints: name → ``tcp/HOST:PORT`` of each peer, this one included.
         deliver: takes each datagram that comes over UDP, in a thread of zenoh. It must only enqueue.
-        identity: protects a link over TCP; None: the team has no keys.
-        blocked: is told the name of a peer that only TCP reaches, once; None: TCP is not tried.
+        identity: protects a link over TCP; None in a team without credentials.
+        blocked: is called once with the name of each peer that only TCP reaches. If it is None, TCP is not tried.
         stopped: is called each time that this peer's listener has stopped, and is opened anew.
 
     Raises:
@@ -124,7 +126,7 @@ class Datagrams:
         self._queues = {line.name: SendQueue(partial(self._send, line)) for line in remote}
 
     def send(self, to: str, datagram: bytes) -> None:
-        """Send a datagram to a peer, or lose it. Waits only for a stuck peer of this host, and 0.2 s at most."""
+        """Send a datagram to a peer, or lose it. Only a stuck peer on this host makes this wait, for up to 0.2 s."""
         if to in self._queues:
             self._queues[to].put(datagram)
         else:
@@ -143,12 +145,13 @@ class Datagrams:
         """Replace the sessions that may be dead. Call it several times a second.
 
         Args:
-            unanswering: the peers that do not answer, each with whether anything comes from it.
+            unanswering: the peers that do not answer, each with whether anything is received from it.
         """
         now_s = time.monotonic()
         heard = dict(unanswering)
         for line in self._lines.values():
-            line.is_heard, age_s = heard.get(line.name, False), now_s - line.dialled_s
+            line.is_heard = heard.get(line.name, False)
+            age_s = now_s - line.dialled_s
             if line.name not in heard:
                 line.answers_s = now_s if line.answers_s is None else line.answers_s
                 if now_s > line.answers_s + BLOCKED_S:  # a weak link comes and goes, and needs no new session each time
@@ -156,6 +159,7 @@ class Datagrams:
                 if line.key != KEY and age_s >= BLOCKED_S:
                     self._begin_dial(line)
                 continue
+
             line.answers_s = None
             if line.session is not None and age_s >= (line.renews_s if line.is_heard else RENEW_S[1]):
                 line.renews_s = min(2.0 * line.renews_s, 0.3 * RENEW_S[1]) if line.is_heard else RENEW_S[0]
@@ -191,7 +195,7 @@ class Datagrams:
             dialler.start()
 
     def _dial(self, line: _Line) -> None:
-        """Dial once, or some times if the peer is known to be in range."""
+        """Dial a peer once, or several times if it is known to be in range."""
         try:
             for _ in ANSWERS_MS:
                 if self._dial_udp(line) or not (self._is_open and (line.is_heard or line.answers_s is not None)):

@@ -11,7 +11,8 @@ import zenoh
 from protocol.messages import BODIES, OPERATORS_KINDS, PERIODIC_KINDS
 
 FREQUENT_KINDS: Final = PERIODIC_KINDS | {"vote", "ranges", "range_reply"}
-"""A new subscriber gets these kinds from the next look on. It must not miss one of the others, such as a reply."""
+"""Kinds that are published only once :meth:`Demand.look` has found a subscriber. All other kinds are always published,
+because a new subscriber must not miss one of them, such as a reply."""
 
 
 class Demand:

@@ -1,9 +1,9 @@
 """The queue between a bus and a role: any thread fills it, the role's thread empties it.
 
 A bus calls back from its own threads and must not wait. A slow reader must neither use unbounded memory nor fall behind
-for ever. So each key holds at most one publication of a periodic kind (the latest replaces the one before), and at most
-:data:`PER_KEY` of any other kind (the oldest is dropped and counted). A speaker that floods a key loses only its own
-messages.
+for ever. So each key holds at most one publication of a periodic kind, which the next one replaces. It holds at most
+:data:`PER_KEY` of any other kind, of which the oldest is dropped and counted. A sender that floods a key loses only its
+own messages.
 """
 
 from __future__ import annotations
@@ -44,7 +44,10 @@ class Inbox(Generic[Local]):
         self._bell.acquire()
 
     def put(self, event: BusEvent | Local) -> None:
-        """Add an event and wake the reader. Any thread; not from a signal handler. Only publications can be dropped."""
+        """Add an event and wake the reader. Any thread may call this, but no signal handler.
+
+        Publications can be dropped, and other events cannot.
+        """
         with self._lock:
             self._arrived += 1
             if isinstance(event, Received) and not self._make_room(event.key):
@@ -61,7 +64,7 @@ class Inbox(Generic[Local]):
     def wait(self, timeout_s: float) -> list[BusEvent | Local]:
         """Wait for an event, a :meth:`wake` or the timeout; return all events in order of arrival.
 
-        Empty after a :meth:`wake` or the timeout, and occasionally for no reason.
+        The list is empty after a :meth:`wake` or the timeout, and occasionally for no reason.
         """
         self._bell.acquire(timeout=min(max(timeout_s, 0.0), threading.TIMEOUT_MAX))
         with self._lock:
@@ -71,7 +74,7 @@ class Inbox(Generic[Local]):
         return events
 
     def _make_room(self, key: str) -> bool:
-        """Register the present arrival under its key, and drop an older one if need be. False: no room."""
+        """Register the present arrival under its key, and drop an older one if need be. Return whether it has room."""
         tickets = self._tickets.get(key)
         if tickets is None:
             if len(self._tickets) >= MAXIMUM_KEYS:

@@ -1,12 +1,13 @@
 """Deliberate loss on the links of real processes, set by a table in a file that all peers map.
 
-The launcher writes the table: one byte for each ordered pair of peers, the percentage of the speaker's publications
-that the hearer loses. Every peer's process reads it in shared memory whenever something arrives. So a cut takes effect
-for all peers at the same moment, also holds for processes that start later, and can be in one direction only. Without a
-table nothing is lost; only a launcher on the same machine makes one. A peer whose link to itself is cut has no radio.
+The launcher writes the table. It has one byte for each ordered pair of peers: the percentage of the sender's
+publications that the receiver loses. Every peer reads it in shared memory whenever something arrives. So a cut takes
+effect for all peers at the same moment, also holds for processes that start later, and can be in one direction only.
+Only a launcher on the same machine makes a table, and without one nothing is lost. A peer whose link to itself is cut
+has no radio.
 
-Limits: publications are lost whole, after zenoh and the machine's network have carried them. So there is no delay, no
-backlog that arrives late when the link heals, no tcp retransmission and no new connection. The token of a peer that is
+Publications are lost whole, after zenoh and the machine's network have carried them. So the table causes no delay, no
+backlog that arrives late when the link heals, no TCP retransmission and no new connection. The token of a peer that is
 cut off disappears when zenoh's lease would have run out, and returns as soon as the link heals.
 """
 
@@ -27,10 +28,10 @@ LINKS: Final = "links"
 """Name of the file in the folder of a run."""
 
 RADIO_LINKS: Final = "radio_links"
-"""Name of a second table there, with what the modelled radio loses."""
+"""Name of a second file in the folder of a run. Its table has the losses of the modelled radio."""
 
 CUT: Final = 100
-"""Per cent: nothing passes."""
+"""The loss of a link that is cut, in per cent."""
 
 TOKEN_S: Final = 1.0
 """Time from the cut of a link to the loss of the token: zenoh's lease."""
@@ -43,9 +44,9 @@ class LinkTable:
     """The percentage of publications lost from each speaker to each hearer.
 
     Args:
-        file: of the table.
-        names: of all peers, in the same order in every process.
-        create: create the file, with links that lose nothing.
+        file: the file that holds the table.
+        names: the names of all peers, in the same order in every process.
+        create: whether to create the file, with links that lose nothing.
         writes: whether this process may change a file that another has created.
 
     Raises:
@@ -103,12 +104,12 @@ class LinkFilter:
     """Wraps a peer's ``deliver`` and drops publications as the table demands.
 
     Args:
-        table: of the links.
-        name: of the peer that hears.
-        deliver: receives the rest; called from any thread.
-        seed: of the losses.
+        table: the losses of the links.
+        name: the name of the receiving peer.
+        deliver: receives the events that are not dropped. It is called from any thread.
+        seed: the seed of the random losses.
         is_remote: whether operators reach this peer only by its radio, as they do a robot.
-        radio: a second table, whose losses come on top; None: no radio is modelled.
+        radio: a second table, whose losses are added; None if no radio is modelled.
     """
 
     def __init__(
@@ -135,13 +136,13 @@ class LinkFilter:
         self._cut_since_s: dict[str, float] = {}
 
     def deliver(self, event: BusEvent) -> None:
-        """Pass on an event of the bus, or drop it. Any thread."""
+        """Pass on an event of the bus, or drop it. Any thread may call this."""
         match event:
             case Received(key):
                 address = keys.parse(key)
                 if address is not None and address.operator:
                     is_lost = not self.reaches_operators()
-                else:  # the relay draws for each frame, however it has come
+                else:  # the relay draws the loss of each frame itself, whether it came over UDP or TCP
                     is_lost = address is not None and address.kind != keys.HOP and not self.passes(address.speaker)
                 if not is_lost:
                     self._forward(event)
@@ -161,21 +162,24 @@ class LinkFilter:
                         self._forward(event)
 
     def passes(self, speaker: str) -> bool:
-        """Draw whether one publication of a peer gets through. Any thread."""
+        """Draw whether one publication of a peer gets through. Any thread may call this."""
         lost: float = self._lost(speaker)
         if self._radio is not None:
             lost += self._radio.lost_percent(speaker, self._name) * (1.0 - lost / CUT)
         return lost == 0 or (lost < CUT and self._chance.random() * CUT >= lost)
 
     def reaches_operators(self) -> bool:
-        """Whether anything passes between this peer and operators. Any thread."""
+        """Whether anything passes between this peer and operators. Any thread may call this."""
         return not self._is_remote or self._table.has_radio(self._name)
 
     def look(self, now_s: float) -> None:
-        """Report tokens that the table hides or shows by now; call it several times a second by any steady clock."""
+        """Report the tokens that the table has hidden or shown since the last call.
+
+        Call this several times a second, with the time of any monotonic clock.
+        """
         with self._lock:
             if self._tokens == self._shown and not self._cut_since_s and self._table.is_whole:
-                return  # as a rule, and every peer looks many times a second
+                return  # This is the usual case, and every peer calls this many times a second.
             cut = self._cut()
             for peer in [peer for peer in self._cut_since_s if peer not in cut]:
                 del self._cut_since_s[peer]
@@ -183,6 +187,7 @@ class LinkFilter:
                 if now_s - self._cut_since_s.setdefault(peer, now_s) >= TOKEN_S and peer in self._shown:
                     self._shown.discard(peer)
                     self._forward(PeerVanished(peer))
+
             for peer in sorted((self._tokens ^ self._shown) - cut):
                 if peer in self._tokens:
                     self._shown.add(peer)

@@ -30,24 +30,24 @@ KEY: Final = "f"
 """The zenoh key of all datagrams over UDP. It travels with each, so it is short."""
 
 LOOK_S: Final = 0.1
-"""Time between two looks at the socket's queue."""
+"""Time between two checks of the socket's queue."""
 
 STOPPED_LOOKS: Final = 5
-"""A listener has stopped if it reads nothing during this many looks while a datagram waits. Looks are counted, and not
-seconds, so that a pause of the whole process does not count."""
+"""A listener has stopped if it reads nothing during this many checks while a datagram waits. Checks are counted, and
+not seconds, so that a pause of the whole process does not count."""
 
 PEEKED_BYTES: Final = 64
 """Number of bytes of a waiting datagram that tell it from the next one."""
 
 ENDS_WITHIN_S: Final = 3.0
-"""The end of the process waits for a session until this long after its port was freed."""
+"""Longest time after a port was freed for which the exiting process waits for that port's session to end."""
 
 
 class Listener:
     """Receives datagrams at the UDP port that has the number of a ``tcp/HOST:PORT``.
 
     Args:
-        endpoint: of this peer.
+        endpoint: this peer's endpoint.
         deliver: takes each datagram, in a thread of zenoh. It must only enqueue.
         stopped: is called each time that the listener is found stopped, in the watching thread.
 
@@ -103,7 +103,8 @@ class Listener:
                 waiting = self._delivered, self._socket.recvfrom(PEEKED_BYTES, socket.MSG_PEEK)
             except OSError:  # the queue is empty
                 waiting = None
-            before, looks = waiting, looks + 1 if waiting is not None and waiting == before else 0
+            looks = looks + 1 if waiting is not None and waiting == before else 0
+            before = waiting
         return True
 
     def _reopen(self) -> bool:

@@ -1,8 +1,8 @@
-"""Questions and answers between two processes outside of any team: launchers on different hosts, before and in a run.
+"""Questions and answers between processes outside of any team, such as the launchers on different hosts.
 
-An answer proves that messages pass in both directions, through the same settings as a team's
-(:mod:`protocol.buses.zenoh_settings`). In a team with keys both are signed, an answer together with its question.
-The signatures stay valid when somebody else passes a question on, and brings the answer back.
+An answer proves that messages pass in both directions, with the zenoh settings that a team uses
+(:mod:`protocol.buses.zenoh_settings`). In a team with credentials, the question is signed, and the answer is signed
+together with its question. The signatures stay valid when a third process relays the question and its answer.
 """
 
 from __future__ import annotations
@@ -27,29 +27,29 @@ CLOSED_WITHIN_S: Final = 1.0
 """Longest wait in :meth:`QuestionBus.close`; zenoh itself waits up to 10 s for a stuck listener."""
 
 MOST_PENDING: Final = 128
-"""Most questions under one key whose answers are awaited from elsewhere; further ones stay unanswered."""
+"""Most questions under one key that may wait for an answer at the same time. Further questions get none."""
 
 Responder: TypeAlias = Callable[[bytes, Speaker], bytes | None]
-"""Answers a question of somebody, in a thread of the bus; None: it stays unanswered."""
+"""A function that answers a question of a sender, in a thread of the bus. It returns None to give no answer."""
 
 
 class SignedWords(msgspec.Struct, frozen=True):
-    """A question or an answer as it travels."""
+    """A question or an answer as it is sent, with its key and signature."""
 
     key: str
     content: bytes
     seal: bytes | None
-    """None if it is not signed."""
+    """The signature; None if the content is not signed."""
 
 
 class QuestionBus:
     """A session for questions and answers.
 
     Args:
-        listen: endpoint for others to dial; None: accept no connections.
-        connect: endpoints to dial, as of :func:`protocol.buses.zenoh_settings.open_session`.
-        identity: whose keys protect the links, and sign; None: nobody is authenticated.
-        lease_ms: a link is given up after a silence of this length.
+        listen: the endpoint for others to dial; None to accept no connections.
+        connect: the endpoints to dial, as for :func:`protocol.buses.zenoh_settings.open_session`.
+        identity: the credentials that protect the links and sign the messages; None to authenticate nobody.
+        lease_ms: the length of a silence after which a link is given up.
 
     Raises:
         BusUnavailable: an endpoint is malformed, or the port to listen on is not available.
@@ -67,23 +67,23 @@ class QuestionBus:
         """Answer all questions under a key from now on. Return a function that ends this.
 
         Args:
-            key: of the questions.
-            answer: is called with each.
+            key: the key of the questions.
+            answer: is called with each question.
             waits: whether ``answer`` may wait for others. Each question then has a thread of its own.
         """
         questions = self._session.declare_queryable(key, allowed_origin=zenoh.Locality.REMOTE)
         self._listening.append(questions)
-        room = threading.Semaphore(MOST_PENDING)
+        free_slots = threading.Semaphore(MOST_PENDING)
 
         def answer_one(question: Any) -> None:
             try:
                 self._reply(question, key, answer)
             finally:
-                room.release()
+                free_slots.release()
 
         def answer_all() -> None:
             for question in questions:  # until the queryable is undeclared
-                if not room.acquire(blocking=False):
+                if not free_slots.acquire(blocking=False):
                     question.drop()
                 elif waits:
                     self._spawn(answer_one, question)
@@ -98,21 +98,21 @@ class QuestionBus:
         return withdraw
 
     def ask(self, key: str, question: bytes, within_s: float, of: str = "") -> dict[str, bytes]:
-        """Ask all who answer under a key, or under keys that match an expression. Return key → answer.
+        """Ask every process that answers under a key, or under keys that match an expression. Return key → answer.
 
-        Returns as soon as all have answered, or ``within_s`` is over; those who have not are missing. In a team with
-        keys only the answer of ``of`` counts, unless that is empty.
+        This returns as soon as all have answered, or after ``within_s``. In a team with credentials, only the answer of
+        the sender ``of`` counts, unless ``of`` is empty.
         """
         asked = self.sign(key, question)
         answers = self.ask_signed(asked, within_s)
         return {answer.key: answer.content for answer in answers if not of or self.is_answer(answer, asked, of)}
 
     def sign(self, key: str, question: bytes) -> SignedWords:
-        """A question of this process, which anybody can pass on."""
+        """Return a signed question of this process, which any other process can relay."""
         return SignedWords(key, question, None if self._identity is None else self._identity.seal(key, question))
 
     def ask_signed(self, question: SignedWords, within_s: float) -> list[SignedWords]:
-        """Ask anybody's question as :meth:`ask` does, and return the answers unchecked."""
+        """Ask a question that any process has signed, and return the answers without verifying them."""
         with suppress(zenoh.ZError):  # the session is closed
             replies = self._session.get(
                 question.key,
@@ -124,17 +124,17 @@ class QuestionBus:
                 congestion_control=zenoh.CongestionControl.DROP,
                 allowed_destination=zenoh.Locality.REMOTE,
             )
-            return [_words(reply.ok) for reply in replies if reply.ok is not None]
+            return [_read_signed(reply.ok) for reply in replies if reply.ok is not None]
         return []
 
     def is_answer(self, answer: SignedWords, question: SignedWords, of: str) -> bool:
-        """Whether ``of`` has given this answer to this question. Always true in a team without keys."""
+        """Whether the sender ``of`` has given this answer to this question. Without credentials, it always has."""
         if self._identity is None:
             return True
         return self._identity.speaker(answer.key, _exchange(question, answer.content), answer.seal) == Speaker(of)
 
     def close(self, within_s: float = CLOSED_WITHIN_S) -> None:
-        """Leave, and wait at most ``within_s`` for that. zenoh frees the port only when no dial is pending."""
+        """Close the session, and wait at most ``within_s``. zenoh frees the port only when no dial is pending."""
         closing = threading.Thread(target=self._close, name="questions end", daemon=True)
         closing.start()
         # A thread that returns from zenoh while the interpreter ends would abort the process.
@@ -161,7 +161,7 @@ class QuestionBus:
 
     def _reply(self, question: Any, key: str, answer: Responder) -> None:
         with question, suppress(zenoh.ZError):  # loses this answer only
-            asked = _words(question)
+            asked = _read_signed(question)
             identity = self._identity
             speaker = Speaker() if identity is None else identity.speaker(asked.key, asked.content, asked.seal)
             if (said := answer(asked.content, speaker)) is not None:
@@ -169,16 +169,16 @@ class QuestionBus:
 
 
 def _exchange(question: SignedWords, answer: bytes) -> bytes:
-    """What the signature of an answer is over.
+    """Return the bytes that the signature of an answer covers.
 
-    That includes the question's key and seal. Else whoever passes a question on could spoil these, and bring back an
-    authentic refusal.
+    They include the question's key and signature. Otherwise a process that relays a question could corrupt these two,
+    and bring back an authentic refusal.
     """
     return msgspec.msgpack.encode((question, answer))
 
 
-def _words(said: Any) -> SignedWords:
-    """The content of a query or a sample of zenoh's."""
+def _read_signed(said: Any) -> SignedWords:
+    """Return the key, content and signature of a zenoh query or sample."""
     content = b"" if said.payload is None else bytes(said.payload.to_bytes())
     seal = None if said.attachment is None else bytes(said.attachment.to_bytes())
     return SignedWords(str(said.key_expr), content, seal)

@@ -9,10 +9,10 @@ from collections.abc import Callable
 from typing import Final
 
 MOST_WAITING: Final = 256
-"""Beyond this many datagrams, the oldest is lost."""
+"""Most datagrams that wait. Each further one drops the oldest."""
 
 OLDEST_S: Final = 1.0
-"""A datagram that has waited for longer is lost, because it would only delay newer ones."""
+"""Longest wait of a datagram. An older one is dropped, because it would only delay newer ones."""
 
 
 class SendQueue:

@@ -5,8 +5,8 @@
 the requested faults. The same seed and the same calls give the same history, to the last bit, under every
 ``PYTHONHASHSEED``, and on every machine whose logarithms round alike.
 
-Like a zenoh session over tcp, a sound link keeps the order of its messages and loses no token.
-:mod:`protocol.buses.simulated_links` defines the faults of links; whoever attaches peers simulates their faults.
+Like a zenoh session over TCP, a link without faults keeps the order of its messages and loses no token.
+:mod:`protocol.buses.simulated_links` defines the faults of links. The caller simulates the faults of peers.
 
 Models: trio's MockClock; FoundationDB's simulation testing.
 """
@@ -31,7 +31,7 @@ class VirtualTime:
 
     def __init__(self) -> None:
         self.now_s = 0.0
-        """Virtual seconds; read it, never set it."""
+        """The virtual time, in seconds. Only the clock itself may set it."""
         self._asked = 0
         self._due: list[tuple[float, int, Callable[..., object], tuple[Any, ...]]] = []
 
@@ -72,7 +72,7 @@ class SimulatedBus:
     ) -> None:
         self.peer = peer
         self.number = number
-        """Of the attachment; rises with each new one."""
+        """The number of this attachment to the network. Each new attachment gets a higher one."""
         self.operator = operator
         self.kinds = None if kinds is None else frozenset(kinds)
         self.dropped = 0
@@ -82,14 +82,14 @@ class SimulatedBus:
         self._open = True
 
     def publish(self, key: str, payload: bytes) -> None:
-        """Send to all that are attached now, except the sender."""
+        """Send a publication to all other buses that are attached now."""
         if self._open:
             self._network._publish(self, Received(key, payload))
         else:
             self.dropped += 1
 
     def echo(self, key: str, payload: bytes, _seal: bytes) -> None:
-        """Send what somebody else has said, for programs that watch."""
+        """Send another peer's message to the programs that watch."""
         self.repeat(key, payload)
 
     def repeat(self, key: str, payload: bytes) -> None:
@@ -113,12 +113,12 @@ class SimulatedBus:
 
 
 class SimulatedNetwork:
-    """All links of one simulated team; everybody hears everybody.
+    """All links of one simulated team. Each peer has a link to every other peer.
 
     Args:
         time: the clock that schedules deliveries.
-        seed: of all random delays and faults.
-        delay_s: least and greatest delay of a message on a sound link; drawn uniformly for each message and receiver.
+        seed: the seed of all random delays and faults.
+        delay_s: least and greatest delay on a link without faults, drawn uniformly for each message and receiver.
         loss: probability that a receiver misses a publication.
 
     Raises:
@@ -132,14 +132,17 @@ class SimulatedNetwork:
             raise ValueError(f"delays must be 0 <= least <= greatest, in seconds, not {delay_s}")
         if not 0.0 <= loss <= 1.0:
             raise ValueError(f"loss is a probability between 0 and 1, not {loss}")
+
         self.published = 0
-        """Publications so far."""
+        """Number of publications so far."""
         self.lost = 0
         """Publications lost by chance or by a cut, counted once for each receiver."""
         self.usual = LinkFaults(loss=loss) if loss else SOUND
         """Faults of every link that has none of its own."""
         self.channel: Callable[[str, str, int, float], float | None] | None = None
-        """Takes the speaker, hearer and length of a frame, and the time. Returns when it is sent; None: never."""
+        """The model of a shared radio channel, if there is one. It takes the sender, receiver and length of a frame,
+        and the time. It returns when the frame is sent, or None if the frame is lost."""
+
         self._time = time
         self._seed = seed
         self._delays = Delays(delay_s[0], 0.5 * (delay_s[1] - delay_s[0]))
@@ -148,21 +151,21 @@ class SimulatedNetwork:
         self._operators = 0
         self._links: dict[tuple[str, str], Link] = {}
         self._without_operators: set[str] = set()
-        """The peers between which and operators nothing passes."""
+        """The peers that are cut off from all operators."""
         self._routes: dict[tuple[str, str], list[tuple[Link, SimulatedBus]]] = {}
-        """By speaker and key, to the receivers attached now."""
+        """Sender and key → the link and bus of each receiver that is attached now."""
 
     def attach(
         self, peer: str, deliver: Deliver, *, operator: bool = False, kinds: Collection[str] | None = None
     ) -> SimulatedBus:
-        """Open a bus. All others see a peer's token, and it sees theirs; operators have no token.
+        """Open a bus. All other buses see the new peer's token, and it sees theirs. Operators have no token.
 
         Args:
-            peer: its name.
-            deliver: takes what arrives.
-            operator: whether it is an operator rather than a peer.
-            kinds: kinds of messages that it listens to; None: all. Addressed messages reach their addressee and
-                operators only.
+            peer: the name of the peer or operator.
+            deliver: takes each event that arrives.
+            operator: whether the bus is an operator's.
+            kinds: the kinds of messages to receive; None for all. Addressed messages reach only their addressee and
+                operators.
 
         Raises:
             ValueError: the name is attached already.
@@ -170,12 +173,14 @@ class SimulatedNetwork:
         name = f"operator/{peer}" if operator else peer
         if name in self._attached:
             raise ValueError(f"{name} is attached to the simulated network already: close its bus first")
+
         self._attachments += 1
         bus = SimulatedBus(self, name, self._attachments, deliver, operator, kinds)
         others = tuple(self._attached.values())
         self._attached[name] = bus
         self._operators += operator
         self._routes.clear()
+
         for other in others:
             self._show_token(name, other)
             self._link(other.peer, name).token = 0  # a new process has seen no token yet
@@ -183,7 +188,7 @@ class SimulatedNetwork:
         return bus
 
     def set_faults(self, speaker: str, hearer: str, faults: LinkFaults | None) -> None:
-        """Set the faults of the link from one peer to another; None: the usual ones.
+        """Set the faults of the link from one peer to another; None restores the :attr:`usual` ones.
 
         Tokens that changed during a cut are reported as soon as the link heals.
         """
@@ -197,7 +202,7 @@ class SimulatedNetwork:
     def set_passing(self, speaker: str, hearer: str, share: float) -> None:
         """Set the share of publications that the radio carries from one peer to another; 0 is a cut.
 
-        Faults that were set remain, and those that will be set leave this as it is.
+        This share is independent of the faults of :meth:`set_faults`: neither changes the other.
         """
         self._link(speaker, hearer).set_passing(share)
         if hearer in self._attached:
@@ -264,6 +269,7 @@ class SimulatedNetwork:
                 and (other.kinds is None or kind in other.kinds)
                 and (not to or (other.operator and kind != HOP) or other.peer == to)
             ]
+
         now_s = self._time.now_s
         call_at = self._time.call_at
         if self.channel is not None and (address := parse(publication.key)) is not None and address.kind == HOP:
@@ -271,6 +277,7 @@ class SimulatedNetwork:
                 self.lost += 1
                 return
             now_s = sent_s
+
         for link, other in routes:
             if not (to_peers or other.operator):
                 continue
@@ -300,5 +307,5 @@ class SimulatedNetwork:
 
 
 def _joins_operator(one: str, other: str, peers: Collection[str]) -> bool:
-    """Whether a link has an operator at one end, and one of some peers at the other."""
+    """Whether a link has an operator at one end, and one of ``peers`` at the other."""
     return (one in peers and other.startswith("operator/")) or (other in peers and one.startswith("operator/"))

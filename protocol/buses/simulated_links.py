@@ -21,7 +21,10 @@ SPREAD: Final = 1.5
 
 @dataclass(frozen=True, slots=True)
 class Delays:
-    """``least_s`` plus a random time of mean ``mean_s``, which is at most ``2 * mean_s`` if uniform."""
+    """A distribution of delays: ``least_s`` plus a random time with the mean ``mean_s``.
+
+    With a uniform ``tail``, the random time is at most ``2 * mean_s``.
+    """
 
     least_s: float
     mean_s: float
@@ -33,7 +36,7 @@ class Delays:
     """Whether a later message can arrive earlier."""
 
     def draw(self, chance: Random) -> float:
-        """One delay, seconds."""
+        """Draw one delay, in seconds."""
         match self.tail:
             case "uniform":
                 more_s = 2.0 * self.mean_s * chance.random()
@@ -49,35 +52,37 @@ class LinkFaults:
     """The faults of one direction of a link."""
 
     cut: bool = False
-    """Neither messages nor tokens enter the link; those under way still arrive."""
+    """Whether the link takes neither messages nor tokens. Those that are under way still arrive."""
     loss: float = 0.0
     """Probability that a publication is lost."""
     burst: float = 1.0
-    """Mean number of publications lost in a row; 1: losses are independent."""
+    """Mean number of publications that are lost in a row. With 1, losses are independent."""
     duplicates: float = 0.0
     """Probability that a publication arrives twice."""
     corrupted: float = 0.0
-    """Probability that it arrives as bytes that are no valid message. Damage that still decodes is not simulated."""
+    """Probability that a publication arrives as bytes that are no valid message. Damage that still decodes is not
+    simulated."""
     delays: Delays | None = None
-    """None: those of the network."""
+    """The link's own delays; None if it has the network's."""
     faded: float = 0.0
-    """Probability that the radio does not carry a publication; besides ``loss``."""
+    """Probability that the radio does not carry a publication. It applies in addition to ``loss``."""
 
 
 SOUND: Final = LinkFaults()
 
 
 class Link:
-    """From one speaker to one hearer.
+    """One direction of a simulated link, from a sender to a receiver.
 
     Args:
-        name: names the link's random streams: the network's seed, speaker and hearer.
-        delays: of the sound link; uniform.
+        name: the seed of the link's random streams, made of the network's seed, the sender and the receiver.
+        delays: the uniform delays of the link while it has no fault.
     """
 
     __slots__ = (
         "_chance",
         "_delays",
+        "_injected",
         "_last_arrival_s",
         "_last_token_s",
         "_losing",
@@ -85,18 +90,17 @@ class Link:
         "_name",
         "_passing",
         "_spread_s",
-        "_wrong",
         "faults",
         "token",
     )
 
     def __init__(self, name: str, delays: Delays) -> None:
         self.faults = SOUND
-        """All that is wrong with it, by fault or by radio."""
-        self._wrong = SOUND
+        """The injected faults, combined with the radio's losses."""
+        self._injected = SOUND
         self._passing = 1.0
         self.token = 0
-        """Number of the speaker's attachment whose token the hearer sees, or soon will; 0: none."""
+        """Number of the sender's attachment whose token the receiver sees, or soon will; 0 if it sees none."""
         self._name = name
         self._delays = delays
         self._spread_s = 2.0 * delays.mean_s
@@ -107,12 +111,12 @@ class Link:
 
     @property
     def is_sound(self) -> bool:
-        """Whether nothing is wrong with it besides its radio."""
-        return self._wrong is SOUND or self._wrong == SOUND
+        """Whether the link has no injected fault. Its radio may still lose messages."""
+        return self._injected is SOUND or self._injected == SOUND
 
     def set_faults(self, faults: LinkFaults) -> None:
-        """Set what is wrong with it besides its radio."""
-        self._wrong = faults
+        """Set the injected faults. The radio's losses stay as they are."""
+        self._injected = faults
         self._combine()
 
     def set_passing(self, share: float) -> None:
@@ -122,14 +126,14 @@ class Link:
 
     def _combine(self) -> None:
         if self._passing >= 1.0:
-            self.faults = self._wrong
+            self.faults = self._injected
         elif self._passing > 0.0:
-            self.faults = replace(self._wrong, faded=1.0 - self._passing)
+            self.faults = replace(self._injected, faded=1.0 - self._passing)
         else:
-            self.faults = replace(self._wrong, cut=True)
+            self.faults = replace(self._injected, cut=True)
 
     def carry(self, now_s: float) -> float:
-        """Arrival time of a message sent now, behind those under way; ignores faults."""
+        """Return the arrival time of a message that is sent now, behind those under way. Faults are ignored."""
         arrival_s = now_s + self._delays.least_s + self._spread_s * self._chance.random()
         if arrival_s < self._last_arrival_s:
             return self._last_arrival_s
@@ -137,7 +141,7 @@ class Link:
         return arrival_s
 
     def carry_token(self, now_s: float) -> float:
-        """Arrival time of a token's change now: behind all earlier messages and tokens."""
+        """Return the arrival time of a token's change that is sent now, behind all earlier messages and tokens."""
         self._last_token_s = max(self.carry(now_s), self._last_token_s)
         return self._last_token_s
 
@@ -147,13 +151,14 @@ class Link:
         self._losing = False
 
     def carry_badly(self, publication: Received, now_s: float) -> Iterator[tuple[float, Received]]:
-        """Arrival times and contents of a publication sent now: none, one or two."""
+        """Yield the arrival time and content of a publication on a faulty link: never, once or twice."""
         faults = self.faults
         luck = self._luck or Random(f"{self._name}/faults")
         self._luck = luck
         sound_delay_s = self._delays.draw(self._chance)
         if faults.cut or self._is_lost(faults, luck) or (faults.faded and luck.random() < faults.faded):
             return
+
         delays = self._delays
         delay_s = sound_delay_s
         if faults.delays is not None:
@@ -162,12 +167,17 @@ class Link:
         arrival_s = now_s + delay_s
         if not delays.overtaking:
             self._last_arrival_s = arrival_s = max(arrival_s, self._last_arrival_s)
+
         yield arrival_s, _corrupt(publication, luck) if luck.random() < faults.corrupted else publication
         if luck.random() < faults.duplicates:
             yield arrival_s + delays.draw(luck), publication
 
     def _is_lost(self, faults: LinkFaults, luck: Random) -> bool:
-        """Lost independently, or in bursts by a Markov chain of two states: one loses all, the other nothing."""
+        """Draw whether a publication is lost.
+
+        Losses are independent, or come in bursts by a Markov chain of two states, of which one loses all and one
+        nothing.
+        """
         if faults.burst <= 1.0 or faults.loss >= 1.0:
             return luck.random() < faults.loss
         ends = 1.0 / faults.burst

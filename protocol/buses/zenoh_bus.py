@@ -1,25 +1,26 @@
 """The bus between processes: a zenoh session of its own for each peer (:mod:`protocol.buses.zenoh_settings`).
 
 - *Subscriptions*: each peer subscribes to one key expression for each kind that it needs, so that no peer receives
-  messages only to discard them. Operators hear everything.
-- *Repetitions*: programs get each ``state`` and the like under its own key. Peers get only the news, under a second key
-  (:data:`protocol.keys.PEERS`).
+  messages only to discard them. Operators receive everything.
+- *Repetitions*: programs get every message of a repeated kind, such as ``state``, under its usual key. Peers get only
+  the changes, under a second key (:data:`protocol.keys.PEERS`).
 - *Reception*: arrivals wait in zenoh's ring buffers, one for each expression. The newest replace the oldest, so a flood
   costs only its own kind. All rings are polled every few milliseconds, by a thread of the bus or by its owner: waking a
   thread costs more than receiving a message, and zenoh must not be called from its own threads. Frames have a thread
-  that sleeps until one comes, as every hop waits for them.
+  that sleeps until one comes, because a delay of frames adds up over the hops.
 - *Sending* uses congestion control DROP: blocking would stall the sender for 5 s when one listener is stuck, and every
   important message is repeated anyway. Deployments and an acting leader's tasks have priority.
-- *Late joiners ask*: a peer that sees another's token queries that peer's keys. The answer is the other's last message
-  of each standing kind, byte for byte. Answers are delivered like publications, so that old and duplicate ones are
-  dropped as usual. No message is missed in between: zenoh announces our subscriptions to the other side before it
-  passes on the query. Other programs may ask in the same way at any time, ``get("<team>/v1/**")``. The map
-  is not repeated, so a bus that needs it asks again every second until it has it.
-- *Peers that pass messages on* (:mod:`protocol.relaying`) use this bus only for programs, and for frames that UDP does
-  not carry. They do not ask, and answer for all whom they have heard.
-- *Echoes*: such a peer also publishes what it hears, so that a program needs only one link. A listener with a link to
-  every peer would get each message from all of them. It subscribes under :data:`protocol.keys.OWN` instead.
-  Peers that do not relay publish there too, so that one configuration of a zenoh router serves every team.
+- *Late joiners*: a peer that sees another's token queries that peer's keys. The answer is that peer's last message of
+  each standing kind, byte for byte. Answers are delivered like publications, so that old and duplicate ones are dropped
+  as usual. No message is missed in between, because zenoh announces our subscriptions to the other side before it
+  passes on the query. Other programs may query in the same way at any time, with ``get("<team>/v1/**")``. The map is
+  not repeated, so a bus that needs it queries again every second until it has it.
+- *Peers that relay* (:mod:`protocol.relaying`) use this bus only for programs, and for frames that UDP does not carry.
+  They send no queries, and they answer queries with the messages of every peer that they have heard.
+- *Echoes*: a peer that relays also publishes the messages that it receives, so that a program needs only one link. A
+  listener with a link to every peer would get each message from all of them. It subscribes under
+  :data:`protocol.keys.OWN` instead. Peers that do not relay publish there too, so that one configuration of a zenoh
+  router serves every team.
 """
 
 from __future__ import annotations
@@ -66,19 +67,19 @@ POLL_WITHOUT_ECHOES_S: Final = 0.04
 """Time between two polls of a listener that takes no echoes. It only shows the team, and no peer waits for it."""
 
 LOOK_S: Final = 0.2
-"""Time between two looks at the subscriptions under :data:`protocol.keys.OWN`, for a peer that does not relay."""
+"""Time between two checks of the subscriptions under :data:`protocol.keys.OWN`, for a peer that does not relay."""
 
 MOST_WAITING: Final = 1024
 """Most messages of one expression that wait to be read."""
 
 ANSWER_WITHIN_S: Final = 1.0
-"""Later answers are ignored: by then every standing message has been repeated."""
+"""Longest wait for the answers to a query. By then, every standing message has been repeated anyway."""
 
 MOST_ROUTES: Final = 1024
-"""Most keys for which zenoh keeps whose messages go where."""
+"""Most keys that are declared to zenoh, so that it caches their routes."""
 
 MOST_REFUSALS: Final = 256
-"""Most speakers and reasons whose refused publications are counted."""
+"""Most pairs of a sender and a reason for which refused publications are counted."""
 
 _TASK_KINDS: Final = frozenset({"deployment", "acting_tasks"})
 
@@ -89,11 +90,11 @@ Take: TypeAlias = Callable[[], Any]
 
 
 def reading_period_s(linked: int, *, passes_on: bool) -> float:
-    """Least time between two reads of a bus that is linked to ``linked`` peers, seconds.
+    """Return the least time between two reads of a bus that is linked to ``linked`` peers, in seconds.
 
-    To wake a thread costs more than a message. So the more peers publish, the more is read at once. Where messages are
-    passed on, every hop may wait for a read: in a chain, with two neighbours, that is short. Among many there are few
-    hops, and senders gather for longer anyway.
+    Waking a thread costs more than receiving a message. So the more peers publish, the more is read at once. Where
+    peers relay, every hop may wait for a read. In a chain, each peer has two neighbours, and that wait is short. A peer
+    with many neighbours waits longer, but its messages then take few hops, and senders gather them for longer anyway.
     """
     if passes_on:
         return min(max(0.0005 * linked**2, 0.002), 0.0125)
@@ -122,6 +123,7 @@ class ZenohBus:
         """How many publications were refused because they are not authentic, by speaker and reason."""
         self.may_send: Callable[[], bool] = lambda: True
         """Says whether the bus publishes and answers. A simulated fault of the peer's radio replaces it."""
+
         self._session = session
         self._deliver = deliver
         self._kinds = kinds
@@ -131,6 +133,7 @@ class ZenohBus:
         self._open = True
         self._waiting: list[threading.Thread] = []
         """The threads that wait inside zenoh until their source is undeclared."""
+
         self._declared: list[Any] = []
         self._sources: list[tuple[Take, Callable[[Any], None]]] = [(self._next_answer, self._hear_answer)]
         """Sources of arrivals, each with its handler."""
@@ -141,14 +144,18 @@ class ZenohBus:
         self._passes_on = kinds is not None and keys.HOP in kinds
         self._echoes: deque[tuple[str, bytes, bytes]] = deque(maxlen=MOST_WAITING)
         self._linked: set[str] = set()
-        """Peers whose tokens are there."""
+        """The peers whose tokens this bus sees."""
+
         self._missing = set(LASTING_KINDS & (kinds or frozenset()))
-        """Lasting kinds that this bus is to receive, and has not yet. They are sent only once, so it keeps asking."""
-        self._said: dict[str, tuple[float, bytes, bytes | None]] = {}
-        """Standing key → time, payload and seal of its last publication; None: it is this peer's own."""
+        """The lasting kinds that this bus needs and has not received. They are sent only once, so the bus keeps
+        querying."""
+        self._last_published: dict[str, tuple[float, bytes, bytes | None]] = {}
+        """Standing key → time, payload and signature of its last publication. This peer's own have no signature
+        here."""
         self._asked_s = time.monotonic()
         self._polled_s = 0.0
         self._looked_s = 0.0
+
         spaces = (keys.VERSION, keys.OWN) if self._passes_on else () if operator else (keys.OWN,)
         self._demands = {space: Demand(session, team, space) for space in spaces}
         self._leaving = threading.Event()
@@ -174,18 +181,19 @@ class ZenohBus:
 
         Args:
             team: the team's name.
-            name: of the peer, or of the operator.
-            listen: endpoint for others to dial, e.g. ``tcp/127.0.0.1:17447``; None: accept no connections.
-            connect: endpoints of the team; none needs to be up. If ``listen`` is among them, the list counts as the
-                roster that all peers share, and only the endpoints after ``listen`` in alphabetical order are dialled.
-            deliver: called from a thread of the bus with each publication of the others, and when a peer appears or
+            name: the name of the peer or operator.
+            listen: the endpoint for others to dial, such as ``tcp/127.0.0.1:17447``; None to accept no connections.
+            connect: the team's endpoints, of which none needs to be up. If ``listen`` is among them, the list counts as
+                the roster that all peers share. Only the endpoints after ``listen`` in alphabetical order are dialled.
+            deliver: is called from a thread of the bus with each publication of the others, and when a peer appears or
                 vanishes.
-            operator: join as an operator, without a token and without answering queries.
-            kinds: kinds of messages to receive, of addressed kinds only those for this peer; None: everything.
-            identity: signs what is published, and judges what arrives; None: nobody is authenticated.
+            operator: whether to join as an operator, which has no token and answers no queries.
+            kinds: the kinds of messages to receive; None for all. Addressed messages arrive only if they are for this
+                peer.
+            identity: signs what is published, and verifies what arrives; None to authenticate nobody.
             answers_ms: how long a dial waits for an answer.
             polls: whether a thread of the bus polls. If not, the caller calls :meth:`poll` every :attr:`poll_every_s`.
-            echoes: False: receive each message only from its speaker. That is for an operator who dials every peer of
+            echoes: False to receive each message only from its sender. That is for an operator who dials every peer of
                 a team that relays.
 
         Raises:
@@ -197,9 +205,11 @@ class ZenohBus:
                     f"'{text}' cannot be the name of a {what}: use up to 32 lower-case letters, digits and _, "
                     f"a letter first, and not '{keys.OPERATOR}'"
                 )
+
         session = open_session(listen, connect, identity, answers_ms=answers_ms)
         bus = cls(session, team, name, deliver, None if kinds is None else frozenset(kinds), identity, operator, echoes)
         bus._declare(peer=not operator)
+
         workers = [threading.Thread(target=bus._read, name="zenoh bus reads", daemon=True)] if polls else []
         if bus._passes_on:
             workers.append(threading.Thread(target=bus._echo_all, name="zenoh bus echoes", daemon=True))
@@ -211,14 +221,14 @@ class ZenohBus:
 
     def publish(self, key: str, payload: bytes) -> None:
         """Send to all linked listeners; a listener whose queue is full misses the message."""
-        self._say(key, payload, to_peers=True)
+        self._publish_own(key, payload, to_peers=True)
 
     def repeat(self, key: str, payload: bytes) -> None:
         """Send one of :data:`protocol.keys.REPEATED_KINDS` to the programs that watch, and not to the other peers."""
-        self._say(key, payload, to_peers=False)
+        self._publish_own(key, payload, to_peers=False)
 
     def echo(self, key: str, payload: bytes, seal: bytes) -> None:
-        """Publish what somebody else has said, with its seal, for programs that watch. Returns at once."""
+        """Publish another peer's message, with its signature, for programs that watch. This returns at once."""
         kind, _ = keys.route(key)
         self._remember(kind, key, payload, seal)
         if self._passes_on and kind not in self._demands[keys.VERSION].unwanted:
@@ -227,8 +237,8 @@ class ZenohBus:
     def _echo_all(self) -> None:
         """Publish echoes in batches until the bus is closed.
 
-        Each publication gives up Python's lock. While a leader plans, its own thread would wait for that after each
-        message that it hears, and read its votes too late.
+        Each publication releases Python's global interpreter lock. While a leader plans, its main thread would have to
+        wait for that lock after each message that it echoes, and would read its votes too late.
         """
         while not self._leaving.wait(ECHO_EVERY_S):
             batch = [self._echoes.popleft() for _ in range(len(self._echoes))]
@@ -236,7 +246,7 @@ class ZenohBus:
                 for key, payload, seal in batch:
                     self._put((key,), key, payload, seal)
 
-    def _say(self, key: str, payload: bytes, *, to_peers: bool) -> None:
+    def _publish_own(self, key: str, payload: bytes, *, to_peers: bool) -> None:
         """Publish a message of this peer under each of its keys that may have a subscriber."""
         kind, _ = keys.route(key)
         self._remember(kind, key, payload, None)
@@ -250,7 +260,7 @@ class ZenohBus:
 
     def _remember(self, kind: str, key: str, payload: bytes, seal: bytes | None) -> None:
         if kind in STANDING_KINDS or kind in LASTING_KINDS:
-            self._said[key] = (time.monotonic(), payload, seal)
+            self._last_published[key] = (time.monotonic(), payload, seal)
 
     def _put(self, expressions: Sequence[str], key: str, payload: bytes, seal: bytes | None) -> None:
         if not expressions or not self.may_send():
@@ -272,7 +282,7 @@ class ZenohBus:
             self.dropped += 1
 
     def subscribed_kinds(self) -> frozenset[str]:
-        """The kinds whose echoes programs want from this peer. A peer that passes messages on asks regularly."""
+        """Return the kinds whose echoes programs want from this peer. A peer that relays calls this regularly."""
         wanted = {space: demand.look() for space, demand in self._demands.items()}
         return wanted.get(keys.VERSION, frozenset())
 
@@ -290,13 +300,14 @@ class ZenohBus:
 
     def poll(self) -> None:
         """Deliver what has arrived. Never waits. Only for the owner of a bus that does not poll by itself."""
-        if self._passes_on:  # every frame wakes the owner, and only operators speak here
+        if self._passes_on:  # Every frame wakes the owner, and only operators publish to this bus.
             if (now_s := time.monotonic()) < self._polled_s + 0.5 * POLL_BESIDE_FRAMES_S:
                 return
             self._polled_s = now_s
         elif (now_s := time.monotonic()) >= self._looked_s + LOOK_S:
             self._looked_s = now_s
             self.subscribed_kinds()
+
         for take, handle in self._sources:
             if (item := take()) is not None:
                 self._take_all(item, take, handle)
@@ -322,12 +333,14 @@ class ZenohBus:
                 self._wait_on(subscriber, self._read_frames, "zenoh bus frames")
             else:
                 self._listen(subscriber, self._hear)
+
         if peer:
             answers = keys.everything(self.team) if self._passes_on else keys.Address(self.team, self.name, "**").key
             queries = session.declare_queryable(answers, _ring(), allowed_origin=remote)
             self._declared.append(queries)
             # In a thread of its own: an answer uses its query's congestion control, and so may block on a stuck asker.
             self._wait_on(queries, self._answer_all, "zenoh bus answers")
+
         liveliness = session.liveliness()
         self._listen(liveliness.declare_subscriber(keys.tokens(self.team), _ring(), history=True), self._notice)
         if peer:
@@ -378,7 +391,7 @@ class ZenohBus:
                 time.sleep(reading_period_s(len(self._linked), passes_on=True))
 
     def _take_all(self, item: Any, take: Take, handle: Callable[[Any], None]) -> None:
-        """Handle an arrival and those behind it; not without end, so that a flood of one kind starves no other."""
+        """Handle an arrival and up to a ring's worth of those behind it, so that a flood starves no other kind."""
         for left in reversed(range(MOST_WAITING)):
             try:
                 handle(item)
@@ -401,6 +414,7 @@ class ZenohBus:
         if len(sample.payload) > MAXIMUM_PAYLOAD_BYTES:
             self.dropped += 1
             return
+
         arrived_as = str(sample.key_expr)
         key = keys.for_programs(arrived_as)
         payload = sample.payload.to_bytes()
@@ -408,10 +422,11 @@ class ZenohBus:
         if self._identity is not None and keys.route(key)[0] != keys.HOP:  # a frame protects itself
             attachment = None if sample.attachment is None else sample.attachment.to_bytes()
             if refusal := self._identity.judge(key, payload, attachment, asked=asked):
-                # Operators hear the same from several peers if these pass on what they hear.
+                # An operator receives the same message from each peer that relays it.
                 if not (self._operator and refusal == REPLAYED):
                     self._refuse(key, refusal)
                 return
+
         self._keep_route(arrived_as)
         if self._missing:
             self._missing.discard(keys.route(key)[0])
@@ -466,14 +481,14 @@ class ZenohBus:
         """Answer a query with the standing messages that match it."""
         now_s = time.monotonic()
         with query:
-            for key, (said_s, payload, seal) in tuple(self._said.items()) if self.may_send() else ():
+            for key, (published_s, payload, seal) in tuple(self._last_published.items()) if self.may_send() else ():
                 lasts = str(query.key_expr).endswith(tuple(f"/{kind}" for kind in LASTING_KINDS))  # they may be long
-                if (lasts or now_s - said_s < STANDS_FOR_S) and query.key_expr.intersects(zenoh.KeyExpr(key)):
+                if (lasts or now_s - published_s < STANDS_FOR_S) and query.key_expr.intersects(zenoh.KeyExpr(key)):
                     query.reply(
                         key,
                         payload,
                         encoding=zenoh.Encoding.APPLICATION_JSON,
-                        # Its own anew: a map may be older than a signature counts.
+                        # This peer's own message is signed anew, because its first signature may have expired.
                         attachment=self._seal(key, payload) if seal is None else seal or None,
                     )
 

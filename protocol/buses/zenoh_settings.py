@@ -7,14 +7,15 @@ Reasons for the settings:
 - Of two peers only one dials the other. Suppose that both dial, and one of them is stopped for longer than the lease
   (by a signal, or a suspended machine). Then the other's new link can arrive before the stopped peer notices that the
   old ones are gone. zenoh adds the link to a session that is new for the other side only, and declares nothing there.
-  So one of the two no longer hears the other, or never sees its token again. Measured: after one in ten of 80 such
-  stops, and after none of 100 with one dialler.
-- The token of a process that ends disappears within milliseconds; that of one that is stopped or cut off, within the
-  lease of 1 s (zenoh's default is 10 s).
+  So one of the two no longer hears the other, or never sees its token again. With two diallers, that happened after
+  one in ten of 80 such stops. With one dialler, it happened after none of 100.
+- The token of a process that ends disappears within milliseconds. The token of a process that is stopped or cut off
+  disappears within the lease of 1 s (zenoh's default is 10 s).
 - A peer that vanishes silently can block the survivors' reception for 10 s if few threads receive (zenoh#2718). Hence
   ``ZENOH_RUNTIME``, which zenoh reads when it is first used.
 - Each priority has a queue of 16 batches, not 2. On a busy host two are soon full, and zenoh 1.10 may then drop all
-  later messages of that link for good (as in zenoh#1738). Measured with bursts: 26 times in 14 s, and never with 16.
+  later messages of that link for good (as in zenoh#1738). Under bursts, that happened 26 times in 14 s with two
+  batches, and never with 16.
 - Shared memory is off: nobody cleans up the segments of a killed process.
 
 Fewer receiving threads do not cost less processor time.
@@ -46,8 +47,8 @@ ANSWERS_MS: Final = 10_000
 """A dial that nobody answers for this long is given up, and repeated up to half a second later: zenoh's default."""
 
 REMOTE_ANSWERS_MS: Final = 2000
-"""The same at most if other hosts are dialled. The kernel repeats an unanswered dial after ever longer pauses, and a
-host that comes into range would have to wait for the next repetition."""
+"""Longest wait for an answer if other hosts are dialled. The kernel repeats an unanswered dial after ever longer
+pauses, and a host that comes into range would have to wait for the next repetition."""
 
 DATAGRAMS_LEASE_MS: Final = 600_000
 """The lease of the sessions for datagrams (:mod:`protocol.buses.datagrams`)."""
@@ -79,12 +80,13 @@ def open_session(
     """Open a zenoh session. Links come up as peers start.
 
     Args:
-        listen: endpoint for others to dial; None: accept no connections.
-        connect: endpoints of the team; none needs to be up. If ``listen`` is among them, the list counts as the roster
-            that all peers share, and only the endpoints after ``listen`` in alphabetical order are dialled.
-        identity: whose keys protect all links by mutual TLS, ``tcp/`` endpoints included; None: links are plain.
+        listen: the endpoint for others to dial; None to accept no connections.
+        connect: the team's endpoints, of which none needs to be up. If ``listen`` is among them, the list counts as the
+            roster that all peers share. Only the endpoints after ``listen`` in alphabetical order are dialled.
+        identity: the credentials that protect all links by mutual TLS, also ``tcp/`` endpoints; None for plain links.
         answers_ms: how long a dial waits for an answer; at most :data:`REMOTE_ANSWERS_MS` if other hosts are dialled.
-        lease_ms: the other ends give a link up after this long a silence. An idle link sends four times meanwhile.
+        lease_ms: the length of a silence after which the other end gives a link up. An idle link sends four
+            keep-alives in this time.
 
     Raises:
         BusUnavailable: an endpoint is malformed or cannot be protected by the keys, or the port
@@ -94,10 +96,12 @@ def open_session(
         _check(endpoint)
         if identity is not None and (why := why_unprotected(endpoint)):
             raise BusUnavailable(why)
+
     others = [endpoint for endpoint in connect if listen is None or listen not in connect or endpoint > listen]
     if any(map(is_exposed, others)):
         answers_ms = min(answers_ms, REMOTE_ANSWERS_MS)
     settings = _settings(listen, others) | {"transport/unicast/open_timeout": answers_ms}
+
     try:
         return _open(settings | {"transport/link/tx/lease": lease_ms}, identity)
     except zenoh.ZError as problem:
@@ -120,7 +124,7 @@ def listen_for_datagrams(endpoint: str) -> Any:
 def dial_for_datagrams(
     endpoint: str, answers_ms: int, *, over_tcp: bool = False, identity: Identity | None = None
 ) -> Any:
-    """A client session to the UDP port of a ``tcp/HOST:PORT``, or to that port itself; None if no answer comes."""
+    """Open a client session to the UDP or TCP port of a ``tcp/HOST:PORT``. Return None if no answer comes."""
     once = {"mode": "client", "connect/timeout_ms": 0, "connect/exit_on_failure": True}
     once["transport/link/tx/queue/congestion_control/block/wait_before_close"] = 200_000  # microseconds
     settings = _settings(None, [endpoint if over_tcp else _over_udp(endpoint)]) | once
@@ -147,13 +151,13 @@ def _open(settings: dict[str, Any], identity: Identity | None) -> Any:
 
 
 def free_endpoints(count: int) -> list[str]:
-    """Distinct endpoints on 127.0.0.1 whose ports are free now, for TCP and UDP.
+    """Return distinct endpoints on 127.0.0.1 whose ports are free now, for TCP and UDP.
 
-    All ports are below 32768, outside of the range that the system uses for outgoing connections: so nobody takes the
-    port of a peer that is down for a while.
+    All ports are below 32768, outside of the range that the system uses for outgoing connections. So no such
+    connection takes the port of a peer that is down for a while.
 
     Raises:
-        BusUnavailable: there are not enough.
+        BusUnavailable: too few ports are free.
     """
     chance = secrets.SystemRandom()  # so that two launchers that start together try different ports
     endpoints: list[str] = []
@@ -188,7 +192,7 @@ def _settings(listen: str | None, others: Sequence[str]) -> dict[str, Any]:
         "transport/link/tx/lease": LEASE_MS,
         "transport/link/tx/keep_alive": 4,
         **{f"transport/link/tx/queue/size/{one}": 16 for one in ("interactive_high", "data", "data_low", "background")},
-        "transport/link/rx/max_message_size": 2 * LONGEST_BYTES["bulk"],  # so that a peer can refuse in words
+        "transport/link/rx/max_message_size": 2 * LONGEST_BYTES["bulk"],  # so that a peer can say why it refuses one
         "transport/shared_memory/enabled": False,
     }
 

@@ -12,10 +12,10 @@ import msgspec
 from protocol.messages.wire_types import Coordinate, Count, Extent, Name, Seconds, Share, Text
 
 MOST_RAYS: Final = 10000
-"""Of one scan."""
+"""Most rays of one scan."""
 
 MOST_PATH_POINTS: Final = 10000
-"""Of one planned path."""
+"""Most points of one planned path."""
 
 Waypoint: TypeAlias = tuple[Coordinate, Coordinate]
 """A position (x, y) in metres, in the map frame. In a building, it is on the robot's own storey or stairs."""
@@ -217,7 +217,7 @@ BODY_MESSAGES: dict[str, type[BodyMessage]] = {
     "velocity": BodyVelocity,
     "stop": BodyStop,
 }
-"""Kind, which ends the key, → message."""
+"""The class of each message, by the kind that ends its key."""
 
 
 def body_key(robot: str, kind: str) -> str:

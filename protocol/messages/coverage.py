@@ -1,4 +1,4 @@
-"""The message on what the team has learned of radio in its building (docs/reference/radio.md)."""
+"""The message on what the team has learned about radio in its building (docs/reference/radio.md)."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """The format of all messages: JSON, one envelope, one tagged body for each kind.
 
-An envelope names the speaker (``sender``, ``incarnation``), the order of its messages (``sequence``) and the time
+An envelope names the sender (``sender``, ``incarnation``), the order of its messages (``sequence``) and the time
 (``sent_at_s``). Its body is one of :data:`AnyBody`; the body's tag ``kind`` is also in the key (:mod:`protocol.keys`).
 Kinds can overtake one another on the way. So readers tell old from new by (incarnation, sequence) within a kind.
 
@@ -95,7 +95,7 @@ OPERATORS_KINDS: Final = frozenset(kind for kind, one in TRAFFIC.items() if one.
 PERIODIC_KINDS: Final = frozenset(kind for kind, one in TRAFFIC.items() if one.is_periodic)
 STANDING_KINDS: Final = frozenset(kind for kind, one in TRAFFIC.items() if one.stands)
 LASTING_KINDS: Final = frozenset(kind for kind, one in TRAFFIC.items() if one.lasts)
-""":class:`~protocol.messages.traffic.Traffic` says what these mean."""
+"""The kinds that have each flag of :class:`~protocol.messages.traffic.Traffic`."""
 
 STANDS_FOR_S: Final = 2.0
 """A standing message that has not been repeated for this long is void. Each standing kind is repeated at least once a
@@ -131,7 +131,7 @@ class _Asking(msgspec.Struct, frozen=True):
 
 
 class _AskingEnvelope(msgspec.Struct, frozen=True):
-    """What of a malformed order must be sound, so that its sender can be answered."""
+    """The fields of a malformed order that must be valid, so that its sender can be answered."""
 
     sender: Name
     incarnation: Count
@@ -145,19 +145,19 @@ class MalformedMessage(ValueError):
 
 
 def kind_of(body: MessageBody) -> str:
-    """Tag of a body; the kind in its key."""
+    """Return the kind of a body, which is its tag and stands in its key."""
     return str(body.__struct_config__.tag)
 
 
 def addressee_of(body: MessageBody) -> str:
-    """The peer to which a body is addressed, named in the key behind the kind; empty: all peers."""
+    """Return the peer to which a body is addressed, as its key names it; empty for a body to all peers."""
     if isinstance(body, Vote):
         return body.candidate
     return body.asker if isinstance(body, RangeReply) else ""
 
 
 def subject_of(body: MessageBody) -> str:
-    """The person whom a body is about, named in the key behind the kind; empty: the key names nobody."""
+    """Return the person whom a body is about, as its key names them; empty if the key names nobody."""
     if isinstance(
         body, Ranges | RangeDigest | EstimateReport | Advice | RangeRequest | RangeBase | TagRadios | LyingReport
     ):
@@ -173,10 +173,10 @@ _with_digits = msgspec.json.Decoder(float_hook=Decimal)
 
 
 def encode(envelope: Envelope, middle_x_m: float | None = None) -> bytes:
-    """JSON of an envelope.
+    """Return the JSON of an envelope.
 
     Args:
-        envelope: in a building, with positions of the plane.
+        envelope: the message. In a building, its positions are those of the peers' plane.
         middle_x_m: the middle of the building along x, in its own frame; None on a single floor.
     """
     if middle_x_m is not None:
@@ -208,7 +208,7 @@ def decode(payload: bytes, layers: Sequence[str] | None = None) -> Envelope:
 
 
 def _decode_layered(payload: bytes, layers: Sequence[str] | None) -> Envelope | None:
-    """The envelope of a payload in which positions name their layers; None if none does."""
+    """Decode a payload in which positions name their layers. Return None if no position does."""
     try:
         content: Any = msgspec.json.decode(payload)
         kind = BODIES[content["body"]["kind"]]
@@ -226,9 +226,9 @@ def _decode_layered(payload: bytes, layers: Sequence[str] | None) -> Envelope | 
 
 
 def decode_order(payload: bytes, layers: Sequence[str] | None = None) -> Envelope:
-    """Envelope of an untrusted payload that should be an order; its body is an :class:`UnreadableOrder` if it is none.
+    """Decode an untrusted payload that should be an order.
 
-    An order with a misspelt field is none either.
+    If the order is malformed, or has a misspelt field, the envelope's body is an :class:`UnreadableOrder`.
 
     Raises:
         MalformedMessage: the envelope itself is malformed, or the order has no id.
@@ -242,6 +242,7 @@ def decode_order(payload: bytes, layers: Sequence[str] | None = None) -> Envelop
             asked = msgspec.json.decode(payload, type=_AskingEnvelope)
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
             raise problem from None
+
         orders = "hold, go, leave, free, meet, prefer, locate, go_on, close or open"
         fault = f"{problem}; an order is {orders}, with 'robot', 'agent', 'place' and 'area' where needed"
         fault = str(problem) if isinstance(problem.__cause__, NoLayer) else fault
@@ -254,6 +255,7 @@ def decode_order(payload: bytes, layers: Sequence[str] | None = None) -> Envelop
             sent_at_s=asked.sent_at_s,
             body=order,
         )
+
     if not isinstance(body := envelope.body, OperatorOrder):
         return envelope
     if fault := find_unknown_fields(payload, Envelope.__struct_fields__).fault:

@@ -450,4 +450,4 @@ BODY_EXAMPLES: Final[dict[str, BodyMessage]] = {
     "velocity": BodyVelocity(number=311, speed_m_s=0.6, turning_rad_s=-0.4, valid_for_s=0.15),
     "stop": BodyStop(number=312),
 }
-"""Kind → a message between a robot and the program that moves its body."""
+"""An example of each message between a robot's peer and its driver program, by kind."""

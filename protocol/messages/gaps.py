@@ -1,4 +1,4 @@
-"""What a leader says about a gap in the chain (docs/design/healing.md)."""
+"""The parts of a leader's messages that describe a gap in the chain (docs/design/healing.md)."""
 
 from __future__ import annotations
 

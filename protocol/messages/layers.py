@@ -1,8 +1,9 @@
 """Converts the positions of a building between the peers' plane and the wire.
 
-Peers keep the layers of a building side by side: x in layer k is greater by k times :data:`PITCH_M`. On the wire, x is
-that of the building's frame, and the layer follows the other numbers. The types of the fields say where positions are
-(:class:`~protocol.messages.wire_types.InLayers`). Both ways are exact, because peers compare checksums of positions.
+Peers keep the layers of a building side by side in one plane: x in layer k is greater by k times :data:`PITCH_M`. On
+the wire, x is in the building's frame, and the layer follows the other numbers. The types of the fields say where
+positions are (:class:`~protocol.messages.wire_types.InLayers`). Both conversions are exact, because peers compare
+checksums of positions.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ PITCH_M: Final = 1009
 """Distance between two layers of the plane, as in :mod:`planning.plane`."""
 
 FAR_LEFT_M: Final = -250.0
-"""A lesser x may be farther from 0 than its x in the plane, and then takes more digits than a float has."""
+"""Below this x in the building's frame, a coordinate may need more digits than a float has to be restored exactly."""
 
 _ALL_DIGITS: Final = Context(prec=400)
 
@@ -36,7 +37,7 @@ _Visit: TypeAlias = Callable[[Any, _Convert], Any]
 
 
 class NoLayer(ValueError):
-    """What follows a position is not the number of a layer."""
+    """The value that follows a position is not the number of a layer."""
 
 
 class NeedsDigits(Exception):
@@ -44,10 +45,10 @@ class NeedsDigits(Exception):
 
 
 def in_layers(body: Body, middle_x_m: float, *, exact: bool = False) -> Body:
-    """A body with its positions as they are on the wire, such as (x, y, layer). It no longer fits its types.
+    """Return a body with its positions as they are on the wire, such as (x, y, layer). It no longer fits its types.
 
     Args:
-        body: with positions of the plane.
+        body: a body whose positions are in the peers' plane.
         middle_x_m: the middle of the building along x, in its own frame.
         exact: whether an x that takes more digits than a float has becomes a ``Decimal``.
     """
@@ -75,12 +76,13 @@ def _in_frame(plane_m: float, shift_m: int, *, exact: bool) -> float | Decimal:
 
 
 def to_plane(content: Any, kind: type[MessageBody], names: Sequence[str] | None = None) -> int:
-    """Move the positions in the untrusted JSON of a body into the plane, in place; how many named their layer.
+    """Move the positions in a body's untrusted JSON into the plane, in place. Return how many named their layer.
 
     Args:
-        content: the body.
-        kind: its type.
-        names: of the building's layers, which may stand for their numbers; empty on a single floor. None: unknown.
+        content: the decoded JSON of the body.
+        kind: the body's class.
+        names: the names of the building's layers, which may stand for their numbers. It is empty on a single floor,
+            and None if the layers are unknown.
 
     Raises:
         NoLayer: a position is followed by something else than its layer.
@@ -107,13 +109,13 @@ def to_plane(content: Any, kind: type[MessageBody], names: Sequence[str] | None 
 def _number_of(layer: Any, names: Sequence[str] | None) -> int:
     if type(layer) is int and 0 <= layer < (MOST_LAYERS if names is None else max(len(names), 1)):
         return layer
-    said = f"the layer of a position is {layer!r:.50}"
+    problem = f"the layer of a position is {layer!r:.50}"
     if names is None:
-        raise NoLayer(f"{said}, not a whole number from 0 to {MOST_LAYERS - 1}")
+        raise NoLayer(f"{problem}, not a whole number from 0 to {MOST_LAYERS - 1}")
     if not names:
-        raise NoLayer(f"{said}, but this map has no storeys: give x and y alone")
+        raise NoLayer(f"{problem}, but this map has no storeys: give x and y alone")
     if layer not in names:
-        raise NoLayer(f"{said}, which this building lacks: give one of {', '.join(map(repr, names)):.300}")
+        raise NoLayer(f"{problem}, which this building lacks: give one of {', '.join(map(repr, names)):.300}")
     return names.index(layer)
 
 
@@ -126,14 +128,14 @@ def _in_plane(x: Any, shift_m: int) -> Any:
 
 
 def marks_of(hint: Any) -> InLayers | None:
-    """Where the list of numbers that a type stands for has positions; None if it is no such list."""
+    """Return the marks that say where a type's list of numbers has positions; None if the type is no such list."""
     extras = get_args(hint)[1:] if get_origin(hint) is Annotated else ()
     return next((one for one in extras if isinstance(one, InLayers)), None)
 
 
 @cache
 def _visit_of(hint: Any) -> _Visit | None:
-    """The function for the values of a type; None if they hold no position."""
+    """Return the function that converts the positions in values of a type; None if those hold no position."""
     origin = get_origin(hint)
     parts = get_args(hint)
     if (marks := marks_of(hint)) is not None:

@@ -13,8 +13,10 @@ from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import Count, MapRevision, MessageBody, Point, Seconds, Vector
 
 MOST_AREAS: Final = 1500
+"""Most areas in one revision of the map."""
+
 MOST_TILES: Final = 64
-"""Of one revision, and of one observation."""
+"""Most tiles in one observation."""
 
 AreaKind: TypeAlias = Literal["obstacle", "thin", "blocked", "closed", "floor", "opened", "doubted", "seen_through"]
 """What an area is. ``obstacle``: scanners have seen an object or a shut door; it stops robots and sight. ``thin``: they

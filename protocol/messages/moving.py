@@ -473,13 +473,13 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def second_way(self) -> tuple[Placement, ...]:
-        """The robots of the second way, from the base station outward."""
+        """The robots of the backup chain, from the base station outward."""
         places = {placement.robot: placement for placement in self.placements}
         return tuple(places[name] for name in self.second if name in places)
 
     @property
     def serves(self) -> bool:
-        """Whether the links join the base station and every person: the members of a tree that are no relays."""
+        """Whether the links join the base station to every person."""
         relays = {placement.robot for placement in self.placements} | {router.name for router in self.routers}
         return len({end for edge in self.edges for end in edge} - relays) == 1 + max(len(self.branches), 1)
 
@@ -495,6 +495,7 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
         """
         if not self.branches:
             return self
+
         branch = self.branch(agent) or Branch(agent=agent, state="given_up")
         parents = {child: parent for parent, child in self.edges}
         end = agent if agent in parents else next((one for one in reversed(parents) if one in branch.robots), "")
@@ -502,6 +503,7 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
         while end in parents:  # each link is taken once, whatever a peer has sent
             edges.insert(0, (parents[end], end))
             end = parents.pop(end)
+
         chain = [child for _, child in edges]
         places = {one.robot: one for one in self.placements}
         relays = [structs.replace(places[name], spare=False) for name in chain if name in places]

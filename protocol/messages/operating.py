@@ -17,7 +17,7 @@ MOST_SENT: Final = 16
 """Most entries in one ``ledger``."""
 
 MOST_SIGNED_BYTES: Final = 8192
-"""Longest payload of an ``order`` in a team with keys, and longest seal."""
+"""Longest payload of an ``order`` in a team with credentials, and longest signature."""
 
 MOST_IGNORED: Final = 64
 """Most unknown fields in an ``order`` and its envelope."""

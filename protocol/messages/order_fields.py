@@ -37,22 +37,22 @@ class UnknownFields(NamedTuple):
 
     names: tuple[str, ...] = ()
     fault: str = ""
-    """Why the order is refused for them; empty: they are ignored."""
+    """Why these fields make the team refuse the order; empty if they are only ignored."""
 
 
 def find_unknown_fields(payload: bytes, envelope_fields: tuple[str, ...]) -> UnknownFields:
     """The unknown fields in the untrusted JSON of an order, given the names of an envelope's fields."""
     envelope = _fields_of(payload)
     body = _fields_of(envelope.get("body", b""))
-    inside = [name[:LONGEST_NAME] for name in body if name not in _BODY_FIELDS]
-    beside = [name[:LONGEST_NAME] for name in envelope if name not in envelope_fields]
-    names = tuple(dict.fromkeys((*inside, *beside)))
+    in_body = [name[:LONGEST_NAME] for name in body if name not in _BODY_FIELDS]
+    in_envelope = [name[:LONGEST_NAME] for name in envelope if name not in envelope_fields]
+    names = tuple(dict.fromkeys((*in_body, *in_envelope)))
     if len(names) > MOST_IGNORED:
         return UnknownFields(fault=f"the order has {len(names)} unknown fields: send at most {MOST_IGNORED}")
-    for name in inside:
+    for name in in_body:
         if meant := _find_similar(name, _BODY_FIELDS):
             return UnknownFields(fault=f"an order has no field {name!r}: write '{meant}', or remove the field")
-    for name in beside:
+    for name in in_envelope:
         if meant := _find_similar(name, envelope_fields):
             return UnknownFields(fault=f"an envelope has no field {name!r}: write '{meant}', or remove the field")
         if (meant := _find_similar(name, _BODY_FIELDS)) and envelope.get(name) != body.get(meant):
@@ -61,7 +61,7 @@ def find_unknown_fields(payload: bytes, envelope_fields: tuple[str, ...]) -> Unk
 
 
 def find_correlation(payload: bytes) -> str:
-    """The id in untrusted JSON that is meant as an order, even without an envelope; empty if it has no valid one."""
+    """Return the id in untrusted JSON that is meant as an order, even without an envelope; empty if it has none."""
     envelope = _fields_of(payload)
     for fields in (_fields_of(envelope.get("body", b"")), envelope):
         with suppress(msgspec.DecodeError, UnicodeDecodeError):

@@ -1,7 +1,7 @@
-"""Who sends each kind of message, how often, to whom, and how urgently.
+"""Describes the traffic of each kind of message: its senders, rate, audience and urgency.
 
-Each body states that in its class attribute ``traffic``. The buses and the peers that relay go by it
-(:mod:`protocol.relaying`), and the page on messages is made from it.
+Each body states these in its class attribute ``traffic``. The buses and the peers that relay follow it
+(:mod:`protocol.relaying`), and the reference of the messages is made from it.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 
 
 class Urgency(IntEnum):
-    """A link sends the lower ones first. So a full channel silences them from the last one upward."""
+    """The priority of a message. A link sends lower values first, so a full channel drops the highest ones first."""
 
     EMERGENCY = 0
     """Maydays, and the operators' orders, such as a stop."""
@@ -42,24 +42,25 @@ class Audience(Enum):
 
 
 class Traffic(NamedTuple):
-    """One kind of message on the network. A peer with a program attached also gets the kinds that this asks for."""
+    """How one kind of message travels. A peer also gets the kinds to which its attached programs subscribe."""
 
     urgency: Urgency
     audience: Audience
     speakers: str
+    """Who publishes the kind, in words for the manual."""
     rate: str
-    """Both are words for the manual."""
+    """How often the kind is published, in words for the manual."""
     others_s: float = math.inf
-    """All other peers get the latest message at this interval; infinite: never."""
+    """Interval at which the peers outside the audience get the latest message; infinite if they never do."""
     is_periodic: bool = False
     """Whether only the latest message matters: it replaces all earlier ones."""
     stands: bool = False
-    """Whether it is repeated at least once a second, so that late joiners hear it soon. Queries get it at once."""
+    """Whether the kind is *standing*: it is repeated at least once a second, and queries get it at once."""
     lasts: bool = False
-    """Whether it is not repeated, because each stays true until the next. Its senders answer queries for it."""
+    """Whether the kind is *lasting*: it is not repeated, and stays true until the next one. Queries get it."""
     is_operators: bool = False
-    """Whether only operators publish it."""
+    """Whether only operators publish the kind."""
 
 
 PROGRAMS_S: Final = 0.4
-"""A peer that needs a kind only for its programs gets the latest message at this interval, if only that counts."""
+"""Interval at which a peer gets a periodic kind that only its programs need."""

@@ -10,7 +10,7 @@ from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import Coordinate, Count, Extent, MessageBody
 
 MOST_MARKS: Final = 32
-"""Of one message ``steps``."""
+"""Most marks in one message ``steps``."""
 
 
 class StepMark(msgspec.Struct, frozen=True, array_like=True):
@@ -21,7 +21,7 @@ class StepMark(msgspec.Struct, frozen=True, array_like=True):
     x_m: Coordinate
     """Along the x axis of the sender's own frame, for a person with an average stride. That is not the map frame."""
     y_m: Coordinate
-    """Along its y axis."""
+    """The same along the y axis of the sender's own frame."""
     grips: Count = 0
     """How often the direction of that frame has become uncertain, because the phone was tilted or its readings
     paused."""

@@ -9,16 +9,16 @@ import msgspec
 from protocol.messages.traffic import Traffic
 
 MOST_LAYERS: Final = 50
-"""Storeys and flights of a building."""
+"""Most storeys and flights of stairs that a building has together."""
 
 
 class InLayers(NamedTuple):
     """Marks a list of numbers that holds positions. In a building, their layers follow it on the wire."""
 
     length: int
-    """Of the list without the layers."""
+    """The length of the list without the layers."""
     groups: tuple[tuple[int, ...], ...] = ((0,),)
-    """For each layer that follows, the indices of the numbers that are an x in it."""
+    """For each layer that follows the numbers, the indices of the x coordinates that lie in that layer."""
 
 
 Coordinate: TypeAlias = Annotated[float, msgspec.Meta(ge=-1e7, le=1e7)]

@@ -1,6 +1,7 @@
 """Decides which peers get each message of this peer, by the table of :mod:`protocol.messages.traffic`.
 
-Peers that need a kind only now and then get its latest message when their turn has come, also if nothing follows it.
+Peers that need a kind only at intervals get its latest message when their interval is over, even if no newer message
+follows.
 """
 
 from __future__ import annotations
@@ -17,10 +18,10 @@ from protocol.relaying.parcels import Handling, Parcel
 from protocol.relaying.routes import Routes
 
 EARLY_S: Final = 0.06
-"""A new message takes a turn that would come within this time. Otherwise the one before it would."""
+"""A new message goes to the peers whose interval ends within this time. Otherwise they would get the older one."""
 
 FOR_ROUTERS: Final = frozenset({"addresses", "deployment", "map"})
-"""Of the kinds that go to all peers, routers get only these. Any other would take airtime for nothing."""
+"""The only kinds for all peers that routers get too. Any other kind would take airtime for nothing."""
 
 
 class Said:
@@ -34,19 +35,19 @@ class Said:
         self.said_s = -math.inf
         self.repeats = False
         self.parcel: Parcel | None = None
-        """The message as it travels; None until a peer is to get it."""
+        """The message as it travels; None until some peer is due to get it."""
         self.told: Peers = 0
         self.others_s = self.programs_s = -math.inf
-        """The next turn of all peers, and of those whose programs want it."""
+        """When all peers are next due to get a message, and when the peers whose programs want this kind are."""
 
 
 class Audiences:
-    """The listeners of one peer. Times are seconds on its own clock.
+    """The addressees of one peer's messages. Times are seconds on that peer's own clock.
 
     Args:
-        members: of the team.
-        routes: know whose programs want which kinds.
-        close: returns the peers that need all of this one's states.
+        members: the team's peers.
+        routes: the peer's routes, which also know whose programs want which kinds.
+        close: returns the peers that need every state of this peer.
     """
 
     def __init__(self, members: Members, routes: Routes, close: Callable[[], Iterable[str]]) -> None:
@@ -55,10 +56,10 @@ class Audiences:
         self._close = close
         self._said: dict[str, Said] = {}
         self._owed: dict[str, Said] = {}
-        """Those that some peers will get at their next turn."""
+        """The messages that some peers will get when their interval is over."""
 
     def say(self, handling: Handling, payload: bytes, now_s: float, *, repeats: bool) -> tuple[Said, Peers]:
-        """Take a message, and return who gets it now. With ``repeats``, it is only for programs."""
+        """Take a message, and return it with the peers that get it now. With ``repeats``, it is only for programs."""
         said = self._said.get(handling.key) or self._said.setdefault(handling.key, Said(handling))
         said.payload = payload
         said.parcel = None
@@ -68,7 +69,7 @@ class Audiences:
         return said, self._tell(said, 0 if repeats else self.needing(handling), now_s + EARLY_S, now_s)
 
     def owed(self, now_s: float) -> Iterator[tuple[Said, Peers]]:
-        """The messages whose turn has come for some peers that lack them."""
+        """Yield each message that is now due for some peers that lack it, with those peers."""
         for said in tuple(self._owed.values()):
             if now_s >= min(said.others_s, said.programs_s) and (to := self._tell(said, 0, now_s, now_s)):
                 yield said, to

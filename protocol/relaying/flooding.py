@@ -1,8 +1,9 @@
-"""Decides which neighbours get which peer's report of its links, and when.
+"""Floods the peers' reports of their links: decides which neighbour gets which report, and when.
 
-A report is passed on at once, and to no neighbour twice. When a crowd meets, as a team does at its start, each new link
-outdates two reports, and nobody knows yet who hears whom. Passing all of them on would fill the channel. So a peer that
-gains several links together pauses briefly. By then, most neighbours have the latest reports from their origins.
+A report is passed on at once, and to no neighbour twice. When many peers meet, as a team does at its start, each new
+link outdates two reports, and no peer knows yet who hears whom. Passing all those reports on would fill the channel. So
+a peer that gains several links together pauses briefly. By the end of the pause, most neighbours have received the
+latest reports from their origins.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from protocol.relaying.parcels import Parcel
 from protocol.relaying.routes import Routes
 
 RECENT_S: Final = 1.5
-"""A neighbour may have missed the reports from up to this long before a link has changed."""
+"""A neighbour may have missed the reports from up to this long before a link changed."""
 
 CROWD = 3
 PAUSE_S = 0.06
@@ -31,13 +32,13 @@ class _Kept:
 
     parcel: Parcel
     changed_s: float
-    """When that peer's reports have last differed."""
+    """When that peer's report last differed from the one before."""
     having: Peers
     """The neighbours that have sent this report, or to which a link is bringing it."""
 
 
 class Flooding:
-    """The others' reports at one peer. Times are seconds on its own clock."""
+    """The other peers' reports that one peer has, and owes its neighbours. Times are seconds on its own clock."""
 
     def __init__(self, routes: Routes) -> None:
         self.resumes_s = -math.inf
@@ -49,7 +50,7 @@ class Flooding:
         self._gained_s = deque([-math.inf], maxlen=CROWD)
 
     def keep(self, origin: int, parcel: Parcel, sender: int, now_s: float, *, is_known: bool) -> None:
-        """Keep a peer's latest report. With ``is_known``, it says the same as the one before."""
+        """Keep a peer's latest report. ``is_known`` means that it has the same content as the one before."""
         self._kept[origin] = _Kept(parcel, self._kept[origin].changed_s if is_known else now_s, 1 << sender)
 
     def owe(self, origin: int, neighbours: Peers) -> None:
@@ -63,7 +64,7 @@ class Flooding:
                 self.owe(origin, neighbours)
 
     def meet(self, neighbour: int, now_s: float, *, had_route: bool) -> None:
-        """Note a new link. A neighbour that had no route lacks all reports of this part of the team."""
+        """Note a new link. A neighbour that had no route lacks all reports of this partition."""
         for kept in self._kept.values():
             kept.having &= ~(1 << neighbour)
         self.catch_up(1 << neighbour, now_s - RECENT_S if had_route else -math.inf)
@@ -72,9 +73,10 @@ class Flooding:
             self.resumes_s = now_s + PAUSE_S
 
     def take(self, linked: Peers, *, has_paused: bool) -> Iterator[tuple[Parcel, Peers]]:
-        """The reports that are owed, each with those of the linked peers that are to get it.
+        """Yield the reports that are owed, each with those of the ``linked`` peers that are to get it.
 
-        After a pause, the origin's own neighbours are left out. At other times its links may just be failing.
+        After a pause, the origin's own neighbours are left out, because they have the report from the origin. At other
+        times they get it, because the origin's links may be failing.
         """
         owed = self._owed
         self._owed = {}

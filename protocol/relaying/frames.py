@@ -5,8 +5,8 @@ greeting  a byte 1, the sender's number, and its introduction. Neighbours greet 
 frame     a byte 2, the sender's number, the frame's number (5 bytes, big-endian), and a :class:`Frame` as MessagePack
 ========  ==========================================================================================================
 
-In a team with keys, the :class:`Frame` is encrypted and the head is authenticated
-(:mod:`protocol.credentials.frame_keys`). Without keys, a checksum follows instead.
+In a team with credentials, the :class:`Frame` is encrypted and the head is authenticated
+(:mod:`protocol.credentials.frame_keys`). Without credentials, a checksum follows instead.
 """
 
 from __future__ import annotations
@@ -22,13 +22,13 @@ FRAME = 2
 HEAD_BYTES: Final = 7
 
 CONTENT_BYTES: Final = 1280
-"""The most that the pieces of a frame take together. With all heads, a datagram then stays below 1,400 bytes."""
+"""Greatest total length of the pieces in a frame. With all heads, a datagram then stays below 1,400 bytes."""
 
 PIECE_HEAD_BYTES: Final = 12
-"""About what a piece is longer than its content."""
+"""Approximate length that a piece's encoding adds to its content."""
 
 WRAPPING_BYTES: Final = 42
-"""What zenoh, UDP and IPv4 add to a datagram."""
+"""Length that zenoh, UDP and IPv4 add to a datagram."""
 
 MOST_BYTES: Final = 1500
 """Longer datagrams are dropped unread."""
@@ -40,7 +40,7 @@ ACKNOWLEDGED: Final = 32
 """Number of the neighbour's frames for which a frame says whether they have arrived."""
 
 NO_ANSWER, ANSWER_LATER, ANSWER_SOON = range(3)
-"""What a frame asks for. An acknowledgement that may wait mostly travels with something else."""
+"""The kinds of acknowledgement that a frame can ask for. One that may wait mostly shares a frame with data."""
 
 _Number = Annotated[int, msgspec.Meta(ge=0, lt=1 << 40)]
 
@@ -49,7 +49,8 @@ class Piece(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """A parcel, or a part of a long one."""
 
     number: _Number
-    """Among the pieces on this link. A repeated piece keeps its number, and those of one parcel follow each other."""
+    """The piece's number on this link. A repeated piece keeps its number, and a parcel's pieces have consecutive
+    ones."""
     index: Annotated[int, msgspec.Meta(ge=0, lt=MOST_PIECES)]
     count: Annotated[int, msgspec.Meta(ge=1, le=MOST_PIECES)]
     content: bytes
@@ -59,7 +60,7 @@ class Frame(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """All that a peer sends to one neighbour at one time."""
 
     heard: _Number
-    """The highest number among the neighbour's frames that have arrived; 0: none has."""
+    """The highest number among the neighbour's frames that have arrived; 0 if none has."""
     missed: Annotated[int, msgspec.Meta(ge=0, lt=1 << ACKNOWLEDGED)]
     """Bit n: the frame ``heard - n`` has not arrived."""
     held_ms: Annotated[int, msgspec.Meta(ge=0)]
@@ -72,10 +73,10 @@ class Cipher(Protocol):
     """Protects the frames between two processes."""
 
     def lock(self, head: bytes, content: bytes) -> bytes:
-        """What follows the head of a frame. No head may be used twice."""
+        """Return the protected bytes that follow the head of a frame. No head may be used twice."""
 
     def unlock(self, head: bytes, locked: bytes) -> bytes | None:
-        """The content of a frame of the other process; None if it is none, or was altered."""
+        """Return the content of the other process's frame; None if the bytes are no such frame, or were altered."""
 
 
 class LinkKeys(Protocol):
@@ -83,17 +84,23 @@ class LinkKeys(Protocol):
 
     @property
     def introduction(self) -> bytes:
-        """That of this process."""
+        """The bytes with which this process introduces itself in a greeting."""
 
     def meet(self, name: str, introduction: bytes) -> Cipher | str:
-        """The cipher for a new process of a peer, or why it is refused. The text is empty if the process is not new."""
+        """Return the cipher for a new process of a peer, or the reason why that process is refused.
+
+        The reason is empty if the process is not new.
+        """
 
     def doubt(self, name: str) -> str:
-        """Why a peer that has been met counts for nothing any more; empty: it counts."""
+        """Return the reason why a known peer is no longer trusted; empty if it still is."""
 
 
 class Checksums:
-    """The :class:`LinkKeys` of a team without keys. They tell damage, other teams and earlier processes, but no lie."""
+    """The :class:`LinkKeys` of a team without credentials.
+
+    Its checksums detect damage, frames of other teams and frames of earlier processes. They detect no forgery.
+    """
 
     def __init__(self, team: str, name: str, incarnation: int) -> None:
         self._team = team
@@ -102,7 +109,7 @@ class Checksums:
         self.introduction = self._introduce(name, incarnation)
 
     def meet(self, name: str, introduction: bytes) -> Cipher | str:
-        """As :meth:`LinkKeys.meet`."""
+        """Return the checksums for a new process of a peer; an empty text if it is not new, or not of this team."""
         incarnation = int.from_bytes(introduction[:8], "big")
         if introduction != self._introduce(name, incarnation) or incarnation <= self._met.get(name, -1):
             return ""
@@ -110,7 +117,7 @@ class Checksums:
         return _Checksum(crc32(self.introduction + introduction), crc32(introduction + self.introduction))
 
     def doubt(self, name: str) -> str:  # noqa: ARG002 - nobody can be revoked
-        """As :meth:`LinkKeys.doubt`."""
+        """Return an empty text, because a team without credentials revokes no peer."""
         return ""
 
     def _introduce(self, name: str, incarnation: int) -> bytes:

@@ -1,6 +1,7 @@
-"""Writes parcels for one link. What recurs travels only until the neighbour has it, and as a number from then on.
+"""Encodes parcels for one link, and shortens what recurs.
 
-These *terms* are keys, certificates, and the votes that come with a deployment.
+A recurring *term* is a key, a certificate, or the votes that come with a deployment. It travels in full only until the
+neighbour has it, and as a number from then on.
 """
 
 from __future__ import annotations
@@ -14,18 +15,18 @@ from protocol.relaying.members import Peers
 from protocol.relaying.parcels import Consignment, Handling, handling_of
 
 MOST_TERMS: Final = 2048
-"""With this many terms, a sender begins anew. A receiver keeps twice as many, so it has all that are in use."""
+"""A sender that has this many terms forgets them all. A receiver keeps twice as many, so it has all that are in use."""
 
 LINK_S: Final = 0.003
-"""What a link adds to the age of a parcel. No two clocks are compared, so that is an estimate."""
+"""The estimated time that a link adds to the age of a parcel. It cannot be measured, as no two clocks are compared."""
 
 _Term: TypeAlias = int | tuple[int, Annotated[bytes, msgspec.Meta(max_length=8192)]]
-"""A number, or a number and what it stands for from now on."""
+"""A term as it is sent: its number alone, or its number and the bytes for which that stands from now on."""
 
 
 class _Written(msgspec.Struct, frozen=True, array_like=True, gc=False):
     terms: Annotated[list[_Term], msgspec.Meta(min_length=1, max_length=160)]
-    """The key, and then the papers of the seal."""
+    """The key, followed by the recurring parts of the signature (:attr:`Parcel.papers`)."""
     to: Annotated[bytes, msgspec.Meta(max_length=32)]
     age_ms: Annotated[int, msgspec.Meta(ge=0, le=1 << 30)]
     trail: Annotated[bytes, msgspec.Meta(max_length=255)]
@@ -34,7 +35,7 @@ class _Written(msgspec.Struct, frozen=True, array_like=True, gc=False):
 
 
 class Arrived(NamedTuple):
-    """A parcel as a neighbour has sent it. Nobody has checked its seal yet."""
+    """A parcel as a neighbour has sent it. Its signature is not verified yet."""
 
     handling: Handling
     to: Peers
@@ -56,13 +57,13 @@ class Glossary:
         self._ours: dict[bytes, int] = {}
         self._count = 0
         self._confirmed: set[int] = set()
-        """Those of our terms that the neighbour has."""
+        """The numbers of our terms that the neighbour has."""
         self._theirs: dict[int, bytes] = {}
         self._short: dict[str, list[_Term]] = {}
-        """Key → the terms of a parcel without papers, once the neighbour has them. Most parcels are such."""
+        """Key → the terms of a parcel that has no ``papers``, once the neighbour has them. Most parcels have none."""
 
     def write(self, one: Consignment, now_s: float) -> tuple[bytes, list[int]]:
-        """The bytes of a consignment, and the terms that the neighbour will have once these arrive."""
+        """Return the bytes of a consignment, and the terms that the neighbour will know once those bytes arrive."""
         parcel = one.parcel
         taught = list[int]()
         if parcel.papers or (terms := self._short.get(parcel.handling.key)) is None:
@@ -74,7 +75,7 @@ class Glossary:
         return _encode(_Written(terms, to, age_ms, one.trail, parcel.packed, parcel.proof)), taught
 
     def _name(self, term: bytes, taught: list[int]) -> _Term:
-        """How to write a term. Its number is added to ``taught`` if the neighbour may lack it."""
+        """Return a term as it is sent. Its number is added to ``taught`` if the neighbour may lack it."""
         if (number := self._ours.get(term)) is None:
             if len(self._ours) >= MOST_TERMS:
                 self._ours = {}
@@ -92,7 +93,7 @@ class Glossary:
         self._confirmed.update(taught)
 
     def read(self, content: bytes) -> Arrived | None:
-        """The parcel in a neighbour's bytes; None if there is none."""
+        """Return the parcel in a neighbour's bytes; None if they are malformed."""
         try:
             written = _decode(content)
             terms = []

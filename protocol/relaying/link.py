@@ -1,13 +1,13 @@
-"""The link from one process to a neighbour's: when it sends a frame, what that holds, and what it repeats.
+"""The link from one process to a neighbour's. It decides when to send a frame, what that holds, and what to repeat.
 
-- Each frame acknowledges the neighbour's last ones. A piece is repeated if a later frame has arrived without it, for
-  as long as its parcel is young. If no answer comes in time, the link asks again, and repeats only what is pressing:
-  the answer may be what was lost (RFC 9002, section 6.2).
-- Parcels that are due together share a frame. Only emergencies and voice never wait for company.
-- On a link that loses nothing, acknowledgements wait for a frame that goes anyway. After a loss the link is *careful*:
-  it asks for quick answers, and each frame repeats the voice that is unconfirmed, which keeps voice in order.
-- A link without answers is *doubted*. It sends only pressing parcels, and those seldom, since a real radio tries each
-  frame many times. Without any answer for a second, it is *down*.
+- Each frame acknowledges the neighbour's last frames. A piece is repeated if a later frame has arrived without it,
+  until its parcel expires. If no answer comes in time, the link asks again, and repeats only the most urgent parcels,
+  because it may be the answer that was lost (RFC 9002, section 6.2).
+- Parcels that are due together share a frame. Only emergencies and voice never wait for other parcels.
+- On a link that loses nothing, an acknowledgement waits for a frame that goes anyway. After a loss the link is
+  *careful*: it asks for quick answers, and each frame repeats the unconfirmed voice, which keeps voice in order.
+- A link without answers is *doubted*. It sends only the most urgent parcels, and those seldom, since a real radio tries
+  each frame many times. Without any answer for a second, the link is *down*.
 
 A pure core. Times are seconds on the peer's own clock.
 """
@@ -46,27 +46,28 @@ QUIET_S: Final = 0.33
 
 SOON_S = 0.008
 LATER_S = 0.11
-"""Longest wait of an acknowledgement, by what the frame asks for."""
+"""Longest delay of an acknowledgement, if the frame asks for it soon, and if it allows it later."""
 
 DOUBTED_S: Final = 0.2
-"""A link is doubted after this time without an answer, and two round trips."""
+"""A link is doubted when no answer has come for this time plus two round trips."""
 
 DOUBTED_GAP_S: Final = 0.07
-"""Time between two frames on such a link."""
+"""Time between two frames on a doubted link."""
 
 CAREFUL_S: Final = 3.0
 """A link is careful for this long after a loss."""
 
 PRESSING = Urgency.LEADING
 PRESSING_GAP_S = 0.012
-"""Parcels up to `PRESSING` need no room in the window. Those of that urgency wait until the last frame is this old."""
+"""Parcels that are at least as urgent as `PRESSING` need no room in the window. Parcels of exactly that urgency wait
+until the last frame is `PRESSING_GAP_S` old."""
 
 UNHURRIED = Urgency.REPORTS
 UNHURRIED_S = 0.1
 """Parcels of the urgency `UNHURRIED` wait this long for a frame that goes anyway."""
 
 _REMEMBERED: Final = 256
-"""Number of the latest frames whose time of sending is known."""
+"""Number of the latest frames whose time of sending is kept."""
 
 
 class _Flight(NamedTuple):
@@ -82,7 +83,7 @@ class Link:
 
     Args:
         own: the number of this peer.
-        cipher: of the two processes.
+        cipher: protects the frames between the two processes.
     """
 
     def __init__(self, own: int, cipher: Cipher) -> None:
@@ -91,22 +92,35 @@ class Link:
         self.due_s = -math.inf
         """When to :meth:`send`."""
         self.sent_s = -math.inf
-        """When it has last sent a frame."""
+        """When the link last sent a frame."""
+
         self._own = own
         self._cipher = cipher
         self._glossary = Glossary()
         self._outbox = Outbox(self._glossary)
+
         self._number = self._answered = 0
         """The number of the last frame, and the highest that the neighbour has acknowledged."""
         self._times_s = [0.0] * _REMEMBERED
         self._flights: dict[int, _Flight] = {}
         self._flying_bytes = 0
         self._voice: list[tuple[Load, Piece]] = []
-        """The voice of the last frames."""
-        self._down_s = self._careful_s = self._paused_s = -math.inf
-        """When it goes down without a further answer, until when it is careful, and when a pause ends."""
-        self._doubted_s = self._late_s = self._answers_s = self._loaded_s = math.inf
-        """When it is doubted, when an answer is late, when the neighbour needs an answer, and when parcels go."""
+        """The pieces of voice in the last frames."""
+
+        self._down_s = -math.inf
+        """When the link goes down, unless a further answer comes."""
+        self._careful_s = -math.inf
+        """Until when the link is careful."""
+        self._paused_s = -math.inf
+        """When the pause that a small window demands ends."""
+        self._doubted_s = math.inf
+        """When the link becomes doubted, unless an answer comes."""
+        self._late_s = math.inf
+        """When the neighbour's next answer is late."""
+        self._answers_s = math.inf
+        """When the neighbour needs an answer."""
+        self._loaded_s = math.inf
+        """When the waiting parcels are due."""
 
     def is_up(self, now_s: float) -> bool:
         """Whether frames have lately passed in both directions."""
@@ -138,12 +152,12 @@ class Link:
         self._answers_s = self.due_s = now_s
 
     def unconfirmed(self) -> list[Consignment]:
-        """What the neighbour may lack, the most urgent first."""
+        """Return the consignments that the neighbour may lack, the most urgent first."""
         flying = (load for flight in self._flights.values() for load, _ in flight.pieces if load.unconfirmed)
         return [load.consignment for load in dict.fromkeys((*flying, *self._outbox)) if not load.consignment.is_void]
 
     def hear(self, datagram: bytes, now_s: float) -> list[Arrived] | None:
-        """The parcels that a datagram completes; None if it is no new frame of this neighbour."""
+        """Return the parcels that a datagram completes; None if it is not a new frame of this neighbour."""
         reception = self.reception
         number = number_of(datagram)
         if not reception.is_new(number) or (frame := decode_frame(datagram, self._cipher)) is None:
@@ -165,6 +179,7 @@ class Link:
             self._plan(now_s)
         if now_s < self.due_s:
             return None
+
         is_late = now_s >= self._late_s
         if is_late and (self.trips.is_free or now_s < self._careful_s):  # in a queue, a repetition only makes it longer
             self._repeat_pressing()
@@ -172,6 +187,7 @@ class Link:
         is_up = now_s < self._down_s
         is_careful = now_s < self._careful_s
         pieces, length_bytes = self._fill(now_s, is_careful=is_careful) if is_up else ([], 0)
+
         if not is_up or is_late or now_s >= reception.highest_s + QUIET_S:
             asks = ANSWER_SOON
         elif pieces:
@@ -179,6 +195,7 @@ class Link:
             asks = ANSWER_SOON if is_careful or is_tight else ANSWER_LATER
         else:
             asks = NO_ANSWER
+
         self._number += 1
         self._times_s[self._number % _REMEMBERED] = self.sent_s = now_s
         self._answers_s = math.inf
@@ -192,6 +209,7 @@ class Link:
             if self._doubted_s == math.inf:
                 self._doubted_s = now_s + DOUBTED_S + 2.0 * self.trips.usual_s
         self._plan(now_s)
+
         held_ms = int(1e3 * min(now_s - reception.highest_s, 60.0))
         frame = Frame(reception.highest, reception.missed, held_ms, asks, tuple([piece for _, piece in pieces]))
         return encode_frame(self._own, self._number, frame, self._cipher)
@@ -206,6 +224,7 @@ class Link:
                 for load, piece in self._voice
                 if piece.number in load.unconfirmed and now_s <= load.ends_s and not load.consignment.is_void
             ]
+
         if self._outbox.waiting:
             pieces = self._outbox.take(self._last_with_room(now_s), CONTENT_BYTES, now_s)
             if not self._outbox.waiting:
@@ -213,9 +232,11 @@ class Link:
         earlier = list[tuple[Load, Piece]]()
         for one in pieces:
             length_bytes += len(one[1].content) + PIECE_HEAD_BYTES
+
         is_tight = self.trips.window_bytes < CONTENT_BYTES
         if is_tight and pieces and pieces[-1][0].consignment.parcel.handling.urgency > Urgency.DRIVING:
             self._paused_s = now_s + self.trips.usual_s * length_bytes / self.trips.window_bytes
+
         for one in self._voice if is_careful else ():
             if (longer := length_bytes + len(one[1].content) + PIECE_HEAD_BYTES) <= CONTENT_BYTES and one not in pieces:
                 earlier.append(one)
@@ -223,12 +244,13 @@ class Link:
         for one in pieces:
             if one[0].consignment.parcel.handling.key == "voice" and one not in self._voice:
                 self._voice.append(one)
+
         if earlier or (is_careful and self._voice):
             pieces = sorted((*earlier, *pieces), key=lambda one: one[1].number)
         return pieces, length_bytes
 
     def _last_with_room(self, now_s: float) -> int:
-        """The least urgent parcels that may be sent now; -1: none may."""
+        """Return the lowest urgency that the window allows to be sent now; -1 if it allows none."""
         trips = self.trips
         flying_bytes = self._flying_bytes
         if now_s >= self._doubted_s or flying_bytes >= max(trips.window_bytes, CONTENT_BYTES):
@@ -264,6 +286,7 @@ class Link:
         self._answered = heard
         self._down_s = now_s + SILENT_S
         self._doubted_s = self._late_s = math.inf
+
         for number, flight in tuple(self._flights.items()):
             if number > heard:
                 self._late_s = min(self._late_s, max(flight.late_s, now_s + SOON_S))
@@ -277,6 +300,7 @@ class Link:
             confirmed_bytes += flight.length_bytes
             for load, piece in flight.pieces:
                 self._outbox.confirm(load, piece)
+
         if frame.missed & 0b110 or lost:
             self._careful_s = now_s + CAREFUL_S
             self._repeat(lost, now_s)

@@ -11,15 +11,15 @@ Peers: TypeAlias = int
 
 
 class Members:
-    """The processes of a team, as one of them sees them.
+    """The peers of a team, as one of them sees them.
 
     Args:
-        team: its name.
-        names: of all peers, in the same order for each of them; at most 255.
-        name: of this peer.
-        base: name of the base station.
-        persons: names of the persons' peers. These pass nothing on, because a person owes the team nothing.
-        routers: names of the peers that pass messages on, and do not vote.
+        team: the team's name.
+        names: the names of all peers, in the same order at each peer; at most 255.
+        name: the name of this peer.
+        base: the name of the base station.
+        persons: the names of the persons' peers. These relay nothing, because the team must not depend on a person.
+        routers: the names of the peers that relay, and do not vote.
     """
 
     def __init__(
@@ -43,7 +43,7 @@ class Members:
         self.voters = self.forwarders & ~self.routers
 
     def among(self, names: Iterable[str]) -> Peers:
-        """The set of those of some names that are peers."""
+        """Return the set of the peers with these names. Other names are ignored."""
         peers = 0
         for name in names:
             if name in self.numbers:

@@ -1,8 +1,8 @@
-"""Which parcels a peer has seen, so that it delivers each only once.
+"""Remembers which parcels a peer has seen, so that it delivers each only once.
 
-Of each origin it remembers the latest incarnation, the highest sequence, and one bit for each of the
-:data:`WINDOW` sequences up to that, as receivers of IPsec do against replays (RFC 4303, section 3.4.3). Older parcels
-count as seen. So memory does not grow with time, and nothing has to be looked through to forget.
+For each origin, a peer keeps the latest incarnation, the highest sequence, and one bit for each of the last
+:data:`WINDOW` sequences. Receivers of IPsec reject replays in this way (RFC 4303, section 3.4.3). Older parcels count
+as seen. So the memory does not grow with time, and forgetting needs no search.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Final
 
 WINDOW: Final = 2048
-"""Parcels of one origin that can overtake each other. A peer says less in the life of a parcel."""
+"""Number of parcels of one origin that can overtake each other. A peer sends fewer within the life of a parcel."""
 
 MOST_ORIGINS: Final = 256
 """Most origins remembered at a time: operators may have any name."""
@@ -29,7 +29,7 @@ class _Origin:
 
 
 class SeenParcels:
-    """Tells new parcels from those that have come by another way before."""
+    """Tells a new parcel from one that has come by another route before."""
 
     def __init__(self) -> None:
         self._origins: dict[str, _Origin] = {}
@@ -38,7 +38,7 @@ class SeenParcels:
         return len(self._origins)
 
     def is_new(self, origin: str, incarnation: int, sequence: int) -> bool:
-        """Whether this is the first time, and so the only time, that this is asked for a parcel. O(1)."""
+        """Note a parcel, and return whether it is seen for the first time. O(1)."""
         known = self._origins.get(origin)
         if known is None or incarnation > known.incarnation:
             self._origins[origin] = _Origin(incarnation, sequence)

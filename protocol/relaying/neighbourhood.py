@@ -1,7 +1,7 @@
-"""A peer's links to all others: it greets those without one, and says what each link costs a route.
+"""A peer's links to all other peers. This module greets the peers without a link, and gives each link its cost.
 
-A peer that is out of range is called now and then, so that a link is found as soon as it carries. A real radio tries
-each such call many times in vain. So only peers that are urgently wanted are called often.
+A peer that is out of range is called now and then, so that a link is found as soon as it works. A real radio tries each
+such call many times in vain. So only peers that are urgently needed are called often.
 """
 
 from __future__ import annotations
@@ -21,7 +21,8 @@ UNWANTED_S = 0.95
 """Time between two calls of a peer that is urgently wanted, and of any other."""
 
 CALLS_S: Final = 0.05
-"""In a large team, the time between calls is this long per urgently wanted peer, and four times as long per other."""
+"""In a large team, the time between two calls of a peer grows with the number of absent peers: by this much for each
+urgently wanted peer, and by four times as much for each other one."""
 
 GREETS_S: Final = 0.03
 """Least time between two answers to the greetings of one process."""
@@ -32,7 +33,7 @@ DOUBTED = 250
 """Some costs of a link. The cost is about ten times the transmissions that a frame and its answer need."""
 
 _COSTS: Final = ((0.88, GOOD), (0.68, FAIR), (0.45, 35), (0.0, 80))
-"""The least delivery of each cost."""
+"""Each cost of a link, with the least delivery ratio that earns it."""
 
 UNPROVEN: Final = 6
 """A link is no better than fair until this many frames have been counted."""
@@ -44,7 +45,7 @@ class Neighbourhood:
     def __init__(self, members: Members, keys: LinkKeys) -> None:
         self.links: dict[int, Link] = {}
         self.refusals: list[tuple[str, str]] = []
-        """The peers that have just been refused for a reason for the first time, each with that."""
+        """Name and reason of each peer that has just been refused. Each such pair is listed only the first time."""
         self.damaged = 0
         """Datagrams that were forged, replayed, damaged, or meant for an earlier process."""
         self.greetings: list[tuple[int, bytes]] = []
@@ -58,10 +59,10 @@ class Neighbourhood:
         self._refused: set[tuple[str, str]] = set()
         self._called_s = dict.fromkeys(self._others, -math.inf)
         self._greeted_s = dict.fromkeys(self._others, -math.inf)
-        """When each peer's last true greeting came."""
+        """When each peer's last authentic greeting came."""
 
     def hear(self, datagram: bytes, now_s: float) -> list[Arrived] | None:
-        """The parcels that an untrusted datagram brings; None if it is no new frame of the peer that it names."""
+        """Return the parcels in an untrusted datagram; None if it is not a new frame of the peer that it names."""
         arrived = None
         if 2 < len(datagram) <= MOST_BYTES and (sender := datagram[1]) in self._called_s:
             if datagram[0] == GREETING:
@@ -73,7 +74,7 @@ class Neighbourhood:
         return arrived
 
     def call(self, wanted: Peers, now_s: float) -> None:
-        """Call those peers without a link whose turn it is. O(n) for n peers."""
+        """Call each peer without a link whose next call is due. O(n) for n peers."""
         absent = [one for one in self._others if (link := self.links.get(one)) is None or not link.is_up(now_s)]
         eager = sum(wanted >> one & 1 for one in absent)
         periods_s = max(UNWANTED_S, 4.0 * CALLS_S * (len(absent) - eager)), max(WANTED_S, CALLS_S * eager)
@@ -82,7 +83,7 @@ class Neighbourhood:
                 self._call(one, now_s)
 
     def expel(self) -> None:
-        """Give up the links to peers whose keys count for nothing now, and resume those whose keys count again."""
+        """Give up the links to peers whose credentials are no longer valid, and resume those that are valid again."""
         for one in (*self.links, *self._expelled):
             doubt = self._keys.doubt(name := self._members.names[one])
             link = self.links.pop(one, None) or self._expelled.pop(one)
@@ -90,7 +91,7 @@ class Neighbourhood:
             self._refuse(name, doubt)
 
     def cost(self, neighbour: int, now_s: float) -> int:
-        """What a route over the link to a peer costs; 0: there is no link."""
+        """Return the cost of the link to a peer; 0 if there is no link."""
         link = self.links.get(neighbour)
         if link is None or not link.is_up(now_s):
             return 0
@@ -101,7 +102,7 @@ class Neighbourhood:
         return max(cost, FAIR) if link.reception.counted < UNPROVEN else cost
 
     def heard(self, now_s: float) -> tuple[str, ...]:
-        """Who has been heard directly within the last second. O(n) for n peers."""
+        """Return the peers that were heard directly within the last second. O(n) for n peers."""
         names = self._members.names
         return tuple([names[one] for one, link in self.links.items() if link.reception.is_heard(now_s, SILENT_S)])
 
@@ -119,7 +120,8 @@ class Neighbourhood:
                 yield self._members.names[one], now_s - heard_s <= SILENT_S
 
     def _call(self, peer: int, now_s: float) -> None:
-        self._called_s[peer], link = now_s, self.links.get(peer)
+        self._called_s[peer] = now_s
+        link = self.links.get(peer)
         if link is None or not link.reception.highest:  # only a frame shows that it has this peer's introduction
             self.greetings.append((peer, self._greeting))
         if link is not None:
@@ -131,7 +133,8 @@ class Neighbourhood:
             if isinstance(met, str):
                 self._refuse(name, met)
                 return
-            self._introductions[sender], self.links[sender] = introduction, Link(self._members.own, met)
+            self._introductions[sender] = introduction
+            self.links[sender] = Link(self._members.own, met)
             self._expelled.pop(sender, None)
         elif now_s < self._greeted_s[sender] + GREETS_S:
             return

@@ -1,4 +1,4 @@
-"""The parcels that wait for one link, the most urgent first. A later message replaces one that it makes useless."""
+"""The parcels that wait for one link, the most urgent first. A later message replaces one that it outdates."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ class Load:
         self.is_waiting = True
         self.ends_s = consignment.said_s + consignment.parcel.handling.life_s
         self.unsent: list[Piece] | None = None
-        """The pieces that are to be sent, the next one last; None until the first is."""
+        """The pieces that are still to be sent, in reverse order; None until the parcel has been cut into pieces."""
         self.unconfirmed: set[int] = set()
         """The numbers of the pieces that the neighbour is not known to have."""
         self.taught: list[int] = []
@@ -51,16 +51,17 @@ class Outbox:
         return (load for queue in self._queues for load in queue)
 
     def put(self, new: Consignment) -> None:
-        """Let a consignment wait. O(1)."""
+        """Queue a consignment. O(1)."""
         handling = new.parcel.handling
         load = Load(new)
+
         if handling.latest_only:
             before = self._latest.get(handling.key)
             if before is not None and before.is_waiting and not (old := before.consignment).is_void:
                 if new.parcel.order <= old.parcel.order and (before.unsent is None or not new.to & ~old.to):
                     old.to |= new.to
                     return
-                if before.unsent is None:  # it keeps its turn, or a key that is said often would never have one
+                if before.unsent is None:  # It keeps its place, or a key that is published often would never be sent.
                     new.to |= old.to
                     before.consignment = new
                     before.ends_s = load.ends_s
@@ -68,6 +69,7 @@ class Outbox:
             if len(self._latest) >= MOST_KEYS:
                 self._latest.clear()
             self._latest[handling.key] = load
+
         queue = self._queues[handling.urgency]
         if len(queue) >= MOST_WAITING:
             queue.popleft().is_waiting = False
@@ -75,7 +77,7 @@ class Outbox:
         self.waiting |= 1 << handling.urgency
 
     def take(self, last: int, room_bytes: int, now_s: float) -> list[tuple[Load, Piece]]:
-        """The next pieces, of urgencies up to ``last``, that fit into ``room_bytes``."""
+        """Return the next pieces that fit into ``room_bytes``, down to the urgency ``last``."""
         taken: list[tuple[Load, Piece]] = []
         while self.waiting and (urgency := (self.waiting & -self.waiting).bit_length() - 1) <= last:
             queue = self._queues[urgency]
@@ -99,7 +101,7 @@ class Outbox:
             self._glossary.confirm(load.taught)
 
     def repeat(self, load: Load, piece: Piece) -> None:
-        """Let a lost piece wait again, before all others of its urgency, unless a later message has made it useless."""
+        """Queue a lost piece again, ahead of all others of its urgency, unless a later message has outdated it."""
         own = load.consignment
         unsent = load.unsent
         if unsent is None or piece.number not in load.unconfirmed or piece in unsent:
@@ -109,7 +111,8 @@ class Outbox:
             return
         unsent.append(piece)
         if not load.is_waiting:
-            load.is_waiting, urgency = True, own.parcel.handling.urgency
+            load.is_waiting = True
+            urgency = own.parcel.handling.urgency
             self._queues[urgency].appendleft(load)
             self.waiting |= 1 << urgency
 

@@ -1,7 +1,8 @@
 """The compact form of a message: Zstandard (RFC 8878) with a dictionary of typical messages.
 
-It is lossless, so each peer restores the bytes that the origin has signed. All peers need the same dictionary,
-which ``python -m tests.campaigns.dictionary`` makes. A kind that it does not know is only longer.
+The compression is lossless, so each peer restores the bytes that the origin has signed. All peers need the same
+dictionary, which ``python -m tests.campaigns.dictionary`` makes. A kind of message that the dictionary lacks is only
+compressed less.
 """
 
 from __future__ import annotations
@@ -30,7 +31,7 @@ class Packer:
         self._unpacker = zstandard.ZstdDecompressor(dict_data=_dictionary(), format=_FORMAT)
 
     def unpack(self, packed: bytes) -> bytes | None:
-        """The payload of an untrusted compact form; None if it is none, or longer than a message may be."""
+        """Return the payload in an untrusted compact form; None if that is malformed, or too long for a message."""
         try:
             if zstandard.get_frame_parameters(packed, format=_FORMAT).content_size > MAXIMUM_PAYLOAD_BYTES:
                 return None

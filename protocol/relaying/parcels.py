@@ -21,10 +21,11 @@ NEIGHBOURS: Final = "neighbours"
 """The kind in which a peer tells the others its links (:mod:`protocol.relaying.routes`). No program gets it."""
 
 LIFE_S: Final = 2.0
-"""Older parcels are dropped: what counts has been repeated by then."""
+"""Age at which a parcel expires. Every message that matters has been repeated by then."""
 
 _LIVES_S: Final = {Urgency.VOICE: VOICE_LATE_S, Urgency.MAPS: 30.0, Urgency.LATEST: STALE_S}
-"""The same for voice and its probes, for maps, which are long and are not repeated, and for the lane ``latest``."""
+"""Other ages at which parcels expire: for voice and its probes, for maps, which are long and are not repeated, and for
+the lane ``latest``."""
 
 _LANES: Final[dict[Lane, Urgency]] = {
     "mayday": Urgency.EMERGENCY,
@@ -36,7 +37,7 @@ _LANES: Final[dict[Lane, Urgency]] = {
 
 
 class Identification(msgspec.Struct, frozen=True, gc=False):
-    """What names a message among all of its sender; part of its envelope."""
+    """The fields of an envelope that identify a message among all messages of its sender."""
 
     incarnation: Count
     sequence: Count
@@ -44,28 +45,28 @@ class Identification(msgspec.Struct, frozen=True, gc=False):
 
 @dataclass(frozen=True, slots=True)
 class Handling:
-    """What the key of a parcel says about how to pass it on."""
+    """The rules for passing a parcel on, which follow from its key."""
 
     key: str
-    """That of a message, or the lane of users' data."""
+    """The key of a message, or the lane of users' data."""
     urgency: Urgency
     life_s: float
     address: keys.Address | None = None
-    """None for users' data."""
+    """The parsed key of a message; None for users' data."""
     series: str = ""
-    """Within which its sequence rises."""
+    """The name of the sender, among whose messages the sequence rises."""
     audience: Audience = Audience.EVERYBODY
     others_s: float = math.inf
     latest_only: bool = False
-    """Whether a later one under the same key replaces it."""
+    """Whether a later message under the same key replaces this one."""
     stands: bool = False
-    """Whether newcomers need the last one."""
+    """Whether a peer that joins needs the last message under this key."""
     lasts: bool = False
-    """Whether it stays true however old it is."""
+    """Whether the message stays true however old it is."""
 
 
 class Parcel(msgspec.Struct, frozen=True, gc=False):
-    """What stays the same all the way."""
+    """A message or a packet on its way, with all that stays the same from hop to hop."""
 
     handling: Handling
     packed: bytes
@@ -73,9 +74,9 @@ class Parcel(msgspec.Struct, frozen=True, gc=False):
     order: tuple[int, int] = (0, 0)
     """The incarnation and the sequence of a message."""
     proof: bytes = b""
-    """The part of its seal that is new with each message (:func:`protocol.credentials.seal.split_seal`) …"""
+    """The part of the signature that is new with each message (:func:`protocol.credentials.seal.split_seal`)."""
     papers: tuple[bytes, ...] = ()
-    """… and the parts that recur, which a link carries only once."""
+    """The parts of the signature that recur, such as certificates. A link carries each only once."""
 
 
 class Consignment(msgspec.Struct, gc=False):
@@ -84,11 +85,11 @@ class Consignment(msgspec.Struct, gc=False):
     parcel: Parcel
     to: Peers
     said_s: float
-    """When it set off, by this peer's clock, as far as those who held it know."""
+    """When the origin sent the parcel, by this peer's clock. It is estimated from the age that each relay passes on."""
     trail: bytes = b""
     """The numbers of the peers that have sent it so far, its origin first."""
     is_void: bool = False
-    """Whether a later one has replaced it, or it goes another way now."""
+    """Whether a later message has replaced this one, or it takes another route now."""
 
 
 Opened: TypeAlias = tuple[bytes, tuple[int, int]]
@@ -98,7 +99,7 @@ _identify = msgspec.json.Decoder(Identification).decode
 
 
 def identify(payload: bytes) -> tuple[int, int] | None:
-    """The incarnation and the sequence of the message in an untrusted payload; None if it has none."""
+    """Return the incarnation and the sequence of the message in an untrusted payload; None if it has none."""
     try:
         name = _identify(payload)
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
@@ -114,10 +115,11 @@ def open_packed(packer: Packer, packed: bytes) -> Opened | None:
 
 @lru_cache(maxsize=4096)  # the same few keys recur
 def handling_of(key: str) -> Handling | None:
-    """How to handle parcels under a key; None if it is neither that of a message nor a lane."""
+    """Return the rules for parcels under a key; None if the key is neither a message's nor a lane."""
     for lane, urgency in _LANES.items():
         if key == lane:
             return Handling(key, urgency, _LIVES_S.get(urgency, LIFE_S))
+
     address = keys.parse(key)
     if address is None:
         return None
@@ -127,6 +129,7 @@ def handling_of(key: str) -> Handling | None:
         return Handling(key, Urgency.EMERGENCY, LIFE_S, address, latest_only=True)
     if (traffic := TRAFFIC.get(kind)) is None:
         return None
+
     return Handling(
         key,
         traffic.urgency,

@@ -12,17 +12,17 @@ from typing import Final
 from protocol.relaying.frames import ACKNOWLEDGED, MOST_PIECES, Piece
 
 SILENT_S: Final = 1.0
-"""A link over which nothing has come for this long is gone. Neighbours send five frames a second at least."""
+"""A link over which nothing has come for this long is gone. Neighbours send at least five frames a second."""
 
 HOLDS_S: Final = 0.65
 """A link counts as measured for this long after its last frame."""
 
 COUNTED: Final = 20
-"""The delivery of a link is the share among this many of the neighbour's latest frames."""
+"""Number of the neighbour's latest frames from which a link's delivery ratio is computed."""
 
 MOST_BEGUN = 64
 MOST_UNFINISHED = 2 * MOST_PIECES
-"""Most parcels that lack some of their pieces, and most pieces of these. Beyond that, the oldest is dropped."""
+"""Most incomplete parcels, and most pieces that they hold together. Beyond either, the oldest parcel is dropped."""
 
 _FRAMES: Final = (1 << ACKNOWLEDGED) - 1
 _PIECES_BEHIND: Final = 4096
@@ -42,7 +42,8 @@ class Reception:
         """The first frame since the link was last gone."""
         self._piece = -1
         self._pieces = 0
-        """The highest number of a piece. Bit n: the piece n before it has arrived."""
+        """The highest number of a piece that has arrived, and a mask whose bit n says that the piece n before it
+        has."""
         self._unfinished: dict[int, dict[int, bytes]] = {}
         """Number of a parcel's first piece → index → content."""
 
@@ -58,7 +59,7 @@ class Reception:
         return 1.0 - (self.missed & ((1 << counted) - 1)).bit_count() / counted
 
     def is_heard(self, now_s: float, within_s: float) -> bool:
-        """Whether a frame has come lately. A single one may be luck, and does not count."""
+        """Whether a frame has come within ``within_s``. A link's first frame may be luck, and does not count."""
         return now_s - self.highest_s <= within_s and self.highest > self._first
 
     def is_new(self, number: int) -> bool:
@@ -80,7 +81,7 @@ class Reception:
         self.highest_s = now_s
 
     def take(self, piece: Piece) -> bytes | None:
-        """The parcel that a piece completes; None if it completes none, or has come before."""
+        """Return the parcel that a piece completes; None if it completes none, or is a duplicate."""
         ahead = piece.number - self._piece
         if ahead > 0:
             self._pieces = (self._pieces << ahead | 1) & _PIECES if ahead < _PIECES_BEHIND else 1

@@ -1,13 +1,13 @@
-"""One peer's part in getting each message to those who need it.
+"""One peer's part in getting each message to the peers that need it.
 
-A parcel names the peers that are to get it. Each peer on the way splits them by the neighbours with which their routes
-begin, so no link carries a parcel twice. If a link stops answering, what it has not confirmed goes another way. This is
-explicit multicast (RFC 5058).
+A parcel names the peers that are to get it. Each peer on the way groups them by the first hop of their routes, so no
+link carries a parcel twice. If a link stops answering, its unconfirmed parcels take another route. This is explicit
+multicast (RFC 5058).
 
-- *Who is there* follows from the routes.
-- *Newcomers* are told what stands, so two parts of a team that meet again know of each other at once.
-- *In a team with keys*, a message bears its origin's seal all the way. What is not authentic is neither delivered,
-  passed on, nor remembered.
+- A peer counts as present while there is a route to it.
+- A peer that appears gets the latest standing messages, so two partitions that meet again know of each other at once.
+- In a team with credentials, a message bears its origin's signature all the way. A message that is not authentic is
+  neither delivered, passed on, nor remembered.
 
 A pure core: it knows no clock, socket or thread. Times are seconds on the peer's own clock.
 """
@@ -48,11 +48,11 @@ from protocol.relaying.reporting import Reporting
 from protocol.relaying.routes import Routes
 
 BEAT_S: Final = 0.1
-"""Time between two looks at the links, and at whose turn it is."""
+"""Time between two checks of the links, and of the messages that are due at intervals."""
 
 GATHER_S = 0.017
 LONGEST_S = 0.085
-"""What each neighbour adds to the time between two frames on a link, and the most of that. The neighbours of a peer
+"""The time that each neighbour adds between two frames on a link, and the longest such time. The neighbours of a peer
 share its channel, and each frame costs airtime however short it is."""
 
 DETOUR: Final = 8
@@ -63,15 +63,15 @@ MAP_AGAIN_S: Final = 5.0
 
 
 class Seals(Protocol):
-    """A :class:`protocol.credentials.identity.Identity`."""
+    """The methods of :class:`protocol.credentials.identity.Identity` that a relay needs."""
 
     def seal(self, key: str, payload: bytes) -> bytes:
-        """The seal of a message that is sent now."""
+        """Return the signature of a message that is sent now."""
 
     def judge(
         self, key: str, payload: bytes, attachment: bytes | None, *, asked: bool = False, brought_by: str = ""
     ) -> str:
-        """Why a message is refused; empty: it is authentic."""
+        """Return the reason why a message is refused; empty if it is authentic."""
 
     def frame_keys(self, team: str) -> LinkKeys:
         """The keys for the frames of this peer."""
@@ -86,20 +86,20 @@ class DataArrived(NamedTuple):
 
 
 News: TypeAlias = Received | DataArrived | PeerAppeared | PeerVanished | Refused
-"""What a peer has not heard before."""
+"""An event that the relay has for its owner."""
 
 
 class Relay:
     """The relay of one process.
 
     Args:
-        members: of the team.
-        incarnation: of this process.
-        link_keys: protect its frames.
+        members: the team's peers.
+        incarnation: the incarnation of this process.
+        link_keys: protect this peer's frames.
         now_s: the present time.
-        close: returns the peers that need all of this one's states; None: everybody does.
-        seals: of a team with keys.
-        relays: whether a route may lead over other peers. It need not in a network that routes by itself.
+        close: returns the peers that need every state of this peer; None if all peers do.
+        seals: signs and verifies messages; None in a team without credentials.
+        relays: whether a route may lead over other peers. A network that routes by itself needs no such routes.
         unpack: as :func:`open_packed`; a simulation shares the results among its peers.
     """
 
@@ -120,9 +120,10 @@ class Relay:
         self.routes = routes = Routes(members, relays=relays)
         self.reporting = Reporting(members, incarnation, routes)
         self.news: list[News] = []
-        """What has arrived or changed. The owner empties it."""
+        """The events that have not been delivered yet. The owner empties this list."""
         self.next_s = self._beat_s = now_s
         """When to :meth:`send`. Any other call can make that earlier."""
+
         self._close = close or (lambda: members.names)
         self._seals = seals
         self._packer = Packer()
@@ -130,12 +131,13 @@ class Relay:
         self._unpack = unpack or partial(open_packed, self._packer)
         self._seen = SeenParcels()
         self._own = bytes((members.own,))
+
         self._flooding = Flooding(routes)
         self._floods_s = math.inf
-        """The others' reports, and when to send those that a pause holds back."""
+        """When to send the reports that a pause holds back."""
         self._owes_report = False
         self._deployment: Parcel | None = None
-        """The latest that another peer has sent."""
+        """The latest deployment that another peer has sent."""
         self._gap_s = GATHER_S
         self._map_s = -math.inf
 
@@ -144,7 +146,7 @@ class Relay:
         if (handling := handling_of(key)) is not None and handling.address is not None:
             self.reporting.lacks_map &= handling.address.kind != "map"
             said, to = self._audiences.say(handling, payload, now_s, repeats=repeats)
-            if handling.address.kind == "deployment":  # its seal needs the votes of now
+            if handling.address.kind == "deployment":  # Its signature needs the present votes.
                 said.parcel = self._wrap(handling, payload)
             self._tell(said, to, now_s)
 
@@ -153,10 +155,10 @@ class Relay:
         handling = handling_of(message.key)
         order = identify(message.payload)
         if handling is None or order is None:
-            self.news.append(message)  # whoever reads it will say what is wrong with it
+            self.news.append(message)  # The reader will report what is wrong with it.
         elif not self._seen.is_new(handling.series, *order):
             if handling.address is not None and handling.address.kind == "order":
-                self.news.append(message)  # it may be another order under used numbers, whose operator awaits a reply
+                self.news.append(message)  # It may be a new order with used numbers, whose operator awaits a reply.
         else:
             # Voters compare the seals of orders, so those travel as they are.
             parcel = Parcel(handling, self._packer.pack(message.payload), order, message.seal)
@@ -191,18 +193,18 @@ class Relay:
 
     def send(self, now_s: float) -> list[tuple[int, bytes]]:
         """The datagrams that are due, each with the number of its addressee."""
-        around = self.neighbourhood
+        neighbourhood = self.neighbourhood
         if now_s >= self._beat_s:
             self._beat(now_s)
         if now_s >= self._floods_s:
             self._flood(now_s)
-        for name, why in around.refusals:
+        for name, why in neighbourhood.refusals:
             self.news.append(Refused(keys.Address(self.members.team, name, keys.HOP, to=self.members.name).key, why))
-        datagrams = around.greetings
-        around.greetings = []
-        around.refusals = []
+        datagrams = neighbourhood.greetings
+        neighbourhood.greetings = []
+        neighbourhood.refusals = []
         self.next_s = min(self._beat_s, self._floods_s)
-        for neighbour, link in around.links.items():
+        for neighbour, link in neighbourhood.links.items():
             if now_s >= link.due_s:
                 self._check(neighbour, link, now_s)
                 while now_s >= link.due_s and (datagram := link.send(now_s)) is not None:
@@ -213,14 +215,14 @@ class Relay:
 
     def _beat(self, now_s: float) -> None:
         self._beat_s = now_s + BEAT_S
-        around = self.neighbourhood
+        neighbourhood = self.neighbourhood
         reporting = self.reporting
         if reporting.looks(now_s):
-            around.expel()
-            self._set_costs([around.cost(one, now_s) for one in range(len(reporting.costs))], now_s)
+            neighbourhood.expel()
+            self._set_costs([neighbourhood.cost(one, now_s) for one in range(len(reporting.costs))], now_s)
             if reporting.is_due(now_s):
                 self._report(now_s, may_wait=True)
-        around.call(~self.routes.reached | reporting.doubted | self.members.among(self._close()), now_s)
+        neighbourhood.call(~self.routes.reached | reporting.doubted | self.members.among(self._close()), now_s)
         for said, to in self._audiences.owed(now_s):
             self._tell(said, to, now_s)
 
@@ -238,7 +240,8 @@ class Relay:
         shares = self.routes.shares
         if (now := tuple(costs)) == before:
             return
-        self.reporting.costs, self._gap_s = now, min(GATHER_S * sum(map(bool, now)), LONGEST_S)
+        self.reporting.costs = now
+        self._gap_s = min(GATHER_S * sum(map(bool, now)), LONGEST_S)
         self.routes.find(now)
         self._owes_report |= self.routes.shares != shares or any(
             shares.get(one) and DOUBTED in (old, new) and old != new
@@ -251,7 +254,7 @@ class Relay:
         self._follow_routes(reached, now_s)
 
     def _follow_routes(self, before: Peers, now_s: float) -> None:
-        """Tell who has come and gone, and send by other ways what failing links hold."""
+        """Report the peers that have come or gone, and reroute the parcels that failing links hold."""
         reached = self.routes.reached
         names = self.members.names
         self.news += [PeerVanished(names[peer]) for peer in numbers_in(before & ~reached)]
@@ -264,14 +267,14 @@ class Relay:
         self._welcome(reached & ~before, now_s)
 
     def _welcome(self, peers: Peers, now_s: float) -> None:
-        """Tell peers that have come, or have begun anew, what stands."""
+        """Send the standing messages to peers that have appeared or restarted."""
         if not peers:
             return
         self.news += [PeerAppeared(self.members.names[peer]) for peer in numbers_in(peers)]
         for said in self._audiences.standing(now_s):
             assert said.handling.address is not None
             kind = said.handling.address.kind
-            if kind != "map":  # whoever lacks it asks for it
+            if kind != "map":  # A peer that lacks the map asks for it.
                 self._tell(said, peers & self.routes.watchers.get(kind, 0) if said.repeats else peers, now_s)
         if (order := self._deployment) is not None:  # its leader may be gone, and a new one has to know it
             assert order.handling.address is not None
@@ -308,21 +311,25 @@ class Relay:
         before = self.routes.reports.get(origin)
         if (report := self.reporting.read(origin, payload)) is None:
             return
+
         covered = routes.covered(origin)
         routes.take(origin, report)
         is_known = before is not None and (before.costs, before.wants) == (report.costs, report.wants)
         self._flooding.keep(origin, parcel, sender, now_s, is_known=is_known)
+
         if self.members.forwarders >> self.members.own & 1:
             self._flooding.owe(origin, ~routes.covered(sender))
-            if self.reporting.linked >> origin & 1:  # this peer has relied on it to tell those whom it has lost
+            if self.reporting.linked >> origin & 1:  # This peer has relied on the origin to inform the peers it lost.
                 self._flooding.catch_up(covered & ~routes.covered(origin), now_s - RECENT_S)
             self._flood(now_s, may_wait=is_known)
+
         if before is None or before.costs != report.costs:
             reached = routes.reached
             routes.find(self.reporting.costs)
             self._follow_routes(reached, now_s)
             if before is not None and before.incarnation != report.incarnation:
                 self._welcome(reached & routes.reached & 1 << origin, now_s)
+
         wanted_before = before.wants if before is not None and before.incarnation == report.incarnation else ()
         wanted = set(report.wants).difference(wanted_before) - {"map"}
         if report.lacks_map and now_s >= self._map_s + MAP_AGAIN_S:
@@ -342,6 +349,7 @@ class Relay:
         names = self.members.names
         address = handling.address
         is_own = one.to >> members.own & 1
+
         if address is None:
             parcel = Parcel(handling, one.packed)
             if is_own:
@@ -350,6 +358,7 @@ class Relay:
         else:
             if (opened := self._unpack(one.packed)) is None or address.team != members.team:
                 return
+
             payload, order = opened
             seal = one.proof if address.operator or not one.proof else join_seal(one.proof, one.papers)
             key = handling.key
@@ -358,6 +367,7 @@ class Relay:
                 if doubt != TOO_OLD or not (handling.lasts or address.kind == NEIGHBOURS):  # these are kept for long
                     self.news.append(Refused(handling.key, doubt))
                 return
+
             parcel = Parcel(handling, one.packed, order, one.proof, one.papers)
             if address.kind == NEIGHBOURS:
                 if (origin := members.numbers.get(address.speaker, members.own)) != members.own:
@@ -365,6 +375,7 @@ class Relay:
                 return
             if is_own and self._is_news(parcel, address):
                 self.news.append(Received(handling.key, payload, seal))
+
         if (
             one.to & ~(1 << members.own)
             and len(one.trail) < len(names) + DETOUR

@@ -1,11 +1,11 @@
-"""A bus over another one whose links reach only neighbours: peers pass on what others need.
+"""A bus that relays: it reaches all peers over another bus whose links reach only neighbours.
 
-Its user notices nothing but delay. Below, peers exchange frames (:mod:`protocol.relaying.frames`). Each message that a
-peer says or gets also goes out under its own key, for the programs that are attached to it. What operators say enters
-at the peers that hear it.
+Its user notices nothing but delay. On the bus below, peers exchange frames (:mod:`protocol.relaying.frames`). Each
+message that a peer sends or receives also goes out under its own key, for the programs that are attached to that peer.
+An operator's message enters the team at the peers that receive it.
 
-The user passes in the events of the bus below, and calls :meth:`RelayingBus.wake` at :attr:`RelayingBus.next_s`, which
-any call can change; all from one thread at a time.
+The user passes in the events of the bus below, and calls :meth:`RelayingBus.wake` at :attr:`RelayingBus.next_s`. Any
+call can change that time. Only one thread at a time may call the bus.
 """
 
 from __future__ import annotations
@@ -22,21 +22,22 @@ from protocol.relaying.members import numbers_in
 from protocol.relaying.relay import DataArrived, Relay
 
 HEARD_KINDS: Final = frozenset({HOP}) | OPERATORS_KINDS
-"""What the bus below has to deliver."""
+"""The kinds that the bus below has to deliver."""
 
 NOTES_S: Final = 0.25
-"""Least time between two notes on last hops."""
+"""Least time between two reports of the routes' first hops."""
 
 NetworkKind: TypeAlias = Literal["auto", "ad-hoc", "routed"]
-"""``ad-hoc``: a peer hears only those within the range of its radio. ``routed``: the network joins the peers by itself,
-so that to hear one says nothing of the way between. ``auto``: routed, unless it has lately shown that it is not."""
+"""How the network joins the peers. ``ad-hoc``: a peer hears only the peers within the range of its radio. ``routed``:
+the network forwards by itself, so hearing a peer says nothing about the path to it. ``auto``: routed, unless the
+network has lately shown that it is not."""
 
 
 class Neighbours(Bus, Protocol):
     """A bus whose links reach some peers only."""
 
     def echo(self, key: str, payload: bytes, seal: bytes) -> None:
-        """Publish what somebody else has said, with its seal, for programs that watch."""
+        """Publish another peer's message, with its signature, for programs that watch."""
 
     def repeat(self, key: str, payload: bytes) -> None:
         """Publish for programs that watch, and not for the other peers."""
@@ -47,12 +48,12 @@ class RelayingBus:
 
     Args:
         below: sends to the neighbours; listens to :data:`HEARD_KINDS`.
-        relay: this peer's part in passing on.
-        kinds: kinds of messages to deliver, of addressed kinds only those for this peer.
-        deliver: takes what arrives.
-        now: this peer's own clock, seconds.
-        network: what is known of its kind.
-        note: takes each peer and the neighbour with which its route begins, after changes, four times a second at most.
+        relay: the pure core that relays for this peer.
+        kinds: the kinds of messages to deliver. Addressed messages are delivered only if they are for this peer.
+        deliver: takes each event that arrives.
+        now: returns the time on this peer's own clock, in seconds.
+        network: the kind of the network, as far as it is known.
+        note: takes the first hop of the route to each peer. It is called after a change, at most four times a second.
     """
 
     def __init__(
@@ -89,7 +90,7 @@ class RelayingBus:
 
     @property
     def neighbours(self) -> tuple[str, ...]:
-        """Whom this peer has heard without a teammate in between, within the last second. O(n) for n peers."""
+        """The peers that this one has heard directly within the last second. O(n) for n peers."""
         return self.relay.neighbourhood.heard(self._now())
 
     @property
@@ -109,12 +110,12 @@ class RelayingBus:
         return self.relay.neighbourhood.delivery(self._now()) if self.is_ad_hoc else None
 
     def publish(self, key: str, payload: bytes) -> None:
-        """Send to the peers that need it."""
+        """Send a message to the peers that need it."""
         self._below.repeat(key, payload)
         self.relay.say(key, payload, self._now())
 
     def repeat(self, key: str, payload: bytes) -> None:
-        """Send to programs only. Those at other peers get it too, unless it repeats what these peers have."""
+        """Send a message to programs only. Programs at other peers get it too, unless it is of a repeated kind."""
         self._below.repeat(key, payload)
         if route(key)[0] not in REPEATED_KINDS:
             self.relay.say(key, payload, self._now(), repeats=True)
@@ -124,7 +125,7 @@ class RelayingBus:
         self.relay.carry(to, lane, payload, self._now())
 
     def close(self) -> None:
-        """Leave. The others notice by the silence."""
+        """Close the bus. The other peers notice that by the silence."""
         self._below.close()
 
     def take(self, event: BusEvent) -> None:
@@ -134,7 +135,7 @@ class RelayingBus:
                 self.hear(event.payload)
             elif address.operator:
                 self.relay.enter(event, self._now())
-                self._tell()
+                self._deliver_news()
         elif isinstance(event, Refused):
             self._deliver(event)
 
@@ -142,7 +143,7 @@ class RelayingBus:
         """Take an untrusted datagram, and deliver what is new in it."""
         self.relay.hear(datagram, self._now())
         if self.relay.news:
-            self._tell()
+            self._deliver_news()
 
     def wake(self) -> None:
         """Send what is due, and notice who has come and gone."""
@@ -151,7 +152,7 @@ class RelayingBus:
         for neighbour, datagram in relay.send(now_s):
             self._below.publish(self._hops[neighbour], datagram)
         if relay.news:
-            self._tell()
+            self._deliver_news()
         if now_s >= self._notes_s:
             self._notes_s = now_s + NOTES_S
             if self._finds_out:
@@ -162,7 +163,7 @@ class RelayingBus:
                 hops = {names[peer]: names[first] for first, peers in shares.items() for peer in numbers_in(peers)}
                 self._note(dict(sorted(hops.items())))
 
-    def _tell(self) -> None:
+    def _deliver_news(self) -> None:
         news = self.relay.news
         self.relay.news = []
         for item in news:

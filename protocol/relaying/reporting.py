@@ -1,4 +1,4 @@
-"""What a peer tells the others' relays about itself, and when (:class:`~protocol.relaying.routes.NeighbourReport`)."""
+"""Builds a peer's reports of its own links (:class:`~protocol.relaying.routes.NeighbourReport`), and times them."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from protocol.relaying.neighbourhood import DOUBTED
 from protocol.relaying.routes import NeighbourReport, Routes
 
 LOOK_S: Final = 0.95
-"""Time between two looks at what the links cost. A change that changes no route waits for the next one."""
+"""Time between two checks of the links' costs. A change that alters no route waits for the next check."""
 
 REPEAT_S: Final = 2.8
 """A report is repeated at this interval, for peers that have missed it while links changed."""
@@ -27,9 +27,9 @@ class Reporting:
         self.wants: tuple[str, ...] = ()
         self.lacks_map = True
         self.linked: Peers = 0
-        """The peers to which it has a link."""
+        """The peers to which this peer has a link."""
         self.doubted: Peers = 0
-        """All peers while one of these links is doubted, since any of them may offer another way; else none."""
+        """All peers while one of this peer's links is doubted, since any of them may offer another route; else none."""
         self._members = members
         self._routes = routes
         self._costs = (0,) * len(members.names)
@@ -38,7 +38,7 @@ class Reporting:
 
     @property
     def costs(self) -> tuple[int, ...]:
-        """Of this peer's link to each other; 0: it has none."""
+        """The cost of this peer's link to each other peer; 0 where it has none."""
         return self._costs
 
     @costs.setter
@@ -48,7 +48,7 @@ class Reporting:
         self.doubted = self._members.everybody if DOUBTED in costs else 0
 
     def looks(self, now_s: float) -> bool:
-        """Whether it is time to look at the links."""
+        """Whether the links' costs are due to be checked. A true answer starts the next interval."""
         is_due = now_s >= self._looks_s
         self._looks_s = now_s + LOOK_S if is_due else self._looks_s
         return is_due
@@ -65,7 +65,7 @@ class Reporting:
         return msgspec.json.encode(self._last)
 
     def read(self, peer: int, payload: bytes) -> NeighbourReport | None:
-        """The report in a peer's payload; None if it is none, or is not its latest."""
+        """Return the report in a peer's payload; None if it is malformed, or older than one that is known."""
         try:
             report = _decode(payload)
             before = self._routes.reports.get(peer)

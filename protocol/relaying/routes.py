@@ -1,7 +1,7 @@
-"""Which peers can be reached, and over which neighbour: the cheapest paths over the links that the peers measure.
+"""Finds the peers that can be reached, and the first hop to each: the cheapest paths over the measured links.
 
-Each peer tells all others its links, under its own seal. A link counts only if both of its ends name it, so a member
-can lie about its own links alone. This is link-state routing, with the expected number of transmissions as the cost
+Each peer reports its links to all others, with its own signature. A link counts only if both of its ends report it, so
+a peer can lie only about its own links. This is link-state routing, with the expected number of transmissions as cost
 (D. De Couto et al., MobiCom 2003, doi:10.1145/938985.939000).
 """
 
@@ -22,18 +22,18 @@ APART_S: Final = 5.0
 """A network that routes by itself joins two peers within this time, if a third one has links to both."""
 
 AD_HOC_S: Final = 60.0
-"""A network counts as ad hoc for this long after it has failed to do that."""
+"""A network counts as ad hoc for this long after it has failed to join two such peers (:data:`APART_S`)."""
 
 
 class NeighbourReport(msgspec.Struct, frozen=True, omit_defaults=True):
-    """What a peer tells the others' relays."""
+    """A peer's report of its links and subscriptions, for the other peers' relays."""
 
     incarnation: Count
     sequence: Count
     costs: Annotated[tuple[Annotated[int, msgspec.Meta(ge=0, le=DOUBTED)], ...], msgspec.Meta(max_length=255)]
-    """Of its link to each peer; 0: it has none."""
+    """The cost of the peer's link to each other peer; 0 where it has none."""
     wants: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
-    """The kinds to which its programs subscribe."""
+    """The kinds to which the peer's programs subscribe."""
     lacks_map: bool = False
 
 
@@ -41,13 +41,13 @@ class Routes:
     """The routes of one peer.
 
     Args:
-        members: of the team.
+        members: the team's peers.
         relays: whether a route may lead over other peers.
     """
 
     def __init__(self, members: Members, *, relays: bool = True) -> None:
         self.reports: dict[int, NeighbourReport] = {}
-        """The latest of each other peer."""
+        """The latest report of each other peer."""
         self.reached: Peers = 0
         """The other peers to which there is a route."""
         self.shares: dict[int, Peers] = {}
@@ -57,7 +57,7 @@ class Routes:
         self._members = members
         self._passes_on = members.forwarders if relays else 0
         self._apart_s: dict[tuple[int, int], float] = {}
-        """Two peers without a link, to both of which a third one has a fair link → since when."""
+        """A pair of peers without a link, to both of which a third peer has a fair link → since when that holds."""
         self._ad_hoc_s = -math.inf
 
     def take(self, peer: int, report: NeighbourReport) -> None:
@@ -71,7 +71,7 @@ class Routes:
                     self.watchers[kind] = self.watchers.get(kind, 0) | 1 << number
 
     def covered(self, peer: int) -> Peers:
-        """A peer, and those to which it says that it has a fair link."""
+        """Return the set of a peer and of all peers to which it reports at least a fair link."""
         report = self.reports.get(peer)
         costs = () if report is None else report.costs
         return sum(1 << other for other, cost in enumerate(costs) if 0 < cost <= FAIR) | 1 << peer
@@ -82,12 +82,14 @@ class Routes:
         reports = self.reports
         shares = dict[int, Peers]()
         settled = 1 << own
+
         waiting = []
         for neighbour, cost in enumerate(costs):
             if cost:
                 theirs = reports[neighbour].costs[own] if neighbour in reports else 0
                 waiting.append((max(cost, theirs), neighbour, neighbour))
         heapq.heapify(waiting)
+
         while waiting:
             total, peer, first = heapq.heappop(waiting)
             if settled >> peer & 1:
@@ -99,6 +101,7 @@ class Routes:
             ):
                 if cost and not settled >> other & 1 and other in reports and (back := reports[other].costs[peer]):
                     heapq.heappush(waiting, (total + max(cost, back), other, first))
+
         self.reached = settled & ~(1 << own)
         self.shares = shares
 
