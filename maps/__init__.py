@@ -1,4 +1,10 @@
-"""The environments that come with Sightline: one polygon file per map, in metres, with its source and licence."""
+"""The floor plans that come with Sightline: one polygon file for each, in metres, with its source and licence.
+
+This package also holds two things that the other packages need. They are here because the top-level packages are fixed,
+and this is the only one that imports no other. :mod:`maps.compilation` compiles and caches the numerical kernels of
+both ``planning`` and ``estimation``, which must not import each other. :mod:`maps.former_names` is an import hook that
+keeps the former names of modules working, and every package installs it when it is imported.
+"""
 
 from __future__ import annotations
 
@@ -8,12 +14,12 @@ _FOLDER = Path(__file__).parent
 
 
 def names() -> list[str]:
-    """Names of the maps, in alphabetical order."""
+    """Return the names of the packaged maps, in alphabetical order."""
     return sorted(file.stem for file in _FOLDER.glob("*.json"))
 
 
 def path(name: str) -> Path:
-    """File of the map `name`, for `Environment.load`.
+    """Return the file of the packaged map `name`, for `Environment.load`.
 
     Raises `ValueError`, which lists the available names, if there is no such map.
     """

@@ -1,6 +1,6 @@
-"""Modules and classes that the manual once named otherwise: programs that import the former names keep working.
+"""An import hook that keeps the former names of modules and classes working.
 
-Every package but this one is above :mod:`maps`, so that each can ask for it when it is imported.
+It lies in :mod:`maps`, the lowest package, so that every other package can install it when it is imported.
 """
 
 from __future__ import annotations
@@ -367,10 +367,10 @@ def add_former_classes(module_name: str) -> None:
 
 
 class _Former(MetaPathFinder, Loader):
-    """Gives a module under its former name: the same object, not a second one."""
+    """Imports a module under its former name. The result is the same object, and not a second module."""
 
     def find_spec(self, fullname: str, *_: object) -> ModuleSpec | None:
-        """A spec for former names alone."""
+        """Return a spec for a former name, and None for any other."""
         if fullname in FORMER_FOLDERS:
             return ModuleSpec(fullname, self, is_package=True)
         return ModuleSpec(fullname, self) if fullname in FORMER_NAMES else None

@@ -1,1 +1,1 @@
-"""How numerical kernels are compiled, and kept in the user's cache for the next process, clone and environment."""
+"""Compiles the numerical kernels, and keeps them in the user's cache for the next process, clone or environment."""

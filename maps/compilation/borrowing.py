@@ -1,7 +1,7 @@
 """The proof that a kernel only borrows its arrays, so that it need not count references to them.
 
 numba counts a reference with an atomic instruction whenever a variable takes an array, even in the innermost loop. Its
-private option ``_nrt=False`` leaves that out. This is safe if somebody else keeps each array alive for the whole call.
+private option ``_nrt=False`` leaves that out. This is safe if the caller keeps each array alive for the whole call.
 Otherwise nothing warns: an array that comes from a call is never freed, and one that is returned is freed too early.
 
 A pass of the compiler therefore checks each statement of such a kernel, for each combination of types that is compiled.
@@ -28,10 +28,10 @@ _LOOPS: Final = frozenset({"getiter", "iternext", "pair_first", "pair_second"})
 
 
 class KernelCompiler(Compiler):  # type: ignore[misc]
-    """numba's compiler, which here refuses a kernel that has to count references and does not."""
+    """numba's compiler, with a pass that refuses a kernel which needs reference counts and has switched them off."""
 
     def define_pipelines(self) -> list[Any]:
-        """The usual passes, and the proof as soon as the types are known."""
+        """Return numba's usual passes, with the proof inserted where the types are known."""
         (passes,) = super().define_pipelines()
         if not self.state.flags.nrt:
             passes.add_pass_after(_ProveBorrowing, NopythonTypeInference)
@@ -47,7 +47,7 @@ class _ProveBorrowing(AnalysisPass):  # type: ignore[misc]
         super().__init__()
 
     def run_pass(self, state: Any) -> bool:
-        """Raise ``TypingError`` at the first statement that may own memory. False says that the code is unchanged."""
+        """Raise ``TypingError`` at the first statement that may own memory. Return False: the code is unchanged."""
         models = state.targetctx.data_model_manager
         counted = {name for name, kind in state.typemap.items() if models[kind].contains_nrt_meminfo()}
         for block in state.func_ir.blocks.values():
@@ -66,11 +66,13 @@ def _only_borrows(statement: Any, type_of: Any, counted: set[str]) -> bool:
         return _count_among(statement, counted) == 1
     if not isinstance(statement, ir.Assign):
         return False
+
     value = statement.value
     if isinstance(value, ir.Arg | ir.Const | ir.Global | ir.FreeVar):
         return _can_be_lent(type_of[statement.target.name])
     if not isinstance(value, ir.Expr):
         return isinstance(value, ir.Var)
+
     match value.op:
         case "call":
             called = type_of[value.func.name]

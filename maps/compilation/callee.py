@@ -34,12 +34,12 @@ class Callee(CPUDispatcher):  # type: ignore[misc]
         raise TypeError(f"only kernels can call {self.py_func.__name__}: mark it with @kernel instead of @callee")
 
     def get_call_template(self, args: Any, kws: Any) -> Any:
-        """Compile for the types of a call. A constant counts as any number, or each would get a version of its own."""
+        """Compile for the types of a call. A literal counts as its type, or each value would get its own version."""
         return super().get_call_template(tuple(map(unliteral, args)), kws)
 
 
 def treat_numpy_as_callees() -> None:
-    """Make no machine code for numba's own functions either, such as ``np.zeros``. It holds for this whole process."""
+    """Make no machine code for numba's own functions either, such as ``np.zeros``, in this whole process."""
 
     def decorate(**options: Any) -> Any:
         if options.get("no_cpython_wrapper"):

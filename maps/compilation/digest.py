@@ -1,7 +1,7 @@
-"""What a compiled kernel is made from, as a digest: its code and constants and those of all kernels that it calls.
+"""Computes the digest of a kernel: of its code and constants, and of those of all kernels that it calls.
 
-Not of source files: a kernel is compiled again when something in it changes, wherever that stands, and is not when a
-comment or a neighbour does.
+The digest does not depend on source files. So a kernel is compiled again when anything that it uses changes, in
+whatever file, but not when only a comment or another function does.
 """
 
 from __future__ import annotations
@@ -26,12 +26,12 @@ def digest(*words: object) -> str:
 
 @cache
 def digest_function(function: FunctionType) -> str:
-    """What a function does: its code, its constants, and all that it finds among the globals of its module.
+    """Return the digest of a function's code, its constants, and the globals of its module that it uses.
 
     O(c) for c functions that it calls, however indirectly.
 
     Raises:
-        TypeError: it uses something of which nothing tells when it changes.
+        TypeError: the function uses a value whose changes cannot be detected.
     """
     found = {function: _describe_function(function)}
     waiting = [function]
@@ -47,12 +47,12 @@ def digest_function(function: FunctionType) -> str:
 class _Description:
     text: str
     functions: tuple[FunctionType, ...]
-    """Those that it calls, in the order of its text."""
+    """The functions that this one calls, in the order in which ``text`` names them."""
 
 
 @cache
 def _describe_function(function: FunctionType) -> _Description:
-    """A function without those that it calls."""
+    """Describe a function. The functions that it calls are only named."""
     functions: list[FunctionType] = []
     words = [f"{function.__module__}.{function.__qualname__}", repr(function.__defaults__)]
     for cell in function.__closure__ or ():
@@ -68,17 +68,18 @@ def _describe_code(code: CodeType, function: FunctionType, functions: list[Funct
             yield from _describe_code(constant, function, functions)
         elif constant != function.__doc__:
             yield from _describe(constant, function, functions)
-    for name in code.co_names:  # of attributes too: one that is a global as well does no harm
+    for name in code.co_names:  # These include attribute names. One that is also a global's name does no harm.
         if name in function.__globals__:
             yield name
             yield from _describe(function.__globals__[name], function, functions)
 
 
 def _describe(value: Any, function: FunctionType, functions: list[FunctionType]) -> Iterator[str]:
-    """What a kernel sees of a value when it is compiled."""
+    """Describe a value as the compiler sees it, and append each function in it to ``functions``."""
     if isinstance(value, Dispatcher):
         yield str(sorted(value.targetoptions.items()))  # the caller holds a copy of the code that they lead to
         value = value.py_func
+
     if isinstance(value, FunctionType):
         functions.append(value)
         yield f"{value.__module__}.{value.__qualname__}"

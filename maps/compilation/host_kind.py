@@ -1,4 +1,4 @@
-"""Which hosts can run each other's kernels: those with the same processor, Python, libraries and compiler."""
+"""Names the kind of a host. Hosts with the same processor, Python, libraries and compiler share their kernels."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ _SETTINGS: Final = (
     "LLVM_REFPRUNE_PASS",
     "LLVM_REFPRUNE_FLAGS",
 )
-"""Those of numba's settings that change the machine code."""
+"""The settings of numba that change the machine code."""
 
 
 @cache

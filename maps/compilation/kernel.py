@@ -1,4 +1,7 @@
-"""How numeric kernels are compiled: by numba, once, kept on disk, free of the interpreter's lock, never fast-math."""
+"""Decorators that compile a numerical kernel with numba.
+
+A kernel is compiled once and kept on disk. It releases the global interpreter lock, and never uses fast-math.
+"""
 
 from __future__ import annotations
 

@@ -1,10 +1,12 @@
-"""Compiled kernels on disk, for every clone and environment of the same sources on every host of the same kind.
+"""Keeps compiled kernels on disk, for every clone and environment with the same source on hosts of the same kind.
 
-numba's own cache takes a kernel to be fresh while the file is unchanged in which it stands, although it holds the code
-of all kernels that it calls; keeps it for one place in the file system alone; and fails the call where a file is
-damaged or the disk is full. Here a file bears the digest of everything that its kernel was compiled from. It cannot be
-out of date, and whoever compiles the same writes the same, so that no process has to wait for another. What cannot be
-read is compiled, and what cannot be written is not kept.
+numba's own cache has three faults. It takes a kernel for fresh while the kernel's own file is unchanged, although the
+compiled kernel holds the code of all kernels that it calls. It serves only one place in the file system. And it fails
+the call if a file is damaged or the disk is full.
+
+Here, a file's name has the digest of everything that its kernel was compiled from. So a file cannot be out of date, and
+two processes that compile the same kernel write the same file, and need not wait for each other. A kernel that cannot
+be read is compiled, and one that cannot be written is not kept.
 """
 
 from __future__ import annotations
@@ -22,11 +24,11 @@ from maps.compilation.host_kind import host_kind
 from maps.compilation.kernel_files import cache_folder, keep_file, read_file
 
 observers: Final[list[Callable[[str, str], None]]] = []
-"""Are told the name of each file when its kernel has been read or written, and why if it could not be written."""
+"""Callbacks that get the name of each kernel's file that is read or written, and the reason if writing failed."""
 
 
 class KernelCache:
-    """What numba asks for a kernel before it compiles one, and tells afterwards.
+    """The cache that numba asks before it compiles a kernel, and to which it hands the result.
 
     Args:
         dispatcher: the function that is compiled for each combination of types with which it is called.
@@ -41,14 +43,14 @@ class KernelCache:
         return str(cache_folder() or "")
 
     def load_overload(self, signature: Any, target_context: Any) -> CompileResult | None:
-        """The kernel for these types, if there is a file, and it is whole."""
+        """Return the kernel for these types; None if its file is missing or damaged."""
         name = self._name(signature, target_context.codegen())
         content = read_file(name)
         if content is None:
             return None
         target_context.refresh()
         found = CompileResult._rebuild(target_context, *pickle.loads(zlib.decompress(content)))
-        _tell(name)
+        _notify(name)
         return found
 
     def save_overload(self, signature: Any, compiled: CompileResult) -> None:
@@ -59,9 +61,9 @@ class KernelCache:
         try:
             keep_file(name, zlib.compress(dumps(compiled._reduce())))
         except OSError as problem:
-            _tell(name, str(problem))
+            _notify(name, str(problem))
         else:
-            _tell(name)
+            _notify(name)
 
     def _name(self, signature: Any, codegen: Any) -> str:
         function = self._dispatcher.py_func
@@ -70,6 +72,6 @@ class KernelCache:
         return f"{host_kind()}/{function.__module__}.{function.__name__}-{content}.kernel"
 
 
-def _tell(name: str, problem: str = "") -> None:
+def _notify(name: str, problem: str = "") -> None:
     for observer in observers:
         observer(name, problem)

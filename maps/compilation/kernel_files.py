@@ -20,12 +20,13 @@ from typing import Final
 from numba.core import config
 
 MOST_BYTES: Final = 1 << 28
-"""All files of the cache together; those that were not used for the longest time are dropped first."""
+"""Greatest total size of the cache. The least recently used files are dropped first."""
 
 _CHECKSUM_BYTES: Final = 16
 
 other_folders: Final[list[Path]] = []
-"""This process reads them where the cache lacks a file, and writes to them where the cache cannot be written."""
+"""Further folders. This process reads them where the cache lacks a file, and writes to them if the cache is
+read-only."""
 
 
 def cache_folder() -> Path | None:
@@ -79,7 +80,7 @@ def keep_file(name: str, content: bytes) -> Path:
 
 
 def write_file(folder: Path, name: str, content: bytes) -> None:
-    """Write a file so that others, at any time, see all of it or what was there before. Only its owner may change it.
+    """Write a file atomically, so that a reader sees all of it or what was there before. Only its owner may change it.
 
     Raises:
         OSError: it cannot be written.
@@ -99,7 +100,7 @@ def write_file(folder: Path, name: str, content: bytes) -> None:
 
 
 def drop_oldest() -> None:
-    """Delete the cache's files that were not used for the longest time until the others are small enough together."""
+    """Delete the least recently used files until the cache is within :data:`MOST_BYTES`."""
     folder = cache_folder()
     found = []
     for file in folder.rglob("*") if folder is not None else ():

@@ -29,8 +29,8 @@ def take_shortcuts() -> None:
 def _shorten_errors() -> None:
     """Have numba say "cannot assign slice from input of different size" in this process, and leave out the sizes.
 
-    To put them into words, it compiles its strings into every kernel that assigns arrays: a seventh of all the time.
-    Where numba has changed inside, nothing happens.
+    To print the sizes, numba compiles its string functions into every kernel that assigns arrays. That takes a seventh
+    of the time to compile. If numba's internals have changed, this function does nothing.
     """
     with_sizes = getattr(arrayobj, "ol_raise_with_shape_context_cpu", None)
     without = getattr(arrayobj, "ol_raise_with_shape_context_generic", None)
@@ -44,7 +44,7 @@ def _shorten_errors() -> None:
 def _optimise_once() -> None:
     """Have numba optimise each kernel as a whole in this process, and not each of its functions before that, too.
 
-    The kernels run as fast, and compile in a tenth less time. Where numba has changed inside, nothing happens.
+    The kernels run as fast, and compile in a tenth less time. If numba's internals have changed, this does nothing.
     """
 
     def set_layout(library: Any, module: Any) -> None:
