@@ -3,7 +3,7 @@
 Storeys, flights and lifts are given in the *building's frame*, which all storeys share. A *position* is a point of the
 plane in which the layers lie side by side (:mod:`planning.plane`). The storeys are the first layers, in the order in
 which they are listed, and the flights follow. A *gate* is the line across the first or the last step of a flight.
-Whoever crosses it changes the layer.
+A body that crosses a gate changes its layer.
 """
 
 from __future__ import annotations
@@ -34,13 +34,14 @@ CLEAR_M: Final = 0.5 * APART_M
 """A shape that reaches this far beyond a layer's floor stays clear of all other layers."""
 
 FIRST_STEPS_M: Final = 2.0
-"""No robot enters a flight while a person may be within this length of it, unless the flight turns before."""
+"""No robot enters a flight while a person may be on this first length of it. A turn of the flight shortens the
+length."""
 
 ASTRAY_M = 0.5
-"""The pose of a body on a flight may lie this far beside the flight."""
+"""Greatest distance by which the pose of a body on a flight may lie beside the flight."""
 
 JUMPS_M = 4.0
-"""A pose may jump onto a flight from this far in front of it."""
+"""Greatest distance in front of a flight from which a pose may jump onto the flight."""
 
 
 @dataclass(frozen=True)
@@ -56,11 +57,11 @@ class Flight:
     """Stairs or a ramp from one storey up to another.
 
     Attributes:
-        path: their middle line from the first step over any turns to the last; metres, building's frame.
+        path: the centre line from the first step over any turns to the last step; metres, building's frame.
         foot, head: the numbers of the lower and the upper storey.
-        width_m: between the walls or the rails.
+        width_m: the width between the walls or the rails.
         landings_m: where each level stretch begins and ends, along the path and in its order. The rest rises evenly.
-        is_ramp: whether it has no steps, so that wheels take it too.
+        is_ramp: whether the flight has no steps, so that wheeled robots can use it too.
     """
 
     path: tuple[Position, ...]
@@ -72,28 +73,28 @@ class Flight:
 
     @cached_property
     def length_m(self) -> float:
-        """As seen from above."""
+        """The length of the flight, as seen from above."""
         return sum(math.dist(one, other) for one, other in pairwise(self.path))
 
     @cached_property
     def run_m(self) -> float:
-        """The length of what rises, as seen from above."""
+        """The length of the flight without its landings, as seen from above."""
         return self.length_m - sum(end_m - start_m for start_m, end_m in self.landings_m)
 
     def along_m(self, points: Floats) -> Floats:
-        """How far along the path some points (n, 2) of the building's frame lie: (n,), metres."""
+        """Return how far along the path points (n, 2) of the building's frame lie: (n,), metres."""
         if len(self.path) > 2:
             return np.asarray(shapely.line_locate_point(shapely.LineString(self.path), shapely.points(points)))
         heading = np.subtract(self.path[1], self.path[0]) / self.length_m
         return np.asarray(np.minimum(np.maximum((points - self.path[0]) @ heading, 0.0), self.length_m))
 
     def risen(self, along_m: Floats) -> Floats:
-        """The share of its height, from 0 to 1, that it has reached at some distances (n,) along the path."""
+        """Return the share of the flight's height, from 0 to 1, that is reached at distances (n,) along the path."""
         level_m = sum(np.clip(along_m - start_m, 0.0, end_m - start_m) for start_m, end_m in self.landings_m)
         return (along_m - level_m) / self.run_m
 
     def reaches_m(self, share: float) -> float:
-        """How far along the path it has reached a share of its height."""
+        """Return the distance along the path at which the flight reaches a share of its height."""
         along_m = share * self.run_m
         for start_m, end_m in self.landings_m:
             along_m += (end_m - start_m) * (start_m < along_m)
@@ -106,24 +107,23 @@ class Flight:
             if along_m <= leg_m or end == self.path[-1]:
                 break
             along_m -= leg_m
-        u = (end[0] - x) / leg_m
-        v = (end[1] - y) / leg_m
+        u, v = (end[0] - x) / leg_m, (end[1] - y) / leg_m
         return (x + along_m * u, y + along_m * v), (u, v)
 
     def outline(self, wider_m: float = 0.0) -> shapely.Geometry:
-        """What it covers, with ``wider_m`` more on either side; building's frame."""
+        """Return the area that the flight covers, with ``wider_m`` more on either side; building's frame."""
         line = shapely.LineString(self.path)
         return shapely.buffer(line, 0.5 * self.width_m + wider_m, cap_style="flat", join_style="mitre")
 
 
 @dataclass(frozen=True)
 class Lift:
-    """A way between storeys that only persons take: a lift, or stairs that are no :class:`Flight`.
+    """A connection between storeys that only persons use: a lift, or stairs that are not a :class:`Flight`.
 
     Attributes:
-        outline: of its *cabin*, which includes the doorway; metres, building's frame.
-        storeys: the numbers of those that it joins.
-        kind: what it is called.
+        outline: the outline of the *cabin*, which includes the doorway; metres, building's frame.
+        storeys: the numbers of the storeys that the lift joins.
+        kind: the word for it in messages.
     """
 
     outline: tuple[Position, ...]
@@ -132,7 +132,7 @@ class Lift:
 
     @property
     def middle(self) -> Position:
-        """Where a person stands during the ride."""
+        """The point at which a person stands during the ride."""
         inside = shapely.maximum_inscribed_circle(shapely.Polygon(self.outline), 0.01)
         x, y = shapely.get_coordinates(inside)[0].round(2).tolist()
         return x, y
@@ -142,10 +142,11 @@ class Gate(NamedTuple):
     """One end of a flight."""
 
     storey: int
+    """The layer of the storey in front of the gate."""
     flight: int
-    """The layers on its two sides."""
+    """The layer of the flight behind the gate."""
     middle: Position
-    """Metres, building's frame."""
+    """The centre of the gate; metres, building's frame."""
     inward: Position
     """The unit vector from the storey onto the flight."""
     width_m: float
@@ -163,17 +164,17 @@ class Gate(NamedTuple):
         return shapely.Polygon([self.at(layer, *corner) for corner in corners])
 
     def measure(self, position: Position, layer: int) -> tuple[float, float]:
-        """How far a position of a layer lies onto the flight, and to the left of its middle line; metres."""
+        """Return how far a position of a layer lies onto the flight, and to the left of its centre line; metres."""
         x = position[0] - layer * PITCH_M - self.middle[0]
         y = position[1] - self.middle[1]
         return x * self.inward[0] + y * self.inward[1], y * self.inward[0] - x * self.inward[1]
 
     def other(self, layer: int) -> int:
-        """The layer on its other side."""
+        """Return the layer on the other side of the gate."""
         return self.flight if layer == self.storey else self.storey
 
     def leaving_m(self, layer: int, starts: Floats, angles_rad: Floats) -> Floats:
-        """After how many metres each of n rays leaves a layer over this gate: (n,), infinite if it does not.
+        """Return the distance at which each of n rays leaves a layer over this gate: (n,), infinite if it does not.
 
         The rays begin at (n, 2) or (2,), metres, in that layer. A pose just beyond the gate counts as being on it.
         """
@@ -236,26 +237,26 @@ class Building:
         return position[0] - self.layer_of(position) * PITCH_M, position[1]
 
     def flight_of(self, layer: int) -> Flight | None:
-        """The flight that a layer is; None for a storey."""
+        """Return the flight that forms a layer; None for a storey."""
         return self.flights[layer - len(self.storeys)] if layer >= len(self.storeys) else None
 
     @cached_property
     def has_steps(self) -> Bools:
-        """For each layer, whether it is stairs. Wheels take all others."""
+        """For each layer, whether it has steps. Wheeled robots can use all other layers."""
         return np.array([False] * len(self.storeys) + [not flight.is_ramp for flight in self.flights])
 
     def slope_of(self, layer: int) -> float:
-        """By how many metres the flight that a layer is rises on a metre between its landings."""
+        """Return the slope of a layer's flight between its landings, in metres of rise per metre."""
         low_m, high_m = self.heights_m(layer)
         return (high_m - low_m) / self.flights[layer - len(self.storeys)].run_m
 
     def straight_m(self, gate: Gate) -> float:
-        """How far the middle line of a flight runs straight behind one of its gates."""
+        """Return how far the centre line of a flight runs straight behind one of its gates."""
         path = self.flights[gate.flight - len(self.storeys)].path
         return math.dist(*(path[:2] if gate == self.gates_of[gate.flight][0] else path[-2:]))
 
     def first_steps_m(self, gate: Gate) -> float:
-        """How far the *first steps* reach behind a gate. A robot in line with the flight sees all of them."""
+        """Return how far the *first steps* reach behind a gate. A robot in line with the flight sees all of them."""
         return min(self.straight_m(gate), FIRST_STEPS_M)
 
     def heights_m(self, layer: int) -> tuple[float, float]:
@@ -265,16 +266,18 @@ class Building:
         return self.storeys[low].elevation_m, self.storeys[high].elevation_m
 
     def turning_ends_m(self, position: Position, others: Sequence[Position]) -> tuple[float, float] | None:
-        """The elevations of both ends of the flight that a position is on, first that of the storey of some others.
+        """Return the elevations of both ends of the flight that a position is on, first the end where ``others`` are.
 
-        None unless that flight turns, and the others are all at the same end.
+        Returns None unless that flight turns, and ``others`` are all at the same end.
         """
         layer = self.layer_of(position)
         if (flight := self.flight_of(layer)) is None or len(flight.path) == 2:
             return None
         foot_m, head_m = self.heights_m(layer)
         storeys = {*map(self.storey_of, others)}
-        return (foot_m, head_m) if storeys == {flight.foot} else (head_m, foot_m) if storeys == {flight.head} else None
+        if storeys == {flight.foot}:
+            return foot_m, head_m
+        return (head_m, foot_m) if storeys == {flight.head} else None
 
     def elevations_m(self, positions: ArrayLike) -> Floats:
         """The elevation of the floor or the step at positions (n, 2), metres: (n,) float."""
@@ -289,7 +292,7 @@ class Building:
         return found
 
     def along_m(self, layer: int, positions: Floats) -> Floats:
-        """How far positions (n, 2) on the flight that a layer is lie from its foot, along its path: (n,), metres."""
+        """Return the distance of positions (n, 2) from the foot of a layer's flight, along its path: (n,), metres."""
         return self.flights[layer - len(self.storeys)].along_m(positions - (layer * PITCH_M, 0.0))
 
     @cached_property
@@ -310,7 +313,7 @@ class Building:
         return flight.foot if self.elevations_m([position])[0] < 0.5 * sum(self.heights_m(layer)) else flight.head
 
     def name_layer(self, layer: int) -> str:
-        """``first`` for the storey of that name, and ``stairs from ground to first`` for a flight."""
+        """Return a layer's name: ``first`` for a storey of that name, ``stairs from ground to first`` for a flight."""
         if (flight := self.flight_of(layer)) is None:
             return self.storeys[layer].name
         kind = "ramp" if flight.is_ramp else "stairs"
@@ -318,7 +321,7 @@ class Building:
 
     @cached_property
     def layer_names(self) -> tuple[str, ...]:
-        """:meth:`name_layer` of each layer."""
+        """The name of each layer, as :meth:`name_layer` gives it."""
         return tuple(map(self.name_layer, range(self.layers)))
 
     @cached_property
@@ -339,7 +342,7 @@ class Building:
         return tuple(tuple(gate for gate in self.gates if layer in (gate.storey, gate.flight)) for layer in layers)
 
     def settle(self, position: Position) -> Position:
-        """A position that has just been reached; it is in the next layer if it lies beyond a gate."""
+        """Return a position that a body has just reached, moved into the next layer if it lies beyond a gate."""
         layer = self.layer_of(position)
         for gate in self.gates_of[layer]:
             inside_m, left_m = gate.measure(position, layer)
@@ -349,13 +352,14 @@ class Building:
         return position
 
     def follow(self, before: Position, position: Position) -> Position:
-        """A body's new position in its true layer, given in the layer of its position before; the pose may have jumped.
+        """Return a body's new position in its true layer, even if the pose has jumped.
 
-        A body that is now off its flight is on the storey at the end that it was nearer to. One that is now
-        within the steps of a flight, and was in front of them, is on that flight.
+        ``position`` is given in the layer of ``before``. A body that has left its flight is on the storey at the end
+        that it was nearer to. A body that was in front of a flight, and is now within its steps, is on that flight.
         """
         if (settled := self.settle(position)) != position:
             return settled
+
         layer = self.layer_of(position)
         if self.flight_of(layer) is not None:
             if shapely.dwithin(self.steps_of(layer), shapely.Point(position), ASTRAY_M):
@@ -363,6 +367,7 @@ class Building:
             line = shapely.LineString([before, position])
             passed = [one for one in self.gates_of[layer] if line.intersects(one.strip(layer, -0.01, 0.0, ASTRAY_M))]
             return self.place(self.in_frame(position), passed[0].storey if passed else self.storey_of(before))
+
         for gate in sorted(self.gates_of[layer], key=lambda one: math.dist(one.at(layer), before)):
             there = self.place(self.in_frame(position), gate.flight)
             is_in_front = gate.measure(before, layer)[0] <= 0.0 and math.dist(gate.at(layer), before) <= JUMPS_M
@@ -371,7 +376,7 @@ class Building:
         return position
 
     def step_on(self, position: Position) -> Position:
-        """A position on a storey as it is meant: on a flight that touches that storey, if it lies in its well."""
+        """Return a position on a storey, moved onto a flight of that storey if it lies in the flight's stairwell."""
         layer = self.layer_of(position)
         for gate in sorted(self.gates_of[layer], key=lambda one: math.dist(one.at(layer), position)):
             there = position[0] + (gate.flight - layer) * PITCH_M, position[1]
@@ -396,9 +401,9 @@ class Building:
         return settled
 
     def mirror(self, points: Floats, layer: int) -> Floats:
-        """Points (..., 2) as a body in a layer meets them: those just beyond one of its gates are moved into it.
+        """Return points (..., 2) as a body in a layer meets them: points just beyond a gate are moved into the layer.
 
-        Returns the same array if there are none.
+        Returns the same array if no point lies in a neighbouring layer.
         """
         mirrored = points
         layers = self.layers_of(points)
@@ -435,7 +440,7 @@ class Building:
         return math.hypot(step_m(one, other), *np.diff(self.elevations_m([one, other])).tolist())
 
     def steps_of(self, layer: int) -> shapely.Geometry:
-        """What the flight that a layer is covers between its gates, in the plane."""
+        """Return the area that a layer's flight covers between its gates, in the plane."""
         return self._steps[layer - len(self.storeys)]
 
     @cached_property

@@ -6,23 +6,25 @@ MOST_STOREYS: Final = 10
 MOST_FLIGHTS: Final = 40
 MOST_LAYERS: Final = MOST_STOREYS + MOST_FLIGHTS
 MOST_TURNS: Final = 4
+"""Greatest number of turns of one flight."""
+
 MOST_LANDINGS: Final = 8
-"""Both of one flight."""
+"""Greatest number of landings of one flight."""
 
 LiftKind: TypeAlias = Literal["lift", "escalator", "spiral stairs", "closed stairs"]
-"""What takes persons from storey to storey, and no robot."""
+"""The kinds of connection between storeys that persons use, but robots do not."""
 
 WIDEST_M: Final = 400.0
 """Greatest extent of a building along x. It keeps every position nearer to its own layer than to any other."""
 
 FLIGHT_WIDTH_M: Final = 1.2
-"""Of a flight that states none."""
+"""Default width of a flight."""
 
 STOREY_HEIGHT_M: Final = 3.5
-"""Between two storeys that state no elevation."""
+"""Default height between two storeys that state no elevation."""
 
 CLIMB_M_S: Final = 0.5
-"""Of a robot on stairs that states no pace, as seen from above. Legged robots reach 0.3 to 0.7 m/s."""
+"""Default speed of a robot on stairs, as seen from above. Legged robots reach 0.3 to 0.7 m/s."""
 
 STAIRS_M_S: Final = 0.6
-"""The usual pace of a person on stairs, as seen from above. People take them at 0.4 to 0.8 m/s."""
+"""The usual speed of a person on stairs, as seen from above. People take them at 0.4 to 0.8 m/s."""

@@ -10,7 +10,7 @@ Footprint: TypeAlias = tuple[tuple[float, float], ...]
 
 
 class Box(NamedTuple):
-    """The rectangle around a footprint, and its enclosing disc. The guard and the planners take the part in both."""
+    """The rectangle around a footprint, and its enclosing disc. The guard and the planners use their intersection."""
 
     front_m: float
     back_m: float
@@ -20,7 +20,7 @@ class Box(NamedTuple):
 
     @classmethod
     def around(cls, footprint: Footprint, radius_m: float) -> Box:
-        """The box of a robot with this enclosing radius. That of a disc is the square around it."""
+        """Return the box of a robot with this enclosing radius. The box of a disc is the square around it."""
         xs, ys = zip(*footprint or ((radius_m, radius_m), (-radius_m, -radius_m)), strict=True)
         return cls(float(max(xs)), float(-min(xs)), float(max(map(abs, ys))), float(radius_m))
 
@@ -32,16 +32,14 @@ class Box(NamedTuple):
 
 def rectangle(length_m: float, width_m: float) -> Footprint:
     """The footprint of a rectangle that turns about its middle."""
-    x = 0.5 * length_m
-    y = 0.5 * width_m
+    x, y = 0.5 * length_m, 0.5 * width_m
     return (x, y), (-x, y), (-x, -y), (x, -y)
 
 
 def outline_at(footprint: Footprint, position: tuple[float, float], heading_rad: float) -> list[tuple[float, float]]:
     """The closed line around a robot with this pose; metres, map frame."""
     x, y = position
-    cos = math.cos(heading_rad)
-    sin = math.sin(heading_rad)
+    cos, sin = math.cos(heading_rad), math.sin(heading_rad)
     return [(x + cos * ahead - sin * left, y + sin * ahead + cos * left) for ahead, left in footprint + footprint[:1]]
 
 

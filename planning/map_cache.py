@@ -3,8 +3,8 @@
 The name of a file follows from the input of the computation. The file itself records the code that made it: a digest of
 this package's sources, including its sub-packages, and of the geometry libraries. A file that is damaged, cut short or
 made by other code is computed again and replaced, so nobody ever has to clear the folder. (An npz file is a zip
-archive. That has a checksum for each array, but can lose whole arrays unnoticed; so its comment holds a checksum of
-everything.)
+archive. Zip has a checksum for each array, but can lose whole arrays unnoticed. So the archive's comment holds a
+checksum of everything.)
 
 Writes are atomic: a file is written under another name and then renamed. So concurrent readers and writers see the old
 file or a new one. A failure to write is no error; the result is just not cached.
@@ -33,7 +33,7 @@ Arrays: TypeAlias = dict[str, NDArray[Any]]
 Announce: TypeAlias = Callable[[str], None]
 
 FORMAT: Final = 1
-"""Must rise when the same names change their meaning."""
+"""Version of the file format. It must rise when the same names change their meaning."""
 
 SEAL_BYTES: Final = 8
 """Length of the checksum."""
@@ -55,7 +55,7 @@ def digest(*content: object) -> str:
 
 
 def fetch(part: str, key: str, compute: Callable[[], Mapping[str, NDArray[Any]]], announce: Announce) -> Arrays:
-    """The arrays of a file, or, if it is missing or useless, newly computed ones, which are then cached.
+    """Return the arrays of a cached file. If the file is missing or unusable, compute the arrays and cache them.
 
     Args:
         part: kind of the arrays: a short word, the first half of the file's name.
@@ -67,6 +67,7 @@ def fetch(part: str, key: str, compute: Callable[[], Mapping[str, NDArray[Any]]]
     found = None if file is None else _read(file, announce)
     if found is not None:
         return found
+
     computed = dict(compute())
     if file is not None:
         try:
@@ -135,7 +136,7 @@ def _write(file: Path, arrays: Arrays) -> None:
 
 
 def _seal(content: bytes | memoryview) -> bytes:
-    """The comment of an archive with these other bytes: their checksum."""
+    """Return the checksum of an archive's other bytes, which becomes its comment."""
     return f"{zlib.crc32(content):0{SEAL_BYTES}x}".encode()
 
 

@@ -12,7 +12,9 @@ Result = TypeVar("Result")
 
 
 def cache_method(method: Callable[Arguments, Result], most: int | None) -> Callable[Arguments, Result]:
-    """The bound method with a cache of its ``most`` recently used results, or of all. Only its object may keep it.
+    """Return a bound method with a cache of its ``most`` recently used results, or of all results for None.
+
+    Only the method's own object may keep the cached method.
 
     ``lru_cache`` around a bound method makes a reference cycle, which only a full run of the garbage collector frees.
     The collector counts objects and not bytes, so the large tables of hundreds of map revisions would pile up.

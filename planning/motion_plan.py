@@ -1,14 +1,14 @@
 """The plan of a team's motion: for each member a path that is piecewise linear in time, and who waits for whom.
 
-A path has nominal times, which hold if all drive at full speed and nobody is late. But robots are late. So a schedule
-is cut into *stages*, and robots advance by their own progress, under one rule:
+A path has nominal times, which hold if all members drive at full speed and none is late. But robots are late. So a
+schedule is cut into *stages*, and robots advance by their own progress, under one rule:
 
-    nobody begins stage n + 2 before all have finished stage n.
+    no member begins stage n + 2 before all members have finished stage n.
 
-So at every instant all are within two successive stages, whatever their speeds. If that is not strict enough, a planner
-inserts a stage in which nobody moves. A certificate by progress shows that the motion is safe wherever each member is
-within two such stages; then no clock is needed. Where the rule is stricter than necessary,
-:mod:`planning.certificate.precedence` says so.
+So at every instant all members are within two successive stages, whatever their speeds. If that is not strict enough, a
+planner inserts a stage in which no member moves. A certificate by progress shows that the motion is safe wherever each
+member is within two such stages; then no clock is needed. :mod:`planning.certificate.precedence` finds where the rule
+is stricter than necessary.
 
 This module defines only values. Other modules create and judge them; it is the only code that the certificate shares
 with the planners.
@@ -72,6 +72,7 @@ class TimedPath:
             raise InvalidSchedule(
                 f"a path has {len(points)} waypoints and {len(times)} times: give as many, at least one"
             )
+
         listed = times.tolist()  # most paths have a few waypoints, for which numpy takes five times as long
         if not all(map(math.isfinite, listed + points.ravel().tolist())):
             raise InvalidSchedule("a path has a waypoint or time that is not finite: give metres and seconds")
@@ -81,6 +82,7 @@ class TimedPath:
                 f"time does not increase from waypoint {late} ({times[late]:g} s) to waypoint {late + 1} "
                 f"({times[late + 1]:g} s): give every waypoint a later time"
             )
+
         for array in (points, times):
             array.flags.writeable = False
         object.__setattr__(self, "waypoints", points)
@@ -88,11 +90,11 @@ class TimedPath:
 
     @classmethod
     def standing(cls, place: ArrayLike, since_s: float = 0.0) -> TimedPath:
-        """The path of a member that stays at a place (2,), metres."""
+        """Return the path of a member that stays at a position (2,), metres."""
         return cls(np.reshape(place, (1, 2)), [since_s])
 
     def positions(self, times_s: ArrayLike) -> Floats:
-        """Where the member is at each of ``times_s`` (n,), seconds: (n, 2) float, metres. O(n log m)."""
+        """Return the member's position at each of ``times_s`` (n,), seconds: (n, 2) float, metres. O(n log m)."""
         times = np.asarray(times_s, dtype=np.float64)
         return np.stack([np.interp(times, self.times_s, self.waypoints[:, axis]) for axis in (0, 1)], axis=-1)
 
@@ -109,8 +111,8 @@ class Schedule:
     Args:
         members: k distinct names.
         paths: k paths.
-        radii_m: of each member's disc, or one for all, metres. A member of radius 0 has no body: only its centre needs
-            free space, and it is in nobody's way.
+        radii_m: the radius of each member's disc, or one for all, metres. A member of radius 0 has no body: only its
+            centre needs free space, and it obstructs no other member.
         speeds_m_s: greatest speed of each member, or one for all.
         stages: (k, n + 1) int: for each member, the waypoints at which each of n ≥ 1 stages begins and the last one
             ends: from 0 to the last waypoint, never falling. A stage that begins and ends at the same waypoint is a
@@ -130,7 +132,7 @@ class Schedule:
     speeds_m_s: Floats
     """(k,) float: the greatest speed of each member; inf for no limit."""
     stages: NDArray[np.int64] | None
-    """(k, n + 1) int."""
+    """(k, n + 1) int: for each member, the waypoints that bound the stages; None if the schedule follows a clock."""
     unscheduled: frozenset[str]
 
     def __init__(
@@ -146,12 +148,14 @@ class Schedule:
             raise InvalidSchedule(
                 f"a schedule has {len(paths)} paths of {len(set(members))} different members: give each one path"
             )
+
         object.__setattr__(self, "members", tuple(members))
         object.__setattr__(self, "paths", tuple(paths))
         object.__setattr__(self, "radii_m", self._spread(radii_m, "radius"))
         object.__setattr__(self, "speeds_m_s", self._spread(speeds_m_s, "maximum speed"))
         if np.isinf(self.radii_m).any():
             raise InvalidSchedule(f"{self.members[int(np.argmax(self.radii_m))]} has no finite radius: give metres")
+
         object.__setattr__(self, "stages", None if stages is None else self._read_stages(stages))
         object.__setattr__(self, "unscheduled", frozenset(unscheduled))
         for name in self.unscheduled - set(self.members):
@@ -206,7 +210,7 @@ class Schedule:
 
     @property
     def start_s(self) -> float:
-        """When the first path begins."""
+        """The time at which the first path begins."""
         return float(min(path.times_s[0] for path in self.paths))
 
     @property
@@ -215,5 +219,5 @@ class Schedule:
         return float(max(path.times_s[-1] for path in self.paths))
 
     def positions(self, times_s: ArrayLike) -> Floats:
-        """Where the members are at each of ``times_s`` (n,), seconds: (n, k, 2) float, metres, map frame."""
+        """Return the members' positions at each of ``times_s`` (n,), seconds: (n, k, 2) float, metres, map frame."""
         return np.stack([path.positions(times_s) for path in self.paths], axis=1)

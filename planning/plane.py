@@ -16,24 +16,24 @@ from numpy.typing import ArrayLike
 from planning.arrays import Floats
 
 PITCH_M: Final = 1009.0
-"""Distance between two layers. It is no round number, so that no straight path on a long floor looks like a jump."""
+"""Distance between two layers. It is not a round number, so no straight path on a long floor looks like a jump."""
 
 APART_M: Final = 0.5 * PITCH_M
 """In a building, two positions are in different layers if their x differ by more."""
 
 JUMP_M: Final = 1e-6
-"""The ends of a jump are the same place within this distance."""
+"""Tolerance within which the two ends of a jump count as the same point."""
 
 _ALONG_X: Final = np.array([PITCH_M, 0.0])
 
 
 def shift_m(from_x: float, to_x: float) -> float:
-    """What to add to the first x, metres, to bring it into the layer of the second."""
+    """Return the shift, in metres, that brings the first x into the layer of the second."""
     return PITCH_M * math.floor((to_x - from_x) / PITCH_M + 0.5)
 
 
 def beside(position: tuple[float, float], other: tuple[float, float]) -> tuple[float, float]:
-    """A position as it lies above or below the layer of another one, metres."""
+    """Return a position moved straight up or down into the layer of another position, metres."""
     return position[0] + shift_m(position[0], other[0]), position[1]
 
 
@@ -56,7 +56,7 @@ def step_m(start: tuple[float, float], end: tuple[float, float]) -> float:
 
 
 def between(start: ArrayLike, end: ArrayLike, share: ArrayLike) -> Floats:
-    """Positions (..., 2) at some shares (...) of short steps. One that changes the layer does so half way."""
+    """Return positions (..., 2) at shares (...) of short steps. A step that changes the layer does so half way."""
     first = np.asarray(start, dtype=np.float64)
     last = np.asarray(end, dtype=np.float64)
     shares = np.asarray(share, dtype=np.float64)[..., None]
@@ -64,7 +64,10 @@ def between(start: ArrayLike, end: ArrayLike, share: ArrayLike) -> Floats:
 
 
 def mean_place(points: Floats, weights: Floats | None = None) -> Floats:
-    """The mean (2,) of points (n, 2), metres, with weights (n,) that add up to 1: of those in the weightiest layer."""
+    """Return the mean (2,) of those points (n, 2), metres, that lie in the layer with the greatest total weight.
+
+    The weights (n,) add up to 1.
+    """
     if np.ptp(points[:, 0]) <= APART_M:
         return np.asarray(points.mean(axis=0) if weights is None else weights @ points)
     layers = np.floor((points[:, 0] - points[:, 0].min()) / PITCH_M + 0.5).astype(np.int64)

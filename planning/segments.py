@@ -1,7 +1,7 @@
 """Distances between points, segments and capsules. All lengths are metres.
 
-A *capsule* is all that lies within a radius of a segment. An array of capsules is (n, 5) float: x and y of one end, x
-and y of the other, and the radius. A disc is a capsule whose ends coincide.
+A *capsule* is the set of points within a radius of a segment. An array of capsules is (n, 5) float: x and y of one end,
+x and y of the other, and the radius. A disc is a capsule whose ends coincide.
 """
 
 from __future__ import annotations
@@ -43,7 +43,7 @@ def distance_to_capsules(x: float, y: float, capsules: Floats) -> float:
 
 @kernel
 def gap_between(ax: float, ay: float, bx: float, by: float, cx: float, cy: float, dx: float, dy: float) -> float:
-    """The distance between the segment from a to b and that from c to d."""
+    """Return the distance between the segments ab and cd."""
     c_side = (bx - ax) * (cy - ay) - (by - ay) * (cx - ax)
     d_side = (bx - ax) * (dy - ay) - (by - ay) * (dx - ax)
     a_side = (dx - cx) * (ay - cy) - (dy - cy) * (ax - cx)
@@ -68,7 +68,7 @@ def gaps_to_capsules(ax: float, ay: float, bx: float, by: float, capsules: Float
 
 @kernel
 def find_clear(points: Floats, walls: Floats, by_m: float) -> Bools:
-    """Which points (p, 2) lie farther than a distance from all of some capsules (w, 5)."""
+    """Return, for each point (p, 2), whether it lies farther than ``by_m`` from all capsules (w, 5)."""
     is_clear = np.empty(len(points), np.bool_)
     for p in range(len(points)):
         is_clear[p] = distance_to_capsules(points[p, 0], points[p, 1], walls) > by_m

@@ -1,12 +1,12 @@
-"""The questions about positions that everybody outside ``planning`` asks: how far, which way, on which storey.
+"""Distances, directions and storeys of positions, for all code outside ``planning``.
 
-A position is a pair of floats. On a single floor, that is (x, y) in the map frame, and the answers are plain geometry.
+A position is a pair of floats. On a single floor, that is (x, y) in the map frame, and plain geometry applies.
 In a building, the pair also says on which *level* the position is: on which storey, or on which flight between two.
 Its difference from a position on another level then means nothing, and it is not for people to read. :class:`Space`
 hides that, so that the same code serves both. :mod:`planning.plane` says how the level is kept in the pair.
 """
 
-# ruff: noqa: ARG002 - a single floor answers many questions without a look at the positions
+# ruff: noqa: ARG002 - on a single floor, many methods do not need their positions
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ class Location:
     elevation_m: float = 0.0
     """The elevation of the floor or the step."""
     storey: str = ""
-    """The name of the storey, and on stairs that of the nearer end; empty on a single floor."""
+    """The name of the storey. On stairs, it is the storey at the nearer end. It is empty on a single floor."""
     stairs: str = ""
     """The name of the flight or the ramp, such as ``stairs from ground to first``; empty on a storey."""
 
@@ -78,7 +78,7 @@ class Space:
         return np.zeros(np.size(positions) // 2)
 
     def project(self, position: Position, onto: Position) -> Position:
-        """The position straight above or below one, on the level of another."""
+        """Return a position moved straight up or down onto the level of another position."""
         return position
 
     def project_all(self, positions: ArrayLike, onto: ArrayLike) -> Floats:
@@ -90,7 +90,7 @@ class Space:
         return capsules
 
     def mirror(self, positions: Floats, observer: Position) -> Floats:
-        """Positions (..., 2) as a body meets them: those just beyond the ends of its level are projected onto it."""
+        """Return positions (..., 2), with those just beyond an end of the observer's level projected onto it."""
         return positions
 
     def as_seen_from(self, anchor: Position, positions: Floats) -> Floats:
@@ -106,15 +106,18 @@ class Space:
         return np.asarray(first + np.asarray(shares, dtype=np.float64)[..., None] * (last - first))
 
     def mean(self, positions: Floats, weights: Floats | None = None) -> Floats:
-        """The mean (2,) of positions (n, 2), with weights (n,) that add up to 1: of those on the weightiest level."""
+        """Return the mean (2,) of those positions (n, 2) that are on the level with the greatest total weight.
+
+        The weights (n,) add up to 1.
+        """
         return np.asarray(positions.mean(axis=0) if weights is None else weights @ positions)
 
     def median(self, positions: Floats) -> Floats:
-        """The median (2,) along each axis of positions (n, 2): of those on the level that has most."""
+        """Return the median (2,), along each axis, of those positions (n, 2) that are on the most frequent level."""
         return np.asarray(np.median(positions, axis=0))
 
     def settle(self, position: Position) -> Position:
-        """A position that a body has just reached. It is on the next level if it is beyond the end of a flight."""
+        """Return a position that a body has just reached, moved to the next level if it is beyond a flight's end."""
         return position
 
     def settle_all(self, positions: Floats) -> Floats:
@@ -122,7 +125,7 @@ class Space:
         return positions.copy()
 
     def find_transitions(self, path: ArrayLike) -> list[int]:
-        """The indices i at which a planned path (m, 2) changes the level. Its points i and i + 1 are the same place."""
+        """Return the indices i at which a planned path (m, 2) changes the level. Points i and i + 1 coincide there."""
         return []
 
     def split(self, track: ArrayLike) -> list[Floats]:
@@ -144,11 +147,11 @@ class Space:
         return False
 
     def are_on_stairs(self, positions: ArrayLike) -> Bools:
-        """Which positions (..., 2) are on a flight or a ramp: (...) bool."""
+        """Return a mask (...) of the positions (..., 2) that are on a flight or a ramp."""
         return np.zeros(np.shape(positions)[:-1], dtype=np.bool_)
 
     def are_on_steps(self, positions: ArrayLike) -> Bools:
-        """Which positions (..., 2) are on a flight that is no ramp: (...) bool."""
+        """Return a mask (...) of the positions (..., 2) that are on a flight with steps."""
         return np.zeros(np.shape(positions)[:-1], dtype=np.bool_)
 
     def is_on_stairs(self, position: Position) -> bool:
@@ -156,25 +159,25 @@ class Space:
         return False
 
     def are_on_storey(self, positions: ArrayLike, storey: int, *, with_stairs: bool = False) -> Bools:
-        """Which positions (..., 2) are on the storey of a number, or ``with_stairs`` on a flight that ends there."""
+        """Return a mask of the positions (..., 2) on a storey. ``with_stairs`` adds the flights that end there."""
         return np.ones(np.shape(positions)[:-1], dtype=np.bool_)
 
     def gates_between(self, one: Position, other: Position) -> list[Gate]:
-        """The first or last steps that lead from the level of one position straight to that of another."""
+        """Return the gates that lead from the level of one position directly to the level of another."""
         return []
 
     def name_storey(self, position: Position) -> str:
-        """The storey of a position, and on stairs that of the nearer end; empty on a single floor."""
+        """Return the name of a position's storey; on stairs, the storey at the nearer end; empty on a single floor."""
         return ""
 
     def name_level(self, position: Position) -> str:
-        """The storey or the flight of a position: ``first``, or ``stairs from ground to first``; empty likewise."""
+        """Return the name of a position's level: ``first``, ``stairs from ground to first``, or empty on one floor."""
         return ""
 
-    # To and from what people read and write
+    # Conversion to and from the coordinates that users read and write
 
     def describe_level(self, position: Position) -> str:
-        """The words after a position: `` on storey first``, `` on the stairs from ground to first``, or none."""
+        """Return the text after a position: `` on storey first``, `` on the stairs from ground to first``, or none."""
         name = self.name_level(position)
         return name and f" on {'the' if self.is_on_stairs(position) else 'storey'} {name}"
 

@@ -1,8 +1,8 @@
-"""A building as it truly lies around one position. This is the one place where layers become metres again.
+"""Unfolds the layers of a building around one position. Only this module turns layers into true distances again.
 
-Layers lie side by side in the plane (:mod:`planning.plane`), so a distance between two of them means nothing. What can
-be walked to from a position, over any gates, is moved into that position's layer. What lies above or below it, and is
-far on foot, is left out. The guard's scene and the book of ground both rest on this.
+Layers lie side by side in the plane (:mod:`planning.plane`), so a distance between two of them means nothing. Points
+within a short walk of a position, over any gates, are moved into that position's layer. Points that lie above or below
+it, but are far on foot, are left out. The guard's scene and the book of reserved areas both rely on this.
 """
 
 from __future__ import annotations
@@ -25,8 +25,8 @@ class Unfolding:
     """The layers of a building around one position. All positions are metres in the plane.
 
     Args:
-        building: in which the position is.
-        position: of a robot, or of a person.
+        building: the building that contains the position.
+        position: the position of a robot or a person.
     """
 
     def __init__(self, building: Building, position: Position) -> None:
@@ -36,7 +36,7 @@ class Unfolding:
 
     @cached_property
     def _to_gates_m(self) -> Floats:
-        """(g,): no walk from the position to each gate of the building is shorter."""
+        """(g,): a lower bound on the walking distance from the position to each gate of the building."""
         building = self.building
         here = np.array([self.position])
         own = [(building.gates.index(gate), gate) for gate in building.gates_of[self.layer]]
@@ -46,15 +46,15 @@ class Unfolding:
         return np.min(walks_m, axis=0) if own else np.full(len(building.gates), math.inf)
 
     def gates_within(self, reach_m: float) -> list[Gate]:
-        """The gates to which a walk may be no longer than this."""
+        """Return the gates that may be within a walking distance of ``reach_m``."""
         return [gate for gate, walk_m in zip(self.building.gates, self._to_gates_m, strict=True) if walk_m <= reach_m]
 
     def walk_to_gate_m(self, gate: Gate) -> float:
-        """No walk to a gate is shorter; infinite if no stairs lead there."""
+        """Return a lower bound on the walking distance to a gate; infinite if no stairs lead there."""
         return float(self._to_gates_m[self.building.gates.index(gate)])
 
     def walks_m(self, points: Floats) -> Floats:
-        """No walk to each of some points (n, 2) is shorter: (n,), infinite where no stairs lead."""
+        """Return a lower bound (n,) on the walking distance to each point (n, 2); infinite where no stairs lead."""
         building = self.building
         layers = self.building.layers_of(points)
         straight_m = np.hypot(*(self.bring(points) - self.position).T)
@@ -67,14 +67,14 @@ class Unfolding:
         return np.asarray(np.where(layers == self.layer, straight_m, np.maximum(walks_m, straight_m)))
 
     def bring(self, points: Floats) -> Floats:
-        """Points (..., 2) where they lie as seen from above, in this position's layer."""
+        """Return points (..., 2) moved straight up or down into this position's layer."""
         return all_beside(points, self.position)
 
     def beyond(self, points: Floats, reach_m: float, *, is_straight: bool = False) -> Floats:
-        """Those of some points (n, 2) that lie in other layers within a walk of this length, brought into this one.
+        """Return the points (n, 2) of other layers that are within a walk of ``reach_m``, moved into this layer.
 
-        With ``is_straight``, these are only the ones to which a straight line leads over gates. The floor beside a
-        flight is left out then.
+        With ``is_straight``, only points count to which a straight line leads over gates. That leaves out the floor
+        beside a flight.
         """
         if not self.gates_within(reach_m):
             return points[:0]
@@ -82,27 +82,28 @@ class Unfolding:
         brought = self.bring(others := others[self.walks_m(others) <= reach_m])
         if not is_straight:
             return brought
+
         arms = brought - self.position
         starts = np.full_like(brought, self.position)
         layers = self.follow_rays(starts, np.arctan2(arms[:, 1], arms[:, 0]), np.hypot(*arms.T) + ON_GATE_M)
         return np.asarray(brought[layers == self.building.layers_of(others)])
 
     def soon_met(self, points: Floats, reach_m: float, stairs_pace: float) -> Floats:
-        """Positions (n, 2) of a person: in this layer if they are within a walk of this length, and else far away.
+        """Return a person's positions (n, 2), moved into this layer if within a walk of ``reach_m``, else far away.
 
-        On stairs, that walk is shorter by a factor, as people are slower there.
+        On stairs, the reach is multiplied by ``stairs_pace``, because people are slower there.
         """
         building = self.building
         layers = self.building.layers_of(points)
         walks_m = self.walks_m(points)
-        if building.flight_of(self.layer) is not None:  # its runs lie side by side
+        if building.flight_of(self.layer) is not None:  # the runs of a flight that turns lie side by side
             along_m = building.along_m(self.layer, np.vstack([self.position, points[layers == self.layer]]))
             walks_m[layers == self.layer] = np.abs(along_m[1:] - along_m[0])
         is_near = walks_m <= np.where(building.has_steps[layers], stairs_pace, 1.0) * reach_m
         return np.where(is_near[:, None], self.bring(points), np.add(self.position, APART_M))
 
     def follow_rays(self, starts: Floats, angles_rad: Floats, lengths_m: Floats) -> Ints:
-        """The layer (n,) in which each of n rays ends. They begin at (n, 2), around the position and in its layer."""
+        """Return the layer (n,) in which each of n rays ends. The starts (n, 2) are near the position, in its layer."""
         layers = np.full(len(starts), self.layer)
         passed_m = np.full(len(starts), -math.inf)
         waiting = [self.layer]
@@ -117,7 +118,7 @@ class Unfolding:
         return layers
 
     def met(self, ground: Floats, reach_m: float) -> Floats:
-        """The capsules (g, 5) of one robot's ground as they are met within a walk of this length from the position.
+        """Return a robot's ground, capsules (g, 5), moved into this layer if it is within a walk of ``reach_m``.
 
         A robot holds all its ground in its own layer, also where that reaches beyond a gate. So either all of it is
         brought into this layer, or none. Ground that cannot be met stays where it is, hundreds of metres away.
@@ -132,7 +133,7 @@ class Unfolding:
 
 
 def _from_gate_m(building: Building, gate: Gate, layer: int, points: Floats) -> Floats:
-    """No walk within a layer from one of its gates to each of some points (n, 2) is shorter: (n,)."""
+    """Return a lower bound (n,) on the walking distance within a layer from one of its gates to each point (n, 2)."""
     arms = points - gate.at(layer)
     u, v = gate.inward
     straight_m: Floats = np.hypot(arms @ (u, v), np.maximum(np.abs(arms @ (-v, u)) - 0.5 * gate.width_m, 0.0))
@@ -145,7 +146,7 @@ def _from_gate_m(building: Building, gate: Gate, layer: int, points: Floats) -> 
 
 @lru_cache(maxsize=8)
 def _between_gates_m(building: Building) -> Floats:
-    """(g, g): no walk between two gates is shorter."""
+    """Return a lower bound (g, g) on the walking distance between each two gates."""
     gates = building.gates
     walks_m = np.full((len(gates), len(gates)), math.inf)
     for row, gate in enumerate(gates):
@@ -154,6 +155,7 @@ def _between_gates_m(building: Building) -> Floats:
                 across = np.array([other.at(layer, 0.0, share * other.width_m) for share in np.linspace(-0.5, 0.5, 21)])
                 least_m = float(_from_gate_m(building, gate, layer, across).min()) - 0.025 * other.width_m
                 walks_m[row, column] = min(walks_m[row, column], max(least_m, 0.0))
+    # Floyd–Warshall.
     for over in range(len(gates)):
         walks_m = np.minimum(walks_m, walks_m[:, over, None] + walks_m[over])
     return walks_m

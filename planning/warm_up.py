@@ -15,14 +15,14 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 POINTS = np.array([[1.0, 1.0], [17.0, 1.0], [9.0, 4.0], [17.0, 7.0]])
-"""Places in the rooms."""
+"""Positions in the two rooms of the warm-up map."""
 
 PAST_EACH_OTHER = [(7.0, 4.0), (11.0, 4.0)], [(11.0, 4.0), (7.0, 4.0)]
-"""Starts and goals in the door between them."""
+"""Starts and goals of two robots that swap sides in the door between the rooms."""
 
 
 def look() -> None:
-    """Compute lines of sight, and all that is in sight, in two rooms with a pillar."""
+    """Compute lines of sight and visible regions in two rooms with a pillar."""
     from planning.environment.certain_sight import pulled_inside
     from planning.environment.connectivity import connected
     from planning.environment.piece_distance import distances_to_view, shortest_line
@@ -39,7 +39,7 @@ def look() -> None:
 
 
 def find_ways() -> None:
-    """Compute shortest ways, one at a time and in tables, and what placements see."""
+    """Compute shortest paths, one at a time and in tables, and the visibility from placements."""
     from planning.paths.geodesic import GeodesicMap
     from planning.placements.placement_graph import PlacementGraph
 
@@ -82,7 +82,7 @@ def pass_walls() -> None:
 
 
 def cross_layers() -> None:
-    """Look along a flight of stairs, find a way over it, and trace a link through a floor."""
+    """Look along a flight of stairs, find a path over it, and trace a link through a floor."""
     from planning.environment.walls_crossed import trace_links
     from planning.links.link_model import LinkModel
     from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs, DrawnStorey
@@ -105,7 +105,7 @@ def hold_chains() -> None:
 
 
 def propose_chains() -> None:
-    """Find the cheapest chain, and good places to watch from."""
+    """Find the cheapest chain, and good viewpoints."""
     from planning.placements.placement_sight import view_points
     from planning.trees.chain import cheapest_chain
 
@@ -115,7 +115,7 @@ def propose_chains() -> None:
 
 
 def weigh_moves() -> None:
-    """Find what happens during some moves, and the efforts of chains after them."""
+    """Evaluate some moves, and the costs of the chains after them."""
     from planning.environment.places_in_view import visible_places
     from planning.links.link_model import LinkModel
     from planning.paths.geodesic import GeodesicMap
@@ -128,6 +128,7 @@ def weigh_moves() -> None:
     from planning.segments import find_clear
 
     find_clear(POINTS, np.ones((1, 5)), 0.1)
+
     rooms = _rooms()
     ones = np.ones((len(POINTS), len(POINTS)))
     visible = visible_places(POINTS, POINTS, rooms.triangles)
@@ -136,10 +137,12 @@ def weigh_moves() -> None:
     efforts.choose(efforts.least())
     first = np.zeros(costs.shape, dtype=np.int64)
     weigh_lateness(square_times(costs, first[0], first[0], ones[0], 1.0, 1.0), first, costs, costs, costs)
+
     tracks = drive(POINTS[0], POINTS, ones, rooms.triangles, GeodesicMap(rooms).paths)
     goals = GeodesicTable(GeodesicMap(rooms), POINTS)
     goals.lengths_again(POINTS[0])
     walk_on(tracks, POINTS.copy(), first, ones, first[0], ones[0], goals.onward, rooms.triangles, goals.geodesics.paths)
+
     links = LinkModel(rooms, 10.0)
     links.matrix(POINTS)
     price_breaks(ones[0], tracks, tracks, tracks, ones[0], 1.0, links.tables, links.tables)
@@ -150,7 +153,7 @@ def weigh_moves() -> None:
 
 
 def value_ways() -> None:
-    """Find what a robot is worth at each place and moment, and the value of its moves."""
+    """Compute the value of a robot at each position and time, and the value of its moves."""
     from planning.links.link_model import LinkModel
     from planning.readiness import best_way, worth
 
@@ -168,7 +171,7 @@ def value_ways() -> None:
 
 
 def time_sight() -> None:
-    """Compute for how long a place stays in sight."""
+    """Compute for how long a position stays in sight."""
     from planning.paths.reach_in_sight import time_in_sight
 
     time_in_sight(_rooms(), [(1.0, 1.0), (2.0, 1.0)], (6.0, 1.0), 1.0, 0.5)
@@ -182,7 +185,7 @@ def check_view() -> None:
 
 
 def roll_out_motions() -> None:
-    """Drive some rollouts along a wall, and price them."""
+    """Simulate some rollouts along a wall, and compute their costs."""
     from planning.footprint import Box
     from planning.guard.body import BodyState, Dynamics
     from planning.guard.outlines import Margin
@@ -194,14 +197,17 @@ def roll_out_motions() -> None:
     walls = np.array([[0.0, 0.0, 4.0, 0.0, 0.0]])
     route = POINTS[:1].copy()
     links = LinkModel(_rooms()).tables
+
     clearances = window.measure_clearances(walls, 0.0, 0.0, 0.1, 40, 0.5), 0.0, 0.0, 0.1
     window.interpolate(*clearances, 0.0, 0.0)
     route = routes.relax_band(window.centre_route(route, clearances, 0.3), clearances, 0.3, 0.1)
     paces_m_s = routes.pace_route(route, clearances, wheels, room := routes.Room(Box.around((), 0.1), Margin(0.2)))
     ways = window.measure_ways(clearances, 0.2, route, 0.0, 0.2, walls), 0.0, 0.0, 0.2
+
     aims = rollouts.sample_aims(standing, wheels, np.zeros((1, 5)), ways, np.zeros((5, 8)))
     persons = np.empty((0, rollouts.STEPS, 8))
     tracks, _, _ = rollouts.roll_out(standing, wheels, aims, route, paces_m_s, clearances, room, persons)
+
     others = np.ones((1, rollouts.MOMENTS, 2))
     ones = np.ones(5)
     costs.measure_way_left(tracks, ways, np.zeros(1, dtype=np.int64), ones)
@@ -221,7 +227,7 @@ def roll_out_motions() -> None:
 
 
 def stop_in_time() -> None:
-    """Judge some stopping tracks by each limit, and grant a claim."""
+    """Check some stopping tracks against each limit, and grant a claim."""
     from planning import segments
     from planning.footprint import Box
     from planning.guard import body, scene, verdict
@@ -250,11 +256,13 @@ def stop_in_time() -> None:
         ground=capsules,
         persons=[scene.Hazard(None, np.ones((1, 2)), ones, ones, 0.0, 1.0)],
     )
+
     verdict.judge(around, scene.Commands(ones, ones))
     verdict.judge(around, scene.Commands(ones, ones, POINTS[None].copy()))
     body.next_speed(0.0, 1.0, 3.0, 3.0, 0.1)
     find_blind_corners(1.0, 1.0, 3.0, list_corners(_rooms()), _rooms().triangles)
     measure_walks(np.ones((2, 2)), np.ones((2, 2)), 3.0, list_corners(_rooms()), _rooms().triangles)
+
     segments.distance_to_capsules(0.0, 0.0, capsules)
     segments.gaps_to_capsules(0.0, 0.0, 1.0, 0.0, capsules)
     grounds.grant_claim(POINTS, 0.2, capsules, capsules)
@@ -263,7 +271,7 @@ def stop_in_time() -> None:
 
 
 def schedule_motions() -> None:
-    """Schedule free ways, ways whose order must be searched, and ways without a schedule."""
+    """Schedule paths without conflicts, paths whose order must be searched, and paths without a schedule."""
     from planning.scheduling.no_schedule import NoSchedule
     from planning.scheduling.schedule import schedule
 
@@ -295,7 +303,7 @@ def certify_by_the_clock() -> None:
 
 
 def plan_detours() -> None:
-    """Plan a motion that needs more than shortest ways."""
+    """Plan a motion that needs more than shortest paths."""
     from planning.motion import plan_motion
 
     unscheduled = {"c": [(9.0, 4.0), (9.0, 4.5)]}
@@ -303,7 +311,7 @@ def plan_detours() -> None:
 
 
 def decompose_rooms() -> None:
-    """Compute cells, their mutual visibility, and places for relays in them."""
+    """Compute cells, their mutual visibility, and positions for relays in them."""
     from planning.cells.decomposition import decompose
     from planning.cells.mutual_visibility import mutual_visibility
     from planning.placements.edge_weights import virtual_weights
@@ -381,7 +389,7 @@ def trace_radio() -> None:
 
 
 def map_scans() -> None:
-    """Lay a scan onto walls, add it to a grid, and compare that with the map."""
+    """Match a scan to walls, add it to a grid, and compare the grid with the map."""
     from planning.environment.ray_cast import cast_rays
     from planning.mapping import moved_hits
     from planning.mapping.expectation import Expectation
@@ -396,6 +404,7 @@ def map_scans() -> None:
     grid.add((1.0, 1.0), np.zeros(2), np.ones(2), np.ones(2, dtype=np.bool_), hides_failures=True)
     grid.use_map(expectation)
     grid.contradictions()
+
     points = np.ones((2, 2))
     local = LocalGrid(0.1)
     each = np.ones(2)
@@ -404,6 +413,7 @@ def map_scans() -> None:
     local.read(local.find_hiding_places((0.0, 0.0), 1.0, 0.0), 0.0)
     (walker := HiddenWalker(local, 1.0)).follow((0.0, 0.0), points, np.ones((2, 5)), 0.0)
     walker.may_be_at(points)
+
     moved_hits.find_near(points, points, 0.1)
     moved_hits.find_runs(points, 0.1)
     moved_hits.group(points, 0.1)
@@ -448,7 +458,7 @@ PARTS: Final = {
     "steering": (roll_out_motions, stop_in_time),
     # for such a team, if it drives in the certified stages of the thesis
     "stages": (schedule_motions, plan_detours, certify_motions, hold_chains),
-    # for such a team, if the agent announces its way
+    # for such a team, if the person announces a route
     "itineraries": (value_ways,),
     # for a team that follows a crew
     "crews": (join_terminals,),

@@ -1,4 +1,4 @@
-"""What is free space, and who sees whom?
+"""Free space, and the lines of sight within it.
 
 Start with :mod:`planning.environment.environment`: walls as polygons, points that are free, lines of sight.
 """

@@ -24,15 +24,15 @@ RIDE_M: Final = 20.0
 """A path counts a ride in a lift like a walk of this length."""
 
 LANDING_M: Final = 0.6
-"""A layer's floor is the part that lies this far in front of its first gate."""
+"""Distance from a layer's first gate to the point that selects which connected part is the layer's floor."""
 
 
 HELD_BACK_M: Final = 0.3
-"""Wheels stay this far in front of a flight, besides their margin."""
+"""Distance that wheeled robots keep from a flight, in addition to their margin."""
 
 
 class BuildingRooms(tuple[Room, ...]):
-    """The named rooms of all storeys. They know their building, so that whoever names a place can name its storey."""
+    """The named rooms of all storeys, with their building, so that the name of a position can include its storey."""
 
     building: Building
 
@@ -46,15 +46,15 @@ class BuildingFloor(Environment):
 
     Args:
         layers: the map of each layer that has any free space, in the plane.
-        building: says which layer is what.
-        name: what people call the building.
+        building: says which storey or flight each layer is.
+        name: the name of the building.
         drawn: the map of each storey as its file has it, in the building's frame; none if this floor is derived.
-        assumptions: as for any map.
+        assumptions: as in :class:`Environment`.
     """
 
     building: Building
     margin_m: float = 0.0
-    """By how much its walls have grown, if it is an inflated floor."""
+    """Distance by which the walls have grown, if this is an inflated floor."""
 
     def __init__(
         self,
@@ -70,9 +70,11 @@ class BuildingFloor(Environment):
             unwalled = BuildingFloor([layer.unwalled or layer for layer in layers], building, name)
         if any(layer.walkable is not None for layer in layers):
             walkable = BuildingFloor([layer.walkable or layer for layer in layers], building, name)
+
         rooms = BuildingRooms(room for layer in layers for room in layer.rooms)
         rooms.building = building
         outer, *others = (ring for layer in layers for ring in layer.rings)
+
         self.__dict__.update(
             outer=outer,
             holes=tuple(others),
@@ -98,7 +100,7 @@ class BuildingFloor(Environment):
         return cast("tuple[Environment, ...]", self.__dict__["_layers"])
 
     def number_of(self, layer: Environment) -> int:
-        """Which layer of the building one of :attr:`layers` is."""
+        """Return the number, in the building, of one of :attr:`layers`."""
         return self.building.layer_of((float(layer.outer[0, 0]), 0.0))
 
     def layer(self, number: int) -> Environment | None:
@@ -108,7 +110,7 @@ class BuildingFloor(Environment):
     def remade(
         self, make: Callable[[Environment, Position | None], Environment | None], containing: ArrayLike | None = None
     ) -> BuildingFloor:
-        """Another floor of the same building.
+        """Return another floor of the same building, with a function applied to each layer.
 
         Args:
             make: takes the map of a layer and a position in the part of it that counts, or None if the largest part
@@ -159,7 +161,7 @@ class BuildingFloor(Environment):
         return floor._with(margin_m=self.margin_m + radius_m)
 
     def without(self, areas: Sequence[shapely.Geometry], containing: ArrayLike | None = None) -> BuildingFloor:
-        """The same building less some areas of the plane. A layer that they part keeps what :meth:`remade` says."""
+        """Return the building without some areas of the plane. Of a split layer, :meth:`remade` selects the part."""
         cut = shapely.union_all(areas)
 
         def make(layer: Environment, anchor: Position | None) -> Environment | None:
@@ -174,12 +176,12 @@ class BuildingFloor(Environment):
         return self.remade(make, containing)
 
     def without_lifts(self) -> BuildingFloor:
-        """Where robots that climb may be."""
+        """Return the floor without the lift cabins, which is where climbing robots may be."""
         cabins = [cabin for lift in self.building.lifts for cabin in self.building.cabins(lift)]
         return self.without(cabins) if cabins else self
 
     def without_flights(self, radius_m: float = 0.0) -> BuildingFloor:
-        """Where wheeled robots may be: on storeys and ramps, off steps by ``radius_m`` plus :data:`HELD_BACK_M`."""
+        """Return the floor for wheeled robots: storeys and ramps, ``radius_m`` + :data:`HELD_BACK_M` from steps."""
         storeys = [layer for layer in self.layers if not self.building.has_steps[self.number_of(layer)]]
         steps = [
             gate.strip(gate.storey, -HELD_BACK_M - radius_m, OVERLAP_M + 0.01, 0.01 + radius_m)
@@ -210,7 +212,7 @@ class BuildingFloor(Environment):
 
     @cached_property
     def portals(self) -> Floats:
-        """(p, 5) float, metres: both ends of each jump that is in free space, and what it adds to a path."""
+        """(p, 5) float, metres: both ends of each jump that is in free space, and the length that it adds to a path."""
         building = self.building
         rows = [(*gate.at(gate.storey), *gate.at(gate.flight), 0.0) for gate in building.gates]
         for lift in building.lifts:

@@ -1,9 +1,8 @@
-"""Lines of sight that hold although nobody knows exactly where bodies are.
+"""Lines of sight that hold although the positions of bodies are uncertain.
 
-Let free space shrink by a margin. If a segment lies in what is left, then all lines lie in free space that join a point
-within the margin of one end with a point within the margin of the other: each point of such a line is within the margin
-of a point of the segment. So a team whose bodies are within a margin of their places plans lines of sight in the map
-with walls grown by the margin.
+Shrink free space by a margin, and take a segment in the rest. Move each of its ends by at most the margin. Then every
+point of the new segment is within the margin of the old segment, and so lies in free space. So a team whose bodies are
+within a margin of their positions plans lines of sight in the map with walls grown by the margin.
 """
 
 from __future__ import annotations
@@ -20,7 +19,8 @@ from planning.environment.triangulation import Triangulation, find_share, point_
 from planning.kernel import borrowing, kernel
 
 PIECES_PER_QUARTER: Final = 2
-"""Straight pieces about a corner. Fewer than for shortest paths: sight takes time with every wall."""
+"""Number of segments per quarter circle around a corner. Shortest paths use more, but each wall slows a test of
+sight."""
 
 
 def certain_sight(environment: Environment, margin_m: float, containing: ArrayLike) -> Environment:
@@ -38,10 +38,10 @@ def certain_sight(environment: Environment, margin_m: float, containing: ArrayLi
 
 
 def pulled_inside(environment: Environment, points: ArrayLike) -> Floats:
-    """Points (n, 2), metres, with each that is not in free space replaced by the nearest one that is.
+    """Return points (n, 2), metres, with each point outside free space replaced by the nearest free point.
 
-    Whoever is nearer to a wall than the margin has a place in :func:`certain_sight` within the margin, as a rule. What
-    sees that place sees him, too. O(n) for points near free space.
+    A body that is nearer to a wall than the margin usually has a position of :func:`certain_sight` within the margin.
+    An observer that sees this position sees the body too. O(n) for points near free space.
     """
     places = np.array(points, dtype=np.float64, order="C").reshape(-1, 2)
     _pull_inside(places, environment.triangles)
@@ -51,19 +51,22 @@ def pulled_inside(environment: Environment, points: ArrayLike) -> Floats:
 @borrowing
 @kernel
 def _pull_inside(places: Floats, triangles: Triangulation) -> None:
-    """Do that in place. The square of cells that is searched grows until nothing beyond it can be nearer."""
+    """Pull points into free space, in place. The searched square of cells grows until no wall beyond can be nearer."""
     corners, links, cells, grid, _ = triangles
     columns = int(grid[3])
     rows = int(grid[4])
+
     for i in range(len(places)):
         x = places[i, 0]
         y = places[i, 1]
         if not math.isfinite(x + y) or point_is_free(x, y, triangles):
             continue
+
         column = int(min(max((x - grid[0]) * grid[2], 0.0), columns - 1.0))
         row = int(min(max((y - grid[1]) * grid[2], 0.0), rows - 1.0))
         least = np.inf
         reach = 0
+
         while least > (reach / grid[2]) ** 2 and reach < max(columns, rows):
             reach = 2 * reach + 1
             first = max(column - reach, 0)
@@ -73,6 +76,7 @@ def _pull_inside(places: Floats, triangles: Triangulation) -> None:
                     for wall in range(3 * cells[k], 3 * cells[k] + 3):
                         if links[wall, 0] >= 0:
                             continue
+
                         a = corners[wall]
                         b = corners[wall + 1 if wall % 3 < 2 else wall - 2]
                         share = find_share(x, y, a, b)

@@ -1,4 +1,4 @@
-"""Whether a team is one network: Laplacian, algebraic connectivity λ₂, components (thesis §3.1).
+"""Connectivity of a team's network: Laplacian, algebraic connectivity λ₂, components (thesis §3.1).
 
 An adjacency, such as a visibility matrix, is symmetric, (n, n), bool or 0/1; its diagonal is ignored.
 """

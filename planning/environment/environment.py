@@ -55,7 +55,7 @@ class Environment:
     Args:
         outer: (n, 2) points of the outer ring, metres, in either direction, open or closed.
         holes: rings of the same form.
-        name: what people call the map.
+        name: the name of the map.
         source: origin and licence of the map, kept in saved files.
         assumptions: what had to be assumed when the map file was read, as one readable line for each assumption.
         unwalled: the same free space together with unexplored space; None if no unexplored space borders on it.
@@ -64,7 +64,7 @@ class Environment:
 
     Raises:
         InvalidEnvironment: a ring is invalid, touches or crosses itself or another, or a hole lies outside the outer
-            ring or in another hole. The text is one sentence with ring (holes count from 1), place and remedy.
+            ring or in another hole. The text is one sentence with ring (holes count from 1), position and remedy.
     """
 
     outer: Floats
@@ -75,24 +75,24 @@ class Environment:
     source: str
     assumptions: tuple[str, ...]
     unwalled: Environment | None
-    """Everything but known walls. Nobody can stand in unexplored space, but sight and ranges may pass it."""
+    """The map of everything but known walls. No body can be in unexplored space, but sight and ranges may pass it."""
     cut_off: tuple[shapely.Polygon, ...]
     tolerance_m: float
-    """1e-9 of the map's diagonal, or more if coordinates far from the origin are coarser."""
+    """Distance below which two things touch: 1e-9 of the map's diagonal, or more if the coordinates are coarser."""
     rooms: tuple[Room, ...]
     """The rooms that have names; see :meth:`with_rooms`. Maps that are derived from this one have none."""
     plan: OriginalPlan | None
     """The picture that the map was made from; see :meth:`with_plan`."""
     doubts: tuple[PlanDoubt, ...]
-    """Where the map may differ from that picture, the weightiest first; see :meth:`with_doubts`."""
+    """The areas in which the map may differ from its picture, the most important first; see :meth:`with_doubts`."""
     see_through: tuple[shapely.Polygon, ...]
     """The obstacles that stop wheels and feet but not sight, such as stairs, voids and glass. See :attr:`in_sight`."""
     walkable: Environment | None
-    """Of a map for lines of sight: its part in which bodies can be. None if that is all of it."""
+    """On a map for lines of sight, the part in which bodies can be. None if that is the whole map."""
     building: Building | None = None
-    """Of a map with several storeys (:class:`planning.environment.building_floor.BuildingFloor`); else None."""
+    """The building, if the map has storeys (:class:`planning.environment.building_floor.BuildingFloor`); else None."""
     drawn: tuple[Environment, ...] = ()
-    """Of a building that was read or stacked: the map of each storey as its file has it, in the building's frame."""
+    """For a building that was read or stacked, each storey's map as its file has it, in the building's frame."""
 
     def __init__(
         self,
@@ -150,10 +150,10 @@ class Environment:
         return self._with(walkable=walkable)
 
     def describe_doubts(self) -> list[str]:
-        """A line for people about each of the first :attr:`doubts`; in a building, about those of each storey."""
+        """Return a readable line for each of the first :attr:`doubts`; in a building, for those of each storey."""
         if self.building is None:
             return describe_doubts(self.doubts)
-        storeys = zip(self.building.storeys, self.drawn, strict=False)  # a derived floor has none drawn
+        storeys = zip(self.building.storeys, self.drawn, strict=False)  # a derived floor has no drawn storeys
         return describe_storey_doubts((storey.name, drawn.doubts) for storey, drawn in storeys)
 
     def _with(self, **fields: object) -> Environment:
@@ -164,7 +164,7 @@ class Environment:
 
     @property
     def in_sight(self) -> Environment:
-        """The map for lines of sight: this one with its see-through areas as free space. Itself if it has none."""
+        """The map for lines of sight, in which see-through areas are free space. Without such areas, it is this map."""
         return self._widened if self.see_through else self
 
     @cached_property
@@ -181,7 +181,7 @@ class Environment:
 
     @property
     def space(self) -> Space:
-        """Answers how far positions of this map are apart, and on which storey they are."""
+        """The geometry of this map's positions: how far apart they are, and on which storey."""
         return Space.of(self.building)
 
     @property
@@ -190,7 +190,7 @@ class Environment:
         return (self,)
 
     def layer_at(self, position: tuple[float, float]) -> Environment:
-        """The one of :attr:`layers` that a position, metres, is in or nearest to."""
+        """Return the layer that contains a position, metres, or is nearest to it."""
         return min(self.layers, key=lambda layer: abs(layer.outer[0, 0] - position[0]))
 
     @cached_property
@@ -200,7 +200,7 @@ class Environment:
 
     @cached_property
     def layer_table(self) -> Floats:
-        """The building as kernels take it; empty for a single floor."""
+        """The building as the flat array that kernels take; empty for a single floor."""
         return np.empty(0)
 
     @property
@@ -240,7 +240,7 @@ class Environment:
 
     @cached_property
     def is_reflex(self) -> Bools:
-        """(V,) bool: where the interior angle of free space is strictly greater than π (thesis eq. 48)."""
+        """(V,) bool: whether the interior angle of free space at each vertex is strictly above π (thesis eq. 48)."""
         along = self.walls[:, 1] - self.walls[:, 0]
         onward = along[self.successors]
         reflex = np.empty(len(along), dtype=np.bool_)
@@ -282,7 +282,7 @@ class Environment:
 
     @cached_property
     def polygon(self) -> shapely.Polygon:
-        """The free space as a shapely polygon. All threads share it, so nobody may prepare it."""
+        """The free space as a shapely polygon. All threads share it, so do not prepare it."""
         return self._make_polygon()
 
     def _make_polygon(self) -> shapely.Polygon:
@@ -290,15 +290,15 @@ class Environment:
 
     @cached_property
     def _prepared(self) -> list[shapely.Polygon]:
-        """Prepared copies of the polygon that nobody uses at the moment."""
+        """The prepared copies of the polygon that are not in use."""
         return []
 
     @contextmanager
     def prepared_polygon(self) -> Iterator[shapely.Polygon]:
-        """Lend the free space, prepared for many questions, until the block ends.
+        """Lend the free space as a polygon that is prepared for many queries, until the block ends.
 
-        GEOS changes a prepared geometry while it answers, so each is lent to one at a time: two threads with the same
-        one crash the process.
+        GEOS changes a prepared geometry during a query, so each copy is lent to one caller at a time. Two threads that
+        use the same copy crash the process.
         """
         try:
             polygon = self._prepared.pop()
@@ -311,32 +311,32 @@ class Environment:
     def surrounds(self, shapes: shapely.Geometry | NDArray[np.object_]) -> Bools:
         """Which shapes lie in free space and touch no wall: an array of bool, without a dimension for a single shape.
 
-        A fifth of the time that an intersection takes.
+        This takes a fifth of the time of an intersection.
         """
         with self.prepared_polygon() as polygon:
             return np.asarray(shapely.contains_properly(polygon, shapes))
 
     @cached_property
     def within(self) -> Callable[[Tile], shapely.Geometry]:
-        """Tile → the free space in it. The last ones are kept, and nobody may prepare them."""
+        """Tile → the free space in that tile. The latest results are cached, so do not prepare them."""
         return lru_cache(maxsize=KEPT_TILES)(partial(crop, self.polygon))
 
     def free_part(self, shape: shapely.Geometry) -> shapely.Geometry:
-        """What lies in free space of a shape that is not empty. O(w) for w walls nearby, once their tile is kept."""
+        """Return the part of a non-empty shape in free space. O(w) for w walls nearby, once their tile is cached."""
         return shapely.intersection(shape, self.within(tile_around(shape)))
 
     def __getstate__(self) -> dict[str, object]:
-        """Without the prepared polygons, as copies of them would be none, and without tiles."""
+        """Return the state without the tile cache, and without the prepared polygons, whose copies are unprepared."""
         return {name: value for name, value in self.__dict__.items() if name not in ("_prepared", "within")}
 
     @cached_property
     def triangles(self) -> Triangulation:
-        """The free space cut into triangles, for kernels that ask who sees whom."""
+        """The free space cut into triangles, for the kernels that test lines of sight."""
         return triangulate(self.polygon, self.vertices, self.tolerance_m, self._covered_m2)
 
     @property
     def _covered_m2(self) -> float | None:
-        """The area of the boxes round the layers of a building. Grids size their cells by it."""
+        """The total area of the bounding boxes of a building's layers. Grids size their cells by it."""
         boxes = (layer.bounds for layer in self.layers)
         return None if self.building is None else sum((x1 - x0) * (y1 - y0) for x0, y0, x1, y1 in boxes)
 
@@ -365,6 +365,7 @@ class Environment:
         """
         if (pair := _read_pair(p, q)) is not None:
             return line_of_sight.points_see(*pair, self.triangles)
+
         starts = _read_points(p)
         ends = _read_points(q)
         if len(starts) != len(ends) and 1 not in (len(starts), len(ends)):
@@ -413,7 +414,7 @@ class Environment:
             containing: (2,) metres: if several components remain, take the one that holds this point, else the nearest
                 one that the point sees. None: the largest.
             pieces_per_quarter: straight pieces in a quarter circle around a reflex vertex; None: as suits the map.
-            lanes: polygons that remain however near to walls they are (:mod:`planning.world.door_lanes`).
+            lanes: polygons that stay free space even where they are near walls (:mod:`planning.world.door_lanes`).
 
         Raises:
             NothingLeft: the disc fits nowhere, or nowhere in sight of the point.
@@ -448,9 +449,9 @@ class Environment:
                 largest if none does, or without a point.
 
         Raises:
-            UnreadableMap: the file is absent or is no map.
+            UnreadableMap: the file is absent or is not a map.
             InvalidEnvironment: its rings bound no free space.
-            Both are ValueErrors; their text is one sentence with file, place and remedy.
+            Both are ValueErrors; their text is one sentence with file, position and remedy.
         """
         storage: map_storage.MapStorage[Environment] = map_storage.provider()
         return storage.read_map(Path(path), _read_point(containing))
@@ -483,7 +484,10 @@ def _read_point(point: ArrayLike | None) -> Floats | None:
 
 
 def _read_pair(p: ArrayLike, q: ArrayLike) -> tuple[float, float, float, float] | None:
-    """Coordinates of two single points, which most callers have: ten times as fast as by arrays. None if unsure."""
+    """Return the coordinates of two single points, or None if the arguments may be anything else.
+
+    Most callers have single points, and this path is ten times as fast as arrays.
+    """
     if isinstance(p, np.ndarray) and p.ndim == 1:
         p = p.tolist()
     if isinstance(q, np.ndarray) and q.ndim == 1:

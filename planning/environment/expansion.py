@@ -1,11 +1,11 @@
-"""All that a place sees, found by triangular expansion.
+"""Finds everything that is visible from a point, by triangular expansion.
 
-From the triangle of the place, sight widens through each half-edge into the next triangle. The far corner there divides
-the cone of sight into two narrower ones, until walls stop them. So only triangles are visited that are seen.
+From the triangle of the point, sight widens through each half-edge into the next triangle. The far corner there divides
+the cone of sight into two narrower ones, until walls stop them. So only visible triangles are visited.
 
 F. Bungiu et al., Efficient computation of visibility polygons, 2014, arXiv:1403.3905.
 
-A place within a few tolerances of a side of a triangle is on it, and looks out of the triangles on both sides.
+A point within a few tolerances of a side of a triangle is on that side, and looks out of the triangles on both sides.
 """
 
 from __future__ import annotations
@@ -20,16 +20,17 @@ from planning.kernel import borrowing, callee, kernel
 
 _Values = TypeVar("_Values", Ints, Int32s, Floats)
 
-_ON: Final = 2.0
-"""A place is on a side that is no farther than this many tolerances."""
+_ON_SIDE_TOLERANCES: Final = 2.0
+"""Distance, in tolerances, within which a point counts as lying on a side."""
 
 
 @borrowing
 @kernel
 def enter(px: float, py: float, triangles: Triangulation) -> tuple[int, float, float]:
-    """The triangle that holds a place, metres, and the place itself.
+    """Return the triangle that contains a point, metres, and the point itself.
 
-    A place that is within the tolerance behind a wall is moved to the wall. For one that is not free, -1.
+    A point that is within the tolerance behind a wall is moved to the wall. The triangle is -1 if the point is not in
+    free space.
     """
     corners = triangles[0]
     t = find_triangle(px, py, corners, triangles[2], triangles[3])
@@ -47,9 +48,9 @@ def enter(px: float, py: float, triangles: Triangulation) -> tuple[int, float, f
 @borrowing
 @kernel
 def is_on_side(t: int, px: float, py: float, triangles: Triangulation) -> bool:
-    """Whether a place in triangle t, metres, is on a side of it."""
+    """Return whether a point in triangle t, metres, is on a side of that triangle."""
     corners = triangles[0]
-    near = _ON * triangles[4]
+    near = _ON_SIDE_TOLERANCES * triangles[4]
     for side in range(3 * t, 3 * t + 3):
         end = side + 1 if side < 3 * t + 2 else 3 * t
         wx = corners[end, 0] - corners[side, 0]
@@ -62,19 +63,22 @@ def is_on_side(t: int, px: float, py: float, triangles: Triangulation) -> bool:
 
 @kernel
 def find_doors(t: int, px: float, py: float, triangles: Triangulation) -> Ints:
-    """The half-edges around a place, metres, in triangle t, through which it looks into the map.
+    """Return the half-edges around a point, metres, in triangle t, through which the point looks into the map.
 
-    (d,) int, counter-clockwise. -1 - h stands for a wall h that the place is on.
+    The result is (d,) int, counter-clockwise. An entry -1 - h stands for a wall h that the point is on.
     """
     corners = triangles[0]
     links = triangles[1]
-    near = (_ON * triangles[4]) ** 2
+    near = (_ON_SIDE_TOLERANCES * triangles[4]) ** 2
+
     doors = np.empty(16, np.int64)
     doors[0] = 3 * t
     doors[1] = 3 * t + 1
     doors[2] = 3 * t + 2
     if not is_on_side(t, px, py, triangles):
         return doors[:3]
+
+    # Replace each half-edge that the point is on by the other two half-edges of the triangle behind it.
     waiting = np.empty(16, np.int64)
     passed = np.empty(16, np.int64)
     passed[0] = t
@@ -84,6 +88,7 @@ def find_doors(t: int, px: float, py: float, triangles: Triangulation) -> Ints:
     size = 3
     n = 0
     number = 1
+
     while size > 0:
         size -= 1
         edge = waiting[size]
@@ -93,7 +98,7 @@ def find_doors(t: int, px: float, py: float, triangles: Triangulation) -> Ints:
         if squared_distance(px, py, corners[edge], corners[end]) <= near:
             if twin < 0:
                 door = -1 - edge
-            elif not _holds(twin // 3, passed, number):  # else the place touches all of a tiny hole
+            elif not _holds(twin // 3, passed, number):  # else the point touches all of a tiny hole
                 if number == len(passed):
                     passed = grow(passed)
                 passed[number] = twin // 3
@@ -105,6 +110,7 @@ def find_doors(t: int, px: float, py: float, triangles: Triangulation) -> Ints:
                 waiting[size + 1] = first + (twin + 1) % 3
                 size += 2
                 continue
+
         if n == len(doors):
             doors = grow(doors)
         doors[n] = door
@@ -124,7 +130,7 @@ def _holds(value: int, values: Ints, n: int) -> bool:
 
 @callee
 def grow(values: _Values) -> _Values:
-    """An array (2 n,) of any type that begins with another one (n,). `numpy.concatenate` takes seconds to compile."""
+    """Return an array (2 n,) that begins with ``values`` (n,). `numpy.concatenate` takes seconds to compile."""
     longer = np.empty(2 * len(values), values.dtype)
     for k in range(len(values)):
         longer[k] = values[k]
@@ -133,7 +139,7 @@ def grow(values: _Values) -> _Values:
 
 @callee
 def grow_views(views: Floats) -> Floats:
-    """The same for (n, 4) views."""
+    """Return an array (2 n, 4) that begins with ``views`` (n, 4)."""
     longer = np.empty((2 * len(views), 4))
     for k in range(len(views)):
         for i in range(4):
@@ -143,35 +149,39 @@ def grow_views(views: Floats) -> Floats:
 
 @kernel
 def look_through(px: float, py: float, doors: Ints, triangles: Triangulation) -> tuple[Ints, Ints, Floats]:
-    """What a place sees through half-edges around it.
+    """Return the vertices and walls that a point sees through the half-edges around it.
 
     Args:
-        px: metres, map frame.
-        py: metres.
+        px: x of the point, metres, map frame.
+        py: y of the point.
         doors: (d,) int, as `find_doors` returns them.
         triangles: the map.
 
     Returns:
-        seen: (n,) int: half-edges that start at visible vertices, which may repeat. walls: (m,) int: the visible walls,
-        counter-clockwise; a wall has several entries if something hides a part of it. cones: (m, 4) float: the vectors
-        from the place that bound the view of each, its right and its left one, metres, of any length.
+        seen: (n,) int: half-edges that start at visible vertices, which may repeat.
+        walls: (m,) int: the visible walls, counter-clockwise. A wall has several entries if a part of it is hidden.
+        cones: (m, 4) float: the right and the left vector from the point that bound the view of each wall, metres, of
+            any length.
 
-    Complexity: O(s) for the s triangles that are seen, each counted for every gap through which it is.
+    Complexity: O(s) for the s visible triangles, each counted once for every gap through which it is seen.
     """
     corners = triangles[0]
     links = triangles[1]
-    # One for each vertex in sight, and so for each wall. To get less than 1 kB takes half the time.
+
+    # One entry for each vertex in sight, and so for each wall. Allocating less than 1 kB takes half the time.
     seen = np.empty(28, np.int64)
     walls = np.empty(28, np.int64)
     cones = np.empty((28, 4))
     edges = np.empty(28, np.int64)
     views = np.empty((28, 4))
+
     n = m = waiting = passed = 0
     edge = -1
     rx = 0.0
     ry = 0.0
     lx = 0.0
     ly = 0.0
+
     while True:
         while n < len(seen):  # no array is replaced in here, or it would take half as long again
             if edge < 0:
@@ -191,6 +201,7 @@ def look_through(px: float, py: float, doors: Ints, triangles: Triangulation) ->
                     walls[m] = -1
                     m += 1
                 continue  # to see whether there is still room
+
             twin = links[edge, 0]
             if twin < 0:
                 walls[m] = edge
@@ -208,6 +219,7 @@ def look_through(px: float, py: float, doors: Ints, triangles: Triangulation) ->
                     lx = views[waiting, 2]
                     ly = views[waiting, 3]
                 continue
+
             first = twin - twin % 3
             right = first + (twin + 1) % 3
             left = first + (twin + 2) % 3
@@ -229,6 +241,7 @@ def look_through(px: float, py: float, doors: Ints, triangles: Triangulation) ->
                 edge = right
                 lx = cx
                 ly = cy
+
         seen = grow(seen)
         walls = grow(walls)
         cones = grow_views(cones)

@@ -15,13 +15,15 @@ SCANNER_M: Final = 0.3
 
 
 def cast_on_floor(building: Building, origin: Position, angles_rad: Floats) -> Floats:
-    """After how many metres each of n rays meets steps or floor: (n,), infinite if it does not. Walls are ignored.
+    """Return the distance at which each of n rays meets steps or floor: (n,), infinite if never. Walls are ignored.
 
     The scanner is :data:`SCANNER_M` above a position of the plane, and tilts with the flight under it.
     """
     layer = building.layer_of(origin)
     rays = np.column_stack([np.cos(angles_rad), np.sin(angles_rad)])
     ranges_m = np.full(len(rays), math.inf)
+
+    # A scanner on a slope is tilted, so its downhill rays meet the level floor below.
     if (flight := building.flight_of(layer)) is not None:
         along_m = float(building.along_m(layer, np.array([origin]))[0])
         if not any(start_m <= along_m <= end_m for start_m, end_m in flight.landings_m):
@@ -29,6 +31,8 @@ def cast_on_floor(building: Building, origin: Position, angles_rad: Floats) -> F
             downhill = -rays @ flight.course_at(along_m)[1]
             behind_m = along_m - foot_m + SCANNER_M / building.slope_of(layer)
             return np.asarray(np.divide(behind_m, downhill, out=ranges_m, where=downhill > 1e-9))
+
+    # A level scanner meets the steps where they reach its height.
     height_m = float(building.elevations_m([origin])[0]) + SCANNER_M
     for number in {gate.flight for gate in building.gates_of[layer]}:
         flight = building.flight_of(number)

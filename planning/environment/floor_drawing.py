@@ -43,8 +43,9 @@ def draw_floor(environment: Environment, axes: Axes | None = None, *, storey: st
 
     Free space is white, obstacles are grey, and unexplored space is hatched. A room's name is written if it fits.
 
-    Of a building, one storey is drawn, in the frame that all storeys share. Stairs that lead up are orange, stairs that
-    lead down are blue, and lifts are green. Convert positions with ``environment.space.all_in_frame`` to plot them.
+    For a building, one storey is drawn, in the frame that all storeys share. Stairs that lead up are orange, stairs
+    that lead down are blue, and lifts are green. Convert positions with ``environment.space.all_in_frame`` to plot
+    them.
 
     Args:
         environment: the map.
@@ -107,7 +108,7 @@ def paint_floor(axes: Axes, floor: Environment, space: Space, inches_per_m: floa
     """Paint free space, walls and the names of rooms, and return whether any space was hatched.
 
     Args:
-        axes: their unit is the metre, in the map frame.
+        axes: the axes to draw on, in metres in the map frame.
         floor: a single floor, or one layer of a building.
         space: converts the floor's positions to the map frame.
         inches_per_m: the scale of the picture, which decides whether a name fits into its room.

@@ -32,12 +32,12 @@ _MOST_CORNERS = 4000
 """Approximate number of corners in all, on a map with more than `_ROUND_UP_TO` reflex vertices."""
 
 _MARGINS = (2.0, 16.0, 128.0, 1024.0, 8192.0)
-"""Added to the radius, in tolerances, one after the other until the result has no pinches; the first covers all
-rounding."""
+"""Margins, in tolerances, that are added to the radius in turn until the result has no pinches. The first margin covers
+all rounding."""
 
 
 class NothingLeft(ValueError):
-    """No free space remains for a robot; the text is one sentence with radius, place and remedy."""
+    """No free space remains for a robot; the text is one sentence with radius, position and remedy."""
 
 
 class _Walled(Protocol):
@@ -59,7 +59,7 @@ class _Walled(Protocol):
 
 
 def choose_pieces(reflex_vertices: int) -> int:
-    """The straight pieces in a quarter circle that suit a map with this many reflex vertices."""
+    """Return the number of straight pieces in a quarter circle for a map with this many reflex vertices."""
     return PIECES_PER_QUARTER if reflex_vertices <= _ROUND_UP_TO else max(1, _MOST_CORNERS // reflex_vertices)
 
 
@@ -97,10 +97,12 @@ def _grow_walls(environment: _Walled, radius: float, per_quarter: int) -> NDArra
     normals = np.stack([-along[:, 1], along[:, 0]], axis=1) / np.hypot(along[:, 0], along[:, 1])[:, None]
     after = environment.successors
     before = np.argsort(after)
+
     arcs = np.repeat(walls[:, :1], 2 * per_quarter, axis=1)
     for i in np.flatnonzero(environment.is_reflex).tolist():
         arc = _arc(walls[i, 0].tolist(), normals[before[i]], normals[i], radius, per_quarter)
         arcs[i] = arc + arc[-1:] * (2 * per_quarter - len(arc))
+
     beside = radius * normals[:, None]
     corners = np.concatenate([walls - 0.5 * beside, walls + beside, arcs, arcs[after]], axis=1)
     return np.asarray(shapely.convex_hull(shapely.linestrings(corners)))
@@ -127,12 +129,14 @@ def _choose_component(
         for part in shapely.get_parts(left)
         if isinstance(part, shapely.Polygon) and not _is_sliver(part, environment)
     ]
+
     robot = f"a robot of radius {radius_m:g} m"
     where = f"the map {environment.name!r}" if environment.name else "the map"
     if not components:
         raise NothingLeft(f"{robot} fits nowhere on {where}: use a smaller robot or a map with wider rooms")
     if containing is None:
         return max(components, key=lambda part: part.area)
+
     point = shapely.Point(containing)
     for part in sorted(components, key=point.distance):
         ends = shapely.shortest_line(point, part).coords

@@ -1,7 +1,8 @@
 """Line of sight as a closed relation: a segment may graze a wall or a vertex, but not cross a wall.
 
-A segment that keeps clear of all vertices is followed from triangle to triangle: p sees q if it gets there before it
-meets a wall. Whatever comes within the map's tolerance of a vertex or a wall is decided by the walls near the segment.
+A segment that keeps clear of all vertices is followed from triangle to triangle: p sees q if the segment reaches q
+before it meets a wall. A segment that comes within the map's tolerance of a vertex or a wall is tested against the
+walls near it.
 
 Symbols: the segment runs from p to q, a wall from a to b with free space on its left. d is the signed distance of a
 wall's end from the line pq, e that of a segment's end from the line ab. Everything nearer than the tolerance
@@ -29,22 +30,24 @@ from planning.kernel import borrowing, callee, kernel
 _HIDDEN: Final = 0
 _SEEN: Final = 1
 _NEAR: Final = -1
-"""Something is within the tolerance."""
+"""Result for a segment that comes within the tolerance of a vertex or a wall."""
 _AT_CORNERS: Final = -2
+"""Result for a segment that ends at a corner of a triangle that contains its start."""
 
 
 @borrowing
 @callee
 def _leave(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangulation) -> int:
-    """The half-edge through which the segment leaves triangle t, which holds p, or `_NEAR`.
+    """Return the half-edge through which the segment leaves triangle t, which contains p, or `_NEAR`.
 
-    `_AT_CORNERS` if it leads to a corner of the triangle. If p is a corner itself, it leaves the triangle there into
-    which it leads.
+    Returns `_AT_CORNERS` if the segment ends at a corner of the triangle. If p is itself a corner, the half-edge
+    belongs to the triangle at that corner into which the segment leads.
     """
     corners, _, cells, grid, tolerance = triangles
     vx = qx - px
     vy = qy - py
     band = tolerance * (abs(vx) + abs(vy))
+
     i = 3 * t
     side_0 = vx * (corners[i, 1] - py) - vy * (corners[i, 0] - px)
     side_1 = vx * (corners[i + 1, 1] - py) - vy * (corners[i + 1, 0] - px)
@@ -55,9 +58,11 @@ def _leave(t: int, px: float, py: float, qx: float, qy: float, triangles: Triang
         if side_1 < 0.0 and side_2 > 0.0:
             return i + 1
         return i + 2 if side_2 < 0.0 and side_0 > 0.0 else _NEAR
+
     for corner in range(i, i + 3):
         if abs(corners[corner, 0] - qx) + abs(corners[corner, 1] - qy) <= tolerance:
             return _AT_CORNERS
+
     cell = find_cell(px, py, grid)
     for k in range(cells[cell], cells[cell + 1]):
         first = 3 * int(cells[k])
@@ -84,10 +89,12 @@ def _walk(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangu
     edge = _leave(t, px, py, qx, qy, triangles)
     if edge < 0:
         return _SEEN if edge == _AT_CORNERS else _NEAR
+
     corners, links, _, _, tolerance = triangles
     vx = qx - px
     vy = qy - py
     band = tolerance * (abs(vx) + abs(vy))
+
     # The segment leaves a triangle through the half-edge from a, on its right, to b, on its left.
     ax, ay = corners[edge]
     bx, by = corners[edge + 1 if edge % 3 < 2 else edge - 2]
@@ -103,6 +110,7 @@ def _walk(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangu
             return _SEEN if inside > 0.0 else _HIDDEN
         if inside >= 0.0:
             return _SEEN
+
         first = twin - twin % 3
         # From a to the far corner, and from there to b.
         right = first + (twin + 1) % 3
@@ -126,16 +134,17 @@ def _walk(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangu
 def _touch(
     wall: int, px: float, py: float, qx: float, qy: float, corners: Floats, tolerance: float
 ) -> tuple[int, float, float, float]:
-    """Whether a segment clearly misses a wall (`_SEEN`), is clearly blocked (`_HIDDEN`), or touches it (`_NEAR`).
+    """Return whether a segment clearly misses a wall (`_SEEN`), is clearly blocked (`_HIDDEN`), or touches (`_NEAR`).
 
-    If it touches, also where it is to be cut, as shares of its length: beside the wall's ends, and where they cross;
-    NaN if they do not.
+    For a touch, the other three values say where to cut the segment, as shares of its length: beside either end of the
+    wall, and where the two cross. A cut that does not apply is NaN.
     """
     end = wall + 1 if wall % 3 < 2 else wall - 2
     ax = corners[wall, 0]
     ay = corners[wall, 1]
     bx = corners[end, 0]
     by = corners[end, 1]
+
     vx = qx - px
     vy = qy - py
     length = math.sqrt(vx * vx + vy * vy)
@@ -143,6 +152,7 @@ def _touch(
     db = (vx * (by - py) - vy * (bx - px)) / length
     if (da > tolerance and db > tolerance) or (da < -tolerance and db < -tolerance):
         return _SEEN, np.nan, np.nan, np.nan
+
     wx = bx - ax
     wy = by - ay
     reach = tolerance * math.sqrt(wx * wx + wy * wy)
@@ -152,6 +162,7 @@ def _touch(
         return _SEEN, np.nan, np.nan, np.nan
     if min(abs(da), abs(db)) > tolerance and min(abs(ep), abs(eq)) > reach:
         return _HIDDEN, np.nan, np.nan, np.nan
+
     beside_a = (vx * (ax - px) + vy * (ay - py)) / (length * length) if abs(da) <= tolerance else np.nan
     beside_b = (vx * (bx - px) + vy * (by - py)) / (length * length) if abs(db) <= tolerance else np.nan
     crossed = ep / (ep - eq) if (da > 0.0) != (db > 0.0) and (ep > 0.0) != (eq > 0.0) else np.nan
@@ -160,15 +171,16 @@ def _touch(
 
 @callee
 def _find_cuts(px: float, py: float, qx: float, qy: float, triangles: Triangulation) -> Floats:
-    """Where the segment is to be cut, as shares of its length, with 0 and 1; empty if a wall clearly blocks it.
+    """Return where to cut the segment, as shares of its length, with 0 and 1; empty if a wall clearly blocks it.
 
-    Looks at the cells that the segment passes, column by column. Each lists all triangles that come near to it.
+    Looks at the cells that the segment passes, column by column. Each cell lists all triangles that come near it.
     """
     corners, links, cells, grid, tolerance = triangles
     cuts = np.empty(16)
     cuts[0] = 0.0
     cuts[1] = 1.0
     n = 2
+
     side = 1.0 / grid[2]
     columns = int(grid[3])
     rows = int(grid[4])
@@ -176,6 +188,7 @@ def _find_cuts(px: float, py: float, qx: float, qy: float, triangles: Triangulat
     slope = (qy - py) / (qx - px) if qx != px else 0.0
     first = min(max(int((left - grid[0]) * grid[2]), 0), columns - 1)
     last = min(max(int((right - grid[0]) * grid[2]), 0), columns - 1)
+
     for column in range(first, last + 1):
         y0 = py
         y1 = qy
@@ -186,6 +199,7 @@ def _find_cuts(px: float, py: float, qx: float, qy: float, triangles: Triangulat
         high = max(y0, y1) + tolerance
         bottom = min(max(int((low - grid[1]) * grid[2]), 0), rows - 1)
         top = min(max(int((high - grid[1]) * grid[2]), 0), rows - 1)
+
         for cell in range(bottom * columns + column, top * columns + column + 1, columns):
             for k in range(cells[cell], cells[cell + 1]):
                 for wall in range(3 * cells[k], 3 * cells[k] + 3):
@@ -204,7 +218,7 @@ def _find_cuts(px: float, py: float, qx: float, qy: float, triangles: Triangulat
 
 @callee
 def _insert(value: float, cuts: Floats, n: int) -> Floats:
-    """Put a value into its place among n ascending ones, in a longer array if this one is full."""
+    """Insert a value among n ascending values, and return the array. A full array is replaced by a longer one."""
     target = np.empty(2 * n) if n == len(cuts) else cuts
     k = n
     while k > 0 and cuts[k - 1] > value:
@@ -219,7 +233,7 @@ def _insert(value: float, cuts: Floats, n: int) -> Floats:
 
 @callee
 def _grazes(px: float, py: float, qx: float, qy: float, triangles: Triangulation) -> bool:
-    """Whether a segment passes the walls that it comes near to: both ends are free, and the middle of every piece."""
+    """Return whether a segment passes the walls near it: its ends and the middle of every piece must be free."""
     length = math.hypot(qx - px, qy - py)
     tolerance = triangles[4]
     cuts = np.array([0.0, 1.0]) if length <= tolerance else _find_cuts(px, py, qx, qy, triangles)
@@ -243,7 +257,7 @@ def points_see(px: float, py: float, qx: float, qy: float, triangles: Triangulat
 
     O(s) for the s triangles that the segment passes.
     """
-    # Not by way of `sees_from`: one more call that hands on the map takes a quarter of the time.
+    # This does not call `sees_from`, because one more call that passes the map on takes a quarter of the time.
     t = find_triangle(px, py, triangles[0], triangles[2], triangles[3])
     found = _walk(t, px, py, qx, qy, triangles) if t >= 0 else _NEAR
     return found == _SEEN or (found == _NEAR and _grazes(px, py, qx, qy, triangles))
@@ -252,7 +266,7 @@ def points_see(px: float, py: float, qx: float, qy: float, triangles: Triangulat
 @borrowing
 @callee
 def sees_from(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangulation) -> bool:
-    """`points_see` for a place in triangle t, or in none if that is -1."""
+    """Return `points_see` for a point p in triangle t; t is -1 if no triangle contains p."""
     found = _walk(t, px, py, qx, qy, triangles) if t >= 0 else _NEAR
     return found == _SEEN or (found == _NEAR and _grazes(px, py, qx, qy, triangles))
 

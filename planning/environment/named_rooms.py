@@ -1,4 +1,4 @@
-"""Rooms that have names. They serve people only: no plan or certificate depends on them."""
+"""Named rooms. They are only for display and messages: no plan or certificate depends on them."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ from shapely.geometry.base import BaseGeometry
 from planning.arrays import Floats
 
 LONGEST_NAME: Final = 48
-"""Characters. Alarms have to hold a name beside their own words."""
+"""Greatest number of characters in a room's name. An alarm must have room for a name beside its own text."""
 MOST_ROOMS: Final = 2000
 
 _DOORWAY_M: Final = 0.15
-"""A position this near to a room counts as in it. Nobody's centre comes that near from behind a wall."""
+"""A position within this distance of a room counts as in it. No body's centre gets this near from behind a wall."""
 _JOINERS: Final = "\u200c\u200d"
 """The invisible characters that Persian and Indic words need."""
 
@@ -42,7 +42,7 @@ class Room:
         outline: (n, 2) metres, map frame: a ring in either direction, open or closed.
 
     Raises:
-        ValueError: the name is empty, or the outline is no ring around an area.
+        ValueError: the name is empty, or the outline is not a ring around an area.
     """
 
     name: str
@@ -56,10 +56,12 @@ class Room:
             ring = np.empty(0)
         if ring.ndim != 2 or ring.shape[1] != 2 or len(ring) < 3 or not (np.abs(ring) < 1e9).all():
             raise ValueError("its outline is not a ring: give three or more points [x, y] in metres")
+
         ring = ring[:-1] if len(ring) > 3 and (ring[0] == ring[-1]).all() else ring
         ring.flags.writeable = False
         object.__setattr__(self, "name", plain_name(name))
         object.__setattr__(self, "outline", ring)
+
         if not self.name:
             raise ValueError("its name is empty: give it one")
         if not self.polygon.area > 0.0:
@@ -67,7 +69,7 @@ class Room:
 
     @cached_property
     def polygon(self) -> BaseGeometry:
-        """The room as a valid shape. All threads share it, so nobody may prepare it."""
+        """The room as a valid shape. All threads share it, so do not prepare it."""
         return shapely.make_valid(shapely.Polygon(self.outline))
 
     def floor_in(self, floor: BaseGeometry) -> shapely.Polygon:

@@ -13,7 +13,7 @@ import shapely
 from planning.environment.environment import Environment
 
 LEAST_M2: Final = 1.0
-"""A smaller piece of floor is a corner or a niche, and counts as reached."""
+"""Least area of unreached floor that counts. A smaller piece is a corner or a niche, and counts as reached."""
 
 OVERLAP_M: Final = 0.005
 """The disc sweeps this much farther, so that the swept floor meets the walls despite rounding and polygonal arcs."""
@@ -23,19 +23,19 @@ class NarrowDoor(NamedTuple):
     """An opening that is too narrow."""
 
     middle: tuple[float, float]
-    """Metres, map frame."""
+    """The centre of the opening; metres, map frame."""
     width_m: float
     behind_m2: float
-    """The floor that the disc does not reach there. Several doors may lead to the same."""
+    """The area that the disc does not reach behind the opening. Several doors may lead to the same area."""
 
 
 class FloorReach(NamedTuple):
     """How much of a floor a disc reaches."""
 
     share: float
-    """Of the area, from 0 to 1."""
+    """The share of the floor's area that the disc reaches, from 0 to 1."""
     doors: list[NarrowDoor]
-    """Those with the most floor behind them come first."""
+    """The doors that stop the disc, ordered by the area behind them, the largest first."""
 
 
 def find_reach(
@@ -45,14 +45,14 @@ def find_reach(
     least_radius_m: float,
     towards: tuple[float, float] | None = None,
 ) -> FloorReach:
-    """What a disc reaches, and what stops it.
+    """Return the share of a floor that a disc reaches, and the doors that stop it.
 
     Args:
         floor: the map as drawn.
         space: where the centre of the disc can go.
-        radius_m: of the disc.
+        radius_m: the radius of the disc.
         least_radius_m: floor on which no disc of this radius fits counts as reached, such as a gap behind a cupboard.
-        towards: if given, only the doors before this position are listed; metres, map frame.
+        towards: if given, only the doors on the way to this position are listed; metres, map frame.
 
     Complexity: two overlays of the map.
     """
@@ -71,6 +71,7 @@ def find_reach(
             if chord.length > 2.0 * OVERLAP_M:
                 gap = _narrowest(floor, chord, radius_m)
                 doors.append(NarrowDoor((gap.centroid.x, gap.centroid.y), gap.length, part.area))
+
     doors.sort(key=lambda door: (-door.behind_m2, -door.width_m, door.middle))
     return FloorReach(1.0 - missed_m2 / floor.polygon.area, doors)
 

@@ -1,4 +1,4 @@
-"""The walls near some points and what is between them, so that nobody has to look at all walls of a map."""
+"""Finds the walls near the convex hull of some points, so that no caller has to test all walls of a map."""
 
 from __future__ import annotations
 
@@ -32,15 +32,18 @@ def find_walls_near(points: Floats, triangles: Triangulation) -> Ints:
     right = points[:, 0].max()
     first = min(max(int((left - grid[0]) * grid[2]), 0), columns - 1)
     last = min(max(int((right - grid[0]) * grid[2]), 0), columns - 1)
+
     met = np.zeros(len(corners) // 3, np.bool_)
     found = np.empty(64, np.int64)
     n = 0
+
     for column in range(first, last + 1):
         start = left if column == first else min(grid[0] + column * side, right)
         stop = right if column == last else max(grid[0] + (column + 1) * side, left)
         low, high = _find_heights(points, start, stop)
         bottom = min(max(int((low - grid[1]) * grid[2]), 0), rows - 1)
         top = min(max(int((high - grid[1]) * grid[2]), 0), rows - 1)
+
         for cell in range(bottom * columns + column, top * columns + column + 1, columns):
             for k in range(cells[cell], cells[cell + 1]):
                 t = int(cells[k])
@@ -59,7 +62,7 @@ def find_walls_near(points: Floats, triangles: Triangulation) -> Ints:
 @borrowing
 @callee
 def _find_heights(points: Floats, start: float, stop: float) -> tuple[float, float]:
-    """The least and the greatest y of the convex hull of points (k, 2) between two x; it reaches there."""
+    """Return the least and the greatest y of the convex hull of points (k, 2) between two x that the hull reaches."""
     low = np.inf
     high = -np.inf
     for i in range(len(points)):

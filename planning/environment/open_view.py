@@ -1,4 +1,4 @@
-"""Whether nothing at all is near the lines of sight from a place to a region, the usual case, told at once."""
+"""A fast test for the usual case that no wall is near the lines of sight from a point to a region."""
 
 from __future__ import annotations
 
@@ -12,33 +12,35 @@ from planning.environment.triangulation import Triangulation, point_is_free
 from planning.kernel import kernel
 
 _SIDES = 16
-"""Sides of the polygon around the region, besides the two that run from the place past it."""
+"""Number of sides of the polygon around the region, besides the two that run from the point past the region."""
 
 
 @kernel
 def is_view_open(x: float, y: float, corners: Floats, reach: float, triangles: Triangulation) -> bool:
-    """Whether the convex hull of a place and a region is farther than ``reach`` from all walls, in free space.
+    """Return whether the convex hull of a point and a region lies in free space, more than ``reach`` from all walls.
 
-    A polygon around that hull is looked at. So it may be False where walls are a little farther.
+    The test uses a polygon around that hull. So it may return False where the walls are a little farther away.
 
     Args:
-        x: x of the place, metres, map frame.
-        y: its y.
+        x: x of the point, metres, map frame.
+        y: y of the point.
         corners: (n, 2) float, metres: points whose hull contains the region; n at least 1.
         reach: metres, more than the tolerance of the map.
         triangles: the map.
 
-    Complexity: O(n + w) for w walls in the box around place and region, and a bit for each triangle of the map.
+    Complexity: O(n + w) for w walls in the box around point and region, and a bit for each triangle of the map.
     """
     if not point_is_free(x, y, triangles):
         return False
-    sides = np.empty((_SIDES + 2, 3))  # unit vectors outwards, and how far the polygon reaches from the place
+
+    sides = np.empty((_SIDES + 2, 3))  # unit vectors outwards, and how far the polygon reaches from the point
     for i in range(_SIDES):
         turn = 2.0 * math.pi * i / _SIDES
         sides[i, 0] = math.cos(turn)
         sides[i, 1] = math.sin(turn)
         sides[i, 2] = 0.0
     n = _SIDES
+
     ahead_x = corners[:, 0].mean() - x
     ahead_y = corners[:, 1].mean() - y
     left = -np.inf
@@ -55,7 +57,8 @@ def is_view_open(x: float, y: float, corners: Floats, reach: float, triangles: T
         if spreads:
             left = max(left, aside / along)
             right = min(right, aside / along)
-    if spreads:  # the region is ahead of the place, which sees it between two rays
+
+    if spreads:  # the region is ahead of the point, which sees it between two rays
         for slope, sign in ((left, 1.0), (right, -1.0)):
             u = ahead_x - slope * ahead_y
             v = ahead_y + slope * ahead_x
@@ -65,6 +68,7 @@ def is_view_open(x: float, y: float, corners: Floats, reach: float, triangles: T
             sides[n, 2] = 0.0
             n += 1
     sides[:n, 2] += reach
+
     box = np.array(
         [
             [x - sides[_SIDES // 2, 2], y - sides[3 * _SIDES // 4, 2]],
@@ -73,6 +77,7 @@ def is_view_open(x: float, y: float, corners: Floats, reach: float, triangles: T
             [x - sides[_SIDES // 2, 2], y + sides[_SIDES // 4, 2]],
         ]
     )
+
     starts = triangles[0]
     for wall in find_walls_near(box, triangles):
         after = wall - 2 if wall % 3 == 2 else wall + 1
@@ -80,6 +85,7 @@ def is_view_open(x: float, y: float, corners: Floats, reach: float, triangles: T
         ay = starts[wall, 1] - y
         bx = starts[after, 0] - x
         by = starts[after, 1] - y
+
         # The part of the wall inside of all sides.
         first = 0.0
         last = 1.0

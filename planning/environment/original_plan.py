@@ -18,6 +18,6 @@ class OriginalPlan:
     bounds: tuple[float, float, float, float]
     """(x_min, y_min, x_max, y_max) of the whole picture: metres, map frame."""
     page: int | None = None
-    """Of a PDF, from 1; None: its only one."""
+    """The page of a PDF, counted from 1; None if the PDF has only one."""
     unit_m: float = 1.0
-    """Of a DXF plan: the metres in a unit of the drawing."""
+    """For a DXF plan, the length of one drawing unit in metres."""

@@ -1,7 +1,8 @@
-"""Distances between a union of polygons and another polygon, or the region that some places see.
+"""Distances between a union of polygons and another polygon, or the region that is visible from some points.
 
-A union is given as *pieces*: the corners of all its polygons in one array, and where those of each begin. A polygon is
-a ring in either direction, open or closed; a single corner is a point. All positions are metres in the map frame.
+A union is given as *pieces*: the corners of all its polygons in one array, and the index at which each polygon begins.
+A polygon is a ring in either direction, open or closed; a single corner is a point. All positions are metres in the map
+frame.
 """
 
 from __future__ import annotations
@@ -25,12 +26,12 @@ JoinedPolygons: TypeAlias = tuple[Floats, Ints]
 def distances_to_view(
     environment: Environment, place: tuple[float, float], error_m: float, pieces: JoinedPolygons, enough_m: float
 ) -> Floats:
-    """How far each piece is at least from all that may be seen from within ``error_m`` of a place.
+    """Return a lower bound on each piece's distance from the region visible from within ``error_m`` of a point.
 
     Args:
         environment: the walls.
-        place: (x, y); with an error, it may lie in a wall.
-        error_m: at least 0. With 0 the distances are exact.
+        place: the point (x, y); with an error, it may lie in a wall.
+        error_m: the error of the point, at least 0. With 0 the distances are exact.
         pieces: m polygons.
         enough_m: if some piece is in sight, other distances up to this one may come out as any value up to it.
 
@@ -68,6 +69,7 @@ def _to_view(eyes: Floats, corners: Floats, starts: Ints, enough: float, triangl
                 distances[i] = 0.0
                 limit = enough
                 break
+
     for e in range(len(eyes)):
         ring = corners[:0]
         looked = False
@@ -89,6 +91,7 @@ def _closest(one: Floats, other: Floats) -> tuple[float, float, float, float, fl
         return 0.0, one[0, 0], one[0, 1], one[0, 0], one[0, 1]
     if _holds(one, other[0, 0], other[0, 1]):
         return 0.0, other[0, 0], other[0, 1], other[0, 0], other[0, 1]
+
     best = (np.inf, 0.0, 0.0, 0.0, 0.0)
     for i in range(len(one)):
         ax = one[i, 0]
@@ -102,6 +105,7 @@ def _closest(one: Floats, other: Floats) -> tuple[float, float, float, float, fl
             vy = other[j - 1, 1] - by
             wx = bx - ax
             wy = by - ay
+
             turn = ux * vy - uy * vx
             if turn != 0.0:
                 s = (wx * vy - wy * vx) / turn
@@ -112,6 +116,8 @@ def _closest(one: Floats, other: Floats) -> tuple[float, float, float, float, fl
                     and math.hypot(s * ux - t * vx - wx, s * uy - t * vy - wy) < 1e-9
                 ):
                     return 0.0, ax + s * ux, ay + s * uy, ax + s * ux, ay + s * uy
+
+            # The sides do not cross, so test the end of each side against the other side.
             s = min(max((wx * ux + wy * uy) / max(ux * ux + uy * uy, 1e-300), 0.0), 1.0)
             square = (s * ux - wx) ** 2 + (s * uy - wy) ** 2
             if square < best[0]:

@@ -1,9 +1,9 @@
-"""Which of many fixed places a point may see: found by one look around, not by a line of sight to each of them.
+"""Finds which of many fixed positions a point may see, by one expansion instead of a line of sight to each.
 
-Places are sorted by the triangles that hold them. From the point, sight widens from triangle to triangle as in
-`planning.environment.expansion`, a little too far at every corner: a line of sight may graze walls, and then passes a
-corner on its wrong side by up to three tolerances. So no place that the point sees is left out, and few others remain
-for `planning.environment.line_of_sight` to decide on.
+The positions, called *places* here, are sorted by the triangles that contain them. From the point, sight widens from
+triangle to triangle as in `planning.environment.expansion`, but a little too far at every corner. The reason is that a
+line of sight may graze walls, and then passes a corner on its wrong side by up to three tolerances. So no visible place
+is left out, and `planning.environment.line_of_sight` has to test only a few others.
 """
 
 from __future__ import annotations
@@ -20,20 +20,21 @@ from planning.environment.triangulation import Triangulation, find_cell, find_tr
 from planning.kernel import callee, kernel
 
 SortedPlaces: TypeAlias = tuple[int, Ints, Ints]
-"""The number of places; where the list of each triangle starts, and the end; the lists, of the places in or near each
-triangle."""
+"""The number of places; the index at which each triangle's list starts, and the end of the last list; the lists of the
+places in or near each triangle."""
 
-_BESIDE: Final = 4.0
-"""Sight passes corners on their wrong side by this many tolerances."""
+_PAST_CORNER_TOLERANCES: Final = 4.0
+"""Distance, in tolerances, by which sight passes corners on their wrong side."""
 
-_NEAR: Final = 16.0
-"""A point within this many tolerances of a triangle is in it, too. No more than cells are told of."""
+_IN_TRIANGLE_TOLERANCES: Final = 16.0
+"""Distance, in tolerances, within which a point counts as in a triangle. It must not exceed the margin with which the
+grid's cells list triangles."""
 
 _MOST_STEPS: Final = 64
-"""For each triangle; only corners within some tolerances of each other take more."""
+"""Greatest number of expansion steps per triangle. Only corners within a few tolerances of each other need more."""
 
-_FEW: Final = 24
-"""Up to this number, places are looked at one by one."""
+_MOST_TESTED_SINGLY: Final = 24
+"""Greatest number of places that are tested one by one, without an expansion."""
 
 
 @callee
@@ -41,9 +42,10 @@ def _find_triangles(x: float, y: float, triangles: Triangulation) -> Ints:
     """All triangles that hold a point, metres, or are near to it. O(1) on average."""
     corners, _, cells, grid, tolerance = triangles
     cell = find_cell(x, y, grid)
-    near = (_NEAR * tolerance) ** 2
+    near = (_IN_TRIANGLE_TOLERANCES * tolerance) ** 2
     if cell < 0:
         return np.empty(0, np.int64)
+
     found = np.empty(cells[cell + 1] - cells[cell], np.int64)
     n = 0
     for k in range(cells[cell], cells[cell + 1]):
@@ -73,6 +75,7 @@ def sort_places(places: Floats, triangles: Triangulation) -> SortedPlaces:
     holders = np.empty(2 * len(places) + 1, np.int64)
     held = np.empty(2 * len(places) + 1, np.int64)
     n = 0
+
     for i in range(len(places)):
         for t in _find_triangles(places[i, 0], places[i, 1], triangles):
             if n == len(held):
@@ -82,6 +85,7 @@ def sort_places(places: Floats, triangles: Triangulation) -> SortedPlaces:
             held[n] = i
             starts[t + 1] += 1
             n += 1
+
     for t in range(number):
         starts[t + 1] += starts[t]
     lists = np.empty(n, np.int64)
@@ -94,19 +98,21 @@ def sort_places(places: Floats, triangles: Triangulation) -> SortedPlaces:
 
 @kernel
 def may_see(px: float, py: float, places: SortedPlaces, triangles: Triangulation) -> Bools:
-    """Which places a point, metres, may see: (n,) bool, true for all that it sees and for some others.
+    """Return a mask (n,) of the places that a point, metres, may see: all visible places, and some others.
 
-    O(n + s) for the s triangles that it sees.
+    O(n + s) for the s visible triangles.
     """
     number, starts, lists = places
     seen = np.zeros(number, np.bool_)
     corners = triangles[0]
     links = triangles[1]
-    aside = _BESIDE * triangles[4]
-    near = (_NEAR * triangles[4]) ** 2
+    aside = _PAST_CORNER_TOLERANCES * triangles[4]
+    near = (_IN_TRIANGLE_TOLERANCES * triangles[4]) ** 2
     edges = np.empty(32, np.int64)
     views = np.empty((32, 4))
     waiting = 0
+
+    # Start with a cone of sight through each side of the triangles at the point.
     for t in _find_triangles(px, py, triangles):
         for k in range(starts[t], starts[t + 1]):
             seen[lists[k]] = True
@@ -122,6 +128,7 @@ def may_see(px: float, py: float, places: SortedPlaces, triangles: Triangulation
             if rx * ly - ry * lx <= aside * math.hypot(lx - rx, ly - ry):  # the point is in line with a thin triangle
                 seen[:] = True
                 return seen
+
             if waiting == len(edges):
                 edges = grow(edges)
                 views = grow_views(views)
@@ -133,6 +140,8 @@ def may_see(px: float, py: float, places: SortedPlaces, triangles: Triangulation
             views[waiting, 2] = lx - left * ly
             views[waiting, 3] = ly + left * lx
             waiting += 1
+
+    # Follow each cone into the next triangle, where the far corner divides it.
     for _ in range(_MOST_STEPS * len(starts)):
         if waiting == 0:
             return seen
@@ -144,6 +153,7 @@ def may_see(px: float, py: float, places: SortedPlaces, triangles: Triangulation
         t = twin // 3
         for k in range(starts[t], starts[t + 1]):
             seen[lists[k]] = True
+
         right = 3 * t + (twin + 1) % 3
         left = 3 * t + (twin + 2) % 3
         cx = corners[left, 0] - px
@@ -153,7 +163,8 @@ def may_see(px: float, py: float, places: SortedPlaces, triangles: Triangulation
         if waiting + 2 > len(edges):
             edges = grow(edges)
             views = grow_views(views)
-        # Both only if the far corner is behind the point, which looks along a thin triangle.
+
+        # The corner is beyond both bounds only if it is behind the point, which then looks along a thin triangle.
         doubtful = beyond_left > aside and beyond_right > aside
         share = aside / math.hypot(cx, cy)
         if doubtful or beyond_right <= aside:
@@ -174,6 +185,8 @@ def may_see(px: float, py: float, places: SortedPlaces, triangles: Triangulation
             views[waiting, 2] = lx
             views[waiting, 3] = ly
             waiting += 1
+
+    # The limit of steps is reached, so no place is ruled out.
     seen[:] = True
     return seen
 
@@ -201,12 +214,12 @@ def visible_pairs(points: Floats, triangles: Triangulation) -> Bools:
     """
     n = len(points)
     seen = np.zeros((n, n), np.bool_)
-    places = sort_places(points if n > _FEW else points[:0], triangles)
+    places = sort_places(points if n > _MOST_TESTED_SINGLY else points[:0], triangles)
     near = np.ones(n, np.bool_)
     for i in range(n):
         seen[i, i] = True
         x, y = points[i]
-        if n > _FEW:
+        if n > _MOST_TESTED_SINGLY:
             near = may_see(x, y, places, triangles)
         for j in range(i + 1, n):
             seen[i, j] = seen[j, i] = near[j] and points_see(x, y, points[j, 0], points[j, 1], triangles)

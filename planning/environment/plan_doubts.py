@@ -1,4 +1,4 @@
-"""Places at which a map may differ from the picture or the building that it was read from."""
+"""Doubts: areas in which a map may differ from the picture or the building that it was read from."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ DoubtKind: TypeAlias = Literal[
 ]
 
 OPEN_STAIRS: Final = "these stairs have no door, and were taken to be open towards the corridor"
-"""The detail of a doubt about an ``entrance`` that has no other."""
+"""The default detail of a doubt about an ``entrance``."""
 
 _SENTENCES: Final[dict[DoubtKind, str]] = {
     "line": "a line of {:.1f} m may be a wall, and was taken for floor",
@@ -52,7 +52,7 @@ _SENTENCES: Final[dict[DoubtKind, str]] = {
 }
 
 MOST_NAMED: Final = 8
-"""Doubts that a text lists. Pictures and the editor show all."""
+"""Greatest number of doubts that a text lists. Pictures and the editor show all doubts."""
 
 _SETTLE: Final = "`sightline new` with this map asks about each doubt"
 
@@ -64,9 +64,9 @@ class PlanDoubt:
     Attributes:
         kind: what the reader saw there.
         shape: the area that the answer turns into wall or into floor; metres, map frame. For a room without a door,
-            it is the likeliest place of that door.
-        size: of what is in doubt: metres for the kinds ``line`` and ``obstacle``, else square metres.
-        detail: the name or the reason that the sentence of some kinds has.
+            it is the likeliest position of that door.
+        size: the size of the doubtful object: metres for the kinds ``line`` and ``obstacle``, else square metres.
+        detail: the name or the reason that the sentence of some kinds includes.
     """
 
     kind: DoubtKind

@@ -1,4 +1,4 @@
-"""Whether rings enclose a point, for rings that need not bound a map yet."""
+"""Tests whether rings enclose a point. The rings need not bound a valid map yet."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 """Turns rings into an environment: cleans, orients and checks them; each refusal is one sentence.
 
-Compiled code is imported where rings are cleaned or checked: a map that is refused before needs none, and it takes a
-second.
+Compiled code is imported only where rings are cleaned or checked, because the import takes a second. A map that is
+refused earlier does not need it.
 """
 
 from __future__ import annotations
@@ -17,14 +17,14 @@ from numpy.typing import ArrayLike
 from planning.arrays import Floats, Ints
 
 RELATIVE_TOLERANCE = 1e-9
-"""Two things nearer than this share of the map's diagonal touch."""
+"""The map's tolerance as a share of its diagonal. Two objects that are nearer to each other touch."""
 
 FARTHEST_M = 1e9
 """Greatest coordinate: floating point still resolves a tenth of a micrometre there."""
 
 
 class InvalidEnvironment(ValueError):
-    """Rings that bound no free space; the text is one sentence with ring, place and remedy."""
+    """Rings that bound no free space; the text is one sentence with ring, position and remedy."""
 
 
 class RingsMeet(InvalidEnvironment):
@@ -37,7 +37,7 @@ def name_ring(index: int) -> str:
 
 
 def name_place(x: float, y: float) -> str:
-    """A place in messages, to the millimetre."""
+    """Format a position for messages, to the millimetre."""
     return f"({x:.3f}, {y:.3f}) m"
 
 
@@ -57,10 +57,12 @@ def read_ring(points: ArrayLike, index: int) -> Floats:
         ring = np.empty(0)
     if ring.ndim != 2 or ring.shape[1] != 2:
         raise InvalidEnvironment(f"{ring_name} is not a list of points: give it as [[x, y], [x, y], ...] in metres")
+
     if isinstance(points, list | tuple):  # from a file: numpy would accept true as a number
         for row, point in enumerate(points):
             if any(isinstance(value, bool) for value in point):
                 ring[row] = np.nan
+
     lost = np.flatnonzero(~np.isfinite(ring).all(axis=1))
     if lost.size:
         raise InvalidEnvironment(
@@ -71,6 +73,7 @@ def read_ring(points: ArrayLike, index: int) -> Floats:
         raise InvalidEnvironment(
             f"{ring_name} has a coordinate beyond {FARTHEST_M:.0f} m at its point {far[0] + 1}: {remedy}"
         )
+
     if len(ring) < 3:
         raise InvalidEnvironment(f"{ring_name} has {len(ring)} point(s): a ring needs at least 3")
     return ring
@@ -79,7 +82,7 @@ def read_ring(points: ArrayLike, index: int) -> Floats:
 def find_tolerance(outer: Floats) -> float:
     """Length in metres below which two things touch, on the map with this outer ring (n, 2).
 
-    A share of the diagonal, but never finer than the coordinates themselves resolve far from the origin.
+    It is a share of the diagonal, but never finer than the coordinates themselves resolve far from the origin.
     """
     size = math.hypot(*np.ptp(outer, axis=0))
     return max(RELATIVE_TOLERANCE * size, 16.0 * float(np.spacing(np.abs(outer).max())))
@@ -116,13 +119,13 @@ def check_rings(walls: Floats, ring_starts: Ints, tolerance: float) -> None:
     Args:
         walls: (w, 2, 2) float, metres: all directed walls, ring after ring, outer first.
         ring_starts: (R + 1,) int, where each ring starts in ``walls``.
-        tolerance: metres.
+        tolerance: the distance below which walls touch, metres.
 
     Raises:
         InvalidEnvironment: a ring touches or crosses itself or another, or a hole lies outside or in another hole.
             `RingsMeet`, if each ring may be right by itself.
 
-    Complexity: O(w²) box tests at worst, a nanosecond each; a thirtieth of them for rings that run on as walls do.
+    Complexity: O(w²) box tests at worst, a nanosecond each. Rings whose successive walls lie together need a thirtieth.
     """
     from planning.environment.ring_conflicts import CROSSES, NOTHING, find_conflict
 
@@ -162,7 +165,7 @@ def read_simple_rings(rings: Sequence[ArrayLike]) -> list[Floats]:
     """The rings of one polygon, the outer one first, cleaned; each is simple, but they may meet each other.
 
     Raises:
-        InvalidEnvironment: a ring is none, or touches or crosses itself.
+        InvalidEnvironment: a ring is invalid, or touches or crosses itself.
     """
     given = [read_ring(points, index) for index, points in enumerate(rings)]
     tolerance = find_tolerance(given[0])
@@ -209,6 +212,7 @@ def _check_nesting(rings: Sequence[Floats], tolerance: float) -> None:
             raise InvalidEnvironment(
                 f"hole {index} lies outside the outer ring at {name_place(x, y)}: delete it or move it inside"
             )
+
     tree = shapely.STRtree([shapely.box(*ring.min(axis=(0, 1)), *ring.max(axis=(0, 1))) for ring in rings[1:]])
     inner, around = 1 + tree.query(shapely.points(starts[1:])) if len(rings) > 1 else ([], [])
     for index, other in zip(inner, around, strict=True):

@@ -1,4 +1,4 @@
-"""How far do rays get that leave a point in all directions, among walls and discs?"""
+"""Casts rays from a point in all directions, among walls and discs."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def cast_rays(
         reach_m: the greatest distance.
         walls: (w, 2, 2) metres, map frame.
         discs: (d, 3): x, y and radius, metres.
-        after_m: (count,): each ray passes whatever is nearer than this; None: nothing is passed.
+        after_m: (count,): each ray ignores all hits that are nearer than this; None: no hit is ignored.
 
     Complexity: O(w + d + h) for h pairs of a ray and a wall or disc within reach that it meets.
     """
@@ -61,6 +61,7 @@ def cast_among(
         ranges[ray] = math.inf
         us[ray] = math.cos(first + ray * step)
         vs[ray] = math.sin(first + ray * step)
+
     for wall in range(len(walls)):
         ax = walls[wall, 0] - x
         ay = walls[wall, 1] - y
@@ -77,6 +78,7 @@ def cast_among(
             across = us[ray] * (by - ay) - vs[ray] * (bx - ax)
             if across > 0.0 and after[ray] * across <= area <= reach * across:
                 ranges[ray] = min(ranges[ray], area / across)
+
     for disc in range(len(discs)):
         cx = discs[disc, 0] - x
         cy = discs[disc, 1] - y

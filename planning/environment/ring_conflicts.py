@@ -15,12 +15,12 @@ CROSSES = 2
 """How two walls meet."""
 
 _RUN = 32
-"""Walls that follow each other lie together, so those of a run are looked at only if their common box is near."""
+"""Number of successive walls in a run. They lie together, so they are tested only if their common box is near."""
 
 
 @kernel
 def find_corners(ring: Floats, tolerance: float) -> Bools:
-    """Which points of a ring (n, 2) `clean_ring` keeps: (n,) bool.
+    """Return a mask (n,) of the points of a ring (n, 2) that `clean_ring` keeps.
 
     Checks the neighbours of each removed point again.
     """
@@ -30,6 +30,7 @@ def find_corners(ring: Floats, tolerance: float) -> Bools:
     after = np.arange(1, n + 1)
     before[0] = n - 1
     after[n - 1] = 0
+
     i = 0
     left = n
     settled = 0
@@ -78,9 +79,9 @@ def _distance_squared(px: float, py: float, ax: float, ay: float, bx: float, by:
 @borrowing
 @callee
 def _meet(a: Floats, b: Floats, shared: int, tolerance: float) -> tuple[int, float, float]:
-    """How two walls (2, 2) meet and where; ``shared`` counts the ends that they share by construction.
+    """Return how two walls (2, 2) meet, and where. ``shared`` counts the ends that they share by construction.
 
-    shared 1: b starts where a ends; they meet nowhere else unless one lies on the other (a spike).
+    If ``shared`` is 1, b starts where a ends. They then meet nowhere else unless one lies on the other (a spike).
     """
     squared = tolerance * tolerance
     ax = a[0, 0]
@@ -91,6 +92,7 @@ def _meet(a: Floats, b: Floats, shared: int, tolerance: float) -> tuple[int, flo
     cy = b[0, 1]
     dx = b[1, 0]
     dy = b[1, 1]
+
     if _distance_squared(dx, dy, ax, ay, bx, by) <= squared:
         return TOUCHES, dx, dy
     if _distance_squared(ax, ay, cx, cy, dx, dy) <= squared:
@@ -101,6 +103,7 @@ def _meet(a: Floats, b: Floats, shared: int, tolerance: float) -> tuple[int, flo
         return TOUCHES, cx, cy
     if _distance_squared(bx, by, cx, cy, dx, dy) <= squared:
         return TOUCHES, bx, by
+
     sa = (dx - cx) * (ay - cy) - (dy - cy) * (ax - cx)
     sb = (dx - cx) * (by - cy) - (dy - cy) * (bx - cx)
     sc = (bx - ax) * (cy - ay) - (by - ay) * (cx - ax)
@@ -115,7 +118,7 @@ def _meet(a: Floats, b: Floats, shared: int, tolerance: float) -> tuple[int, flo
 def find_conflict(
     walls: Floats, ring_of_wall: Ints, ring_starts: Ints, tolerance: float
 ) -> tuple[int, int, int, float, float]:
-    """First pair of walls that meet wrongly, crossings before touches: kind, both walls, place."""
+    """Return the first pair of walls that meet wrongly, crossings before touches: kind, both walls, x and y."""
     found = (NOTHING, 0, 0, 0.0, 0.0)
     w = walls.shape[0]
     boxes = _find_boxes(walls)
@@ -126,6 +129,7 @@ def find_conflict(
         high_y = max(walls[i, 0, 1], walls[i, 1, 1]) + tolerance
         start = ring_starts[ring_of_wall[i]]
         end = ring_starts[ring_of_wall[i] + 1]
+
         for run in range((i + 1) // _RUN, len(boxes)):
             box = boxes[run]
             if box[0] > high_x or box[2] < low_x or box[1] > high_y or box[3] < low_y:
@@ -138,6 +142,7 @@ def find_conflict(
                     or max(walls[j, 0, 1], walls[j, 1, 1]) < low_y
                 ):
                     continue
+
                 if j == i + 1 and j < end:
                     kind, x, y = _meet(walls[i], walls[j], 1, tolerance)
                 elif i == start and j == end - 1:
@@ -153,7 +158,7 @@ def find_conflict(
 
 @callee
 def _find_boxes(walls: Floats) -> Floats:
-    """Around each run of walls: least x and y, greatest x and y; (r, 4)."""
+    """Return the bounding box of each run of walls: (r, 4), least x and y, greatest x and y."""
     boxes = np.empty((-(-walls.shape[0] // _RUN), 4))
     for run in range(len(boxes)):
         some = walls[run * _RUN : (run + 1) * _RUN]

@@ -12,10 +12,10 @@ from shapely.geometry.base import BaseGeometry
 
 from planning.environment.named_rooms import Room
 
-_LETTER: Final = 0.58
-"""Mean width of a letter, in heights."""
-_LINE: Final = 1.2
-"""Distance between lines, in heights of a letter."""
+_LETTER_WIDTH: Final = 0.58
+"""Mean width of a letter, as a multiple of its height."""
+_LINE_SPACING: Final = 1.2
+"""Distance between lines, as a multiple of a letter's height."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,7 +39,7 @@ class RoomLabel:
     is_upright: bool
     """Whether the text runs from the bottom to the top, as in a corridor along y."""
     size_m: tuple[float, float]
-    """About how far the text extends along x and y."""
+    """The approximate extent of the text along x and y."""
 
 
 def find_spaces(rooms: Sequence[Room], floor: BaseGeometry) -> list[RoomSpace]:
@@ -63,7 +63,7 @@ def fit_labels(spaces: Sequence[RoomSpace], letter_m: float) -> Iterator[RoomLab
         x, y = space.position
         whole = (space.name,)
         for lines, is_upright in ((whole, False), (_halves(space.name), False), (whole, True)):
-            sides_m = (letter_m * max(map(text_length, lines)), letter_m * _LINE * len(lines))
+            sides_m = (letter_m * max(map(text_length, lines)), letter_m * _LINE_SPACING * len(lines))
             width_m, height_m = sides_m[::-1] if is_upright else sides_m
             box = shapely.box(x - width_m / 2, y - height_m / 2, x + width_m / 2, y + height_m / 2)
             if width_m <= space.width_m and height_m <= space.height_m and not shapely.intersects(box, taken).any():
@@ -73,8 +73,8 @@ def fit_labels(spaces: Sequence[RoomSpace], letter_m: float) -> Iterator[RoomLab
 
 
 def text_length(text: str) -> float:
-    """About how long a text is, in heights of a letter."""
-    return sum(1.0 if unicodedata.east_asian_width(sign) in "WF" else _LETTER for sign in text)
+    """Return the approximate length of a text, as a multiple of a letter's height."""
+    return sum(1.0 if unicodedata.east_asian_width(sign) in "WF" else _LETTER_WIDTH for sign in text)
 
 
 def _halves(name: str) -> tuple[str, ...]:

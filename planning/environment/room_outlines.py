@@ -17,15 +17,15 @@ from shapely.geometry.base import BaseGeometry
 from planning.arrays import Floats, Ints
 
 WIDEST_DOOR_M: Final = 2.0
-"""A double door. Wider openings do not part rooms."""
+"""Width of a double door. Wider openings do not separate rooms."""
 
 _SPACING_M: Final = 0.25
 _MOST_POINTS: Final = 100_000
 _WIDER: Final = (1.15, 1.6)
-"""The floor is this many times as wide as a door on the door's narrower side, and on its wider side. A corridor is only
-√2 times as wide at its crossings, so it stays one room."""
+"""Least width of the floor on a door's narrower side and on its wider side, as multiples of the door's width. A
+corridor is only √2 times as wide at its crossings, so it stays one room."""
 _LEAST_ROOM_M2: Final = 1.5
-_LARGEST_THING_M2: Final = 10.0
+_LARGEST_FURNITURE_M2: Final = 10.0
 _SLIT_M: Final = 0.005
 
 
@@ -34,8 +34,8 @@ class RoomOutlines:
 
     Args:
         floor: free space, metres, map frame, such as ``Environment.polygon``.
-        apart: (k, 2) metres: positions that lie in different rooms. Where no door parts two of them, the narrowest
-            place between them does.
+        apart: (k, 2) metres: positions that lie in different rooms. Where no door separates two of them, the narrowest
+            passage between them does.
     """
 
     def __init__(self, floor: BaseGeometry, apart: ArrayLike = ()) -> None:
@@ -48,14 +48,17 @@ class RoomOutlines:
         corners = points[mesh.simplices]
         self._triangles = np.asarray(shapely.polygons(corners))
         areas_m2 = shapely.area(self._triangles)
+
         prepared = shapely.from_wkb(shapely.to_wkb(floor))  # a copy, as other threads may use the floor
         shapely.prepare(prepared)
         is_floor = shapely.contains_xy(prepared, *corners.mean(axis=1).T) & (areas_m2 > 1e-9)
+
         first, side = np.nonzero(mesh.neighbors > np.arange(len(corners))[:, None])
         second = mesh.neighbors[first, side].astype(np.int64)
         widths_m = np.hypot(*(corners[first, side - 1] - corners[first, side - 2]).T)
         inner = np.flatnonzero(is_floor[first] & is_floor[second])
         inner = inner[np.argsort(-widths_m[inner], kind="stable")]
+
         self._index = shapely.STRtree(self._triangles)
         marks = shapely.points(np.asarray(apart, dtype=np.float64).reshape(-1, 2))
         touched = self._index.query(marks, "intersects").T.tolist()
@@ -63,7 +66,7 @@ class RoomOutlines:
         self._rooms = np.where(is_floor, _merge(first[inner], second[inner], widths_m[inner], areas_m2, marked), -1)
 
     def number_at(self, position: ArrayLike) -> int | None:
-        """A number that all positions (2,) in one room share; None in a wall or outside."""
+        """Return the number of the room around a position (2,); None in a wall or outside."""
         found = self._rooms[self._index.query(shapely.Point(np.asarray(position, dtype=np.float64)), "intersects")]
         return int(found.max()) if (found >= 0).any() else None
 
@@ -75,7 +78,7 @@ class RoomOutlines:
         return outline_of(shapely.union_all(self._triangles[self._rooms == number]), self._floor)
 
     def shapes(self) -> list[shapely.Polygon]:
-        """The floor of each room, in no certain order. Metres, map frame."""
+        """Return the floor of each room, in arbitrary order. Metres, map frame."""
         numbers = np.unique(self._rooms[self._rooms >= 0])
         return [_largest(shapely.coverage_union_all(self._triangles[self._rooms == number])) for number in numbers]
 
@@ -83,14 +86,14 @@ class RoomOutlines:
 def outline_of(room: BaseGeometry, floor: BaseGeometry) -> Floats:
     """One open ring (n, 2) around the largest part of a room, rounded to millimetres.
 
-    The ring includes pillars and furniture. It leaves out larger things that the room surrounds, such as the core
-    within a circular corridor, by way of a slit.
+    The ring includes pillars and furniture. It leaves out larger obstacles that the room surrounds, such as the core
+    within a circular corridor, by means of a slit.
     """
     room = _largest(room)
     holes = [
         hole
         for hole in map(shapely.Polygon, room.interiors)
-        if hole.area > _LARGEST_THING_M2 or hole.intersection(floor).area > _LEAST_ROOM_M2
+        if hole.area > _LARGEST_FURNITURE_M2 or hole.intersection(floor).area > _LEAST_ROOM_M2
     ]
     room = shapely.Polygon(room.exterior)
     while holes:
@@ -125,5 +128,7 @@ def _merge(first: Ints, second: Ints, widths_m: Floats, areas_m2: Floats, marked
         is_door = is_neck and width_m <= WIDEST_DOOR_M and min(sizes_m2[a], sizes_m2[b]) >= _LEAST_ROOM_M2
         if a != b and not is_door and not (a in marked and b in marked):
             a, b = (b, a) if b in marked else (a, b)  # a marked triangle stays the root of its room
-            parents[b], sizes_m2[a], widest_m[a] = a, sizes_m2[a] + sizes_m2[b], max(wider_m, width_m)
+            parents[b] = a
+            sizes_m2[a] += sizes_m2[b]
+            widest_m[a] = max(wider_m, width_m)
     return np.array([root(triangle) for triangle in range(len(parents))], dtype=np.int64)

@@ -1,4 +1,4 @@
-"""The straight line between two layers of a building: does it run along a flight, or through how many floors?
+"""Traces the straight line between two layers of a building, along a flight or through floors.
 
 A line runs *along* a flight if it passes the flight's gates, and its ends are on the flight or near its landings. From
 farther back, the top step or the ceiling is in the way. Any other line passes floors. Its walls are those of the first
@@ -27,10 +27,12 @@ LANDING_M: Final = 2.5
 """A position on a storey sees beyond the first metre of a flight only within this distance. Chosen, not measured."""
 
 LOWEST_STOREY_M: Final = 2.4
-"""Storeys that are less far apart in height lie side by side, as on a split level. They count as a part of a floor."""
+"""Least height between storeys that counts as a whole floor. Closer storeys lie side by side, as on a split level, and
+count as a part of a floor."""
 
 Line: TypeAlias = tuple[float, float, bool, tuple[float, float, float, float], tuple[float, float, float, float]]
-"""Its length in space, metres; the floors that it passes; whether it runs along a flight; its two pieces."""
+"""A traced line: its length in space, metres; the floors that it passes; whether it runs along a flight; its two
+pieces."""
 
 _POINTS, _FOOT, _HEAD, _LOW, _HIGH, _LOW_LEVEL, _HIGH_LEVEL, _WIDTH, _RUN, _MARGIN, _PATH = range(11)
 _LANDINGS: Final = _PATH + 2 * (MOST_TURNS + 2)
@@ -74,6 +76,7 @@ def _find_share(x: float, y: float, row: int, table: Floats) -> float:
     """How far up a flight a point of the building's frame is, from 0 to 1; 0 on a storey."""
     if table[row + _POINTS] == 0.0:
         return 0.0
+
     least = math.inf
     reached = 0.0
     passed = 0.0
@@ -89,6 +92,7 @@ def _find_share(x: float, y: float, row: int, table: Floats) -> float:
             least = off
             reached = passed + along
         passed += length
+
     level = 0.0
     for k in range(row + _LANDINGS, row + _ROW, 2):
         level += min(max(reached - table[k], 0.0), table[k + 1] - table[k])
@@ -98,7 +102,7 @@ def _find_share(x: float, y: float, row: int, table: Floats) -> float:
 @borrowing
 @callee
 def _pass_gate(ax: float, ay: float, bx: float, by: float, row: int, storey: int, table: Floats) -> float:
-    """At which share a line from a, on a storey, to b passes that storey's gate of a flight; -1 if it does not."""
+    """Return the share of a line from a, on a storey, to b at which it passes the flight's gate there; else -1."""
     if storey != int(table[row + _FOOT]) and storey != int(table[row + _HEAD]):
         return -1.0
     is_foot = storey == int(table[row + _FOOT])
@@ -109,12 +113,14 @@ def _pass_gate(ax: float, ay: float, bx: float, by: float, row: int, storey: int
     u = table[onward] - table[end]
     v = table[onward + 1] - table[end + 1]
     length = math.sqrt(u * u + v * v)
+
     a_inside = ((ax - x) * u + (ay - y) * v) / length
     b_inside = ((bx - x) * u + (by - y) * v) / length
     margin = table[row + _MARGIN]
     is_far = (ax - x) ** 2 + (ay - y) ** 2 > (LANDING_M - margin) ** 2 and b_inside > OVERLAP_M - margin
     if a_inside > OVERLAP_M or b_inside < -OVERLAP_M or is_far:
         return -1.0
+
     # An end that has just crossed the gate is in both layers.
     share = 0.0 if a_inside >= 0.0 else 1.0 if b_inside <= 0.0 else a_inside / (a_inside - b_inside)
     left = ((ay + share * (by - ay) - y) * u - (ax + share * (bx - ax) - x) * v) / length
@@ -132,12 +138,14 @@ def trace_line(px: float, py: float, qx: float, qy: float, table: Floats) -> Lin
     b_row = 1 + b * _ROW
     ax = px - a * PITCH_M
     bx = qx - b * PITCH_M
+
     a_share = _find_share(ax, py, a_row, table)
     b_share = _find_share(bx, qy, b_row, table)
     rise = table[b_row + _LOW] + b_share * (table[b_row + _HIGH] - table[b_row + _LOW])
     rise -= table[a_row + _LOW] + a_share * (table[a_row + _HIGH] - table[a_row + _LOW])
     floors = table[b_row + _LOW_LEVEL] + b_share * (table[b_row + _HIGH_LEVEL] - table[b_row + _LOW_LEVEL])
     floors -= table[a_row + _LOW_LEVEL] + a_share * (table[a_row + _HIGH_LEVEL] - table[a_row + _LOW_LEVEL])
+
     u = bx - ax
     v = qy - py
     first = last = 0.5
@@ -158,9 +166,11 @@ def trace_line(px: float, py: float, qx: float, qy: float, table: Floats) -> Lin
                         first = there
                         last = 1.0 - back
                         is_along = True
+
     if not is_along:  # the walls round a flight are those of the storey at its nearer end
         a = int(table[a_row + (_HEAD if a_share > 0.5 else _FOOT)])
         b = int(table[b_row + (_HEAD if b_share > 0.5 else _FOOT)])
+
     near = ax + a * PITCH_M, py, ax + first * u + a * PITCH_M, py + first * v
     far = ax + last * u + b * PITCH_M, py + last * v, bx + b * PITCH_M, qy
     if a == b:
@@ -172,7 +182,7 @@ def trace_line(px: float, py: float, qx: float, qy: float, table: Floats) -> Lin
 @borrowing
 @callee
 def count_walls_on(line: Line, walls: Floats, enough: int) -> int:
-    """The walls on both pieces of a line, given a :attr:`~planning.environment.Environment.wall_grid`."""
+    """Count the walls on both pieces of a line, given a :attr:`~planning.environment.Environment.wall_grid`."""
     near = line[3]
     far = line[4]
     count = count_walls(near[0], near[1], near[2], near[3], walls, enough)
@@ -194,7 +204,7 @@ def sees_across(px: float, py: float, qx: float, qy: float, triangles: Triangula
 
 @kernel
 def pairs_see_across(p: Floats, q: Floats, triangles: Triangulation, table: Floats) -> Bools:
-    """Which ``p[i]`` and ``q[i]``, each (n, 2), are in different layers and see each other: (n,) bool."""
+    """Return whether ``p[i]`` and ``q[i]``, each (n, 2), are in different layers and see each other: (n,) bool."""
     seen = np.zeros(len(p), np.bool_)
     for i in range(len(p)):
         if abs(q[i, 0] - p[i, 0]) > APART_M:
@@ -217,7 +227,7 @@ def places_see_across(points: Floats, others: Floats, triangles: Triangulation, 
 
 @callee
 def _rank_by_flights(points: Floats, table: Floats) -> Ints:
-    """For each of the points (n, 2): 2 on a flight, 1 near enough to a gate to see along one, and else 0."""
+    """Return a rank for each point (n, 2): 2 on a flight, 1 near enough to a gate to see along a flight, else 0."""
     ranks = np.empty(len(points), np.int64)
     for i in range(len(points)):
         layer = _find_layer(points[i, 0], table)
@@ -235,7 +245,7 @@ def _rank_by_flights(points: Floats, table: Floats) -> Ints:
 
 @kernel
 def trace_lines(p: Floats, q: Floats, table: Floats) -> Floats:
-    """For ``p[i]`` and ``q[i]``, each (n, 2): (n, 10) with length, floors, and x and y of the ends of both pieces."""
+    """Trace each line from ``p[i]`` to ``q[i]``, each (n, 2): (n, 10) with length, floors, and both pieces' ends."""
     lines = np.empty((len(p), 10))
     for i in range(len(p)):
         lines[i, 0], lines[i, 1], _, near, far = trace_line(p[i, 0], p[i, 1], q[i, 0], q[i, 1], table)

@@ -13,10 +13,10 @@ from planning.arrays import Floats
 from planning.environment.polygon_validation import InvalidEnvironment, bound_rings
 
 MARGINS_M: Final = (0.0, 0.001, 0.003, 0.01, 0.03)
-"""Spaces shrink by these lengths, one after the other, until they do not touch themselves in single points."""
+"""Margins by which a space shrinks, one after the other, until it does not touch itself in single points."""
 
 _THINNEST_M: Final = 1e-6
-"""Parts that are thinner are left by rounding."""
+"""Least width of a part. Thinner parts are artefacts of rounding."""
 
 
 class NoSpace(ValueError):
@@ -30,7 +30,7 @@ class SpacePart:
     outer: Floats
     holes: tuple[Floats, ...]
     share: float
-    """Of the area of the whole space, from 0 to 1."""
+    """The part's share of the area of the whole space, from 0 to 1."""
     rest: tuple[shapely.Polygon, ...] = ()
     """The other parts of the space."""
 
@@ -42,13 +42,13 @@ def find_part(
     """The part of a space that holds a point, else the largest.
 
     Args:
-        space: metres.
-        containing: (2,) metres, or None.
+        space: the polygons, metres.
+        containing: the point (2,), metres, or None.
         widen: whether the space grows instead of shrinking, if it touches itself.
-        least_width_m: a space that is nowhere as wide is none.
+        least_width_m: a part that is nowhere this wide counts as no space.
 
     Raises:
-        NoSpace: there is none, or it is a few centimetres wide.
+        NoSpace: there is no space, or it is only a few centimetres wide.
     """
     point = None if containing is None else shapely.Point(np.asarray(containing, dtype=np.float64))
     for margin_m in MARGINS_M:

@@ -1,4 +1,4 @@
-"""Pieces of a map, cut along a grid: an intersection with a polygon takes time with all of its walls."""
+"""Cuts a map into tiles along a grid, because an intersection with the whole map takes time for each wall."""
 
 from __future__ import annotations
 
@@ -9,16 +9,16 @@ import shapely
 from numpy.typing import NDArray
 
 TILE_M: Final = 3.0
-"""Pitch of the grid. One piece serves for many questions."""
+"""Spacing of the grid. One tile serves many queries."""
 
 KEPT_TILES: Final = 64
 
 Tile: TypeAlias = tuple[float, float, float, float]
-"""West, south, east and north, metres."""
+"""The west, south, east and north bounds of a tile, metres."""
 
 
 def tile_around(shapes: shapely.Geometry | NDArray[np.object_]) -> Tile:
-    """The least rectangle of the grid that holds some shapes, which are not empty."""
+    """Return the smallest rectangle of the grid that contains some non-empty shapes."""
     bounds = shapely.bounds(shapes).reshape(-1, 2) / TILE_M
     west, south = np.ceil(bounds.min(axis=0) - 1.0).tolist()
     east, north = np.floor(bounds.max(axis=0) + 1.0).tolist()

@@ -47,8 +47,8 @@ def triangulate(
     Args:
         space: the free space, metres.
         vertices: (V, 2) float, metres: the vertices of its rings, all different.
-        tolerance_m: metres.
-        covered_m2: the area over which the space is spread, if that is far less than its bounds hold.
+        tolerance_m: the map's tolerance.
+        covered_m2: the area over which the space is spread, if that is far less than the area of its bounds.
 
     Raises:
         InvalidEnvironment: the rings of the space touch or cross each other.
@@ -60,17 +60,17 @@ def triangulate(
     except shapely.errors.GEOSException as error:
         raise InvalidEnvironment(f"walls touch or cross each other ({error}): use validate=True") from None
     corners = np.ascontiguousarray(found.reshape(-1, 4, 2)[:, 2::-1].reshape(-1, 2))  # shapely's run clockwise
-    names = _find_names(corners, vertices)
+    indices = _find_vertex_indices(corners, vertices)
     grid = _lay_grid(vertices, len(corners) // 3, tolerance_m, covered_m2)
     cells = _fill_cells(corners, grid, tolerance_m)
-    links = np.column_stack([_find_twins(names, len(vertices)), names]).astype(np.int32)
+    links = np.column_stack([_find_twins(indices, len(vertices)), indices]).astype(np.int32)
     for array in (corners, links, cells, grid):
         array.flags.writeable = False
     return corners, links, cells, grid, tolerance_m
 
 
-def _find_names(corners: Floats, vertices: Floats) -> Ints:
-    """Which vertex (V, 2) each corner (n, 2) is: (n,) int."""
+def _find_vertex_indices(corners: Floats, vertices: Floats) -> Ints:
+    """Return the index of each corner (n, 2) among the vertices (V, 2): (n,) int."""
     order = np.lexsort(vertices.T)
     known, wanted = (_as_numbers(points) for points in (vertices[order], corners))
     found: Ints = order[np.searchsorted(known, wanted)]
@@ -82,11 +82,11 @@ def _as_numbers(points: Floats) -> np.ndarray[tuple[int], np.dtype[np.complex128
     return points[:, 1] + 1j * points[:, 0]
 
 
-def _find_twins(names: Ints, number: int) -> Ints:
+def _find_twins(indices: Ints, number: int) -> Ints:
     """The twin of each half-edge (n,), or -1, by the vertices from and to which they run."""
-    ends = names.reshape(-1, 3)[:, [1, 2, 0]].ravel()
-    there = names * number + ends
-    back = ends * number + names
+    ends = indices.reshape(-1, 3)[:, [1, 2, 0]].ravel()
+    there = indices * number + ends
+    back = ends * number + indices
     order = np.argsort(there)
     nearest = order[np.minimum(np.searchsorted(there, back, sorter=order), len(order) - 1)]
     return np.where(there[nearest] == back, nearest, -1)
@@ -118,11 +118,12 @@ def _may_meet(corners: Floats, t: int, x0: float, y0: float, x1: float, y1: floa
 
 @kernel
 def _fill_cells(corners: Floats, grid: Floats, tolerance: float) -> Int32s:
-    """The lists of triangles, as `Triangulation` describes them: counted first, and then written."""
+    """Return each cell's list of triangles, laid out as in `Triangulation`. One pass counts, and a second writes."""
     columns = int(grid[3])
     rows = int(grid[4])
     side = 1.0 / grid[2]
     margin = _MARGIN * tolerance
+
     starts = np.zeros(columns * rows + 1, np.int64)
     lists = np.empty(0, np.int32)
     for writes in (False, True):
@@ -134,6 +135,7 @@ def _fill_cells(corners: Floats, grid: Floats, tolerance: float) -> Int32s:
             right = max(ax, bx, cx) + margin - grid[0]
             low = min(ay, by, cy) - margin - grid[1]
             high = max(ay, by, cy) + margin - grid[1]
+
             for j in range(max(0, int(low / side)), min(rows, int(high / side) + 1)):
                 for i in range(max(0, int(left / side)), min(columns, int(right / side) + 1)):
                     x0 = grid[0] + i * side - margin
@@ -143,6 +145,7 @@ def _fill_cells(corners: Floats, grid: Floats, tolerance: float) -> Int32s:
                         if writes:
                             lists[starts[cell]] = t
                         starts[cell] += 1
+
         if not writes:
             end = len(starts)
             for cell in range(len(starts)):

@@ -1,4 +1,4 @@
-"""When two moving points see each other: exact intervals of time, in closed form.
+"""Computes the exact intervals of time in which two moving points see each other, in closed form.
 
 Symbols: p and q move on straight lines at constant speed while t goes from 0 to 1; a wall runs from a to b. With the
 cross product ×,
@@ -20,7 +20,7 @@ left out.
 In a coordination diagram, each of two points has a path coordinate. If one point is held still, the intervals of the
 other are a section of the diagram. `sees_throughout` tells whether the whole diagram is visible.
 
-This decides where cells are too conservative (thesis §4.3.5). Beyond the thesis.
+These tests apply where cells are too conservative (thesis §4.3.5). They are not part of the thesis.
 """
 
 from __future__ import annotations
@@ -48,11 +48,11 @@ four times as large."""
 
 
 def visible_intervals(environment: Environment, p: ArrayLike, q: ArrayLike) -> Floats:
-    """When two points see each other that move on straight lines at constant speed during the same time.
+    """Return when two points see each other while both move on straight lines at constant speed.
 
     Args:
         environment: the walls.
-        p: (2, 2) float, metres, map frame: positions of one point at t = 0 and t = 1. The whole way is in free space.
+        p: (2, 2) float, metres, map frame: positions of one point at t = 0 and t = 1. The whole path is in free space.
         q: the same for the other point.
 
     Returns:
@@ -68,7 +68,7 @@ def visible_intervals(environment: Environment, p: ArrayLike, q: ArrayLike) -> F
 
 
 def visible_times(environment: Environment, p: TimedPath, q: TimedPath) -> Floats:
-    """When two members of a schedule see each other, from the first waypoint of either to the last.
+    """Return when two members of a schedule see each other, from the first waypoint of either to the last.
 
     Returns:
         (n, 2) float, seconds: closed intervals, in order; touching ones are merged.
@@ -137,6 +137,7 @@ def _cut_at_wall(
     cuts[0] = 0.0
     cuts[1] = 1.0
     n = 2
+
     turning = ux * vy - uy * vx
     for x, y in ((ax, ay), (bx, by)):
         n = _add_roots(
@@ -146,6 +147,7 @@ def _cut_at_wall(
             cuts,
             n,
         )
+
     wx = bx - ax
     wy = by - ay
     for x, y, dx, dy in ((px, py, ux, uy), (qx, qy, vx, vy)):
@@ -155,6 +157,7 @@ def _cut_at_wall(
             if 0.0 < root < 1.0:
                 cuts[n] = root
                 n += 1
+
     cuts[:n].sort()
     return n
 
@@ -163,7 +166,7 @@ def _cut_at_wall(
 def _judge_wall(
     px: float, py: float, qx: float, qy: float, ax: float, ay: float, bx: float, by: float, tolerance: float
 ) -> int:
-    """1 if the wall clearly blocks the sight line, 0 if it clearly misses it, −1 if it touches."""
+    """Return 1 if the wall clearly blocks the sight line, 0 if it clearly misses it, and −1 if it touches."""
     vx = qx - px
     vy = qy - py
     wx = bx - ax
@@ -187,6 +190,7 @@ def _find_blocks(p: Floats, q: Floats, triangles: Triangulation) -> tuple[Floats
     corners = triangles[0]
     tolerance = triangles[4]
     walls = find_walls_near(np.concatenate((p, q)), triangles)
+
     px = p[0, 0]
     py = p[0, 1]
     qx = q[0, 0]
@@ -195,10 +199,12 @@ def _find_blocks(p: Floats, q: Floats, triangles: Triangulation) -> tuple[Floats
     uy = p[1, 1] - py
     vx = q[1, 0] - qx
     vy = q[1, 1] - qy
+
     left = min(px, px + ux, qx, qx + vx) - tolerance
     right = max(px, px + ux, qx, qx + vx) + tolerance
     low = min(py, py + uy, qy, qy + vy) - tolerance
     high = max(py, py + uy, qy, qy + vy) + tolerance
+
     cuts = np.empty(10)
     blocks = np.empty((9 * len(walls), 2))
     grazes = np.empty(10 * len(walls))
@@ -208,6 +214,7 @@ def _find_blocks(p: Floats, q: Floats, triangles: Triangulation) -> tuple[Floats
         bx, by = corners[wall + 1 if wall % 3 < 2 else wall - 2]
         if max(ax, bx) < left or min(ax, bx) > right or max(ay, by) < low or min(ay, by) > high:
             continue
+
         count = _cut_at_wall(px, py, qx, qy, ux, uy, vx, vy, ax, ay, bx, by, cuts)
         grazing = False
         for k in range(count - 1):
@@ -234,6 +241,7 @@ def _find_intervals(p: Floats, q: Floats, triangles: Triangulation) -> Floats:
     blocks, grazes = _find_blocks(p, q, triangles)
     blocks = blocks[np.argsort(blocks[:, 0])]
     grazes = np.sort(grazes)
+
     found = np.empty((blocks.shape[0] + grazes.shape[0] + 1, 2))
     n = 0
     seen_until = 0.0

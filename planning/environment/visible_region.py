@@ -1,4 +1,4 @@
-"""The region visible from a place, as one polygon."""
+"""The region visible from a point, as one polygon."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from planning.kernel import borrowing, callee, kernel
 
 
 def visible_region(environment: Environment, place: tuple[float, float]) -> shapely.Polygon:
-    """The region in line of sight of a place in free space: star-shaped about it.
+    """Return the region in line of sight of a point in free space. It is star-shaped about that point.
 
     Sight along a wall has no area and is left out.
 
@@ -28,7 +28,7 @@ def visible_region(environment: Environment, place: tuple[float, float]) -> shap
         place: (x, y), metres, map frame.
 
     Returns:
-        The region, metres, map frame, exact up to rounding; empty if the place sees no area.
+        The region, metres, map frame, exact up to rounding; empty if the point sees no area.
 
     Complexity: O(s) for the s triangles that are seen.
     """
@@ -36,17 +36,18 @@ def visible_region(environment: Environment, place: tuple[float, float]) -> shap
     if len(ring) < 4:
         return shapely.Polygon()
     # As well-known binary, since shapely takes four times as long to make a polygon of an array.
-    written = _HEAD.pack(sys.byteorder == "little", 3, 1, len(ring)) + ring.tobytes()
+    written = _WKB_HEADER.pack(sys.byteorder == "little", 3, 1, len(ring)) + ring.tobytes()
     region = cast(shapely.Polygon, shapely.from_wkb(written))
     return region if simple or region.is_valid else shapely.buffer(region, 0.0)
 
 
 def seen_from_near(environment: Environment, place: tuple[float, float], distance_m: float) -> shapely.Geometry:
-    """A region that contains everything in line of sight of any free place within a distance of this one.
+    """Return a region that contains everything visible from any free point within a distance of ``place``.
 
-    Seven places are such that each place within the distance is within half of it of one of them. Let one place see a
-    point, and shift this sight line by the way to the nearest of the seven. Then it lies in the map whose walls have
-    shrunk by half the distance. So what the seven see there, widened by half the distance, contains the point.
+    Seven viewpoints are chosen so that each point within the distance is within half the distance of one of them. Take
+    a sight line from such a point, and shift it so that it starts at the nearest viewpoint. It then lies in the map
+    whose walls have shrunk by half the distance. So the views of the seven in that map, widened by half the distance,
+    contain the end of the sight line.
 
     Args:
         environment: the walls.
@@ -66,19 +67,19 @@ def seen_from_near(environment: Environment, place: tuple[float, float], distanc
 def look_from_near(
     environment: Environment, place: tuple[float, float], distance_m: float
 ) -> tuple[Environment, Floats]:
-    """The map with shrunk walls of :func:`seen_from_near`, and its seven places (7, 2), metres; the given one first."""
-    return _shrink_walls(environment, 0.5 * distance_m), distance_m * _SEVEN + place
+    """Return the map with shrunk walls of :func:`seen_from_near`, and its viewpoints (7, 2), ``place`` first."""
+    return _shrink_walls(environment, 0.5 * distance_m), distance_m * _SEVEN_VIEWPOINTS + place
 
 
 def seen_from_lines(environment: Environment, lines: shapely.Geometry, distance_m: float) -> shapely.Geometry:
-    """A region that contains everything in line of sight of any place on some lines.
+    """Return a region that contains everything visible from any point on some lines.
 
-    Each place on the lines is within the distance of one that is looked from. For the rest, see :func:`seen_from_near`.
+    Each point on the lines is within the distance of a viewpoint. :func:`seen_from_near` has the rest of the argument.
 
     Args:
         environment: the walls.
         lines: lines in free space, metres, map frame; whatever else the geometry has is left out.
-        distance_m: above 0. The shorter, the less the region exceeds what is seen.
+        distance_m: above 0. A shorter distance makes the region exceed the visible area by less.
 
     Returns:
         The region, metres, map frame, within free space; it reaches through walls thinner than twice the distance.
@@ -88,12 +89,12 @@ def seen_from_lines(environment: Environment, lines: shapely.Geometry, distance_
     wider = _shrink_walls(environment, distance_m)
     places = place_along(lines, 1.9 * distance_m)
     regions = [visible_region(wider, (x, y)) for x, y in places.tolist()]
-    widened = shapely.buffer(shapely.union_all(regions), distance_m, join_style="mitre", mitre_limit=_SHARPEST)
+    widened = shapely.buffer(shapely.union_all(regions), distance_m, join_style="mitre", mitre_limit=_MITRE_LIMIT)
     return shapely.intersection(widened, environment.polygon)
 
 
 def place_along(lines: shapely.Geometry, spacing_m: float) -> Floats:
-    """Places (n, 2), metres, on each line of a geometry: each point of a line is within half the spacing of one."""
+    """Return points (n, 2), metres, along each line of a geometry. No point of a line is over half a spacing away."""
     parts = [part for part in shapely.get_parts(lines) if isinstance(part, shapely.LineString) and part.length > 0.0]
     places = [np.empty((0, 2))]
     for part in parts:
@@ -111,69 +112,75 @@ def _shrink_walls(environment: Environment, distance_m: float) -> Environment:
 
 
 def _widen(region: shapely.Polygon, distance_m: float) -> shapely.Polygon:
-    """All within a distance, and a little more at corners, which stay sharp: round ones would have many vertices."""
+    """Return a region grown by a distance. Its corners stay sharp, because round ones would have many vertices."""
     with np.errstate(all="ignore"):  # corners that are nearly straight
-        return shapely.buffer(region, distance_m, join_style="mitre", mitre_limit=_SHARPEST)
+        return shapely.buffer(region, distance_m, join_style="mitre", mitre_limit=_MITRE_LIMIT)
 
 
-_SEVEN = np.array([(0.0, 0.0), *((math.cos(n * math.pi / 3), math.sin(n * math.pi / 3)) for n in range(6))]) * 0.75**0.5
-"""Each point of the unit disc is within 1/2 of one of these."""
+_SEVEN_VIEWPOINTS = (
+    np.array([(0.0, 0.0), *((math.cos(n * math.pi / 3), math.sin(n * math.pi / 3)) for n in range(6))]) * 0.75**0.5
+)
+"""Seven viewpoints. Each point of the unit disc is within 1/2 of one of them."""
 
-_SHARPEST = 2.0
-"""Corners are cut off that would be farther away than this multiple of the distance."""
+_MITRE_LIMIT = 2.0
+"""Mitre limit: a grown corner is cut off at this multiple of the distance."""
 
-_NARROW = 1e-12
-"""Radians; narrower sectors are ignored."""
+_NARROWEST_SECTOR_RAD = 1e-12
+"""Least angle of a sector of sight. Narrower sectors are ignored."""
 
-_TURNS = 1e-9
-"""Radians. Much more than rounding."""
+_LEAST_TURN_RAD = 1e-9
+"""Least angle at which a side of a ring counts as turning left. It is far above rounding errors."""
 
-_HEAD = struct.Struct("=BIII")
-"""Byte order, that it is a polygon, number of rings, number of points."""
+_WKB_HEADER = struct.Struct("=BIII")
+"""Header of a polygon in well-known binary: byte order, geometry type, number of rings, number of points."""
 
 
 @kernel
 def find_ring(px: float, py: float, triangles: Triangulation) -> tuple[Floats, bool]:
-    """The region in sight of a place.
+    """Return the ring around the region that is visible from a point.
 
     Args:
-        px: metres, map frame.
-        py: metres.
+        px: x of the point, metres, map frame.
+        py: y of the point.
         triangles: the map.
 
     Returns:
-        Its corners, counter-clockwise: the ends of what is seen of each wall, and the first one again: (m, 2) metres.
-        Whether this ring surely does not cross itself.
+        The corners (m, 2), metres, counter-clockwise: the ends of the visible part of each wall, and the first corner
+        again. The second value says whether this ring surely does not cross itself.
 
     Complexity: O(s) for the s triangles that are seen.
     """
     t, px, py = enter(px, py, triangles)
     if t < 0:
         return np.empty((0, 2)), False
+
     corners = triangles[0]
     tolerance = triangles[4]
     _, walls, cones = look_through(px, py, find_doors(t, px, py, triangles), triangles)
+
     ring = np.empty((2 * len(walls) + 1, 2))
     n = 0
     for k in range(len(walls)):
-        if walls[k] < 0:  # the place is on a wall
+        if walls[k] < 0:  # the point is on a wall
             ring[n, 0] = px
             ring[n, 1] = py
             n += 1
             continue
+
         end = walls[k] + 1 if walls[k] % 3 < 2 else walls[k] - 2
         ax = corners[walls[k], 0] - px
         ay = corners[walls[k], 1] - py
         wx = corners[end, 0] - px - ax
         wy = corners[end, 1] - py - ay
         rx, ry, lx, ly = cones[k]
-        if rx * ly - ry * lx <= _NARROW * (rx * lx + ry * ly):
+        if rx * ly - ry * lx <= _NARROWEST_SECTOR_RAD * (rx * lx + ry * ly):
             continue
         for x, y in ((rx, ry), (lx, ly)):
             share = (ax * wy - ay * wx) / (x * wy - y * wx)
             ring[n, 0] = px + share * x
             ring[n, 1] = py + share * y
             n += 1
+
     n = _drop_repeated(ring, n, tolerance)
     ring[n, 0], ring[n, 1] = ring[0, 0], ring[0, 1]
     return ring[: n + 1], _is_simple(px, py, ring, n, tolerance)
@@ -182,9 +189,9 @@ def find_ring(px: float, py: float, triangles: Triangulation) -> tuple[Floats, b
 @borrowing
 @callee
 def _drop_repeated(ring: Floats, n: int, tolerance: float) -> int:
-    """Leave out those of the first n corners that repeat the one before them; return the new number.
+    """Remove those of the first n corners that repeat their predecessor, and return the new number.
 
-    By rounding, they would make rings that cross themselves.
+    With rounding, such corners would make a ring cross itself.
     """
     kept = 0
     for k in range(n):
@@ -205,11 +212,11 @@ def _drop_repeated(ring: Floats, n: int, tolerance: float) -> int:
 @borrowing
 @callee
 def _is_simple(px: float, py: float, ring: Floats, n: int, tolerance: float) -> bool:
-    """Whether the ring of n corners around a place surely does not cross itself; to ask shapely takes far longer.
+    """Return whether the ring of n corners around a point surely does not cross itself. Shapely's test is far slower.
 
-    Seen from the place, a side either turns left, or leads straight away or back, up to rounding. Those that turn
-    have directions of their own. But where two are joined by a straight one, rounding may let them overlap: then one
-    has to be clearly beyond the other.
+    Seen from the point, a side either turns left, or is radial: it leads straight away or back, up to rounding. Sides
+    that turn cover separate directions. But where a radial side joins two of them, rounding may let them overlap. Then
+    one has to be clearly beyond the other.
     """
     for k in range(n):
         ax = ring[k, 0] - px
@@ -217,10 +224,11 @@ def _is_simple(px: float, py: float, ring: Floats, n: int, tolerance: float) -> 
         bx = ring[k + 1, 0] - px
         by = ring[k + 1, 1] - py
         turn = ax * by - ay * bx
-        if turn > _TURNS * (ax * ax + ay * ay + bx * bx + by * by):
+        if turn > _LEAST_TURN_RAD * (ax * ax + ay * ay + bx * bx + by * by):
             continue
-        if not abs(turn) < _NARROW * (ax * bx + ay * by):
+        if not abs(turn) < _NARROWEST_SECTOR_RAD * (ax * bx + ay * by):
             return False
+
         before = ring[k - 1 if k > 0 else n - 1]
         after = ring[k + 2 if k + 2 <= n else 1]
         ux = ax + px - before[0]

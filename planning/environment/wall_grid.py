@@ -12,14 +12,15 @@ from planning.arrays import Floats, Ints
 from planning.kernel import borrowing, callee, kernel
 
 ROOM_M: Final = 3.0
-"""What is solid for longer stands for rooms that the map does not show, with one more wall after each such length."""
+"""Assumed depth of a room. A longer solid stretch stands for rooms that the map does not show, and counts as one more
+wall for each such length."""
 
 THINNEST_M: Final = 1e-4
-"""A shorter stretch inside a wall only grazes it."""
+"""Shortest stretch inside a wall that counts. A shorter one only grazes the wall."""
 
 ASIDE_X_M = 7.31e-7
 ASIDE_Y_M = 4.57e-7
-"""Each line is moved by this much. So it meets no vertex, and no two walls at the same point."""
+"""Offset by which each line is moved, so that it meets no vertex, and no two walls at the same point."""
 
 _HEAD: Final = 5
 
@@ -27,11 +28,13 @@ _HEAD: Final = 5
 def sort_walls(walls: Floats, covered_m2: float | None = None) -> Floats:
     """The grid of some walls (V, 2, 2), metres, which have free space on their left.
 
-    It is one flat array, which a kernel hands on at the least cost: x and y of the grid's lower left corner, the side
-    of a cell, and the numbers of columns and rows; then where the list of each cell begins in this array, row by row,
-    and where the last one ends; then the lists, with x and y of both ends of each wall.
+    The grid is one flat array, which is the cheapest argument for a kernel to pass on. It holds, in this order:
 
-    ``covered_m2`` is the area over which the walls are spread, if that is far less than their bounds hold.
+    - x and y of the grid's lower left corner, the side of a cell, and the numbers of columns and rows;
+    - the index at which the list of each cell begins in this array, row by row, and the end of the last list;
+    - the lists, with x and y of both ends of each wall.
+
+    ``covered_m2`` is the area over which the walls are spread, if that is far less than the area of their bounds.
 
     Complexity: O(V log V) for most maps.
     """
@@ -39,10 +42,12 @@ def sort_walls(walls: Floats, covered_m2: float | None = None) -> Floats:
     high = walls.max(axis=(0, 1)) + THINNEST_M
     side = math.sqrt((covered_m2 or float(np.prod(high - low))) / len(walls))
     columns, rows = (np.floor((high - low) / side).astype(np.int64) + 1).tolist()
+
     spans = np.floor((np.sort(walls[:, :, 0]) + np.array([-THINNEST_M, THINNEST_M]) - low[0]) / side).astype(np.int64)
     begun, ended = (np.bincount(ends, minlength=columns + 2) for ends in (spans[:, 0].clip(0), spans[:, 1] + 1))
     is_used = np.cumsum(begun - ended)  # the columns that a wall reaches into
     used = (columns * np.arange(rows)[:, None] + np.flatnonzero(is_used[:columns])).ravel()
+
     x = low[0] + side * (used % columns)
     y = low[1] + side * (used // columns)
     boxes = shapely.box(x - THINNEST_M, y - THINNEST_M, x + side + THINNEST_M, y + side + THINNEST_M)
@@ -69,7 +74,7 @@ def _count_stretch(length_m: float) -> int:
 @borrowing
 @callee
 def count_walls(px: float, py: float, qx: float, qy: float, grid: Floats, enough: int) -> int:
-    """The walls between p and q, metres; the same in both directions. It stops counting at ``enough``.
+    """Count the walls between p and q, metres; the same in both directions. Counting stops at ``enough``.
 
     Each stretch outside free space is a wall, and one more for each full :data:`ROOM_M` of its length. The line may
     begin or end in a wall. O(c) for the c cells that it passes.
@@ -80,6 +85,7 @@ def count_walls(px: float, py: float, qx: float, qy: float, grid: Floats, enough
     vy = qy - py
     px = px + ASIDE_X_M
     py = py + ASIDE_Y_M
+
     side = grid[2]
     columns = int(grid[3])
     rows = int(grid[4])
@@ -91,9 +97,10 @@ def count_walls(px: float, py: float, qx: float, qy: float, grid: Floats, enough
     first, last = _clip(y, dy, rows, first, last)
     column = min(max(int(x + first * dx), 0), columns - 1)
     row = min(max(int(y + first * dy), 0), rows - 1)
+
     length_m = math.sqrt(vx * vx + vy * vy)
     count = 0
-    # The share of the line at the last crossing, and what has followed it.
+    # The share of the line at the last crossing, and whether the line is inside a wall after it.
     passed = 0.0
     is_solid = False
     while first <= last and column < columns and 0 <= row < rows and count < enough:
@@ -101,6 +108,7 @@ def count_walls(px: float, py: float, qx: float, qy: float, grid: Floats, enough
         onward = (row + (dy > 0.0) - y) / dy if dy != 0.0 else 2.0
         cell = _HEAD + row * columns + column
         leaves = min(right, onward, 1.0)
+
         nearest = 2.0
         enters = False
         for k in range(int(grid[cell]), int(grid[cell + 1]), 4):
@@ -115,6 +123,7 @@ def count_walls(px: float, py: float, qx: float, qy: float, grid: Floats, enough
                 if passed < share < nearest and share <= leaves:
                     nearest = share
                     enters = b_side >= 0.0
+
         if nearest <= 1.0:
             count += 0 if enters else _count_stretch((nearest - passed) * length_m)
             passed = nearest

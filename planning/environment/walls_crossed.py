@@ -1,4 +1,4 @@
-"""How many walls and floors are between two points? Radio passes them, and each costs it something."""
+"""Counts the walls and floors between two points. Radio passes them, and each one weakens the signal."""
 
 from __future__ import annotations
 
@@ -21,8 +21,8 @@ def walls_crossed(environment: Environment, p: ArrayLike, q: ArrayLike) -> Ints:
 
     Args:
         environment: the map.
-        p: (n, 2) metres, map frame.
-        q: the same.
+        p: the starts (n, 2), metres, map frame.
+        q: the ends, likewise.
 
     Complexity: O(√V) for each pair, on most maps of V walls.
     """
@@ -30,14 +30,14 @@ def walls_crossed(environment: Environment, p: ArrayLike, q: ArrayLike) -> Ints:
 
 
 class TracedLinks(NamedTuple):
-    """What lies on the straight lines between n pairs of positions."""
+    """The lengths, walls and floors of the straight lines between n pairs of positions."""
 
     lengths_m: Floats
-    """(n,) float: in space."""
+    """(n,) float: the length of each line in space."""
     walls: Ints
-    """(n,) int."""
+    """(n,) int: the number of walls on each line."""
     floors: Floats
-    """(n,) float. An end on a flight counts for a part of a floor."""
+    """(n,) float: the number of floors on each line. An end on a flight counts for a part of a floor."""
     pieces: Floats
     """(k, n, 2, 2) float, metres: both ends of each piece in the plane; k is 1 on a single floor, else 2."""
 
@@ -50,12 +50,13 @@ def trace_links(environment: Environment, p: ArrayLike, q: ArrayLike) -> TracedL
         walls = _count_walls(environment, starts, ends)
         pieces = np.stack([starts, ends], axis=1)[None]
         return TracedLinks(np.hypot(*(ends - starts).T), walls, np.zeros(len(starts)), pieces)
+
     lines = trace_lines(np.ascontiguousarray(starts), np.ascontiguousarray(ends), environment.layer_table)
     near, far = pieces = lines[:, 2:].reshape(-1, 2, 2, 2).transpose(1, 0, 2, 3)
     has_two = (far[:, 0] != far[:, 1]).any(axis=1)
-    walls = _count_walls(environment, near[:, 0], near[:, 1]) + has_two * _count_walls(
-        environment, far[:, 0], far[:, 1]
-    )
+    near_walls = _count_walls(environment, near[:, 0], near[:, 1])
+    far_walls = _count_walls(environment, far[:, 0], far[:, 1])
+    walls = near_walls + has_two * far_walls
     return TracedLinks(lines[:, 0], walls, lines[:, 1], pieces)
 
 
