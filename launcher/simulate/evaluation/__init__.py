@@ -1,4 +1,4 @@
-"""How good is a policy, on which maps, with how many robots?
+"""Compares policies and estimators over maps, behaviours and team sizes.
 
 Start with :mod:`launcher.simulate.evaluation.evaluate`.
 """

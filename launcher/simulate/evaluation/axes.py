@@ -1,4 +1,4 @@
-"""What an evaluation varies besides maps: how the agent walks, how many robots there are, and who steers them."""
+"""The axes of an evaluation besides maps: the person's behaviour, the size of the team, and the policy."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from launcher.simulate.evaluation.method_options import ALONE, join_options, spl
 Roaming = Literal["tour", "wander", "evade"]
 
 AS_STATED: Final = "scenario"
-"""The behaviour, and the team, that each scenario states."""
+"""The word for the behaviour or the team that each scenario states itself."""
 
 SHORTEST_S: Final = 10
 LONGEST_S: Final = 3600
@@ -29,24 +29,24 @@ STILL: Final = "still"
 World = Literal["whole", "fast"]
 
 WORLDS: Final[Mapping[World, str]] = {"whole": "the whole simulation", "fast": "the fast world"}
-"""How a sentence names each world in which missions can run."""
+"""The name of each world in sentences."""
 
 _WALK = rf"(?:{AS_STATED}|(tour|wander|evade)(\+announces|\+hidden)?)(?:@([0-9]*\.?[0-9]+))?"
 
 
 @dataclass(frozen=True)
 class Walk:
-    """How the agent walks."""
+    """The behaviour of the person."""
 
     text: str
-    """As on the command line."""
+    """The behaviour as written on the command line."""
     behaviour: Roaming | None
-    """None: each person walks, and announces or not, as the scenario states."""
+    """The kind of walk. With None, the scenario states how each person walks, and whether they announce a route."""
     announces: bool
     ratio: float | None
-    """Its speed, divided by that of the robots. None: it has the scenario's speed."""
+    """The person's speed divided by that of the robots. With None, the scenario's speed applies."""
     hidden: bool = False
-    """Whether it starts far away and out of sight."""
+    """Whether the person starts far away and out of sight."""
 
     def __str__(self) -> str:
         pace = "" if self.ratio is None else f", at {self.ratio:g} times the robots' speed"
@@ -61,7 +61,7 @@ def read_walk(text: str) -> Walk:
     """Read ``tour``, ``wander`` or ``evade``, with ``+announces`` or ``+hidden``, or ``scenario``; then ``@1.5``.
 
     Raises:
-        ScenarioFault: it is something else.
+        ScenarioFault: the text has none of these forms.
     """
     found = re.fullmatch(_WALK, text)
     if found is None or not 0.1 <= float(found[3] or 1.0) <= 10.0:
@@ -84,14 +84,14 @@ def _respell(text: str) -> str:
 
 @dataclass(frozen=True)
 class TeamSize:
-    """How many robots there are."""
+    """The number of robots, absolute or relative to what a map needs."""
 
     text: str
-    """As on the command line."""
+    """The size as written on the command line."""
     more: int
     """The number of robots, or the number beyond those of the chains."""
     chains: int = 1
-    """How many of the longest chains that the map can need, if the text has a k."""
+    """The factor of k, the longest chain that the map can need. It applies only if the text has a k."""
 
     @property
     def is_stated(self) -> bool:
@@ -99,10 +99,10 @@ class TeamSize:
         return self.text == AS_STATED
 
     def robots(self, needed: int, name: str) -> int:
-        """The number on the map of this name, whose k is ``needed``.
+        """Return the number of robots on the map ``name``, whose k is ``needed``.
 
         Raises:
-            ScenarioFault: that is no robot, or too many.
+            ScenarioFault: the team would have no robot, or too many.
         """
         count = self.more + (self.chains * needed if "k" in self.text else 0)
         if not 1 <= count <= MOST_ROBOTS:
@@ -117,7 +117,7 @@ def read_size(text: str) -> TeamSize:
     """Read a number, ``scenario``, or ``k``, ``k-1``, ``2k+1``, where k robots form the map's longest chain.
 
     Raises:
-        ScenarioFault: it is something else, or too many.
+        ScenarioFault: the text has none of these forms, or the team is too large.
     """
     if text == AS_STATED:
         return TeamSize(text, 0)
@@ -143,7 +143,7 @@ def read_policy(text: str) -> tuple[str, bool]:
 
 
 def label_policy(policy: str, switched_off: Sequence[str]) -> str:
-    """The label of a policy as on the command line, which says without which of the leader's planners it runs."""
+    """Return a policy's label: its text on the command line, and which of the leader's planners are switched off."""
     bare, options = split_options(policy)
     if read_policy(policy)[1] or not switched_off:
         return join_options(bare, options)
@@ -153,10 +153,10 @@ def label_policy(policy: str, switched_off: Sequence[str]) -> str:
 
 
 def option_of(label: str) -> str:
-    """The policy as on the command line that has a label. Only its scenario can switch single planners off."""
+    """Return the command-line text of the policy with this label. Only a scenario can switch single planners off."""
     return label.partition(" without ")[0]
 
 
 def name_method(policy: str, estimator: str) -> str:
-    """A policy with its estimator, unless that is the built-in one."""
+    """Return the name of a method: its policy, and its estimator unless that is the built-in one."""
     return policy if estimator == TRACK else f"{policy} with {estimator}"

@@ -1,4 +1,4 @@
-"""The two tiers of the packaged benchmark. Their scenarios were fixed before any policy ran on them.
+"""The two tiers of the packaged benchmark. Their scenarios were chosen without running any policy on them.
 
 Figures that users have published rest on these files, so do not change them.
 """

@@ -1,4 +1,4 @@
-"""Charts of an evaluation as SVG, to stand in a page: missions as dots, and curves of their contact."""
+"""SVG charts for the page of an evaluation: missions as dots, and curves of their contact."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ import numpy as np
 from launcher.simulate.evaluation.summary import Mean
 
 WIDTH: Final = 720
-"""Of a chart, in units of its own; it shrinks with the page."""
+"""Width of a chart, in SVG units. The chart shrinks with the page."""
 
 _LEFT = 150
 _RIGHT = 24
 _ROW = 30
 
 _LETTER: Final = 8
-"""The width of a letter in a label, at most."""
+"""Greatest width of a letter in a label."""
 
 
 @dataclass(frozen=True)
@@ -29,14 +29,14 @@ class MissionRow:
     label: str
     colour: str
     faint: bool
-    """Whether its curve is dashed, for another team of the same policy."""
+    """Whether the row's curve is dashed, which marks another team of the same policy."""
     shares: Sequence[float]
-    """Of each mission, 0 to 1."""
+    """Each mission's share of the time in contact, from 0 to 1."""
     titles: Sequence[str]
-    """What is said of each mission when it is pointed at."""
+    """The tooltip of each mission."""
     mean: Mean
     known_way: float | None
-    """What teams that knew the way could have kept at least; None in the fast world."""
+    """The share that a team could at least have kept if it had known the person's path; None in the fast world."""
 
 
 @dataclass(frozen=True)
@@ -51,13 +51,15 @@ class SizePoint:
 
 
 def draw_missions(rows: Sequence[MissionRow]) -> str:
-    """A dot for each mission, the mean with its interval, and a diamond for those that know the way."""
+    """Draw a dot for each mission, the mean with its interval, and a diamond for teams that know the path."""
     least = min(0.9, *(min(row.shares) for row in rows))
     least = np.floor(least * 10.0) / 10.0
     height = _ROW * len(rows) + 52
     overhang = max(0, _LETTER * max(len(row.label) for row in rows) + 12 - _LEFT)
+
     parts = [_open(height, "Share of the time in contact, a dot for each mission", overhang)]
     parts += _grid(least, 6, _ROW * len(rows) + 6)
+
     for number, row in enumerate(rows):
         middle = 6 + _ROW * number + _ROW / 2
         parts.append(f'<text x="{_LEFT - 12}" y="{middle + 4:.1f}" text-anchor="end">{escape(row.label)}</text>')
@@ -67,6 +69,7 @@ def draw_missions(rows: Sequence[MissionRow]) -> str:
                 f'<circle cx="{_x(share, least):.1f}" cy="{y:.1f}" r="3.2" fill="{row.colour}" fill-opacity=".38">'
                 f"<title>{escape(title)}</title></circle>"
             )
+
         x = _x(row.mean.value, least)
         ends = row.mean.interval(least)
         low, high = (x, x) if ends is None else (_x(end, least) for end in ends)
@@ -74,23 +77,27 @@ def draw_missions(rows: Sequence[MissionRow]) -> str:
             f'<path d="M{low:.1f} {middle:.1f}H{high:.1f}M{x:.1f} {middle - 10:.1f}v20" stroke="{row.colour}" '
             f'stroke-width="2.4" fill="none"/>'
         )
+
         if row.known_way is not None:
             x = _x(row.known_way, least)
             parts.append(f'<path d="M{x:.1f} {middle - 5.5:.1f}l5.5 5.5-5.5 5.5-5.5-5.5z" class="known"/>')
+
     return "".join(parts) + "</svg>"
 
 
 def draw_curves(rows: Sequence[MissionRow]) -> str:
-    """How many missions keep contact for at least a given share of the time."""
+    """Draw the share of the missions that keep contact for at least a given share of the time."""
     least = np.floor(10.0 * min(0.9, *(min(row.shares) for row in rows))) / 10.0
     top = 10
     bottom = 210
+
     parts = [_open(bottom + 46, "Share of missions that keep contact for at least a given share of the time")]
     parts += _grid(least, top, bottom)
     for share in (0.0, 0.5, 1.0):
         y = bottom - share * (bottom - top)
         parts.append(f'<text x="{_LEFT - 8}" y="{y + 4:.1f}" text-anchor="end">{100 * share:.0f} %</text>')
     parts.append(f'<text x="{_LEFT - 58}" y="{(top + bottom) / 2 + 4:.1f}" text-anchor="end">missions</text>')
+
     for row in rows:
         path = f"M{_LEFT} {top}"
         above = len(row.shares)
@@ -103,22 +110,24 @@ def draw_curves(rows: Sequence[MissionRow]) -> str:
             f'<path d="{path}" fill="none" stroke="{row.colour}" stroke-width="2"{dashes}>'
             f"<title>{escape(row.label)}</title></path>"
         )
+
     return "".join(parts) + "</svg>"
 
 
 def draw_team_sizes(points: Sequence[SizePoint], reached: Sequence[float], aim: float) -> str:
-    """Contact over team size with its intervals, a line at the aim, and steps for the floor that chains reach.
+    """Draw contact over team size with its intervals, a line at the aim, and steps for the floor that chains reach.
 
     Args:
-        points: the smallest team first; there may be none.
-        reached: by the number of robots from 0, the share of the floor that a chain reaches. The last holds for more.
-        aim: a share.
+        points: the results of each size, the smallest team first. There may be none.
+        reached: the share of the floor that a chain of 0, 1, 2… robots reaches. The last value holds for larger teams.
+        aim: the desired share of the time in contact.
     """
     sizes = [point.robots for point in points]
     first = max(0, min(len(reached) - 2, sizes[0] - 1)) if sizes else 0
     last = max([len(reached), *sizes])
     shares = [aim - 0.05, *(min(one.low, *one.missions) for one in points)] if points else [0.0]
     least = max(0.0, np.floor(10.0 * min(shares)) / 10.0)
+
     left = 56
     right = WIDTH - _RIGHT
     top = 12
@@ -135,6 +144,7 @@ def draw_team_sizes(points: Sequence[SizePoint], reached: Sequence[float], aim: 
     for share in np.arange(1.0, least - 1e-9, -0.05 if least > 0.75 else -0.1 if least > 0.35 else -0.2):
         parts.append(f'<path d="M{left} {y(share):.1f}H{right}" class="grid"/>')
         parts.append(f'<text x="{left - 8}" y="{y(share) + 4:.1f}" text-anchor="end">{abs(100 * share):.0f} %</text>')
+
     for robots in range(first, last + 1):
         height = bottom - y(reached[min(robots, len(reached) - 1)])
         parts.append(
@@ -144,8 +154,10 @@ def draw_team_sizes(points: Sequence[SizePoint], reached: Sequence[float], aim: 
         if pitch > 22 or robots % 2 == 0:
             parts.append(f'<text x="{x(robots):.1f}" y="{bottom + 18}" text-anchor="middle">{robots}</text>')
     parts.append(f'<text x="{(left + right) / 2}" y="{bottom + 38}" text-anchor="middle">robots</text>')
+
     parts.append(f'<path d="M{left} {y(aim):.1f}H{right}" class="next"/>')
     parts.append(f'<text x="{left + 6}" y="{y(aim) + 15:.1f}">aim</text>')
+
     curve = " ".join(f"{x(one.robots):.1f},{y(one.share):.1f}" for one in points)
     parts.append(f'<g stroke="var(--hue0)" fill="var(--hue0)"><polyline points="{curve}" fill="none"/>')
     for one in points:
@@ -172,7 +184,7 @@ def _x(share: float, least: float) -> float:
 
 
 def _grid(least: float, top: float, bottom: float) -> list[str]:
-    """Lines, figures and title of the axis for the share of time."""
+    """Return the grid lines, the labels and the title of the axis for the share of time."""
     step = 0.1 if least > 0.35 else 0.2
     middle = (_LEFT + WIDTH - _RIGHT) / 2
     title = "share of the time in contact"

@@ -50,7 +50,7 @@ class Comparison:
 
     @property
     def title(self) -> str:
-        """What is judged, and what all methods have in common."""
+        """The title of the comparison. It names what is judged, and what all methods have in common."""
         first = self.outcomes[0]
         counts = [len(own) for own in self.methods.values()]
         missions = counted(max(counts), "replay" if self.is_replay else "mission")
@@ -75,11 +75,11 @@ class Comparison:
         return mean_of(values) if values else None
 
     def difference(self, method: str, other: str, figure: Figure) -> Mean | None:
-        """One method minus another, in the missions in which the figure applies to both; None if there is none."""
+        """Return one method minus another, over the missions in which the figure applies to both; None without any."""
         return compare(self.methods[method], self.methods[other], lambda one: (one.map, one.seed), figure.read)
 
     def write_means(self) -> Iterator[list[str]]:
-        """A row of texts for each method: its label, and its mean of each figure. Too few missions follow in rows."""
+        """Yield a row for each method: its label, and its mean of each figure. If missions are few, each gets a row."""
         for method, own in self.methods.items():
             cells = [write_mean(self.mean(method, figure), figure) for figure in self.figures]
             yield [method + mark_failed(own), *cells]
@@ -113,11 +113,11 @@ class Comparison:
 def list_comparisons(
     outcomes: Sequence[Outcome], replays: Sequence[Outcome] = (), groups: Mapping[str, Sequence[str]] | None = None
 ) -> list[Comparison]:
-    """For each world, behaviour, group of maps and team: a comparison of the steering, and those of the locating.
+    """List the comparisons of steering and of locating, for each world, behaviour, group of maps and team.
 
     Args:
-        outcomes: of all missions.
-        replays: of all replays. With any, estimators are compared by these, for each policy by itself.
+        outcomes: the outcomes of all missions.
+        replays: the outcomes of all replays. If there are any, estimators are compared by them, for each policy.
         groups: the names of the maps in each group; without any, all maps are compared together.
     """
     groups = groups or {"": distinct(outcomes, "map")}
@@ -150,7 +150,10 @@ def write_mean(mean: Mean | None, figure: Figure) -> str:
 
 def write_difference(mean: Mean | None, figure: Figure) -> str:
     """A paired difference with its sign and its interval, and a star if it is significant."""
-    return NOT_APPLICABLE if mean is None else _write(mean, figure, "+") + "*" * mean.is_clear
+    if mean is None:
+        return NOT_APPLICABLE
+    star = "*" if mean.is_clear else ""
+    return _write(mean, figure, "+") + star
 
 
 def _write(mean: Mean, figure: Figure, sign: str) -> str:
@@ -164,7 +167,7 @@ def _write(mean: Mean, figure: Figure, sign: str) -> str:
 
 
 def _by_method(outcomes: Sequence[Outcome]) -> dict[str, list[Outcome]]:
-    """The missions by their methods. Where only the estimators differ, these alone are the labels."""
+    """Group missions by method. If only the estimators differ, the labels name only them."""
     is_by_estimator = len(distinct(outcomes, "policy")) == 1 < len(distinct(outcomes, "estimator"))
     found: dict[str, list[Outcome]] = {}
     for one in outcomes:

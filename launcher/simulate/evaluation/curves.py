@@ -101,7 +101,7 @@ def _write_plot(all_curves: Sequence[Curves], file: Path, labels: Labels) -> Non
 
 
 def _draw_panel(axes: Axes, curves: Curves, figure: Figure, labels: Labels) -> None:
-    """One figure of all methods. A method that does not depend on the axis is a level line."""
+    """Draw one figure for all methods. A method that does not depend on the axis is a horizontal line."""
     numbers = [read_value(value) for value in curves.values]
     is_numeric = all(type(number) in (int, float) for number in numbers)
     places = dict(zip(curves.values, numbers if is_numeric else range(len(numbers)), strict=True))

@@ -12,7 +12,7 @@ REPORT: Final = "report.html"
 TABLES: Final = ("comparison.csv", "cells.csv", "missions.csv", "persons.csv", "replays.csv", "tracks.csv")
 
 EARLIER: Final = "earlier"
-"""Has a numbered folder for each earlier evaluation."""
+"""Name of the folder that has a numbered subfolder for each earlier evaluation."""
 
 
 def move_results(folder: Path) -> Path | None:

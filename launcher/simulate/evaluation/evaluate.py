@@ -1,4 +1,4 @@
-"""Runs the missions of an evaluation, as many at once as there are processors, and keeps each outcome at once."""
+"""Runs the missions of an evaluation, one on each processor, and stores each outcome as soon as it arrives."""
 
 from __future__ import annotations
 
@@ -34,12 +34,12 @@ class Batch:
         floors: the maps.
         settings: say which cells and seeds there are.
         stored: the missions that need not run again.
-        record: takes the recording of the first mission, which is run even if it is stored.
+        record: the file for the recording of the first mission. That mission runs even if it is stored.
 
     Attributes:
-        reused: the stored outcomes that count.
-        outdated: a stored outcome for each mission that is run again, because something that decides on it has changed.
-        resumable: the number of missions that are run again only because they have a plug-in of the user's.
+        reused: the stored outcomes that are still valid.
+        outdated: a stored outcome for each mission that runs again because one of its inputs has changed.
+        resumable: the number of missions that run again only because they use a user's plug-in.
 
     Raises:
         ScenarioFault: a cell does not fit its map, or there is no such policy or estimator.
@@ -66,12 +66,12 @@ class Batch:
         self.outdated: list[Outcome] = []
         self.resumable = 0
         self._missing: list[tuple[Cell, int]] = []
-        for cell in self._cells.values():  # two names of a policy may come to one label
+        for cell in self._cells.values():  # two names of a policy may give the same label
             for seed in settings.seeds(cell.floor):
                 self._sort(cell, seed)
 
     def run(self, file: OutcomeFile, machines: Machines = THIS_MACHINE) -> Iterator[Outcome]:
-        """Run what is missing, and write each outcome to the file before it is returned.
+        """Run the missing missions, and write each outcome to the file before it is yielded.
 
         Any processes are forked before this returns.
         """
@@ -90,7 +90,7 @@ class Batch:
         return self._keep(machines.run_all(jobs), file)
 
     def in_order(self, outcomes: Iterable[Outcome]) -> list[Outcome]:
-        """Outcomes as they were asked for, whichever were reused: reports compare the first method with the others."""
+        """Sort outcomes into the order of the request, because reports compare the first method with the others."""
         places = {name: place for place, name in enumerate(self._cells)}
         return sorted(outcomes, key=lambda one: (places[one.cell], one.seed))
 
@@ -103,7 +103,7 @@ class Batch:
                 yield Replay(outcome, choice, describe_sites(ready), rooms, name)
 
     def _list_fast_jobs(self) -> list[Job[list[Outcome]]]:
-        """Jobs of several missions, because a process takes longer to begin than a mission of the fast world."""
+        """Group missions into jobs, because starting a process takes longer than a mission of the fast world."""
         jobs = []
         for cell, missions in groupby(self._missing, key=lambda one: one[0]):
             seeds = [seed for _, seed in missions]

@@ -14,10 +14,10 @@ PERCENT: Final = "%"
 
 @dataclass(frozen=True)
 class Figure:
-    """One number of each mission."""
+    """A metric that has one value for each mission."""
 
     column: str
-    """Its name in the CSV files, and that of its field in an outcome or in an outcome's ``locating``."""
+    """The figure's column in the CSV files. It is also the name of a field of an outcome, or of its ``locating``."""
     title: str
     unit: str
     """A figure that is shown in percent is stored as a share from 0 to 1."""

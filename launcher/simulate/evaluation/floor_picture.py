@@ -44,7 +44,7 @@ figure svg.whole { min-width: 0 }
 _TREAD_M: Final = 0.3
 
 _BELOW: Final = 26
-"""Room for the scale bar, in units of the picture."""
+"""Height of the strip for the scale bar, in units of the picture."""
 
 
 class FloorPicture:
@@ -52,18 +52,18 @@ class FloorPicture:
 
     Args:
         environment: the floor.
-        long_side: of the picture, in its units.
+        long_side: the length of the picture's longer side, in its units.
     """
 
     def __init__(self, environment: Environment, long_side: float = 960.0) -> None:
         self._environment = environment
         corners = np.reshape(environment.bounds, (2, 2))
-        # What lies around the floor on its plan shows whether a part of the building was left out.
+        # The plan around the floor shows whether a part of the building was left out.
         plan = None if environment.plan is None else environment.plan.bounds
         self.sheet = MapSheet(environment, corners, long_side, math.inf, plan)
 
     def draw(self, title: str, peers: Mapping[str, Point], marks: str = "") -> str:
-        """The picture, with ``base`` and the persons at their positions, and then some SVG in the sheet's units."""
+        """Return the picture, with ``base`` and the persons. ``marks`` is further SVG, in the sheet's units."""
         sheet = self.sheet
         floor = self._environment
         discs = (draw_peer(name, sheet.point(at), "base" if name == "base" else "agent") for name, at in peers.items())
@@ -86,7 +86,7 @@ class FloorPicture:
         return "".join(marks)
 
     def _bar(self) -> str:
-        """A round length, by which a wrong scale is seen at once."""
+        """Draw a scale bar of a round length, which reveals a wrong scale at once."""
         sheet = self.sheet
         unit_m = sheet.place((1.0, 0.0))[0] - sheet.place((0.0, 0.0))[0]
         most_m = 0.25 * sheet.width * unit_m
@@ -102,7 +102,7 @@ class FloorPicture:
 
 @dataclass(frozen=True)
 class FloorPart:
-    """What one picture shows: a single floor, or a storey of a building."""
+    """The part of a map that one picture shows: a single floor, or a storey of a building."""
 
     sheet: MapSheet
     building: Building | None = None
@@ -110,11 +110,11 @@ class FloorPart:
 
     @property
     def name(self) -> str:
-        """Of the storey; empty for a single floor."""
+        """The name of the storey; empty for a single floor."""
         return "" if self.building is None else self.building.storeys[self.storey].name
 
     def own(self, positions: Sequence[Point] | Floats, *, whole_flights: bool = False) -> list[Point]:
-        """Those of some positions (n, 2) that the picture shows, in the frame of its sheet; metres.
+        """Select the positions (n, 2) that the picture shows, and return them in its sheet's frame, in metres.
 
         A position on a flight is shown on the nearer storey, or with ``whole_flights`` on both.
         """
@@ -140,11 +140,11 @@ def draw_floor(
     """The picture of a floor, or those of a building's storeys under their names, the highest first.
 
     Args:
-        floor: as it was read.
-        title: for those who cannot see a picture.
+        floor: the floor as it was read.
+        title: the picture's text for screen readers.
         peers: the positions of ``base`` and of the persons.
         mark: gives further SVG for a picture, in the units of its sheet.
-        long_side: of each picture, in its units.
+        long_side: the length of each picture's longer side, in its units.
     """
     if (building := floor.building) is None:
         picture = FloorPicture(floor, long_side)
@@ -175,7 +175,7 @@ def _draw_joints(sheet: MapSheet, building: Building, storey: int) -> str:
 
 
 def describe_floor(environment: Environment) -> list[str]:
-    """The size of a floor, what its reader doubts and has assumed, and where it is from, each without a full stop."""
+    """Return lines without full stops on a floor's size, its reader's doubts and assumptions, and its source."""
     if (building := environment.building) is not None:
         ramps = sum(one.is_ramp for one in building.flights)
         lifts = sum(one.kind == "lift" for one in building.lifts)
@@ -192,5 +192,5 @@ def describe_floor(environment: Environment) -> list[str]:
 
 
 def starts_of(scenario: Scenario) -> dict[str, Point]:
-    """Where the base station stands and each person starts, as :func:`draw_floor` takes that."""
+    """Return the starts of the base station and of each person, as :func:`draw_floor` takes them."""
     return {"base": scenario.base.position} | {name: person.start for name, person in scenario.persons.items()}

@@ -1,4 +1,4 @@
-"""The maps of an evaluation, and where base station and agent start on them."""
+"""The maps of an evaluation, and where the base station and the person start on them."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 SUFFIXES: Final = (".toml", *(ending for ending in MAP_ENDINGS if ending.startswith(".")))
-"""Of the files in a folder that are scenarios or maps. Pictures belong to a ``.yaml``."""
+"""The endings of the files in a folder that count as scenarios or maps. A picture is read through its ``.yaml``."""
 
 BARE: Final = "bare map"
 """The kind of a floor that has no scenario file."""
@@ -54,18 +54,18 @@ class Floor:
 
     name: str
     named: str
-    """As a command line names it."""
+    """The floor's name as written on the command line."""
     kind: str
-    """What was found under that name, in words."""
+    """The kind of file that was found under that name, in words."""
     file: Path
-    """The scenario, or what would be its file."""
+    """The scenario's file. For a bare map, the name that such a file would have."""
     scenario: Scenario
-    """As its file states it, or as :func:`read_floor` makes it for a bare map."""
+    """The scenario from that file, or the one that :func:`read_floor` makes for a bare map."""
     ground: Ground
     needed: int
-    """k: as many relays as the map can need, and one if it needs none, for a team has a robot."""
+    """k, the greatest number of relays that the map can need. It is at least 1, because a team has a robot."""
     chains: StoreyChains | None = None
-    """In a building: they say how robots on wheels are shared among the storeys."""
+    """The chains of a building, which decide how robots on wheels are shared among the storeys."""
 
     @property
     def true_floor(self) -> Environment:
@@ -74,19 +74,19 @@ class Floor:
 
     @property
     def is_bare(self) -> bool:
-        """Whether Sightline has made its scenario."""
+        """Whether the floor is a map without a scenario file, so that Sightline has made its scenario."""
         return self.kind == BARE
 
     def count_robots(self, size: TeamSize) -> int:
         """The number of robots in a team of some size.
 
         Raises:
-            ScenarioFault: that is no robot, or too many.
+            ScenarioFault: the team would have no robot, or too many.
         """
         return self.scenario.robot_count if size.is_stated else size.robots(self.needed, self.name)
 
     def describe_team(self) -> str:
-        """Where its settings are from, k, its bodies and its radio, in a line."""
+        """Describe in one line the source of the floor's settings, its k, its robots and its radio."""
         robots = self.scenario.robots
         body = self.scenario.body
         text = (
@@ -109,13 +109,13 @@ class Floor:
 
 
 def read_floors(named: Sequence[str]) -> dict[str, list[Floor]]:
-    """Scenarios and maps by groups: those in each folder under its path, and the single ones as :data:`OTHERS`.
+    """Read scenarios and maps in groups. A folder is a group under its path, and single files form :data:`OTHERS`.
 
     Each tier of the benchmark is a group of its own. A file counts once, where it comes first. In a folder, a scenario
-    stands for the map of its own name.
+    replaces the map of the same name.
 
     Raises:
-        ScenarioFault: a folder has none, or a file is faulty or neither.
+        ScenarioFault: a folder has no scenario or map, or a file is faulty or is neither of these.
         ValueError: a single map cannot be read, or has no room.
     """
     groups: dict[str, list[Floor]] = {}
@@ -140,6 +140,7 @@ def read_floors(named: Sequence[str]) -> dict[str, list[Floor]]:
                 remedy = f"if it is neither map nor scenario, move it out of {one}, or name the maps one by one"
                 raise ScenarioFault(f"{str(problem).rstrip('.')}; {remedy}") from problem
             groups.setdefault(f"{Path(one)}/" if is_folder else OTHERS, []).append(floor)
+
     counts = Counter(floor.name for own in groups.values() for floor in own)
     return {
         group: [_with_options(floor) if counts[floor.name] > 1 else floor for floor in own]
@@ -148,7 +149,7 @@ def read_floors(named: Sequence[str]) -> dict[str, list[Floor]]:
 
 
 def _with_options(floor: Floor) -> Floor:
-    """The levels or pages of one file differ only in what follows the ``#``."""
+    """Add to a floor's name the options after ``#``, which tell the levels or pages of one file apart."""
     options = split_level(Path(floor.named))[1]
     return replace(floor, name=f"{floor.name}#{options}") if options else floor
 
@@ -192,9 +193,11 @@ def read_floor(named: str) -> Floor:
         person = Agent(start=start, behaviour="tour", announces=False, speed_m_s=Robots().speed_m_s)
         scenario = Scenario(map=named, base=Base(position=base), agent=person, robots=Robots(count=1))
         ground = Ground(file, environment)
+
     truth = read_true_floor(file, scenario) if explores(scenario, ground) else None
     chains = None if ground.environment.building is None else StoreyChains(scenario, ground.environment)
     needed = max(1, count_relays(scenario, (truth or ground).environment) if chains is None else chains.most_needed)
+
     if kind == BARE:
         scenario = structs.replace(scenario, robots=Robots(count=min(needed, MOST_ROBOTS)))
     return Floor(split_level(Path(named))[0].stem, named, kind, file, scenario, ground, needed, chains)

@@ -1,10 +1,11 @@
-"""How long any team could have kept the chain at most: an upper bound, from the agent's head start.
+"""An upper bound on the contact that any team could have kept, from the person's head start.
 
-A chain ends at somebody who sees the agent. If that is not the base station or a router, it is a robot, which has to
-have got into the region from where the agent is seen. So no team has a chain while that region is farther from all
-robots' starts than they can have driven, whatever it knows. All other relays are taken for granted.
+A chain ends at a peer that sees the person. Unless that peer is the base station or a router, it is a robot, which must
+have reached the region from which the person is visible. So no team has a chain while that region is farther from every
+robot's start than the robot can have driven, whatever the team knows. All other relays are taken for granted.
 
-It holds for this one way of the agent, for robots that keep their margin from walls, and to :data:`STEP_S` a break.
+The bound holds for this one path of the person, and for robots that keep their margin from walls. It is exact to
+:data:`STEP_S` for each break of the chain.
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ STEP_S: Final = 0.5
 """Time between two moments that are judged."""
 
 PITCH_M: Final = 0.3
-"""Greatest distance between two places that stand for the edge of a region. Robots are granted half of it."""
+"""Greatest spacing of the points that sample the edge of a region. Robots get half of it as a tolerance."""
 
 
 def share_at_most(
@@ -37,25 +38,27 @@ def share_at_most(
     """The share of the time since ``from_s`` for which a team with these starts could have had a chain, from 0 to 1.
 
     Args:
-        trace: with the agent's way, and the robots where they start.
+        trace: has the person's path, and the robots' starts.
         from_s: mission time. Robots may have set off at 0.
         environment: the map as drawn.
         drives: shortest paths of the robots' centres.
-        speed_m_s: their greatest speed.
+        speed_m_s: the robots' greatest speed.
 
-    Complexity: a visible region, and shortest paths from each start to its edge, for each moment at which nobody saw
-    the agent.
+    Complexity: one visible region, and shortest paths from each start to its edge, for each moment at which no peer saw
+    the person.
     """
     times_s = np.arange(from_s + 0.5 * STEP_S, trace.duration_s, STEP_S)
     if len(times_s) == 0:
         return 1.0
+
     starts = [drives.nearest(trail.positions[0]) for trail in trace.trails if trail.role == "robot"]
     agent = [trail.role for trail in trace.trails].index("tracked_agent")
     standing = np.reshape([*starts, *(at for router in trace.routers for at in router.positions[:1])], (-1, 2))
+
     missed = 0
     for time_s, places in zip(times_s, sample(trace, times_s)[1], strict=True):
-        eyes = np.concatenate([np.delete(places, agent, axis=0), standing])
-        if not np.any(environment.line_of_sight(places[agent], eyes)):
+        viewpoints = np.concatenate([np.delete(places, agent, axis=0), standing])
+        if not np.any(environment.line_of_sight(places[agent], viewpoints)):
             edge = _edge_of_sight(places[agent], environment, drives.environment)
             reach_m = speed_m_s * time_s + 0.5 * PITCH_M
             missed += not any(len(edge) and drives.lengths(start, edge).min() <= reach_m for start in starts)
@@ -63,7 +66,7 @@ def share_at_most(
 
 
 def _edge_of_sight(agent: Floats, environment: Environment, free: Environment) -> Floats:
-    """Places (n, 2) along the edge of where a robot can stand and see the agent, metres."""
+    """Return points (n, 2) along the edge of the region in which a robot can stand and see the person, in metres."""
     x, y = pulled_inside(environment, agent)[0].tolist()
     region = free.free_part(visible_region(environment, (x, y)))
     return pulled_inside(free, shapely.get_coordinates(shapely.segmentize(region, PITCH_M)))

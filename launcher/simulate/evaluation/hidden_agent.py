@@ -1,4 +1,4 @@
-"""Missions in which the agent has to be found first: where it starts, and how long teams take."""
+"""Missions in which the team first has to find the person: where the person starts, and how long that takes."""
 
 from __future__ import annotations
 
@@ -23,14 +23,14 @@ if TYPE_CHECKING:
     from launcher.simulate.evaluation.outcomes import Outcome
 
 SEEDS_APART: Final = 2**54
-"""The persons of a crew draw their positions with seeds that no other mission has."""
+"""Offset between the seeds with which the persons of a crew draw their starts. No other mission has such seeds."""
 
 
 def hide_agent(ready: Preparation, seed: int) -> tuple[Mission, float]:
-    """The mission with each person far from the base station, and out of its sight if any such place is.
+    """Move each person's start far from the base station, and out of its sight if that is possible.
 
     Returns:
-        That, and the seconds that the farthest robot needs to there.
+        The changed mission, and the seconds that the farthest robot needs to drive to such a start.
     """
     mission = ready.mission
     starts = dict[str, Point]()
@@ -39,15 +39,18 @@ def hide_agent(ready: Preparation, seed: int) -> tuple[Mission, float]:
             ready.casting.truth.floor, radius_m=mission.agent_radius_m, containing=agent.start
         ).geodesics
         starts[agent.name] = Tour(walks, seed + number * SEEDS_APART).choose(mission.base_station.start) or agent.start
+
     for name, person in (*mission.person_traits.items(),) * len(starts):  # a companion may have a companion
         if isinstance(person.behaviour, Accompanying):
             starts[name] = starts[person.behaviour.person]
     roster = tuple(structs.replace(entry, start=starts.get(entry.name, entry.start)) for entry in mission.roster)
+
     drives = ready.casting.roadmap.graph.geodesics
-    if not ready.environment.contains([*starts.values()]).all():  # the team's map has no way to there
+    if not ready.environment.contains([*starts.values()]).all():  # the team's map has no path to a start
         base = mission.base_station.start
         lanes = World(ready.true_floor, base).lanes(mission.door_radii, mission.clear_radius_m)
         drives = CompiledMap(ready.true_floor, radius_m=mission.clear_radius_m, containing=base, lanes=lanes).geodesics
+
     away_s = max(
         drives.length(drives.nearest(robot.start), drives.nearest(start)) / mission.build_of(robot.name).robot_speed_m_s
         for robot, start in product(mission.robots, starts.values())
@@ -56,11 +59,11 @@ def hide_agent(ready: Preparation, seed: int) -> tuple[Mission, float]:
 
 
 def describe_searches(outcomes: Sequence[Outcome]) -> Iterator[str]:
-    """Expected and worst time to find a hidden agent: a sentence for each behaviour, policy and team."""
+    """Yield the mean and worst time to find a hidden person, in a sentence for each behaviour, policy and team."""
     cells: dict[tuple[str, ...], list[tuple[float, float]]] = {}
     for one in outcomes:
         if one.away_s:
-            # A miss took longer than its mission, nobody knows how much: it ranks behind every find.
+            # A failed search would have taken an unknown time beyond its mission, so it ranks behind every success.
             search = (one.duration_s, math.inf) if one.found_s is None else (one.found_s, one.found_s / one.away_s)
             cells.setdefault(one.cell[1:], []).append(search)
     for cell, searches in cells.items():

@@ -30,7 +30,7 @@ class Labels:
         return self.texts.get(label) or " ".join(map(self._of_one, label.split(" ")))
 
     def _of_one(self, method: str) -> str:
-        """A method's text, followed by the options that its name among the texts lacks."""
+        """Return the text for a method, followed by those of its options that the matching name does not include."""
         bare, options = split_options(method)
         matches = []
         for name, text in self.texts.items():
@@ -51,10 +51,10 @@ def read_labels(given: Sequence[str], methods: Collection[str], sweep: Sweep | N
     Args:
         given: the values of that option.
         methods: the policies and estimators of the evaluation, as on the command line.
-        sweep: of the evaluation.
+        sweep: the evaluation's sweep, if it has one.
 
     Raises:
-        ScenarioFault: one has no text, or names nothing that the evaluation has.
+        ScenarioFault: a label has no text, or names nothing that the evaluation has.
     """
     names = {figure.column for figure in (*STEERING, *LOCATING)} | {"team"} | ({sweep.option} if sweep else set())
     for method in methods:

@@ -1,4 +1,4 @@
-"""Where the time without a chain went: a table of all missions, and the worst ones with the command to repeat each."""
+"""Explains the time without a chain: a table of all missions, and the worst ones with commands to repeat them."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 MOST_SHOWN: Final = 6
-"""The worst missions that are told."""
+"""Greatest number of worst missions that are shown."""
 
 CAUSES: Final = (
     "chain not yet made", "the person moved away", "a robot moved away", "both ends moved", "other",
 )  # fmt: skip
-"""Each second without a chain has one of them."""
+"""The causes of lost contact. Each second without a chain has exactly one."""
 
 
 def split_loss(outcomes: Sequence[Outcome]) -> list[float]:
@@ -47,7 +47,7 @@ def split_loss(outcomes: Sequence[Outcome]) -> list[float]:
 
 
 def tabulate_losses(outcomes: Sequence[Outcome]) -> Iterator[str]:
-    """A section on how much time was lost, by whose motion and at which link."""
+    """Yield a section on how much time was lost, by whose motion, and at which link."""
     yield "<section><h2>Why there was no chain</h2><div class='wide'><table><thead><tr><th rowspan='2'></th>"
     yield "<th rowspan='2'>driven per metre that the person walked</th><th rowspan='2'>time lost in a mission</th>"
     yield f"<th colspan='{len(CAUSES)}' class='first'>share of the time lost</th>"
@@ -99,9 +99,9 @@ def show_worst(
     """A section on the worst missions of the first policy; nothing if it never lacked the chain.
 
     Args:
-        outcomes: of all missions.
-        environments: by the names of their maps.
-        named: how a command line names each map, if not by its name.
+        outcomes: the outcomes of all missions.
+        environments: the floors, by the names of their maps.
+        named: each map's name on the command line, if that differs from its own name.
     """
     first = outcomes[0].method
     worst = [one for one in outcomes if one.method == first and (one.moment is not None or one.unmade_s > 0.0)]
@@ -126,7 +126,7 @@ def show_worst(
 
 
 def _describe_start(one: Outcome) -> str:
-    """How much was lost in all, and before the chain was first made."""
+    """Say how much time was lost in all, and how much of it before the chain was first made."""
     if one.chain_made_s is None:
         return f"The chain was never made{', and the person was never found' if one.found_s is None else ''}."
     lost = f"The chain was missing for {one.lost_s:.1f} s"
@@ -136,9 +136,11 @@ def _describe_start(one: Outcome) -> str:
 
 
 def repeat_command(one: Outcome, named: str) -> str:
-    """The command that repeats and records a mission, into a folder of its own: the report is to stay."""
+    """Return the command that repeats and records a mission. It uses another folder, so that the report is kept."""
     robots = AS_STATED if one.team == AS_STATED else str(one.robots)
-    lasts = ["--duration", str(one.duration_s).removesuffix(".0")] * (SHORTEST_S <= one.duration_s <= LONGEST_S)
+    is_in_range = SHORTEST_S <= one.duration_s <= LONGEST_S
+    duration = ["--duration", str(one.duration_s).removesuffix(".0")] if is_in_range else []
+
     return shlex.join(
         [
             "sightline",
@@ -156,7 +158,7 @@ def repeat_command(one: Outcome, named: str) -> str:
             str(one.seed),
             "--seeds",
             "1",
-            *lasts,
+            *duration,
             "--output",
             "runs/again",
             "--record",

@@ -9,7 +9,7 @@ from typing import Any, Final
 from launcher.describe.scenario_file.scenario import ScenarioFault
 
 ALONE: Final = "+alone"
-"""After the name of a policy: no other planner of the leader overrules it."""
+"""The suffix of a policy's name which means that no other planner of the leader overrules the policy."""
 
 
 def split_options(text: str) -> tuple[str, dict[str, str]]:
@@ -43,7 +43,7 @@ def read_options(text: str) -> dict[str, Any]:
 
 
 def read_value(text: str) -> Any:
-    """The truth value or the number that a text spells; else the text, without any quotes around it."""
+    """Return the truth value or the number that a text spells. Any other text is returned without enclosing quotes."""
     if text.lower() in ("true", "false"):
         return text.lower() == "true"
     for kind in (int, float):

@@ -21,10 +21,10 @@ if TYPE_CHECKING:
 
 
 def check_policies(floor: Floor, policies: Sequence[str], world: World = "whole") -> None:
-    """Refuse policies that cannot be loaded, or cannot plan for the scenario, or for either of them in a world.
+    """Refuse policies that cannot be loaded, or do not fit the scenario or the world.
 
     Raises:
-        ScenarioFault: one sentence.
+        ScenarioFault: a policy is unfit, or the scenario cannot run in the fast world.
     """
     if world == "fast":
         check_scenario(floor.file, floor.scenario, floor.ground.environment)
@@ -65,7 +65,7 @@ def check_estimators(floor: Floor, estimators: Sequence[str]) -> None:
     """Refuse estimators that cannot be loaded.
 
     Raises:
-        ScenarioFault: one sentence.
+        ScenarioFault: an estimator cannot be loaded, or does not take its options.
     """
     for estimator in estimators:
         choice = _choose_estimator(floor, estimator)
@@ -82,7 +82,7 @@ def takes_policy_option(floor: Floor, policy: str, option: str) -> bool:
     """Whether a policy takes an option.
 
     Raises:
-        ScenarioFault: it cannot be loaded.
+        ScenarioFault: the policy cannot be loaded.
     """
     choice = choose_policy(floor, policy)
     try:
@@ -101,7 +101,7 @@ def takes_estimator_option(floor: Floor, estimator: str, option: str) -> bool:
 
 
 def choose_policy(floor: Floor, policy: str) -> PolicyChoice:
-    """A policy as on the command line. The scenario's own policy also has the scenario's options."""
+    """Read a policy from its command-line text. The scenario's own policy also gets the scenario's options."""
     name = read_policy(policy)[0]
     planning = floor.scenario.planning
     options = (planning.options if name == planning.policy else {}) | read_options(policy)

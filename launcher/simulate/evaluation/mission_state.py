@@ -1,4 +1,4 @@
-"""Tells simulated missions apart: for reusing a stored one, and for naming a recording."""
+"""Digests that identify a simulated mission, for reusing a stored outcome and for naming a recording."""
 
 from __future__ import annotations
 
@@ -33,9 +33,9 @@ def list_plug_ins(ready: Preparation) -> tuple[str, ...]:
 
 
 def digest_mission(ready: Preparation, mission: Mission, *more: object) -> str:
-    """Stands for a mission on the floors of ``ready``, Sightline's source, and more values that JSON can hold.
+    """Return a digest of a mission, the floors of ``ready``, Sightline's source, and further values for JSON.
 
-    It does not stand for what the user's plug-ins consist of, nor for where a policy or an estimator lies.
+    The digest covers neither the code of the user's plug-ins, nor the folder of a policy or an estimator.
     """
     if mission.policy is not None:
         mission = structs.replace(mission, policy=structs.replace(mission.policy, folder=""))
@@ -47,14 +47,14 @@ def digest_mission(ready: Preparation, mission: Mission, *more: object) -> str:
 
 
 def name_recording(ready: Preparation, mission: Mission, seed: int, duration_s: float | None, *more: object) -> str:
-    """The id of a simulated mission's recording. Rerun takes files with one id for one recording.
+    """Return the id of a simulated mission's recording. Rerun treats all files with one id as one recording.
 
     Args:
         ready: has the floors and the scenario's faults.
-        mission: as it runs, but for the next two arguments.
-        seed: instead of the mission's.
-        duration_s: instead of the mission's, if given.
-        more: whatever else decides on the mission.
+        mission: the mission as it runs, except for the next two arguments.
+        seed: replaces the mission's seed.
+        duration_s: replaces the mission's duration, if given.
+        more: any other values that affect the mission.
     """
     mission = structs.replace(mission, seed=seed, duration_s=duration_s or mission.duration_s)
     own_code = (content for one in sorted(_find_plug_ins(ready).items()) for content in _read_plug_in(*one))
@@ -62,7 +62,7 @@ def name_recording(ready: Preparation, mission: Mission, seed: int, duration_s: 
 
 
 def _find_plug_ins(ready: Preparation) -> dict[str, str]:
-    """The name of each class of the user's → the folder in which it is looked for."""
+    """Return the name of each of the user's classes → the folder in which it is looked for."""
     mission = ready.mission
     sensors = (choice for own in mission.sensors.values() for choice in own.values())
     folders = {choice.driver: choice.folder for choice in (*mission.drivers.values(), *sensors)}
@@ -90,7 +90,7 @@ def _read_plug_in(named: str, folder: str) -> Iterator[bytes]:
 
 
 def _describe_map(floor: Environment) -> Iterator[bytes]:
-    """All of a map that decides on a mission: walls, unexplored space, glass and voids, storeys and stairs."""
+    """Yield all of a map that affects a mission: walls, unexplored space, glass and voids, storeys and stairs."""
     yield from (ring.tobytes() for ring in (*floor.rings, *(floor.unwalled or floor).rings))
     yield from (shape.wkb for shape in floor.see_through)
     yield msgspec.json.encode(floor.building)

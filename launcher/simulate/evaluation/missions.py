@@ -51,7 +51,7 @@ if TYPE_CHECKING:
     from launcher.simulate.evaluation.floors import Floor
 
 MOST_SHIFTS: Final = 4
-"""Changes of links that are kept of a mission."""
+"""Greatest number of changes of links that are kept for a mission."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -69,24 +69,24 @@ class Cell:
     world: World = "whole"
 
     def __reduce__(self) -> tuple[type[Cell], tuple[object, ...]]:
-        """Another machine builds its own tables."""
+        """Leave the tables out of the pickle, because another machine builds its own."""
         floor = replace(self.floor, chains=None)
         own = self.walk, self.policy, self.size, self.duration_s, self.preparation, self.estimator, self.world
         return Cell, (floor, *own)
 
     @property
     def name(self) -> tuple[str, str, str, str]:
-        """As :attr:`Outcome.cell`."""
+        """The cell's name, in the form of :attr:`Outcome.cell`."""
         return self.floor.name, self.walk.text, name_method(self.policy, self.estimator), self.size.text
 
     @cached_property
     def hindsight(self) -> Hindsight | None:
-        """None in a building: the search and the bound are for one floor."""
+        """The search for the offline optimum; None in a building, because both bounds are for one floor."""
         ready = self.preparation
         roadmap = self.preparation.casting.roadmap
         if ready.environment.building is not None:
             return None
-        if ready.casting.true_floor is not None:  # who knows everything knows the floor, too
+        if ready.casting.true_floor is not None:  # a team that knows everything also knows the true floor
             roadmap = roadmap.on(FloorWorld(ready.true_floor, roadmap.world.anchor))
         slowest_m_s = min(one.robots.speed_m_s for one in ready.scenario.by_robot.values())
         true_radio = ready.casting.truth.scenery.true_radio(ready.mission.radio)
@@ -99,7 +99,7 @@ class Cell:
         return FastWorld(self.preparation)
 
     def state(self, seed: int) -> str:
-        """Stands for everything that decides on a mission, except for what the user's plug-ins consist of."""
+        """Return a digest of everything that affects a mission, except for the code of the user's plug-ins."""
         ready = self.preparation
         return digest_mission(ready, ready.mission, seed, self.duration_s, self.walk.hidden, self.world)
 
@@ -107,20 +107,20 @@ class Cell:
         """An estimator for the ranges of these missions; None for the built-in track.
 
         Raises:
-            ScenarioFault: it cannot be loaded, or would get no ranges.
+            ScenarioFault: the estimator cannot be loaded, or would get no ranges.
         """
         with_it = structs.replace(self.preparation.scenario, ranging=name_estimator(self.floor, name))
         return checked_estimator(self.floor.file, with_it, self.floor.ground.environment)
 
     def adopt(self, outcome: Outcome) -> Outcome:
-        """A stored outcome under this cell's names: the same team can be called ``k`` or ``5``."""
+        """Give a stored outcome the names of this cell. The same team can be called ``k`` or ``5``."""
         names = {"map": self.floor.name, "behaviour": self.walk.text, "team": self.size.text}
         return structs.replace(outcome, policy=self.policy, estimator=self.estimator, **names)
 
     def run(
         self, seed: int, record: Path | None = None, keeps_ranges: bool = False, keeps_tracks: bool = False
     ) -> Outcome:
-        """Live through a mission. Write its recording if a file is given, and keep its ranges and tracks if asked."""
+        """Run a mission. Write its recording if a file is given, and keep its ranges and tracks if asked."""
         if self.world == "fast":
             return self._run_fast(seed, keeps_tracks=keeps_tracks)
 
@@ -155,7 +155,7 @@ class Cell:
         )
 
     def run_seeds(self, seeds: Sequence[int], keeps_tracks: bool) -> list[Outcome]:
-        """Live through one mission after the other."""
+        """Run the missions of several seeds, one after the other."""
         return [self.run(seed, keeps_tracks=keeps_tracks) for seed in seeds]
 
     def _run_fast(self, seed: int, *, keeps_tracks: bool) -> Outcome:
@@ -199,7 +199,7 @@ class Cell:
         )
 
     def _judge(self, seed: int, trace: MissionTrace, metrics: Metrics) -> Outcome:
-        """The outcome of a mission, as far as its trace and its figures tell it."""
+        """Return the outcome of a mission, as far as its trace and its metrics determine it."""
         ready = self.preparation
         shares = metrics.since_first_deployment or metrics.whole_run
         kept = shares.chain_connected or 0.0
@@ -249,19 +249,21 @@ class Cell:
         )
 
     def _optimum(self, trace: MissionTrace, from_s: float, kept: float) -> tuple[float, float]:
-        """A lower and an upper bound of the share that a team could have kept that knew all paths.
+        """Return a lower and an upper bound on the contact of a team that knows all paths in advance.
 
-        The search in hindsight knows one person, no batteries and no faults. The upper bound knows one size of robots,
-        persons who are inside throughout, and links by sight. Beyond that, the bounds are what the team did keep,
-        and 1.
+        The lower bound needs one person, no batteries and no faults. Otherwise it is the share that the team did keep.
+        The upper bound needs robots of one size, persons who are inside throughout, and links by sight. Otherwise it is
+        1.
         """
         if self.hindsight is None:
             return kept, 1.0
+
         mission = self.preparation.mission
         is_plain = (
             not named_persons(trace.persons) and mission.battery_s is None and not self.preparation.scenario.faults
         )
         least = max(kept, self.hindsight.share(trace, from_s)) if is_plain else kept
+
         most = 1.0
         are_alike = all(mission.build_of(name).clear_radius_m == mission.clear_radius_m for name in mission.fleet)
         if are_alike and mission.radio.links == "sight":
@@ -272,7 +274,7 @@ class Cell:
                     most = min(
                         most, share_at_most(trace.for_person(name), from_s, floor, drives, mission.robot_speed_m_s)
                     )
-        return least, max(least, most)  # the two judge other moments
+        return least, max(least, most)  # the two bounds sample different moments
 
 
 def prepare_cell(
@@ -330,7 +332,16 @@ def prepare_cell(
 
     ready = prepare(floor.file, lambda _: None, (scenario, floor.ground), asks_policy=False)
     check_virtual(floor.file, ready.mission)
-    cell = Cell(floor, walk, label_policy(policy, planning.switched_off), size, duration_s, ready, estimator, world)
+    cell = Cell(
+        floor=floor,
+        walk=walk,
+        policy=label_policy(policy, planning.switched_off),
+        size=size,
+        duration_s=duration_s,
+        preparation=ready,
+        estimator=estimator,
+        world=world,
+    )
 
     # Build the tables here, so that the missions share them.
     if world == "fast":
@@ -347,7 +358,7 @@ def faults_by_role(scenario: Scenario) -> tuple[PeerFault, ...]:
 
 
 def _walking(person: Agent, walk: Walk, robots_m_s: float) -> Agent:
-    """A person with the behaviour of a cell. One who stays with another still does."""
+    """Give a person the behaviour of a cell. A companion still stays with the other person."""
     if walk.ratio is not None:
         person = structs.replace(person, speed_m_s=walk.ratio * robots_m_s)
     if walk.behaviour is None:
@@ -362,7 +373,7 @@ def _walking(person: Agent, walk: Walk, robots_m_s: float) -> Agent:
 
 
 def _shifts(trace: MissionTrace) -> tuple[Shift, ...]:
-    """The decisions that changed the links, those with the longest chains, by time."""
+    """Return the changes of links that have the longest chains, in the order of time."""
     names = [trail.peer for trail in trace.trails]
     changes = [(at_s, one.deployment, before) for (_, before), (at_s, one) in pairwise(trace.decisions)]
     changes = [(at_s, order, before) for at_s, order, before in changes if before.deployment.edges != order.edges]

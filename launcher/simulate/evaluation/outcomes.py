@@ -1,4 +1,4 @@
-"""What is kept of each mission of an evaluation: a line of JSON, so that a run that was ended goes on where it was."""
+"""The stored outcome of each mission. Each is a line of JSON, so that an interrupted evaluation can resume."""
 
 from __future__ import annotations
 
@@ -26,34 +26,36 @@ class Shift(msgspec.Struct, frozen=True, kw_only=True):
 
     at_s: float
     places: dict[str, Point]
-    """Where everybody was, by peer."""
+    """The position of each peer."""
     goals: dict[str, Point]
-    """Where the relays were sent."""
+    """The goal of each relay."""
     before: tuple[tuple[str, str], ...]
-    """The links up to then."""
+    """The links before the decision."""
     links: tuple[tuple[str, str], ...]
-    """The new ones."""
+    """The links after the decision."""
 
 
 class Outcome(msgspec.Struct, frozen=True, kw_only=True):
-    """A mission."""
+    """The results of one mission."""
 
     state: str
-    """Stands for everything that decides on the mission, seed and Sightline's source included, but no plug-in's."""
+    """A digest of everything that affects the mission, including its seed and Sightline's source, but not the code of
+    plug-ins."""
     map: str
     policy: str
     behaviour: str
     team: str
-    """Its size as on the command line."""
+    """The team's size as written on the command line."""
     robots: int
     seed: int
     duration_s: float
     chain: float
-    """Share of the time since the first deployment in which lines of sight joined base station and agent, 0 to 1."""
+    """Share of the time since the first deployment in which a chain joined the base station and the person, from 0 to
+    1."""
     visible: float
-    """The same for an agent that anybody of the team sees."""
+    """Share of that time in which any member of the team saw the person."""
     hindsight: float
-    """What a team could have kept at least that knew the agent's whole way (:mod:`.hindsight`)."""
+    """The share that a team could at least have kept if it had known the person's whole path (:mod:`.hindsight`)."""
     driven_m: float
     walked_m: float
     overlaps: int
@@ -61,19 +63,22 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     moment: BrokenMoment | None
     failures: tuple[str, ...]
     shifts: tuple[Shift, ...] = ()
-    """Some of them, of missions like those of the thesis (:mod:`launcher.simulate.evaluation.thesis_section`)."""
+    """Some changes of links, only for missions like those of the thesis
+    (:mod:`launcher.simulate.evaluation.thesis_section`)."""
     found_s: float | None = None
-    """When somebody of the team saw the agent first; None: never."""
+    """The time at which the team first saw the person; None if it never did."""
     away_s: float | None = None
-    """How long the farthest robot needs to where an agent starts that is hidden; None for others."""
+    """The time that the farthest robot needs to drive to a hidden person's start; None if the person is not hidden."""
     at_most: float = 1.0
-    """What any team with these starts could have kept at most (:mod:`launcher.simulate.evaluation.head_start`)."""
+    """The share that any team with these starts could at most have kept
+    (:mod:`launcher.simulate.evaluation.head_start`)."""
     first_deployment_s: float = 0.0
-    """From when on shares count."""
+    """The time from which shares are counted."""
     chain_made_s: float | None = 0.0
-    """When the chain joined base station and agent first; None: never."""
+    """The time at which a chain first joined the base station and the person; None if none ever did."""
     persons: dict[str, float] = {}
-    """Each person of a crew who came in → their own share. ``chain`` and ``visible`` then are about all of them."""
+    """The share in contact of each person of a crew who came in. ``chain`` and ``visible`` then refer to all of them
+    together."""
     counted_s: float | None = None
     """With a crew: the time since the first deployment in which anybody was inside."""
     ran_empty: int = 0
@@ -81,10 +86,10 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     role_faults: tuple[RoleFault, ...] = ()
     """Which robots the scenario's faults of the relay or the escort have hit, and when."""
     quick: bool = False
-    """True only in files of versions that made quick tours. No mission has the state of such a line."""
+    """Whether the mission was a quick tour. This version runs none, so it never reuses such an outcome."""
     estimator: str = TRACK
     locating: LocatingFigures | None = None
-    """Of that estimator; None if the team located nobody."""
+    """The figures of the estimator; None if the team located nobody."""
     progress_m_min: float | None = None
     """The person's progress towards their goals (:mod:`.pace`); None without goals."""
     held: float | None = None
@@ -94,13 +99,14 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     plug_ins: tuple[str, ...] = ()
     """The user's own classes that took part."""
     ranged: tuple[RangedWalk, ...] | None = None
-    """What replays need; None if the mission was not asked to keep it."""
+    """The ranges and true positions that replays need; None if they were not asked for."""
     world: World = "whole"
-    """Where the mission ran. The fast world does not judge overlaps or single breaks, and has no offline optimum."""
+    """The world in which the mission ran. The fast world does not judge overlaps or single breaks, and has no offline
+    optimum."""
     hold_up_s: float | None = None
     """The longest time for which robots barred a person's way; None in the fast world."""
     tracks: tuple[KeptTrack, ...] | None = None
-    """None if the mission was not asked to keep them."""
+    """The true tracks of the peers; None if they were not asked for."""
 
     @property
     def method(self) -> str:
@@ -115,23 +121,23 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def unmade_s(self) -> float:
-        """Those of them that passed before the chain was first made."""
+        """The part of :attr:`lost_s` that passed before the chain was first made."""
         made_s = self.duration_s if self.chain_made_s is None else self.chain_made_s
         unmade_s = max(0.0, made_s - self.first_deployment_s)
         return min(unmade_s, self.lost_s) if self.persons else unmade_s
 
     @property
     def cell(self) -> tuple[str, str, str, str]:
-        """Map, behaviour, method and team: what missions of a cell have in common."""
+        """The map, behaviour, method and team, which all missions of a cell have in common."""
         return self.map, self.behaviour, self.method, self.team
 
 
 class OutcomeFile:
-    """Takes outcomes, a line each. No line is ever deleted or rewritten.
+    """A file with one outcome on each line. A line may move to another file, but is never deleted or rewritten.
 
     Args:
-        file: is made when the first comes.
-        announce: is told of each line that moves to another file.
+        file: the path. The file is created with the first outcome.
+        announce: takes a message whenever lines move to another file.
     """
 
     def __init__(self, file: Path, announce: Callable[[str], None] = lambda _: None) -> None:
@@ -200,7 +206,7 @@ def _is_json(line: bytes) -> bool:
 
 
 def _append(file: Path, lines: Iterable[bytes]) -> None:
-    """Add lines to a file, whose last line may lack its end."""
+    """Append lines to a file, whose last line may lack its newline."""
     with file.open("a+b") as stream:
         stream.seek(max(stream.tell() - 1, 0))
         line_end = b"" if stream.read(1) in (b"", b"\n") else b"\n"

@@ -1,4 +1,4 @@
-"""What a team costs the persons whom it follows: their progress towards goals, and the time that advice holds them.
+"""The cost of a team to the persons: their progress towards goals, and the time for which advice holds them.
 
 A team can keep contact by telling a person to wait. These figures show when it does.
 """
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 class PaceWatch:
-    """Follows the persons of one mission. Each figure is per time in the building, and the mean over the persons."""
+    """Measures the persons' pace in one mission. Each figure is per time inside, averaged over the persons."""
 
     def __init__(self, mission: Mission) -> None:
         self._walks = {name: WalkRecorder() for name in mission.person_traits}
@@ -52,7 +52,7 @@ class PaceWatch:
 
 
 def _times_inside_s(trace: MissionTrace) -> dict[str, float]:
-    """Each person who has come in → how long they were in the building."""
+    """Return the time that each person spent in the building, for those who came in."""
     times_s = {
         name: min(person.inside_s[1], trace.duration_s) - max(person.inside_s[0], 0.0)
         for name, person in trace.persons.items()

@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 MOST_SHOWN: Final = 6
-"""Failed missions that are named."""
+"""Greatest number of failed missions that are named."""
 
 POLICIES: Final = {
     "foresight": "Sightline's own policy, whose robots go ahead to where the person may need them",
@@ -55,22 +55,23 @@ FAST_WORLD: Final = (
     "Confirm a result in the whole simulation"
 )
 
-WIDEST: Final = 0.3
-"""Of half an interval that is shown beside its mean: of few missions it says nothing."""
+MOST_HALF_WIDTH: Final = 0.3
+"""Greatest half-width of an interval that is shown beside its mean. A wider interval, from few missions, says
+nothing."""
 
 
 class ReportPage:
     """Writes the report.
 
     Args:
-        outcomes: of all missions, at least one.
-        environments: by the names of their maps.
-        command: what was typed.
+        outcomes: the outcomes of all missions, at least one.
+        environments: the floors, by the names of their maps.
+        command: the command line of the evaluation.
         teams: sentences about the team and the settings on each map.
         groups: the names of the maps in each group that has rows of its own.
-        named: how a command line names each map, if not by its name.
+        named: each map's name on the command line, if that differs from its own name.
         starts: for each map, where ``base`` and each person start.
-        comparisons: of the methods, by all figures.
+        comparisons: the comparisons of the methods, by all figures.
     """
 
     def __init__(
@@ -107,6 +108,7 @@ class ReportPage:
         drawn = f"seeds {seeds[0]} to {seeds[-1]}" if len(seeds) > 1 else f"seed {seeds[0]}"
         lasting = " or ".join(f"{duration_s:g}" for duration_s in sorted({one.duration_s for one in self._all}))
         what = f"{missions} of {lasting} s on {places}, {drawn}, in {WORLDS[self._all[0].world]}"
+
         parts = [
             '<!doctype html><html lang="en"><head><meta charset="utf-8"><title>How long teams keep the chain</title>',
             '<meta name="viewport" content="width=device-width, initial-scale=1">',
@@ -118,6 +120,7 @@ class ReportPage:
             *self._methods(),
             *self._floors(),
         ]
+
         for walk in self._walks:
             parts += self._section(walk)
         if self._is_whole:
@@ -130,7 +133,7 @@ class ReportPage:
         return [one for one in self._all if all(getattr(one, name) == value for name, value in fields.items())]
 
     def _legend(self) -> Iterator[str]:
-        """What a reader needs who has not typed the command."""
+        """Yield the explanations that a reader needs who has not typed the command."""
         names = dict.fromkeys(read_policy(option_of(label))[0] for label in distinct(self._all, "policy"))
         lines = [f"{name}: {POLICIES[name]}" for name in names if name in POLICIES]
         if any(ALONE in policy for policy in self._policies):
@@ -176,7 +179,7 @@ class ReportPage:
         yield f"<p class='note'>{escape(' '.join(LEGEND))}</p></section>"
 
     def _floors(self) -> Iterator[str]:
-        """Each map as it was read: figures about a misread floor are worth nothing."""
+        """Yield each map as it was read, because figures about a misread floor are worthless."""
         floors = {name: self._environments[name] for name in self._maps if name in self._environments}
         if not floors:
             return
@@ -188,7 +191,7 @@ class ReportPage:
             yield f"<figure>{picture}<figcaption><b>{escape(name)}</b>: {escape(text)}.</figcaption></figure>"
         yield "</div><p class='note'>B: the base station. A or a square: a person's start, unless hidden.</p></section>"
 
-    # --- How the agent walks
+    # --- One section for each behaviour of the person
 
     def _section(self, walk: str) -> Iterator[str]:
         who = "Each person" if any(one.persons for one in self._all) else "The person"
@@ -226,6 +229,7 @@ class ReportPage:
                 for place, team in enumerate(teams)
             )
         yield "</tr></thead><tbody>"
+
         for title, names in self._lines():
             single = len(names) == 1 and title == names[0]
             kind = "" if single else ' class="all"'
@@ -241,7 +245,7 @@ class ReportPage:
         yield "</tbody></table></div>"
 
     def _lines(self) -> Iterator[tuple[str, Sequence[str]]]:
-        """Title and maps of each line of a table: single maps, each group after its maps, and all."""
+        """Yield the title and the maps of each table row: single maps, each group after its maps, and all maps."""
         for group, names in (self._groups or {"": self._maps}).items():
             yield from ((name, [name]) for name in names)
             if group and len(names) > 1:
@@ -250,7 +254,7 @@ class ReportPage:
             yield "all maps", self._maps
 
     def _sizes(self, name: str) -> str:
-        """How many robots the teams have on a map."""
+        """Return a note on the number of robots of each team on a map."""
         sizes = {one.team: one.robots for one in self._all if one.map == name and not one.team.isdigit()}
         return f" <small>{', '.join(f'{team} = {robots}' for team, robots in sizes.items())}</small>" if sizes else ""
 
@@ -259,17 +263,17 @@ class ReportPage:
             if found := self._of(behaviour=walk, method=policy, team=team):
                 hue = HUES[(place + size // 2 * len(self._policies)) % len(HUES)]  # a colour has two kinds of lines
                 yield MissionRow(
-                    f"{policy}, {team}",
-                    hue,
-                    size % 2 == 1,
-                    [one.chain for one in found],
-                    [f"{name_mission(one)}: {100.0 * one.chain:.1f} %" for one in found],
-                    mean_of(one.chain for one in found),
-                    known_way(self._of(behaviour=walk, team=team)).value if self._is_whole else None,
+                    label=f"{policy}, {team}",
+                    colour=hue,
+                    faint=size % 2 == 1,
+                    shares=[one.chain for one in found],
+                    titles=[f"{name_mission(one)}: {100.0 * one.chain:.1f} %" for one in found],
+                    mean=mean_of(one.chain for one in found),
+                    known_way=known_way(self._of(behaviour=walk, team=team)).value if self._is_whole else None,
                 )
 
     def _differences(self, walk: str) -> Iterator[str]:
-        """What another robot changes in the same missions."""
+        """Yield a table of the paired differences between successive team sizes."""
         lines = []
         for policy, (before, team) in product(self._policies, zip(self._teams, self._teams[1:], strict=False)):
             one, other = (self._of(behaviour=walk, team=it, method=policy) for it in (team, before))
@@ -293,7 +297,7 @@ def _edge(place: int) -> str:
 
 def _percent(mean: Mean) -> str:
     title = f"{counted(mean.number, 'mission')}, 95 % interval {_interval(mean, 0.0, '.1f')}"
-    half = "" if mean.half > WIDEST else f"<i>±{max(100.0 * mean.half, 0.1):.1f}</i>"
+    half = "" if mean.half > MOST_HALF_WIDTH else f"<i>±{max(100.0 * mean.half, 0.1):.1f}</i>"
     return f'<span title="{title}"><b>{100.0 * mean.value:.1f}</b> ({100.0 * mean.least:.0f}){half}</span>'
 
 

@@ -24,7 +24,7 @@ FILES: Final = {"policies.svg": (STEERING, 2), "estimators.svg": (LOCATING, 3)}
 """The figures of each file, and the greatest number of panels side by side."""
 
 COLOURS: Final = ("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00", "#56b4e9")
-"""Of Okabe and Ito's palette, which colour-blind readers tell apart, too."""
+"""Colours from Okabe and Ito's palette, which colour-blind readers can tell apart."""
 
 PANEL_IN: Final = 2.7
 """The width of a panel."""
@@ -41,7 +41,7 @@ MARGIN_IN: Final = 0.85
 """The height of a panel's axis, labels and share of the title."""
 
 STYLE: Final[dict[Any, Any]] = {"svg.fonttype": "none", "svg.hashsalt": "", "text.parse_math": False, "font.size": 10}
-"""Labels stay text that an editor can change, and equal figures give equal files."""
+"""Matplotlib settings by which labels stay editable text, and equal figures give equal files."""
 
 
 def write_plots(comparisons: Sequence[Comparison], folder: Path, labels: Labels | None = None) -> list[Path]:

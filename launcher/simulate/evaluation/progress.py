@@ -1,4 +1,4 @@
-"""How far a person gets towards their goals. Waiting and stepping aside gain nothing, and going back loses."""
+"""Measures a person's progress towards their goals. Waiting and stepping aside gain nothing, and going back loses."""
 
 from __future__ import annotations
 
@@ -11,14 +11,14 @@ from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point
 
 STEP_M: Final = 0.3
-"""A person who has stayed this near to where they chose a goal has taken no step towards it."""
+"""Distance that a person has to move from where they chose a goal to count as having set out."""
 
 REACHED_M: Final = 0.5
-"""A person who is this near to a goal has reached it."""
+"""Distance within which a person has reached a goal."""
 
 
 class Leg(NamedTuple):
-    """The time that a person has had one goal, and where they were at its ends."""
+    """The part of a walk in which a person has one goal, with their positions at its start and its end."""
 
     goal: Point
     start: Point
@@ -65,18 +65,18 @@ class WalkRecorder:
 
     @property
     def given_up(self) -> list[Point]:
-        """The goals that the person has given up, except those without a step at a limit that they had reached."""
+        """The goals that the person has given up, except those for which they stood at a limit and never set out."""
         return [leg.goal for leg in self.ended if not (leg.is_reached or leg.stood_at_limit)]
 
     @property
     def goals(self) -> tuple[int, int, int]:
-        """How many goals the person has reached, given up on the way, and given up without a step at a limit."""
+        """The numbers of goals that were reached, given up on the way, and given up at a limit without setting out."""
         reached = sum(leg.is_reached for leg in self.ended)
         given_up = len(self.given_up)
         return reached, given_up, len(self.ended) - reached - given_up
 
     def gained_m(self, paths: GeodesicMap) -> float:
-        """By how much the shortest paths to the goals have shrunk. A point off the floor is moved onto it."""
+        """Return by how much the shortest paths to the goals have shrunk. A point off the floor is moved onto it."""
 
         def left_m(position: Point, goal: Point) -> float:
             return paths.length(paths.nearest(position), paths.nearest(goal))

@@ -24,8 +24,8 @@ if TYPE_CHECKING:
     from launcher.review.trace.mission_trace import MissionTrace
     from launcher.simulate.virtual_team.simulation import SimulatedTeam
 
-LOOK_S: Final = 0.05
-"""The time between two looks at the leader's log of ranges."""
+POLL_PERIOD_S: Final = 0.05
+"""Time between two readings of the leader's log of ranges."""
 
 
 class RangedWalk(msgspec.Struct, frozen=True, kw_only=True):
@@ -33,24 +33,24 @@ class RangedWalk(msgspec.Struct, frozen=True, kw_only=True):
 
     person: str
     arrivals: tuple[tuple[float, Range], ...]
-    """Each range after the mission time at which the leader had it, in the order of these times."""
+    """Pairs of the mission time at which a range reached the leader and that range, in the order of time."""
     moments: tuple[tuple[float, Point], ...]
     """The mission times at which the team published its estimate, each with the person's true position."""
 
 
 class RangeTap:
-    """Lets the time of one mission go on, and notes each range when the leader has it."""
+    """Runs one mission, and notes when each range reaches the leader."""
 
     def __init__(self, mission: Mission) -> None:
         self._base = mission.base_station.name
         self._arrivals_s: dict[str, dict[TimedRange, float]] = {}
 
     def conduct(self, team: SimulatedTeam, until_s: float) -> float:
-        """The argument ``conduct`` of :func:`launcher.simulate.virtual_team.simulate`."""
+        """Run the team. Pass this method as ``conduct`` to :func:`launcher.simulate.virtual_team.simulate`."""
         looks = 0
         while team.time.now_s < until_s:
             looks += 1
-            team.time.run_until(min(looks * LOOK_S, until_s))
+            team.time.run_until(min(looks * POLL_PERIOD_S, until_s))
             self._look(team)
         return until_s
 
@@ -75,7 +75,7 @@ class RangeTap:
 
 
 def describe_sites(ready: Preparation) -> dict[str, RangingSite]:
-    """Each person → what an estimator of that person is built from in a team."""
+    """Return for each person the site from which a team builds that person's estimator."""
     briefing = brief(ready.mission)
     floor = ready.casting.roadmap.world.free
     return {name: describe_site(briefing, person, floor) for name, person in briefing.team.persons.items()}

@@ -29,11 +29,11 @@ class Replay:
     """One estimator on the ranges of one mission."""
 
     outcome: Outcome
-    """Of a mission that ran with the built-in track, and has kept its ranges."""
+    """The outcome of a mission that ran with the built-in track, and has kept its ranges."""
     choice: EstimatorChoice | None
-    """None: the built-in track, whose figures are those of the mission."""
+    """The estimator. None stands for the built-in track, whose figures are those of the mission."""
     sites: Mapping[str, RangingSite]
-    """By the names of the persons."""
+    """The site of each person's estimator, by the person's name."""
     rooms: FloorRooms
     label: str = ""
     """The estimator as on the command line, if it has options there."""
@@ -80,6 +80,6 @@ def _answer(
 
 
 def _list_calls_s(called_s: float, moment_s: float) -> list[float]:
-    """The times of the calls after one call, about :data:`PERIOD_S` apart. The last is at the moment that is judged."""
+    """Return the times of the calls after ``called_s``, about :data:`PERIOD_S` apart. The last is ``moment_s``."""
     calls = max(1, round((moment_s - called_s) / PERIOD_S))
     return [*np.linspace(called_s, moment_s, calls + 1)[1:].tolist()]

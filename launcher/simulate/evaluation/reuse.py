@@ -1,8 +1,8 @@
 """Decides which stored missions an evaluation reuses.
 
-A mission's state stands for its scenario, its map and Sightline's source. Nothing can stand for all that a user's
-plug-in reads, so missions with one are reused only on request. A command that runs a plug-in anew first sets all its
-stored missions aside. So if that command is interrupted, to resume it brings back no mission from before a change.
+A mission's state is a digest of its scenario, its map and Sightline's source. No digest can cover all that a user's
+plug-in reads, so missions with a plug-in are reused only on request. A command that runs a plug-in anew first sets all
+stored missions of that plug-in aside. If the command is interrupted and resumed, no outdated mission can thus return.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ class StoredMissions:
     """The missions that the output folder held when the command began.
 
     Args:
-        outcomes: by their states.
+        outcomes: the stored outcomes, by their states.
         resumes: whether the user has asked to reuse missions with plug-ins.
     """
 

@@ -1,4 +1,4 @@
-"""The settings of an evaluation. An option counts first, then the scenario, and Sightline chooses the rest."""
+"""The settings of an evaluation. Options take precedence over the scenario, and Sightline chooses the rest."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ USUAL_SEEDS: Final = 20
 
 @dataclass(frozen=True)
 class Options:
-    """What the command line says. None stands for an option that is not given."""
+    """The options of the command line. None stands for an option that is not given."""
 
     policies: Sequence[str] | None
     sizes: Sequence[TeamSize] | None
@@ -47,12 +47,12 @@ class Settings:
     """The settings for some floors. All floors share the methods, sizes and walks, so that they fit one table.
 
     Args:
-        options: of the command line.
-        floors: of the evaluation.
+        options: the options of the command line.
+        floors: the floors of the evaluation.
         is_benchmark: whether the command names the benchmark, which adds the baselines to the user's methods.
 
     Attributes:
-        estimators: those by which teams plan.
+        estimators: the estimators by which teams plan.
         replayed: the estimators through which the ranges of each mission are replayed; empty without ``--replay``.
 
     Raises:
@@ -112,12 +112,14 @@ class Settings:
         own = chosen if floor.is_bare else stated
         options = self._options
         scenario = floor.scenario
+
         if floor.is_bare:
             base = text_of(scenario.base.position, floor.ground.environment.building)
             chosen += ["these robots and this radio", f"the base station at {base}"]
         for size in self.sizes:
             source = own if options.sizes is None or size.is_stated else given
             source.append(counted(floor.count_robots(size), "robot"))
+
         for walk in self.walks:
             for name, person in scenario.persons.items():
                 who = name if scenario.agents else "the person"
@@ -129,24 +131,29 @@ class Settings:
                         f"{who} has the behaviour {walk.behaviour or person.behaviour} and announces "
                         f"{'the' if announces else 'no'} route"
                     )
+
         source = given if options.duration_s else stated if scenario.duration_s else chosen
         source.append(f"missions of {self.duration_s(floor):g} s")
         (own if options.first_seed is None else given).append(f"first seed {self.seeds(floor)[0]}")
+
         for policy in self.policies:
             name = read_policy(policy)[0]
             source = given if name in {read_policy(one)[0] for one in options.policies or ()} else chosen
             source = own if not options.policies and name == scenario.planning.policy else source
             source.append(f"policy {policy}")
+
         estimators = self.replayed or self.estimators
         for estimator in estimators if estimators != [TRACK] else ():
             name = split_options(estimator)[0]
             source = given if name in {split_options(one)[0] for one in options.estimators or ()} else chosen
             source = own if not options.estimators and name == scenario.ranging.estimator else source
             source.append(f"estimator {estimator}")
+
         for method, table in (("policy", scenario.planning), ("estimator", scenario.ranging)):
             stated += [f"its {method} has {name} = {value!r}" for name, value in table.options.items()]
         if switched_off := scenario.planning.switched_off:
             stated.append(f"{scenario.planning.policy} steers without {', '.join(switched_off)}")
+
         yield from (f"{source}: {'; '.join(dict.fromkeys(found))}." for source, found in sources.items() if found)
         yield from self.describe_fast_world([floor]) if self.world == "fast" else self._describe_unused(floor)
         if left_out := " and ".join(self._left_out(floor)):
@@ -170,7 +177,7 @@ class Settings:
             yield f"The maps differ in their estimators, so {estimator} runs only if --estimators names it."
 
     def _left_out(self, floor: Floor) -> Iterator[str]:
-        """What a scenario states, and teams of other sizes cannot use."""
+        """Yield the parts of a scenario that teams of other sizes cannot use."""
         if all(size.is_stated for size in self.sizes):
             return
         if floor.scenario.robots.starts:
@@ -180,9 +187,9 @@ class Settings:
 
 
 def _choose_policies(options: Options, floors: Sequence[Floor], *, is_benchmark: bool) -> list[str]:
-    """The given policies. Else the one on which all scenarios agree, and the built-in ones that can plan for all.
+    """Choose the policies: the given ones, or else the scenarios' common one and the built-in ones that fit all.
 
-    A command that is about estimators runs only the first of these.
+    A command that compares estimators runs only the first of these defaults.
     """
     if options.policies is not None:
         alike = [FORESIGHT + ALONE] if any(ALONE in policy for policy in options.policies) else []
@@ -202,7 +209,7 @@ def _choose_policies(options: Options, floors: Sequence[Floor], *, is_benchmark:
 
 
 def _choose_fast_policies(options: Options, floors: Sequence[Floor], *, is_benchmark: bool) -> list[str]:
-    """The given policies. Else the one on which all scenarios agree, and the built-in ones that the fast world runs."""
+    """Choose the fast world's policies: the given ones, or else the scenarios' common one and the built-in ones."""
     if options.estimators not in (None, [TRACK]) or options.replays:
         raise ScenarioFault(
             "the fast world only models an estimate, and runs no estimator; leave out --world fast, or --estimators "
@@ -217,7 +224,7 @@ def _choose_fast_policies(options: Options, floors: Sequence[Floor], *, is_bench
 
 
 def _choose_estimators(options: Options, floors: Sequence[Floor], *, is_benchmark: bool) -> list[str]:
-    """The given estimators. Else the one on which all scenarios agree, the track, and in a replay the ellipsoid."""
+    """Choose the estimators: the given ones, or else the scenarios' common one, the track and a replay's ellipsoid."""
     if options.estimators is not None:
         baselines = [TRACK] if is_benchmark or options.replays else []
         return list(dict.fromkeys([*options.estimators, *baselines]))

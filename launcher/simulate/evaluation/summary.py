@@ -17,20 +17,21 @@ from launcher.wording import counted
 MissionKey: TypeAlias = tuple[object, ...]
 
 FEWEST: Final = 5
-"""Fewer values get no interval. They can neither show their scatter, nor that they are about normally distributed."""
+"""Least number of values that get an interval. Fewer values show neither their scatter, nor that they are about
+normally distributed."""
 
 EQUAL: Final = 1e-9
-"""Values that differ by less have no scatter from which to tell an interval."""
+"""Tolerance within which values count as equal. Equal values have no scatter from which to compute an interval."""
 
 
 @dataclass(frozen=True)
 class Mean:
-    """A mean of n values, and how far off it may be."""
+    """The mean of some values, with its 95 % interval and their minimum."""
 
     number: int
     value: float
     half: float
-    """Half the width of its 95 % interval, by Student's t; infinite for too few values, and for equal ones."""
+    """Half the width of the 95 % interval, by Student's t; infinite for too few values, and for equal ones."""
     least: float
 
     @property
@@ -41,7 +42,7 @@ class Mean:
         return abs(self.value) > self.half
 
     def interval(self, lowest: float) -> tuple[float, float] | None:
-        """Its ends, cut to ``lowest`` (0 for shares, -1 for differences) and 1; None if there is no interval."""
+        """Return the interval, clipped to ``lowest`` (0 for shares, -1 for differences) and 1, or None."""
         if math.isinf(self.half):
             return None
         return max(self.value - self.half, lowest), min(self.value + self.half, 1.0)
@@ -68,7 +69,7 @@ def compare(
     pair_by: Callable[[Outcome], MissionKey],
     read: Callable[[Outcome], float | None] = lambda outcome: outcome.chain,
 ) -> Mean | None:
-    """By how much a figure of ``one`` exceeds that of ``other``, in the pairs that have it; None if no pair has."""
+    """Return the paired difference of a figure, ``one`` minus ``other``; None if no pair has that figure."""
     partners = {pair_by(outcome): read(outcome) for outcome in other}
     pairs = [(read(outcome), partners.get(pair_by(outcome))) for outcome in one]
     differences = [ours - theirs for ours, theirs in pairs if ours is not None and theirs is not None]
@@ -76,7 +77,7 @@ def compare(
 
 
 def known_way(outcomes: Sequence[Outcome]) -> Mean:
-    """What teams of one size could have kept at least that knew the way; of each mission counts the best policy's."""
+    """Return the mean lower bound of the offline optimum. For each mission, the best bound of any policy counts."""
     best: dict[MissionKey, float] = {}
     for outcome in outcomes:
         key = outcome.map, outcome.behaviour, outcome.team, outcome.seed
@@ -85,7 +86,7 @@ def known_way(outcomes: Sequence[Outcome]) -> Mean:
 
 
 def describe_optimum(outcomes: Sequence[Outcome]) -> str:
-    """Between which percentages the best team lies that knows the way."""
+    """Write the bounds of the offline optimum, in percent."""
     least = known_way(outcomes).value
     most = mean_of(one.at_most for one in outcomes).value
     return " to ".join(dict.fromkeys(f"{100.0 * share:.1f}" for share in (least, max(least, most))))
@@ -116,16 +117,16 @@ def person_means(outcomes: Sequence[Outcome]) -> dict[str, Mean]:
 
 
 def distinct(outcomes: Iterable[Outcome], name: str) -> list[str]:
-    """All values of a field, in the order in which they come."""
+    """Return the distinct values of a field, in the order of their first appearance."""
     return list(dict.fromkeys(str(getattr(outcome, name)) for outcome in outcomes))
 
 
 def name_mission(one: Outcome) -> str:
-    """What tells a mission from all others."""
+    """Return a name that tells a mission from all others."""
     return f"{one.map}, {one.behaviour}, {one.method}, {counted(one.robots, 'robot')}, seed {one.seed}"
 
 
 def mark_failed(outcomes: Sequence[Outcome]) -> str:
-    """What follows the mean of missions if some had what must not happen, such as a policy that raised."""
+    """Return the note after a mean that counts the failed missions, such as those whose policy raised."""
     failed = sum(bool(one.failures) for one in outcomes)
     return f" {failed} failed" if failed else ""

@@ -42,7 +42,7 @@ def read_sweep(text: str) -> Sweep:
     """Read ``near_m=2,4,8``.
 
     Raises:
-        ScenarioFault: it is something else.
+        ScenarioFault: the text has another form.
     """
     option, _, listed = text.partition("=")
     values = tuple(dict.fromkeys(value.strip() for value in listed.split(",") if value.strip()))

@@ -1,7 +1,7 @@
-"""Figures 72 to 75 of the thesis again, with the shares that it prints, and ours at its own measure.
+"""Repeats figures 72 to 75 of the thesis, and compares its printed shares with Sightline's by the same measure.
 
-There the agent explores and says its goals, robots and agent are equally fast, and what counts is that anybody of the
-team sees the agent, whether or not a chain joins it to the base station (§4.4.2).
+In the thesis, the person explores and announces their goals, and is as fast as the robots. The measure is the time in
+which any member of the team sees the person, whether or not a chain joins them to the base station (§4.4.2).
 """
 
 from __future__ import annotations
@@ -24,10 +24,11 @@ PRINTED: Final = {"l457mod": (72, 0.68), "room3": (73, 0.81), "maze": (74, 0.79)
 """Map → number of the figure, and share of the time in which the agent was visible."""
 
 WALK: Final = "wander+announces@1"
-"""How the agent walks there."""
+"""The person's behaviour in the thesis."""
 
 POLICY: Final = "thesis"
-"""The robots only drive to each deployment there, so the thesis' method is this policy when it steers alone."""
+"""The policy that is the method of the thesis if it steers alone. In the thesis, robots only drive to each
+deployment."""
 
 
 def is_of_thesis(name: str, walk: str) -> bool:
@@ -90,7 +91,8 @@ def draw_shift(environment: Environment, shift: Shift) -> str:
     west, south, east, north = environment.bounds
     sheet = MapSheet(environment, [(west, south), (east, north)])
     after = shift.places | shift.goals
-    # With a rim, as a base station in a corner would be cut off.
+
+    # The margin keeps a base station in a corner from being cut off.
     box = f"{-RADIUS} {-RADIUS} {sheet.width + 2.0 * RADIUS:.0f} {sheet.height + 2.0 * RADIUS:.0f}"
     parts = [
         f'<svg viewBox="{box}" role="img" aria-label="A change of links">',
@@ -100,12 +102,14 @@ def draw_shift(environment: Environment, shift: Shift) -> str:
         *(_link(sheet, after, link, "next") for link in shift.links),
         *(_link(sheet, shift.places, link, "now") for link in shift.before),
     ]
+
     for name, goal in shift.goals.items():
         x, y = sheet.point(goal)
         start = sheet.point(shift.places[name])
         parts.append(f'<circle class="goal" cx="{x:.1f}" cy="{y:.1f}" r="4"/>')
         if math.dist(start, (x, y)) > 2.0 * RADIUS:  # a shorter arrow would be a blot under the robot's disc
             parts.append(f'<path class="goes" marker-end="url(#tip)" d="{sheet.line([shift.places[name], goal])}"/>')
+
     parts += draw_peers(environment, sheet, shift.places)
     return "".join(parts) + "</svg>"
 

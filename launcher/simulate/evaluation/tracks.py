@@ -19,7 +19,7 @@ PERIOD_S: Final = 0.5
 
 
 class KeptTrack(msgspec.Struct, frozen=True):
-    """Where a robot, a person or the base station truly was."""
+    """The true positions of a robot, a person or the base station over time."""
 
     peer: str
     role: str

@@ -1,4 +1,4 @@
-"""How does the same team run in virtual time?
+"""Runs the code of a live team in virtual time.
 
 Start with :mod:`launcher.simulate.virtual_team.simulation`.
 """

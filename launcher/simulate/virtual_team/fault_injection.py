@@ -45,7 +45,7 @@ from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
 from protocol.buses.simulated_links import Delays, LinkFaults
 
 LASTING: Final = (Kill, DeadRadio, Clock, Stuck, Slow)
-"""Kinds of faults with which a team goes on, if they last for good."""
+"""The kinds of faults from which a team has to recover even if they never end."""
 
 OfPeer = TypeVar("OfPeer", bound=PeerFault)
 
@@ -53,17 +53,18 @@ OfPeer = TypeVar("OfPeer", bound=PeerFault)
 class FaultInjection:
     """Schedules the faults of a timetable.
 
-    The present state follows from all faults that have begun and are not over. A peer is down if one of them kills it,
-    and paused if one pauses it. Of other faults of one kind on it, the latest counts.
+    The present state follows from all active faults. A peer is down if any of them kills it, and paused if any of them
+    pauses it. If several other faults of one kind affect a peer, the latest one applies.
 
     Args:
         time: true time, before the mission begins.
-        network: of the team.
-        peers: by name.
-        timetable: checked against their names (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
+        network: the team's network.
+        peers: all peers, by name.
+        timetable: the faults, checked against the peers' names
+        (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
         leader: returns the present leader's name, or None.
         roles: finds the relay and the escort.
-        note: records what begins and what is over.
+        note: records the start and the end of each fault.
     """
 
     def __init__(
@@ -83,29 +84,34 @@ class FaultInjection:
         self._roles = roles
         self._note = note
         self._active: list[Fault] = []
-        self._to_come = len(timetable.faults)
-        """Number of faults that are not over. Those of :data:`LASTING` that last for good do not count once begun."""
+        self._pending = len(timetable.faults)
+        """Number of faults that are not over. An endless fault of a :data:`LASTING` kind counts only until it
+        begins."""
         self._changed_s = 0.0
         for fault in sorted(timetable.faults, key=lambda fault: fault.at_s):
             time.call_at(fault.at_s, self._begin, fault)
 
     @property
     def quiet_since_s(self) -> float:
-        """Since when nothing has gone wrong, :data:`LASTING` faults aside; infinite if something does, or will."""
-        return math.inf if self._to_come else self._changed_s
+        """The time since which no fault but a :data:`LASTING` one is active; infinite while one is, or is due."""
+        return math.inf if self._pending else self._changed_s
 
     def keep_away(self, who: str) -> bool:
         """Whether a peer is down because of a kill."""
         return bool(self._on(Kill, who))
 
     def cause(self, fault: Fault, role: str = "") -> None:
-        """Cause a fault now that is not on the timetable. ``role`` is the one by which its robot was found, if any."""
-        self._to_come += 1
+        """Cause an unscheduled fault now. ``role`` is the role by which its robot was found, if any."""
+        self._pending += 1
         self._begin(fault, role, is_planned=False)
 
     def end(self, kinds: tuple[type[Fault], ...], who: str | None = None) -> int:
-        """End present faults of some kinds, of one peer or of all. Return their number."""
-        ended = [fault for fault in self._active if isinstance(fault, kinds) and (who is None or who in _whom(fault))]
+        """End the active faults of some kinds, for one peer or for all peers. Return how many have ended."""
+        ended = [
+            fault
+            for fault in self._active
+            if isinstance(fault, kinds) and (who is None or who in _affected_peers(fault))
+        ]
         for fault in ended:
             self._end(fault)
         return len(ended)
@@ -129,9 +135,11 @@ class FaultInjection:
                 self._time.call_at(self._time.now_s + LOOK_S, self._begin, fault, "", is_planned)
                 return
             fault = structs.replace(fault, who=name)
+
         self._changed_s = self._time.now_s
         self._active.append(fault)
-        self._tell(fault, over=False, role=role, is_planned=is_planned)
+        self._report(fault, over=False, role=role, is_planned=is_planned)
+
         match fault:
             case Kill(who=who, disk=disk, noticed_after_s=noticed_after_s):
                 self._peers[who].kill(lose_disk=disk == "lost", noticed_after_s=noticed_after_s)
@@ -149,19 +157,22 @@ class FaultInjection:
                 self._peers[fault.who].set_pace(pace_of(fault))
             case _:
                 self._set(fault)
+
         if fault.for_s is not None:
             self._time.call_at(self._time.now_s + fault.for_s, self._end, fault)
         elif isinstance(fault, LASTING):
-            self._to_come -= 1
+            self._pending -= 1
 
     def _end(self, fault: Fault) -> None:
         """End a fault, unless it has been ended before."""
         if all(other is not fault for other in self._active):
             return
+
         self._active = [other for other in self._active if other is not fault]
-        self._to_come -= fault.for_s is not None or not isinstance(fault, LASTING)
+        self._pending -= fault.for_s is not None or not isinstance(fault, LASTING)
         self._changed_s = self._time.now_s
-        self._tell(fault, over=True)
+        self._report(fault, over=True)
+
         match fault:
             case Kill(who=who):
                 if not self._on(Kill, who):
@@ -195,30 +206,30 @@ class FaultInjection:
                 self._network.set_faults(speaker, hearer, self._on_link(speaker, hearer))
 
     def _on(self, kind: type[OfPeer], who: str) -> list[OfPeer]:
-        """Present faults of one kind on a peer, the latest last."""
+        """Return the active faults of one kind on a peer, the latest last."""
         return [fault for fault in self._active if isinstance(fault, kind) and fault.who == who]
 
     def _on_link(self, speaker: str, hearer: str) -> LinkFaults | None:
-        """All that is wrong with a link; None if nothing is."""
-        usual = wrong = self._network.usual
+        """Return the combined faults of a link; None if it has none."""
+        usual = link_faults = self._network.usual
         for fault in self._active:
             if concerns(fault, speaker, hearer):
-                wrong = _worsen(wrong, fault)
-        return None if wrong is usual else wrong
+                link_faults = _worsen(link_faults, fault)
+        return None if link_faults is usual else link_faults
 
     def _hide_tokens(self, fault: DeadRadio | Partition) -> None:
         for speaker, hearer in permutations(self._peers, 2):
             if concerns(fault, speaker, hearer):
                 self._network.hide_token(speaker, hearer)
 
-    def _tell(self, fault: Fault, *, over: bool, role: str = "", is_planned: bool = False) -> None:
+    def _report(self, fault: Fault, *, over: bool, role: str = "", is_planned: bool = False) -> None:
         text = f"over: {describe(fault)}" if over else describe(fault, role)
         cut = cut_pairs(fault, self._peers)
         lost_share = fault.share if isinstance(fault, Loss | Corrupt) else 0.0
         self._note(
             Mishap(
                 kind=fault.kind,
-                who=_whom(fault),
+                who=_affected_peers(fault),
                 text=text,
                 over=over,
                 cut=cut,
@@ -229,25 +240,25 @@ class FaultInjection:
         )
 
 
-def _worsen(wrong: LinkFaults, fault: Fault) -> LinkFaults:
+def _worsen(link_faults: LinkFaults, fault: Fault) -> LinkFaults:
     match fault:
         case DeadRadio() | Partition() | Cut():
-            return replace(wrong, cut=True)
+            return replace(link_faults, cut=True)
         case Loss(share=share, burst=burst):
-            return replace(wrong, loss=share, burst=burst)
+            return replace(link_faults, loss=share, burst=burst)
         case Duplicate(share=share):
-            return replace(wrong, duplicates=share)
+            return replace(link_faults, duplicates=share)
         case Corrupt(share=share):
-            return replace(wrong, corrupted=share)
+            return replace(link_faults, corrupted=share)
         case Delay():
             return replace(
-                wrong,
+                link_faults,
                 delays=Delays(fault.least_s, fault.mean_s, fault.tail, fault.spikes, fault.spike_s, fault.overtaking),
             )
-    return wrong
+    return link_faults
 
 
-def _whom(fault: Fault) -> tuple[str, ...]:
+def _affected_peers(fault: Fault) -> tuple[str, ...]:
     names: Iterable[str] = ()
     match fault:
         case Partition(group=group):

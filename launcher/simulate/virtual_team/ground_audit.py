@@ -1,4 +1,4 @@
-"""Tells :mod:`launcher.review.trace.ground_ledger` what simulated peers say, and where they are."""
+"""Feeds :mod:`launcher.review.trace.ground_ledger` with the messages and true positions of simulated peers."""
 
 from __future__ import annotations
 
@@ -17,21 +17,21 @@ from protocol.messages import ActingGrants, Grants, State
 
 KINDS: Final = ("state", "grants", "acting_grants")
 
-LOOK_S: Final = 0.1
+SAMPLE_PERIOD_S: Final = 0.1
 
-JUMP_S: Final = 3.0 * LOOK_S
-"""A robot that is farther away after one look than it can drive in this time was carried, or relocalised."""
+JUMP_S: Final = 3.0 * SAMPLE_PERIOD_S
+"""A robot was carried or relocalised if it moves farther between two samples than it can drive in this time."""
 
 
 class GroundAudit:
-    """Feeds the ledger of ground with the messages and true positions of a simulation.
+    """Checks the reserved areas of a simulation against the robots' true positions.
 
     Args:
-        mission: of a team whose robots steer themselves.
+        mission: a mission whose robots steer themselves.
         time: true time, before the mission begins.
-        peers: by name.
+        peers: all peers, by name.
         has_pushes: whether the world can move a robot, as a physics simulator does.
-        building: if the floor has storeys.
+        building: the building; None on a single floor.
     """
 
     def __init__(
@@ -59,7 +59,7 @@ class GroundAudit:
             self.ledger.put(robot.name, robot.start)
         for voter in mission.voters.voters:
             peers[voter].audit = self._hear
-        time.call_at(LOOK_S, self._look)
+        time.call_at(SAMPLE_PERIOD_S, self._look)
 
     def _hear(self, peer: SimulatedPeer, key: str, payload: bytes) -> None:
         if route(key)[0] not in KINDS or isinstance(message := read_shared(Received(key, payload)), str):
@@ -75,7 +75,7 @@ class GroundAudit:
     def _look(self) -> None:
         for robot in self._robots.values():
             self._see(robot)
-        self._time.call_at(self._time.now_s + LOOK_S, self._look)
+        self._time.call_at(self._time.now_s + SAMPLE_PERIOD_S, self._look)
 
     def _see(self, robot: SimulatedPeer) -> None:
         now_s = self._time.now_s

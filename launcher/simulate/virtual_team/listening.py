@@ -1,4 +1,4 @@
-"""Lets a caller hear every message of a team in virtual time."""
+"""Passes every message of a simulated team to a listener."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from protocol.messages import Envelope, decode
 
 Listener: TypeAlias = Callable[[float, Envelope], None]
-"""Takes the mission time in seconds, and a message."""
+"""A function that is called with the mission time in seconds and a message."""
 
 
 def run_listening(listener: Listener, team: SimulatedTeam, until_s: float) -> float:
-    """Let time go on until ``until_s``, and return that. What the listener raises is raised here."""
+    """Run the team until ``until_s``, and return that time. The listener's exceptions are raised here."""
 
     def hear(peer: SimulatedPeer, _key: str, payload: bytes) -> None:
-        # The listener runs as an event of its own: within the peer's, its failure would count as the peer's.
+        # The listener runs as a separate event. Within the peer's event, its failure would count as the peer's.
         team.time.call_at(peer.true_s, listener, peer.true_s, decode(payload))
 
     for peer in team.peers.values():

@@ -1,4 +1,4 @@
-"""The MuJoCo model of a mission, as MJCF text: walls, things, robots on two wheels, and people."""
+"""The MuJoCo model of a mission, as MJCF text: walls, obstacles, robots on two wheels, and people."""
 
 from __future__ import annotations
 
@@ -14,26 +14,31 @@ from planning.arrays import Floats
 
 STEP_S: Final = 0.005
 SCANNER_M: Final = 0.3
+"""Height of the scanners' rays."""
+
 ANTENNA_M: Final = 1.0
-"""Heights of the scanners' rays, and of radio and ranges."""
+"""Height of the rays for links and ranges."""
 
 LOW_M: Final = 0.5
+"""Height of robots, and of obstacles that do not block sight."""
+
 HIGH_M: Final = 2.0
-"""Heights of robots and of things that stop no sight, and of all else."""
+"""Height of walls, and of obstacles that block sight."""
 
 THICK_M: Final = 0.02
-"""A wall is a board behind its line. A thicker one would stick out of the other side of a thin wall."""
+"""Thickness of the board behind a wall's line. A thicker board would stick out of the other side of a thin wall."""
 
 WHEEL_M: Final = 0.08
-AXLE: Final = 1.5
-"""The radius of a wheel, and the distance between the wheels in radii of the robot."""
+"""Radius of a wheel."""
 
-SOLID_GROUP: Final = 0
-BODY_GROUP: Final = 1
-GROUND_GROUP: Final = 2
-CLEAR_GROUP: Final = 3
-"""Groups of geoms, by which rays choose what they can meet: walls and things; robots and people; ground and wheels;
-things that scanners do not see."""
+AXLE: Final = 1.5
+"""Distance between the wheels, in radii of the robot."""
+
+# A ray selects what it can hit by these groups of geoms.
+SOLID_GROUP: Final = 0  # walls and obstacles
+BODY_GROUP: Final = 1  # robots and people
+GROUND_GROUP: Final = 2  # ground and wheels
+CLEAR_GROUP: Final = 3  # obstacles that scanners do not see
 
 # Two geoms collide if the type of one shares a bit with the affinity of the other.
 _SOLID: Final = 'contype="0" conaffinity="1" condim="1"'
@@ -41,13 +46,14 @@ _HULL: Final = f'contype="1" conaffinity="1" condim="1" group="{BODY_GROUP}"'
 
 
 def mjcf(setup: SimulatorSetup, friction: float) -> str:
-    """The model. Robots and people are bodies of their own names, and thing i is the body ``thing<i>``."""
+    """Return the model. Each robot and person is a body with their name, and obstacle i is the body ``thing<i>``."""
     things = "".join(_thing(f"thing{index}", thing) for index, thing in enumerate(setup.things))
     people = "".join(
         f'<body name="{name}" mocap="true" pos="{disc.start[0]} {disc.start[1]} 0"><geom type="cylinder" '
         f'size="{disc.radius_m} 0.9" pos="0 0 0.9" contype="0" conaffinity="0" group="{BODY_GROUP}"/></body>'
         for name, disc in setup.people.items()
     )
+
     robots = "".join(_robot(name, disc, friction) for name, disc in setup.robots.items())
     meshes = "".join(_prism(name, disc) for name, disc in setup.robots.items() if disc.footprint)
     motors = "".join(
@@ -55,6 +61,7 @@ def mjcf(setup: SimulatorSetup, friction: float) -> str:
         for name in setup.robots
         for side in ("left", "right")
     )
+
     return f"""<mujoco>
   <compiler angle="radian"/>
   <option timestep="{STEP_S}" integrator="implicitfast" cone="elliptic"/>
@@ -77,13 +84,12 @@ def _thing(name: str, thing: Thing) -> str:
 
 
 def _boards(walls: Floats, height_m: float, group: int) -> str:
-    """A box on the right of each wall (w, 2, 2), where the solid is."""
+    """Return a box for each wall (w, 2, 2). It lies to the right of the wall's line, where the solid is."""
     boxes = []
     for (x0, y0), (x1, y1) in walls.tolist():
         angle = math.atan2(y1 - y0, x1 - x0)
         half_m = 0.5 * THICK_M
-        x = 0.5 * (x0 + x1) + half_m * math.sin(angle)
-        y = 0.5 * (y0 + y1) - half_m * math.cos(angle)
+        x, y = 0.5 * (x0 + x1) + half_m * math.sin(angle), 0.5 * (y0 + y1) - half_m * math.cos(angle)
         if length_m := math.hypot(x1 - x0, y1 - y0):
             boxes.append(
                 f'<geom type="box" size="{0.5 * length_m} {half_m} {0.5 * height_m}" pos="{x} {y} {0.5 * height_m}" '

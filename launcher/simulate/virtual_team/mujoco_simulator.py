@@ -1,7 +1,7 @@
 """MuJoCo as the world of a mission: contacts, wheels that slip, and scans and ranges by rays.
 
-People are seen by rays, and push nothing: Sightline moves them along their paths whatever is there, so they would
-press a robot through a wall. For the same reason a thing appears only when no robot is in its place.
+Rays hit people, but people push nothing. Sightline moves them along their paths regardless of what is there, so they
+would press a robot through a wall. For the same reason, an obstacle appears only when no robot is in its place.
 """
 
 from __future__ import annotations
@@ -32,39 +32,43 @@ from planning.arrays import Floats
 from protocol.messages import Point
 
 AWAY_M: Final = 10.0
-"""A thing that is not there waits this far below the ground."""
+"""Depth below the ground at which an absent obstacle is parked."""
 
 _SOLIDS: Final = np.isin(np.arange(6), [SOLID_GROUP, CLEAR_GROUP]).astype(np.uint8)
 _SCANNED: Final = np.isin(np.arange(6), [SOLID_GROUP, BODY_GROUP]).astype(np.uint8)
 
 
 class MujocoSimulator(Simulator):
-    """The scenario's true floor and things in MuJoCo. The seed decides on the robots' first headings.
+    """The scenario's true floor and obstacles in MuJoCo. The seed determines the robots' first headings.
 
     Args:
-        setup: floor, things, robots and people.
-        friction: between wheels and ground. Below 0.3 the wheels slip when a robot brakes as hard as the team assumes.
+        setup: the floor, the obstacles, the robots and the people.
+        friction: the coefficient between wheels and ground. Below 0.3 the wheels slip when a robot brakes as hard as
+        the team assumes.
     """
 
     def __init__(self, setup: SimulatorSetup, friction: float = 0.8) -> None:
         if isinstance(friction, bool) or not isinstance(friction, int | float) or not 0.01 <= friction <= 2.0:
             raise ValueError(f"friction is {friction!r}, and not a number from 0.01 to 2")
+
         self._setup = setup
         self._floor = ChangingFloor(setup.floor, setup.things)
         self._model = model = mujoco.MjModel.from_xml_string(mjcf(setup, friction))
         self._data = mujoco.MjData(model)
+
         self._bodies: dict[str, int] = {name: model.body(name).id for name in setup.robots}
         self._names = {0: WALL} | {body: name for name, body in self._bodies.items()}
-        """What a body is called in contacts, unless it is a thing."""
+        """Body → its name in contacts. Obstacles are not listed."""
         self._joints = {name: model.jnt_qposadr[model.body_jntadr[body]] for name, body in self._bodies.items()}
-        """Where each robot's x, y, z and heading begin among the positions of all joints."""
+        """Robot → the index in ``qpos`` at which its x, y, z and heading begin."""
         self._people = {name: model.body(name).mocapid[0] for name in setup.people}
         self._things = [model.body(f"thing{index}").mocapid[0] for index in range(len(setup.things))]
         self._present = frozenset(range(len(setup.things)))
         self._contacts: set[tuple[str, str]] = set()
-        chance = np.random.default_rng(setup.seed)
+
+        rng = np.random.default_rng(setup.seed)
         for joint in self._joints.values():
-            self._data.qpos[joint + 3] = chance.uniform(-math.pi, math.pi)
+            self._data.qpos[joint + 3] = rng.uniform(-math.pi, math.pi)
         self._place_things(0.0)
         mujoco.mj_forward(model, self._data)
 
@@ -80,7 +84,9 @@ class MujocoSimulator(Simulator):
                 (speed_m_s - apart_m_s) / WHEEL_M,
                 (speed_m_s + apart_m_s) / WHEEL_M,
             )
+
         self._place_things(until_s)
+
         self._contacts = set()
         for _ in range(round((until_s - data.time) / STEP_S)):
             mujoco.mj_step(self._model, data)

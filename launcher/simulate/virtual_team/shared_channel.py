@@ -13,7 +13,8 @@ from protocol.credentials.seal import Seal, encode_seal
 from protocol.relaying.frames import WRAPPING_BYTES, Checksums
 
 RATES: Final = ((17.0, 54), (16.0, 48), (12.0, 36), (8.0, 24), (5.0, 18), (3.0, 12), (1.0, 9), (0.0, 6))
-"""What each rate needs beyond the lowest, dB, and that rate, Mbit/s (IEEE 802.11-2020, table 17-18)."""
+"""Pairs of the signal that a rate needs above the lowest rate, in dB, and that rate, in Mbit/s (IEEE 802.11-2020, table
+17-18)."""
 
 RESERVE_DB: Final = 10.0
 """Margin that a radio keeps against fading before it takes a higher rate. Chosen, not measured."""
@@ -22,7 +23,7 @@ LONGEST_WAIT_S: Final = 0.5
 """A frame that would wait longer is dropped."""
 
 TAG_BYTES: Final = 12
-"""What a frame of a team with keys is longer than one with a checksum."""
+"""Extra length of a frame that is authenticated with credentials, compared with a frame that has a checksum."""
 
 _CERTIFICATE_BYTES = 302
 _SIGNATURE_BYTES = 64
@@ -34,7 +35,7 @@ def rate_mbit_s(margin_db: float) -> int:
 
 
 def airtime_s(length_bytes: int, rate: float) -> float:
-    """For how long an IP packet of this length takes the channel, at a rate in Mbit/s."""
+    """Return the time for which an IP packet of this length occupies the channel, at a rate in Mbit/s."""
     idle_us = 34.0 + 67.5
     preamble_us = 20.0
     turn_us = 16.0
@@ -49,18 +50,18 @@ class SharedChannel:
     def __init__(self) -> None:
         self.frames = self.length_bytes = 0
         self.used_s = 0.0
-        """What has been sent since the owner has last set these three to zero."""
+        """Airtime used since the owner has last reset it. ``frames`` and ``length_bytes`` cover the same period."""
         self._rates: dict[tuple[str, str], float] = {}
         self._free_s = 0.0
 
     def set_links(self, links: Iterable[tuple[tuple[str, str], float, bool]]) -> None:
-        """Set for some pairs of peers the margin of their signal, dB, and whether routers join them instead."""
+        """Set the rates of links. Each has a pair of peers, its margin in dB, and whether it runs over routers."""
         for (one, other), margin_db, is_routed in links:
             rate = 0.5 * RATES[-1][1] if is_routed else rate_mbit_s(margin_db)  # a router sends each frame again
             self._rates[one, other] = self._rates[other, one] = rate
 
     def send(self, speaker: str, hearer: str, datagram_bytes: int, now_s: float) -> float | None:
-        """When a datagram that is handed to the radio now has been sent; None if it is dropped."""
+        """Send a datagram, and return the time at which its transmission ends; None if it is dropped."""
         if self._free_s > now_s + LONGEST_WAIT_S:
             return None
         length_bytes = datagram_bytes + TAG_BYTES + WRAPPING_BYTES
@@ -73,7 +74,7 @@ class SharedChannel:
 
 
 class BlankSeals:
-    """Seals that prove nothing, and are as long as real ones. A team on real radios always has keys."""
+    """Dummy seals that are as long as real ones. A team on real radios always has credentials."""
 
     def __init__(self, name: str, incarnation: int) -> None:
         self._name = name
@@ -82,13 +83,13 @@ class BlankSeals:
         self._seal = encode_seal(Seal(1 << 50, certificate, bytes(_SIGNATURE_BYTES)))
 
     def seal(self, key: str, payload: bytes) -> bytes:  # noqa: ARG002 - only its length counts
-        """The same for every message."""
+        """Return the same seal for every message."""
         return self._seal
 
     def judge(self, *_: object, **__: object) -> str:
-        """Refuse nothing."""
+        """Accept every message."""
         return ""
 
     def frame_keys(self, team: str) -> Checksums:
-        """Those of a team without keys. The channel charges the difference."""
+        """Return the checksums of a team without credentials. The channel adds :data:`TAG_BYTES` to each frame."""
         return Checksums(team, self._name, self._incarnation)

@@ -12,8 +12,8 @@ from protocol.carrying.carrier import Arrival, Carrier, CarrierEffect, Handover,
 from protocol.carrying.channels import VOICE, Lane
 from protocol.keys import CARRY, Address
 
-LOOK_S = 0.05
-"""Least time between two wake-ups. No bulk needs more."""
+WAKE_PERIOD_S = 0.05
+"""Shortest time between two wake-ups. Bulk data needs no finer steps."""
 
 VOICE_S = 0.02
 VOICE_BYTES = 50
@@ -25,14 +25,14 @@ class SimulatedData:
 
     Args:
         time: true time, which stands for mission time.
-        carrier: of the process.
-        team: its name.
-        bus: of the process.
+        carrier: the process's carrier.
+        team: the team's name.
+        bus: the process's bus.
         runs: says whether the process runs now.
         record: takes a record of the peer.
-        kept: what the process before has kept of its texts.
-        called: is told the name of a person whose mayday has arrived, if this is the base station.
-        relay: takes a packet for a peer in a lane, where peers relay; None: packets go over the bus.
+        kept: the texts that the previous process has stored.
+        called: on the base station, takes the name of a person whose mayday has arrived.
+        relay: sends a packet to a peer in a lane, if peers relay. With None, packets go over the bus.
     """
 
     def __init__(
@@ -50,7 +50,7 @@ class SimulatedData:
         self.kept = kept
         self._relay = relay
         self.voice_sent = self.voice_arrived = 0
-        """Packets since the owner has last set them to zero."""
+        """Numbers of voice packets since the owner has last reset them."""
         self._time = time
         self._carrier = carrier
         self._team = team
@@ -71,7 +71,7 @@ class SimulatedData:
         self.put(VOICE, bytes(VOICE_BYTES))
 
     def hear(self, payload: bytes, over: Sequence[str] = ()) -> None:
-        """Take a neighbour's packet, or one that some peers have relayed."""
+        """Receive a packet from a neighbour, or one that the peers in ``over`` have relayed."""
         self._carry_out(self._carrier.hear(payload, self._time.now_s, over))
 
     def resume(self) -> None:
@@ -100,6 +100,6 @@ class SimulatedData:
                 self._record(now_s, describe_taken(effect))
             elif isinstance(effect, KeepTexts):
                 self.kept = effect.content
-        if (due_s := max(self._carrier.next_s, now_s + LOOK_S)) < self._due_s:
+        if (due_s := max(self._carrier.next_s, now_s + WAKE_PERIOD_S)) < self._due_s:
             self._due_s = due_s
             self._time.call_at(due_s, self._wake, due_s)

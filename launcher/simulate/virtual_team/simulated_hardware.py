@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 WRITING_S: Final = 0.003
-"""How long a sound disk takes for a write."""
+"""Time that a healthy disk takes for a write."""
 
 
 class SimulatedClock:
@@ -29,15 +29,15 @@ class SimulatedClock:
 
     def __init__(self) -> None:
         self.rate = 1.0
-        """Its seconds per true second."""
+        """Seconds of this clock per true second."""
         self._true_s = self._shown_s = 0.0
 
     def read(self, true_s: float) -> float:
-        """The time that it shows at a true time."""
+        """Return the time that the clock shows at a true time."""
         return self._shown_s + self.rate * (true_s - self._true_s)
 
     def when(self, shown_s: float) -> float:
-        """The true time at which it will show at least this."""
+        """Return the true time at which the clock will show at least ``shown_s``."""
         true_s = self._true_s + (shown_s - self._shown_s) / self.rate
         while self.read(true_s) < shown_s:  # rounding
             true_s = math.nextafter(true_s, math.inf)
@@ -63,7 +63,7 @@ class SimulatedDisk:
         self.takes_s = WRITING_S
         self.full = False
         self._time = time
-        self._chance = Random(seed)
+        self._rng = Random(seed)
         self._under_way: dict[int, bytes] = {}
         self._writes = 0
 
@@ -75,9 +75,9 @@ class SimulatedDisk:
         self._time.call_at(self._time.now_s + self.takes_s, self._finish, self._writes, what.token, self.full, done)
 
     def fail(self) -> None:
-        """Fail: each unfinished write may have succeeded, or not."""
+        """Simulate a power failure: each unfinished write may or may not have succeeded."""
         for content in self._under_way.values():
-            if self._chance.random() < 0.5:
+            if self._rng.random() < 0.5:
                 self.content = content
         self._under_way.clear()
 
@@ -91,83 +91,83 @@ class SimulatedDisk:
 
 
 class TrueBody:
-    """A body that moves by true time. No command lasts longer than it should by either clock."""
+    """A body that moves by true time. A command ends as soon as it has expired by true time or the peer's clock."""
 
     def __init__(self, body: PeerBody, time: VirtualTime, clock: SimulatedClock) -> None:
         self.until_s = -math.inf
-        """True time at which it stops without further commands."""
+        """True time at which the body stops without further commands."""
         self._body = body
         self._time = time
         self._clock = clock
 
     def advance(self, _now_s: float) -> None:
-        """Move the body up to true time, whatever the mind's clock shows."""
+        """Move the body up to true time, whatever the peer's clock shows."""
         self._body.advance(self._time.now_s)
 
     def pose(self) -> Point:
-        """Where the body is."""
+        """Return the body's position."""
         return self._body.pose()
 
     def ranges(self) -> Sequence[Ranged]:
-        """Ranges that its radio has measured."""
+        """Return the ranges that the body's radio has measured."""
         return self._body.ranges()
 
     @property
     def is_blocked(self) -> bool:
-        """Whether something has just kept it from going on."""
+        """Whether an obstacle has just stopped the body."""
         return self._body.is_blocked
 
     def scan(self) -> Scanned | None:
-        """A new scan; None: there is none."""
+        """Return a new scan; None if there is none."""
         return self._body.scan()
 
     def drive(self, velocity: Point, for_s: float) -> None:
-        """Drive at a velocity for some seconds of the mind's clock."""
+        """Drive at a velocity for some seconds of the peer's clock."""
         for_s = min(for_s, for_s / self._clock.rate)
         self.until_s = self._time.now_s + for_s if velocity != (0.0, 0.0) else -math.inf
         self._body.drive(velocity, for_s)
 
     def ride(self, to: Point) -> None:
-        """Be at the same place of a lift on another storey; metres. Only persons ride, and they are discs."""
+        """Move with a lift to a position on another storey, in metres. Only persons ride, and they are discs."""
         assert isinstance(self._body, RidingBody)
         self._body.ride(to)
 
 
 class TrueWayBody(TrueBody):
-    """The same for a body that needs to know its way."""
+    """A :class:`TrueBody` whose driver follows a path."""
 
     def __init__(self, body: PeerBody, time: VirtualTime, clock: SimulatedClock) -> None:
         super().__init__(body, time, clock)
-        assert isinstance(body, WayDriver)  # asked once, as protocols take their time to answer
+        assert isinstance(body, WayDriver)  # checked only once, because a check against a protocol is slow
         self._follows: WayDriver = body
         self._wheeled = body if isinstance(body, VelocityDriver) else None
 
     @property
     def wheel_limits(self) -> WheelLimits | None:
-        """What the body can do; None if it takes no velocities."""
+        """The limits of the body's wheels; None if it takes no velocities."""
         return None if self._wheeled is None else self._wheeled.wheel_limits
 
     @property
     def heading_rad(self) -> float | None:
-        """Of the last pose."""
+        """The heading of the last pose; None if it is unknown."""
         return None if self._wheeled is None else self._wheeled.heading_rad
 
     def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
-        """Obey velocities for some seconds of the mind's clock."""
+        """Apply a speed and a turn rate for some seconds of the peer's clock."""
         assert self._wheeled is not None
         for_s = min(for_s, for_s / self._clock.rate)
         self.until_s = self._time.now_s + for_s if speed_m_s else -math.inf
         self._wheeled.turn_wheels(speed_m_s, turning_rad_s, for_s)
 
     def follow(self, way: Sequence[Point], speed_m_s: float, for_s: float) -> None:
-        """Follow a way for some seconds of the mind's clock."""
+        """Follow a path for some seconds of the peer's clock."""
         for_s = min(for_s, for_s / self._clock.rate)
         self.until_s = self._time.now_s + for_s if way else -math.inf
         self._follows.follow(way, speed_m_s, for_s)
 
 
 class TrueCheckedBody(TrueWayBody):
-    """The same for a body behind a driver that may fail."""
+    """A :class:`TrueWayBody` whose driver may fail."""
 
     def __init__(self, body: CheckedDriver, time: VirtualTime, clock: SimulatedClock) -> None:
         super().__init__(body, time, clock)
@@ -176,27 +176,27 @@ class TrueCheckedBody(TrueWayBody):
 
     @property
     def lost(self) -> bool:
-        """Whether nobody knows where the body is now."""
+        """Whether the body's position is unknown now."""
         return self._checked.lost
 
     @property
     def heading_rad(self) -> float | None:
-        """Of the last pose."""
+        """The heading of the last pose; None if it is unknown."""
         return self._checked.heading_rad
 
     @property
     def link_qualities(self) -> dict[str, float]:
-        """What the driver has last said of its links."""
+        """The link qualities that the driver has last reported."""
         return self._checked.link_qualities
 
     @property
     def signal_strengths(self) -> dict[str, float]:
-        """What the driver has last said of its signals, dBm."""
+        """The signal strengths that the driver has last reported, in dBm."""
         return self._checked.signal_strengths
 
     @property
     def battery(self) -> Battery | None:
-        """What the driver has last said of its battery."""
+        """The state of the battery that the driver has last reported."""
         return self._checked.battery
 
     @property
@@ -213,17 +213,17 @@ class TrueCheckedBody(TrueWayBody):
         return self._checked.take_dropped()
 
     def mishaps(self) -> Sequence[Mishap | LogLine]:
-        """What has gone wrong, and what is over, since the last call."""
+        """Return the errors that have begun or ended since the last call, and the driver's log lines."""
         return self._checked.mishaps()
 
     def may_turn(self, for_s: float) -> None:
-        """Stand, or turn on the spot for some seconds of the mind's clock."""
+        """Stand, or turn on the spot for some seconds of the peer's clock."""
         self.until_s = -math.inf
         self._checked.may_turn(min(for_s, for_s / self._clock.rate))
 
 
 def true_body(body: PeerBody, time: VirtualTime, clock: SimulatedClock) -> TrueBody:
-    """Let a body move by true time."""
+    """Wrap a body, so that it moves by true time."""
     if isinstance(body, CheckedDriver):
         return TrueCheckedBody(body, time, clock)
     return (TrueWayBody if isinstance(body, WayDriver) else TrueBody)(body, time, clock)

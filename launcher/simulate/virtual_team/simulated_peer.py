@@ -44,7 +44,7 @@ if TYPE_CHECKING:
 APart = TypeVar("APart")
 
 read_shared: Final = lru_cache(maxsize=4096)(read)
-"""Decoded messages. They are immutable, so all hearers and the tests' rules share them."""
+"""Decodes a message, with a cache. Messages are immutable, so all receivers and the rules share them."""
 
 
 _packer: Final = cache(Packer)
@@ -52,7 +52,7 @@ _packer: Final = cache(Packer)
 
 @lru_cache(maxsize=256)
 def unpack_shared(packed: bytes) -> Opened | None:
-    """The same for the compact form in which peers pass messages on."""
+    """Decode the compact form in which peers forward messages. All receivers share the result."""
     return open_packed(_packer(), packed)
 
 
@@ -61,11 +61,11 @@ class SimulatedPeer:
 
     Args:
         time: true time.
-        network: of the team.
-        casting: provides role and body.
+        network: the team's network.
+        casting: the factory of role and body.
         mission: lists the peer on its roster.
-        name: of the peer.
-        record: takes true time, name, and record.
+        name: the peer's name.
+        record: takes the true time, the peer's name, and a record.
         watch: is called after each event that the peer has handled.
     """
 
@@ -83,46 +83,51 @@ class SimulatedPeer:
         self.clock = SimulatedClock()
         self.disk = SimulatedDisk(time, f"{mission.seed}/{name}/disk")
         self.shell: PeerShell | None = None
-        """Of the present process; None while there is none."""
+        """The shell of the present process; None while there is no process."""
         self.role: Role | None = None
         self.allegiance: Allegiance | None = None
-        """Part of the role, if the role has one."""
+        """The role's component for the leader lease, if it has one."""
         self.incarnation = -1
-        """Of the latest process."""
+        """The incarnation of the latest process."""
         self.nodes: dict[str, Point] = {}
-        """The nodes and routers that its body has left behind (:class:`~agents.role.DropNode`), and where."""
+        """The positions of the nodes and routers that the peer has dropped (:class:`~agents.role.DropNode`), by
+        name."""
         self.carrier: SimulatedPeer | None = None
-        """The peer that has this router at the start; None for any other peer."""
+        """For a router, the peer that carries it at the start; None for any other peer."""
         self.persons: Mapping[str, SimulatedPeer] = {}
-        """Whom its built-in radio ranges directly, by name. It asks any other person over the bus."""
+        """The persons whom the built-in radio ranges directly, by name. Any other person is asked over the bus."""
         self.has_radio = True
-        """False while a fault makes it deaf and mute."""
+        """False while a fault keeps the peer from sending and receiving."""
         self._battery = SimulatedBattery.of(mission, name)
+
         self.watch = watch
-        """Is called after each event that the peer has handled."""
+        """A hook that is called after each event that the peer has handled."""
         self.said: Callable[[SimulatedPeer, str, bytes], None] | None = None
-        """Is called with key and payload of each message before it is sent."""
+        """A hook that is called with the key and payload of each message before it is sent."""
         self.audit: Callable[[SimulatedPeer, str, bytes], None] | None = None
-        """The same, for the simulation's own check of the ground."""
+        """A hook like :attr:`said`, for the simulation's own check of the reserved areas."""
+
         self._time = time
         self._network = network
         self._casting = casting
         self._mission = mission
         self._record = record
+
         self._body: PeerBody | None = None
         self._pace = 1.0
         self._mover: TrueBody | None = None
         self._parts: dict[type[object], object] = {}
+
         self._due_s = math.inf
         self._relaying: RelayingBus | None = None
-        """Of the present process, if radio ends at walls."""
+        """The relaying bus of the present process; None if the radio is ideal."""
         self._relays_at_s = math.inf
         self._data: SimulatedData | None = None
-        """Of the latest process, if the person says anything."""
+        """The data carrier of the latest process; None if the mission carries no data."""
         self.inbox: Inbox[JobDone | Written] | None = None
         """Holds arriving events while the process is paused; None while it runs."""
         self._held: list[tuple[str, bytes]] | None = None
-        """Holds messages that the process has decided to send but was paused before sending; None: it sends at once."""
+        """Messages that the process was about to send when it was paused. With None, messages are sent at once."""
 
     @property
     def runs(self) -> bool:
@@ -131,7 +136,7 @@ class SimulatedPeer:
 
     @property
     def now_s(self) -> float:
-        """The time that its clock shows."""
+        """The time that the peer's clock shows."""
         return self.clock.read(self._time.now_s)
 
     @property
@@ -141,11 +146,11 @@ class SimulatedPeer:
 
     @property
     def drives_until_s(self) -> float:
-        """True time at which its body stops without further commands; may have passed."""
+        """True time at which the body stops without further commands. It may lie in the past."""
         return -math.inf if self._mover is None else self._mover.until_s
 
     def part(self, kind: type[APart]) -> APart | None:
-        """The part of this kind in the present role; None if there is none."""
+        """Return the present role's component of this kind; None if there is none."""
         if kind not in self._parts:
             parts = getattr(self.role, "parts", ())
             self._parts[kind] = next((part for part in parts if isinstance(part, kind)), None)
@@ -153,7 +158,7 @@ class SimulatedPeer:
 
     @property
     def place(self) -> Point:
-        """Where its body is now."""
+        """The present position of the peer's body."""
         if self.carrier is not None:
             return self.put_down_at or self.carrier.place
         if self._body is None:
@@ -162,12 +167,12 @@ class SimulatedPeer:
 
     @property
     def put_down_at(self) -> Point | None:
-        """Where its carrier has put this router down; None while it is carried, and for any other peer."""
+        """The position at which this router was dropped; None while it is carried, and for any other peer."""
         return None if self.carrier is None else self.carrier.nodes.get(self.name)
 
     @property
     def heading_rad(self) -> float:
-        """Which way its body points at the last :attr:`place`; NaN if it has no heading."""
+        """The body's heading at the last :attr:`place`; NaN if it has no heading."""
         heading_rad: float | None = getattr(self._body, "heading_rad", None)
         return math.nan if heading_rad is None else heading_rad
 
@@ -175,6 +180,7 @@ class SimulatedPeer:
         """Start a process if there is none: it joins the network, and its role begins."""
         if self.shell is not None:
             return
+
         self.incarnation += 1
         promise = decode_promise(
             self.disk.content,
@@ -184,6 +190,7 @@ class SimulatedPeer:
             incarnation=self.incarnation,
         )
         instructed = read_instructions(self.disk.content)
+
         role, body = self._casting.cast(
             self.name,
             incarnation=self.incarnation,
@@ -194,6 +201,7 @@ class SimulatedPeer:
         )
         self._body = body = self._body or body
         body.pace = self._pace
+
         self.role = role
         self._parts.clear()
         self.allegiance = self.part(Allegiance)
@@ -202,6 +210,7 @@ class SimulatedPeer:
                 part.record_from(0.0)
             elif isinstance(part, PersonRanges):
                 part.locate = partial(self._locate_person, part.person)
+
         self._mover = true_body(body, self._time, self.clock)
         self._join(role)
         self.shell = shell = PeerShell(
@@ -227,6 +236,7 @@ class SimulatedPeer:
             battery=self._battery,
             building=self._casting.environment.building,
         )
+
         shell.start()
         self._sleep()
         self._relay_later()
@@ -241,6 +251,7 @@ class SimulatedPeer:
             or not mission.person_traits.keys().isdisjoint(mission.carriers.values())
         )
         kinds = {*heard_kinds(mission, role.hears), *([CARRY] if has_data else [])}
+
         self._bus = self._network.attach(self.name, self._take, kinds=kinds)
         self._relaying = relaying = pass_on(
             mission,
@@ -255,20 +266,22 @@ class SimulatedPeer:
             role=role,
             seals=BlankSeals(self.name, incarnation) if mission.radio.model == "path-loss" else None,
         )
+
         if not has_data or (routes := self.part(DataRoutes)) is None:
             return
         kept = b"" if self._data is None else self._data.kept
         self._data = data = SimulatedData(
-            self._time,
-            routes.carrier(incarnation, kept, None if relaying is None else relaying.reached),
-            mission.team,
-            self._bus,
-            lambda: self.runs and self.incarnation == incarnation,
-            self._note,
-            kept,
-            self._called if self.name == mission.base_station.name else lambda _: None,
-            None if relaying is None else self._carry,
+            time=self._time,
+            carrier=routes.carrier(incarnation, kept, None if relaying is None else relaying.reached),
+            team=mission.team,
+            bus=self._bus,
+            runs=lambda: self.runs and self.incarnation == incarnation,
+            record=self._note,
+            kept=kept,
+            called=self._called if self.name == mission.base_station.name else lambda _: None,
+            relay=None if relaying is None else self._carry,
         )
+
         if relaying is not None:
             relaying.take_data = lambda arrived: data.hear(*arrived)
         if (person := mission.person_traits.get(self.name)) is not None and person.talks and incarnation == 0:
@@ -280,7 +293,7 @@ class SimulatedPeer:
             self._data.put(channel, payload)
 
     def count_voice(self) -> tuple[int, int]:
-        """The packets of voice that it has sent and received since the last call."""
+        """Return how many voice packets the peer has sent and received since the last call."""
         if (data := self._data) is None:
             return 0, 0
         counts = (data.voice_sent, data.voice_arrived)
@@ -300,7 +313,7 @@ class SimulatedPeer:
             self._relay_later()
 
     def kill(self, *, lose_disk: bool = False, noticed_after_s: float = 0.0) -> None:
-        """End the process at once. Its body stops when its last command runs out, or its base's timeout.
+        """End the process at once. The body stops when its last command expires, or at its base's timeout.
 
         Args:
             lose_disk: whether its disk is emptied.
@@ -320,7 +333,7 @@ class SimulatedPeer:
         """Pause the process as SIGSTOP does.
 
         Args:
-            speaking: pause it after its next event, before it sends what it has decided to say.
+            speaking: pause it after its next event, before it sends the messages of that event.
         """
         if self.shell is not None and self.inbox is None:
             if speaking:
@@ -358,20 +371,23 @@ class SimulatedPeer:
         self._relay_later()
 
     def set_pace(self, pace: float) -> None:
-        """Let its body drive only a share of the speed that is commanded from now on."""
+        """From now on, let the body drive only this share of the commanded speed."""
         self._pace = pace
         if self._body is not None:
             self._body.advance(self._time.now_s)
             self._body.pace = pace
 
     def set_radio(self, *, works: bool) -> None:
-        """Note whether its radio works. Operators stand only beside the base station and the persons."""
+        """Set whether the peer's radio works. A dead radio also cuts a robot or a router off from the operators.
+
+        Operators stand beside the base station and the persons, so they still reach those.
+        """
         self.has_radio = works
         if self._mission.entry(self.name).role in ("robot", "router"):
             self._network.set_reach_of_operators(self.name, reaches=works)
 
     def publish(self, key: str, payload: bytes) -> None:
-        """Send a message; the shell takes this peer for its bus."""
+        """Send a message. The shell uses this peer as its bus."""
         self._show(key, payload)
         if self._held is None:
             self._send(key, payload)
@@ -396,9 +412,10 @@ class SimulatedPeer:
         """Do nothing: :meth:`kill` closes the bus."""
 
     def _locate_person(self, name: str) -> tuple[Point, Point] | None:
-        """Where this peer and a person are; None during a fault between them, which then acts on real messages.
+        """Return the positions of this peer and of a person.
 
-        A dead radio is no such fault: ranges are measured by another device.
+        Returns None during a fault between the two, so that the fault acts on real messages. A dead radio is no such
+        fault, because another device measures the ranges.
         """
         person = self.persons.get(name)
         if person is None or not person.runs:
@@ -430,11 +447,11 @@ class SimulatedPeer:
             self._end_event()
 
     def _hand_over(self, event: BusEvent) -> None:
-        """Give the role what has come over any number of hops."""
+        """Pass an event to the role. It may have come over any number of hops."""
         if self.shell is not None:
             self.shell.take(event)
 
-    def _come_back(self, incarnation: int, event: JobDone | Written) -> None:
+    def _deliver_result(self, incarnation: int, event: JobDone | Written) -> None:
         """Deliver the result of a computation or a write, if the process that began it still runs."""
         if self.shell is None or self.incarnation != incarnation:
             return
@@ -467,11 +484,11 @@ class SimulatedPeer:
     def _execute(self, job: Compute) -> None:
         delay_s = self._mission.planning_delay_s
         done = run_job(job, delay_s)
-        self._time.call_at(self._time.now_s + delay_s, self._come_back, self.incarnation, done)
+        self._time.call_at(self._time.now_s + delay_s, self._deliver_result, self.incarnation, done)
 
     def _persist(self, what: Persist) -> None:
         incarnation = self.incarnation
-        self.disk.write(what, lambda written: self._come_back(incarnation, written))
+        self.disk.write(what, lambda written: self._deliver_result(incarnation, written))
 
     def _sleep(self) -> None:
         """Schedule :meth:`_wake` for when the shell is due. Outdated calls have no effect."""
@@ -490,7 +507,7 @@ class SimulatedPeer:
         """Schedule :meth:`_relay` for when the relaying bus is due. Outdated calls have no effect."""
         if self._relaying is not None and (due_s := self._relaying.next_s) < self._relays_at_s:
             self._relays_at_s = due_s
-            # A link that has never sent anything is due since ever.
+            # The due time of a link that has never sent anything lies in the past.
             self._time.call_at(max(self.clock.when(due_s), self._time.now_s), self._relay, due_s)
 
     def _relay(self, due_s: float) -> None:
@@ -501,7 +518,7 @@ class SimulatedPeer:
 
 
 def draw_phases_s(mission: Mission) -> dict[str, float]:
-    """When each peer starts. Control loops of real processes are out of phase, and the seed decides by how much."""
+    """Draw the start time of each peer from the seed, because the control loops of real processes are out of phase."""
     names = [entry.name for entry in mission.processes]
     phases_s = np.random.default_rng([mission.seed, len(names)]).uniform(0.0, 1.0 / mission.control_hz, len(names))
     return dict(zip(names, phases_s.tolist(), strict=True))

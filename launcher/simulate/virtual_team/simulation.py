@@ -36,7 +36,7 @@ UNTIL_TOLD_S: Final = 60.0
 """Duration of missions that set none."""
 
 COLLECTED_AFTER: Final = (50_000, 20, 100)
-"""Thresholds of the garbage collector during a mission, which keeps much and leaves little garbage in cycles."""
+"""Thresholds of the garbage collector during a mission. A mission keeps many objects, and leaves few cycles behind."""
 
 COUNTED_S: Final = 1.0
 """Time between two records of what the peers have sent."""
@@ -49,10 +49,11 @@ class SimulatedTeam:
     """All peers of a mission on one network, before anything has happened.
 
     Args:
-        mission: as processes would read it.
-        casting: provides roles and bodies.
-        record: takes true time, name, and record.
-        faults: checked against the roster (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
+        mission: the mission, as live processes would read it.
+        casting: the factory of roles and bodies.
+        record: takes the true time, a peer's name, and a record.
+        faults: a timetable that is checked against the roster
+        (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
         loss: probability that a peer misses a message.
         watch: is called with a peer after each event that it has handled.
     """
@@ -71,7 +72,7 @@ class SimulatedTeam:
         self.time = time = VirtualTime()
         self.network = SimulatedNetwork(time, mission.seed, loss=loss)
         self.carried: list[tuple[float, str, Carried]] = []
-        """The users' messages that have arrived so far, each with its true time and the peer that has it."""
+        """The users' messages that have arrived so far, each with its true time and the peer that received it."""
 
         def note(time_s: float, peer: str, what: AnyRecord) -> None:
             if type(what) is Carried:
@@ -79,13 +80,14 @@ class SimulatedTeam:
             record(time_s, peer, what)
 
         self.physics = physics = casting.truth.physics(mission)
-        """Somebody else's simulator, if that is the world."""
+        """The external simulator that acts as the world; None if there is none."""
         casting = casting.staged(
             lambda: time.now_s,
             lambda name: self.peers[name].place,
             physics,
             put_down_at=lambda name: self.peers[name].put_down_at,
         )
+
         self.peers: dict[str, SimulatedPeer] = {
             entry.name: SimulatedPeer(time, self.network, casting, mission, entry.name, note, watch)
             for entry in mission.processes
@@ -95,15 +97,17 @@ class SimulatedTeam:
             peer.persons = persons
         for router, carrier in mission.carriers.items():
             self.peers[router].carrier = self.peers.get(carrier)
+
         self.faults = FaultInjection(
-            time,
-            self.network,
-            self.peers,
-            faults or Timetable(),
-            self.leader,
-            TrueRoles(mission, casting, None if physics is None else physics.sees),
-            lambda mishap: record(time.now_s, WORLD, mishap),
+            time=time,
+            network=self.network,
+            peers=self.peers,
+            timetable=faults or Timetable(),
+            leader=self.leader,
+            roles=TrueRoles(mission, casting, None if physics is None else physics.sees),
+            note=lambda mishap: record(time.now_s, WORLD, mishap),
         )
+
         if physics is not None:
             keep_step(
                 time,
@@ -115,6 +119,7 @@ class SimulatedTeam:
                 ),
                 lambda: [peer.place for peer in self.peers.values()],
             )
+
         self._channel = SharedChannel() if mission.radio.model == "path-loss" else None
         if self._channel is not None:
             self.network.channel = self._channel.send
@@ -123,17 +128,19 @@ class SimulatedTeam:
             SimulatedRadio(time, self.network, self.peers, coverage, casting.truth.changing, self._channel, persons)
         if self._channel is not None or mission.talks:
             time.call_at(COUNTED_S, self._count, record)
+
         self.breaches: Mapping[tuple[str, str], str] = {}
-        """Robot and rule → how it has first broken the argument against collisions, so far."""
+        """(Robot, rule) → a description of the robot's first breach of that rule against collisions."""
         if mission.motion == "steering":
             building = casting.environment.building
             audit = GroundAudit(mission, time, self.peers, has_pushes=physics is not None, building=building)
             self.breaches = audit.ledger.breaches
+
         for name, phase_s in draw_phases_s(mission).items():
             time.call_at(phase_s, self._begin, self.peers[name])
 
     def _count(self, record: Callable[[float, str, AnyRecord], None]) -> None:
-        """Record what the peers have sent since the last time, and come back."""
+        """Record what the peers have sent since the last call, and schedule the next call."""
         sent, arrived = (
             sum(counts) for counts in zip(*(one.count_voice() for one in self.peers.values()), strict=True)
         )
@@ -153,7 +160,7 @@ class SimulatedTeam:
             peer.start()
 
     def leader(self) -> str | None:
-        """Who holds an unexpired lease now."""
+        """Return the name of the peer that holds an unexpired lease now; None if no peer does."""
         return next((name for name, peer in self.peers.items() if holds_lease(peer)), None)
 
 
@@ -174,26 +181,27 @@ def simulate(
     """Run a mission in virtual time.
 
     Args:
-        mission: as processes would read it.
+        mission: the mission, as live processes would read it.
         environment: its map.
-        recorder: takes every record, and what plug-ins pass to ``rerun.log``; the caller closes it.
-        duration_s: instead of the mission's; 60 s if neither is given.
-        seed: instead of the mission's. Equal seeds give equal traces, to the last bit. The global generators of
+        recorder: takes every record, and what plug-ins pass to ``rerun.log``. The caller closes it.
+        duration_s: replaces the mission's duration. It is 60 s if neither is given.
+        seed: replaces the mission's seed. Equal seeds give equal traces, to the last bit. The global generators of
             Python and numpy follow it during the mission.
         loss: probability that a peer misses a message.
-        faults: checked against the roster (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
-        casting: of a mission that differs only in seed and duration; saves building another, and
+        faults: a timetable that is checked against the roster
+        (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
+        casting: the factory of a mission that differs only in seed and duration. It saves building another one, and
             has the true floor and its scenery if these differ from the map.
-        conduct: lets time go on until the given end, or until somebody has seen enough, and returns when that was;
-            None: all at once.
+        conduct: runs the team until the given end, or stops earlier, and returns the time at which it stopped. With
+            None, the mission runs to its end at once.
         observe: is called with the time, the peer and the content of every record.
         quick: has no effect.
 
     Returns:
-        What the peers recorded.
+        The trace of all that the peers have recorded.
 
     Raises:
-        ValueError: the map has no room for a peer where it starts, or cannot be planned on; or the loss is no
+        ValueError: the map has no room for a peer at its start, or cannot be planned on, or the loss is not a
             probability.
     """
     mission = structs.replace(mission.as_run(), seed=mission.seed if seed is None else seed)
@@ -225,7 +233,7 @@ def simulate(
 
 @contextmanager
 def _seldom_collected() -> Iterator[None]:
-    """Let the garbage collector look less often."""
+    """Run the garbage collector less often within this context."""
     before = gc.get_threshold()
     gc.set_threshold(*COLLECTED_AFTER)
     try:

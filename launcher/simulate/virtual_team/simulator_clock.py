@@ -1,4 +1,4 @@
-"""Lets somebody else's simulator keep step with virtual time."""
+"""Keeps an external simulator in step with virtual time."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ def keep_step(
     people: Callable[[], Mapping[str, Point]],
     places: Callable[[], list[Point]],
 ) -> None:
-    """Schedule the ticks of a simulator, and its looks at who sees whom.
+    """Schedule the ticks of a simulator, and its checks of the lines of sight.
 
     Args:
         time: true time, before the mission begins.
         physics: the simulator.
-        control_hz: a review judges the middle of each control period.
+        control_hz: the control rate. A review judges the middle of each control period.
         people: returns where the person and the bystanders are.
         places: returns where the peers are, in roster order.
     """
