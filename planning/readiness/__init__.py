@@ -1,4 +1,5 @@
-"""How ready is a team for what the agent may do next?
+"""Measures how ready a team is for the agent's next moves.
 
-For each place to which one robot could drive: what happens on the way, and how far the team is from any chain then.
+For each position to which one robot could drive, it computes what happens during the drive, and how far the team then
+is from a chain.
 """

@@ -1,11 +1,11 @@
-"""The way of one robot through space and time that gathers most worth: a dynamic programme over the placements.
+"""Finds one robot's most valuable path through space and time, by dynamic programming over the placements.
 
     V(t, p) = max( worth(t + 1, p) + V(t + 1, p),  max over legs p → q of worth on the leg + V(t + its moments, q) )
 
-A *leg* is a drive between two placements. Its first moment counts as one in p and its last as one in q; those between
-count as they would in the worse of the two.
+A *leg* is a drive between two placements. Its first moment counts as a moment in p, and its last as a moment in q. The
+moments between count as they would in the worse of the two placements.
 
-Symbols: T moments, N placements, e legs, c moves. Times and lengths are counted in moments of driving.
+Symbols: T moments (time steps), N placements, e legs, c moves. Times and lengths are counted in moments of driving.
 """
 
 from __future__ import annotations
@@ -21,10 +21,10 @@ ROUNDED: Final = 0.3
 """Share of a moment by which a leg may be longer than it counts. If all were rounded up, no robot could keep pace."""
 
 STRETCH: Final = 12
-"""A leg is left out if two shorter ones take no longer, but for one moment in this many …"""
+"""A leg is left out if two shorter legs take no longer, with a tolerance of one moment in this many."""
 
 NEAREST: Final = 48
-"""… and lead over one of this many placements near its start."""
+"""Number of placements near a leg's start over which two shorter legs may replace it."""
 
 UNREACHED: Final = -1e6
 
@@ -33,15 +33,15 @@ class LegLists(NamedTuple):
     """The legs from each placement, the shortest first."""
 
     starts: Ints
-    """(N + 1,): where the list of each placement starts, and the last one ends."""
+    """(N + 1,): the index at which each placement's list starts, and the index at which the last list ends."""
     ends: Ints
-    """(e,): placements."""
+    """(e,): the placement at which each leg ends."""
     moments: Ints
-    """(e,): at least 1."""
+    """(e,): the duration of each leg, at least 1."""
 
 
 def list_legs(drives: Floats) -> LegLists:
-    """Few legs that still lead everywhere, given how many moments all drives take, (N, N), inf: never. O(N²)."""
+    """Return few legs that still lead everywhere, given all drives' durations (N, N) in moments, inf: never. O(N²)."""
     moments = np.maximum(np.ceil(drives - ROUNDED), 1.0)
     np.fill_diagonal(moments, np.inf)
     ends = []
@@ -49,7 +49,7 @@ def list_legs(drives: Floats) -> LegLists:
         order = np.argsort(row, kind="stable")
         first = row[order[:NEAREST], None]
         second = moments[order[:NEAREST]]
-        # Only shorter legs stand in for one. Else two could each be left out for the sake of the other.
+        # Only shorter legs replace a leg. Otherwise two legs could each be left out because of the other.
         over = np.where(np.maximum(first, second) < row, first + second, np.inf).min(axis=0)
         ends.append(order[(over > np.floor(row + row / STRETCH))[order]])
     taken = np.concatenate([row[own] for row, own in zip(moments, ends, strict=True)]).astype(np.int64)
@@ -60,20 +60,21 @@ def list_legs(drives: Floats) -> LegLists:
 def find_values(
     worths: Float32s, in_way: Float32s, earliest: Ints, starts: Ints, ends: Ints, moments: Ints, driving: float
 ) -> tuple[Float32s, Float32s, Ints]:
-    """The table V, as the module says.
+    """Compute the table V of the module's formula.
 
     Args:
-        worths: (T, N).
-        in_way: (T, N): the price of standing there then.
-        earliest: (N,): before these moments the robot cannot be there, so no way on is looked for.
-        starts: of :class:`LegLists`, and so are …
-        ends: … these,
-        moments: … and these.
-        driving: price of a moment on a leg. It doubles until the last moment, so that robots rather arrive early.
+        worths: (T, N): the value of each moment in each placement.
+        in_way: (T, N): the cost of standing in each placement at each moment.
+        earliest: (N,): the first moment at which the robot can be in each placement. Earlier moments are skipped.
+        starts: the field of :class:`LegLists`.
+        ends: the field of :class:`LegLists`.
+        moments: the field of :class:`LegLists`.
+        driving: cost of a moment on a leg. It rises to twice this by the last moment, so that robots prefer to arrive
+            early.
 
     Returns:
-        (T, N) each: the value of all later moments; the sum of the worths from moment 1 up to each; and the leg that
-        the robot takes then, -1 if it stays.
+        (T, N) each: the value of all later moments; the sum of the worths from moment 1 up to each moment; and the leg
+            that the robot takes at that moment, -1 if it stays.
 
     Complexity: O(T e).
     """
@@ -81,12 +82,14 @@ def find_values(
     sums = np.zeros((count, n), np.float32)
     values = np.zeros((count, n), np.float32)
     takes = np.empty((count, n), np.int64)
+
     for t in range(count):
         for p in range(n):
             sums[t, p] = sums[t - 1, p] + worths[t, p] if t else 0.0
             takes[t, p] = -1
+
     for t in range(count - 2, -1, -1):
-        price = np.float32(driving * (1.0 + t / count))
+        cost = np.float32(driving * (1.0 + t / count))
         for p in range(n):
             if earliest[p] > t:
                 values[t, p] = UNREACHED
@@ -101,7 +104,7 @@ def find_values(
                 first = min(np.uint64(t + 1), last)
                 between = min(sums[last, p] - sums[first, p], sums[last, q] - sums[first, q])
                 value = sums[first, p] - sums[t, p] + between + worths[then, q] + values[then, q]
-                value -= price * np.float32(moments[leg])
+                value -= cost * np.float32(moments[leg])
                 if value > best:
                     best = value
                     takes[t, p] = leg
@@ -113,19 +116,20 @@ def find_values(
 def value_moves(
     worths: Float32s, free: Floats, waits: int, away: Float32s, values: Float32s, sums: Float32s, driving: float
 ) -> tuple[Floats, Ints]:
-    """The value of each move, if the robot goes on from its goal to a placement nearby, and from there as V says.
+    """Return the value of each move, if the robot goes on from its goal to a nearby placement, and then follows V.
 
     Args:
-        worths: (c, t): of the first moments, on the move and at its goal. The last stands for all later ones.
-        free: (c,) float: the moment from which it can go on.
-        waits: it may wait at the goal until this moment. Placements are nearby if it gets there from then until t.
-        away: (c, N): how long it takes from each goal to each placement.
-        values: of :func:`find_values`, and so are …
-        sums: … these,
-        driving: … and this.
+        worths: (c, t): the value of the first moments, on the move and at its goal. The last stands for all later ones.
+        free: (c,) float: the moment from which the robot can go on.
+        waits: the last moment until which the robot may wait at the goal. A placement is nearby if the robot gets there
+            between that moment and t.
+        away: (c, N): the time from each goal to each placement.
+        values: the first result of :func:`find_values`.
+        sums: the second result of :func:`find_values`.
+        driving: cost of a moment on a leg, as for :func:`find_values`.
 
     Returns:
-        (c,) float; and (c, 3) int: when it goes on, to which placement, and when it is there.
+        The values, (c,) float; and (c, 3) int: when the robot goes on, to which placement, and when it arrives.
 
     Complexity: O(c (T + N)), as few placements are nearby.
     """
@@ -134,6 +138,7 @@ def value_moves(
     found = np.empty(len(away))
     onward = np.zeros((len(away), 3), np.int64)
     own = np.zeros(count)
+
     for c in range(len(away)):
         found[c] = -np.inf
         nearest = np.inf
@@ -141,6 +146,7 @@ def value_moves(
             own[t] = own[t - 1] + worths[c, min(t, known - 1)]
         for q in range(away.shape[1]):
             nearest = min(nearest, away[c, q])
+
         for q in range(away.shape[1]):
             if away[c, q] > max(known - 1.0 - waits, nearest + 2.0):
                 continue
@@ -148,7 +154,7 @@ def value_moves(
                 since = min(moment, count - 2)
                 arrives = min(max(free[c], moment) + away[c, q], count - 1.001)
                 value = own[since] - driving * away[c, q]
-                # Between two moments, so that the price of a move grows evenly with its delay.
+                # Interpolate between two moments, so that the cost of a move grows evenly with its delay.
                 for t in range(int(arrives), int(arrives) + 2):
                     on_way = min(own[t] - own[since], sums[t, q] - sums[since, q])
                     value += (1.0 - abs(t - arrives)) * (on_way + values[t, q])

@@ -1,7 +1,7 @@
 """Positions so close together that a robot can go in nearly any direction, with the paths and lines of sight from them.
 
-The lattice is a hexagonal grid over the whole floor, but only the points around robots are ever looked at. Elsewhere
-the placements stand for the floor. So the cost of a plan does not grow with the area.
+The lattice is a hexagonal grid over the whole floor, but only the points around robots are ever evaluated. Elsewhere
+the placements represent the floor. So the cost of a plan does not grow with the area.
 
 A narrow corridor can lie between two rows of the grid. The points beside it then move into it, because a robot would
 otherwise find no way along it. Where such a corridor bends, a point in the outer corner sees along both parts.
@@ -24,10 +24,10 @@ from planning.placements.placement_graph import PlacementGraph
 from planning.placements.placement_points import GRID_SHARE, HEXAGON
 
 KEPT_POINTS: Final = 4096
-"""Points whose paths and lines of sight to all placements are remembered."""
+"""Number of points whose paths and lines of sight to all placements are cached."""
 
 KEPT_POSITIONS: Final = 64
-"""Positions of robots whose surroundings are remembered: most robots stand from one plan to the next."""
+"""Number of robot positions whose neighbourhoods are cached. Most robots do not move from one plan to the next."""
 
 SQUARE_COSINE: Final = 0.3
 """A corner counts as square if the cosine of its angle is within this of 0."""
@@ -42,11 +42,11 @@ class Neighbourhood(NamedTuple):
     positions: Floats
     """(c, 2) float, metres, map frame."""
     placements: Ints
-    """(c,) int: the number of each among the N placements; -1 if it is none."""
+    """(c,) int: the number of each position among the N placements; -1 if it is no placement."""
     between_m: Float32s
-    """(c, c): how far the robot has to drive from each to each."""
+    """(c, c): the driving distance between each two positions."""
     onward_m: Float32s
-    """(c, N): how far it has to drive from each to each placement."""
+    """(c, N): the driving distance from each position to each placement."""
 
 
 class Lattice:
@@ -67,7 +67,7 @@ class Lattice:
         self._onward_m = lru_cache(KEPT_POINTS)(lambda point: graph.distances_from(point).astype(np.float32))
         self._sees = lru_cache(KEPT_POINTS)(graph.sees)
         self._last: tuple[dict[tuple[float, float], int], Bools] = {}, np.empty((0, 0), dtype=np.bool_)
-        """The row of each point of the last plan, and which of them see each other: most are the same in the next."""
+        """The row of each point of the last plan, and which of them see each other. Most recur in the next plan."""
         self._around = cache_method(self._find_around, KEPT_POSITIONS)
         self._patch = cache_method(self._lay_patch, KEPT_POSITIONS)
 
@@ -82,7 +82,7 @@ class Lattice:
         return self._around(position)
 
     def sight(self, points: Sequence[tuple[float, float]]) -> Bools:
-        """Which of m points, metres, and then the N placements see each other: (m + N, m + N) bool."""
+        """Return the lines of sight among m points, metres, followed by the N placements: (m + N, m + N) bool."""
         m = len(points)
         graph = self._graph
         visible = np.empty((m + len(graph), m + len(graph)), dtype=np.bool_)
@@ -112,9 +112,11 @@ class Lattice:
         to_grid_m = graph.geodesics.lengths(position, grid)
         grid = grid[to_grid_m <= self._reach_m]
         to_grid_m = to_grid_m[to_grid_m <= self._reach_m]
+
         positions = np.vstack([position, graph.positions[near], grid])
         rows = [onward_m, *graph.distances[near], *(self._onward_m((x, y)) for x, y in grid.tolist())]
         table = np.array(rows, dtype=np.float32)
+
         # A shortest path is straight, or bends at corners, and each corner has a placement beside it.
         corners = table[:, np.flatnonzero(onward_m <= 2.0 * self._reach_m)]
         bent_m = (corners[:, None] + corners).min(axis=2, initial=np.inf)
@@ -130,20 +132,21 @@ class Lattice:
         return np.asarray(grid[np.hypot(*(grid - position).T) <= self._reach_m])
 
     def _lay_patch(self, middle: tuple[float, float]) -> Floats:
-        """Those points (g, 2) for all positions that round to the same whole metres, and some more."""
+        """The grid points (g, 2) within reach of any position that rounds to ``middle``, metres, and some more."""
         centre = np.array(middle)
         half_m = self._reach_m + 0.5 + self._spacing_m
         pitch = np.array([self._spacing_m, HEXAGON * self._spacing_m])
         low, high = (np.round((centre + side * half_m - self._origin) / pitch) + side for side in (-1, 1))
         row, column = np.mgrid[low[1] : high[1] + 1, low[0] : high[0] + 1].reshape(2, -1)
         grid: Floats = self._origin + pitch * np.column_stack([column + (row % 2 - 0.5) / 2, row])
+
         is_free = self._graph.free.contains(grid)
         grid = np.vstack([grid[is_free], self._move_into_corridors(grid[~is_free], grid[is_free])])
         grid = grid[self._placements.query(grid)[0] >= GRID_SHARE * self._spacing_m]
         return np.vstack([grid, self._bends[np.abs(self._bends - centre).max(axis=1) < half_m]])
 
     def _move_into_corridors(self, walled: Floats, free: Floats) -> Floats:
-        """The free positions (g, 2) beside the points ``walled`` (w, 2) that have none of ``free`` (f, 2) next door."""
+        """The free positions (g, 2) beside the points ``walled`` (w, 2) with no neighbour among ``free`` (f, 2)."""
         moved = np.reshape([self._graph.geodesics.nearest(point) for point in walled], (-1, 2))
         moved = moved[np.hypot(*(moved - walled).T) < 0.5 * HEXAGON * self._spacing_m]
         rows, columns = np.nonzero(cdist(moved, free) <= self._spacing_m)

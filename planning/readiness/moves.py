@@ -1,6 +1,6 @@
-"""What happens while one robot makes any of some moves, and all others make theirs.
+"""Evaluates the candidate moves of one robot, while all other robots make their own moves.
 
-Symbols: c moves, t moments, k other members with the base station first, p ways of the agent. Metres, map frame.
+Symbols: c moves, t moments, k other members with the base station first, p paths of the agent. Metres, map frame.
 """
 
 from __future__ import annotations
@@ -21,15 +21,15 @@ from planning.paths.polyline import walk_points
 from planning.plane import PITCH_M
 
 STEPS: Final = 3
-"""Steps from one moment to the next, in each of which a robot drives or waits for the agent."""
+"""Number of steps from one moment to the next. In each step a robot either drives, or waits for the agent."""
 
 BEHIND: Final = 0.3
-"""An agent that is behind a robot by this share of the room that it needs does not stop it any more."""
+"""An agent no longer stops a robot once it is behind the robot by this share of the required distance."""
 
 
 @kernel
 def drive(start: Floats, goals: Floats, driven: Floats, triangles: Triangulation, paths: CornerPaths) -> Floats:
-    """Places (c, t, 2) on the shortest paths from a start (2,) to some goals (c, 2) after these lengths (c, t).
+    """Positions (c, t, 2) on the shortest paths from a start (2,) to some goals (c, 2) after these lengths (c, t).
 
     Without a path the robot stays. Complexity: c shortest paths.
     """
@@ -53,27 +53,29 @@ def price_breaks(
     links: LinkTables,
     agent_links: LinkTables,
 ) -> Floats:
-    """The prices of moves with what it costs that links fail to join agent or robots to the base station.
+    """Add to each move's cost the cost of links that fail to connect the agent or robots to the base station.
 
     Args:
-        prices: (c,) float: without that.
-        tracks: (c, t, 2) float: the robot's.
-        others: (k, t, 2) float.
-        agents: (p, t, 2) float.
-        broken: (p,) float, not negative: price of a moment at which the chain is broken on each way.
-        parted: the same for each robot that is not joined.
-        links: between members.
-        agent_links: between members and the agent.
+        prices: (c,) float: the other costs of each move.
+        tracks: (c, t, 2) float: the robot's positions on each move.
+        others: (k, t, 2) float: the positions of the other members.
+        agents: (p, t, 2) float: the agent's positions on each of its paths.
+        broken: (p,) float, not negative: cost of a moment at which the chain is broken, for each path of the agent.
+        parted: cost of a moment for each robot that is not connected.
+        links: the links between members.
+        agent_links: the links between members and the agent.
 
     Returns:
-        (c,) float. The least is exact; the others are only added up until they are above it.
+        (c,) float. The least cost is exact; the others are only added up until they exceed it.
 
-    Complexity: O(t (k + c) (k + p)) lines of sight at worst; as a rule most moves are too dear beforehand.
+    Complexity: O(t (k + c) (k + p)) lines of sight at worst. Usually the other costs already rule out most moves.
     """
     k = len(others)
     moments = tracks.shape[1]
     groups = np.empty((moments, k), np.int64)
     watches = np.zeros((moments, len(agents), k), np.bool_)
+
+    # Without this robot: the groups of connected members, and which of them are linked with the agent.
     for t in range(moments):
         group = _find_groups(others, t, links)
         for i in range(k - 1, -1, -1):
@@ -82,19 +84,21 @@ def price_breaks(
             for p in range(len(agents)):
                 if not watches[t, p, 0] and linked_from(at, x, y, agents[p, t, 0], agents[p, t, 1], agent_links):
                     watches[t, p, group[i]] = True
+
+    # Begin with the cheapest move, so that the others can be given up early.
     found = prices.copy()
     meets = np.empty(k, np.bool_)
     first = 0
     least = np.inf
     for c in range(len(prices)):
         first = c if prices[c] < prices[first] else first
+
     for turn in range(len(prices)):
         c = (first + turn) % len(prices)
         for t in range(moments - 1, -1, -1):
             if found[c] > least:
                 break
-            x = tracks[c, t, 0]
-            y = tracks[c, t, 1]
+            x, y = tracks[c, t, 0], tracks[c, t, 1]
             at = locate(x, y, links)
             for i in range(k):
                 meets[i] = False
@@ -103,6 +107,7 @@ def price_breaks(
             found[c] += parted * (not meets[0])
             for i in range(k):
                 found[c] += parted * (groups[t, i] != 0 and not (meets[0] and meets[groups[t, i]]))
+
             at = locate(x, y, agent_links)
             for p in range(len(agents)):
                 holds = watches[t, p, 0]
@@ -118,7 +123,7 @@ def price_breaks(
 
 @kernel
 def drive_apart(members: Floats, links: LinkTables) -> Bools:
-    """Which members (k,) on these tracks (k, t, 2) are not joined to the first at some moment. O(t k²) lines."""
+    """Which members (k,) on these tracks (k, t, 2) are cut off from the first at some moment. O(t k²) lines."""
     apart = np.zeros(len(members), np.bool_)
     for t in range(members.shape[1]):
         group = _find_groups(members, t, links)
@@ -129,15 +134,13 @@ def drive_apart(members: Floats, links: LinkTables) -> Bools:
 
 @callee
 def _find_groups(members: Floats, t: int, links: LinkTables) -> Ints:
-    """For each member (k,), the first one that links join it to at a moment."""
+    """For each member (k,), the first member to which links connect it at a moment."""
     group = np.arange(len(members))
     for i in range(len(members)):
-        x = members[i, t, 0]
-        y = members[i, t, 1]
+        x, y = members[i, t, 0], members[i, t, 1]
         at = locate(x, y, links)
         for j in range(i):
-            low = min(group[i], group[j])
-            high = max(group[i], group[j])
+            low, high = min(group[i], group[j]), max(group[i], group[j])
             if low < high and linked_from(at, x, y, members[j, t, 0], members[j, t, 1], links):
                 for other in range(i + 1):
                     if group[other] == high:
@@ -150,20 +153,18 @@ def measure_crowding(tracks: Floats, others: Floats, weights: Floats, near: floa
     """How much a robot on each track (c, t, 2) is in the way of others (k, t, 2), who count by their weights (k,).
 
     Returns:
-        (c,) float: the sum of 1 − distance / ``near`` over all moments and all who are in sight and nearer than that.
+        (c,) float: the sum of 1 − distance / ``near`` over all moments, and all others in sight and within ``near``.
 
     Complexity: O(c t k).
     """
     crowding = np.zeros(len(tracks))
     for t in range(tracks.shape[1]):
-        x = tracks[0, t, 0]
-        y = tracks[0, t, 1]
+        x, y = tracks[0, t, 0], tracks[0, t, 1]
         spread = 0.0
         for c in range(len(tracks)):
             spread = max(spread, (tracks[c, t, 0] - x) ** 2 + (tracks[c, t, 1] - y) ** 2)
         for i in range(len(others)):
-            u = others[i, t, 0]
-            v = others[i, t, 1]
+            u, v = others[i, t, 0], others[i, t, 1]
             if (u - x) ** 2 + (v - y) ** 2 > (math.sqrt(spread) + near) ** 2:
                 continue
             at = find_triangle(u, v, triangles[0], triangles[2], triangles[3])
@@ -178,17 +179,17 @@ def measure_crowding(tracks: Floats, others: Floats, weights: Floats, near: floa
 def measure_hold_ups(
     start: Floats, tracks: Floats, agents: Floats, chances: Floats, near: float, triangles: Triangulation
 ) -> Floats:
-    """For how many moments a robot has to expect to wait for the agent, which has the right of way.
+    """Return the expected number of moments for which a robot waits for the agent, which has the right of way.
 
-    It stands while it sees the agent nearer than ``near``, in front or beside it, and goes on from there afterwards.
+    The robot stands while it sees the agent nearer than ``near``, in front or beside it. Afterwards it drives on.
 
     Args:
-        start: (2,) float: where it is at first.
-        tracks: (c, t, 2) float: where it would be afterwards.
-        agents: (p, 1 + t, 2) float: where the agent is at first, and afterwards.
-        chances: (p,) float.
-        near: metres.
-        triangles: of the map.
+        start: (2,) float: the robot's first position.
+        tracks: (c, t, 2) float: its later positions if it never waited.
+        agents: (p, 1 + t, 2) float: the agent's first and later positions.
+        chances: (p,) float: the probability of each path of the agent.
+        near: the distance within which the robot waits, metres.
+        triangles: the map.
 
     Returns:
         (c,) float, from 0 to t.
@@ -196,6 +197,7 @@ def measure_hold_ups(
     Complexity: O(c t p).
     """
     waits = np.zeros(len(tracks))
+
     for p in range(len(agents)):
         for c in range(len(tracks)):
             driven = 0
@@ -203,10 +205,9 @@ def measure_hold_ups(
                 t = driven // STEPS
                 share = (driven % STEPS) / STEPS
                 x, y = (tracks[c, t - 1, 0], tracks[c, t - 1, 1]) if t else (start[0], start[1])
-                dx = _fold(tracks[c, t, 0] - x)
-                dy = tracks[c, t, 1] - y
-                x = x + share * dx
-                y = y + share * dy
+                dx, dy = _fold(tracks[c, t, 0] - x), tracks[c, t, 1] - y
+                x, y = x + share * dx, y + share * dy
+
                 t = now // STEPS
                 share = (now % STEPS) / STEPS
                 u = agents[p, t, 0] + share * _fold(agents[p, t + 1, 0] - agents[p, t, 0]) - x

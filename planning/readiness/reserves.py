@@ -1,7 +1,7 @@
-"""Which spare has to be at hand for which place on each walk, if the standing chain is to grow along it.
+"""Assigns spares to the positions at which a standing chain has to grow along each predicted trajectory.
 
-Efforts (:mod:`planning.readiness.effort`) are for one place at a time. So they may count on one robot for all corners
-of a walk, although it has to stay at the first. Here each relay that a walk needs more is another spare.
+Efforts (:mod:`planning.readiness.effort`) consider one position at a time. So they may count on one robot for all
+corners of a trajectory, although it has to stay at the first. Here each additional relay is another spare.
 """
 
 from __future__ import annotations
@@ -37,11 +37,11 @@ def count_missing(visible: Bools, sees: Bools, chain: Ints, most: int) -> Ints:
 
 
 def call_up(missing: Ints, drives_s: Float32s) -> Ints:
-    """For each spare and walk the moment at which it joins the chain, (k, p) int; -1: never. The nearest goes first.
+    """Return when each spare joins the chain on each trajectory, (k, p) int; -1: never. The nearest goes first.
 
     Args:
-        missing: (p, t) int: how many relays the chain lacks on each walk at each moment.
-        drives_s: (k, p, t), finite: how long each spare takes until it sees the agent there.
+        missing: (p, t) int: how many relays the chain lacks on each trajectory at each moment.
+        drives_s: (k, p, t), finite: the time until each spare sees the agent at each of these positions.
     """
     walks = np.arange(len(missing))
     moments = np.full(drives_s.shape[:2], -1)
@@ -55,7 +55,7 @@ def call_up(missing: Ints, drives_s: Float32s) -> Ints:
 
 @kernel
 def follow_chain(places: Floats, visible: Bools, covered: Bools, rest: Floats, astray: float) -> Floats:
-    """How far it is from each place to an end, if legs out of a chain's sight count more: (n,), metres.
+    """Return the distance (n,), metres, from each place to an end, with a penalty on legs out of a chain's sight.
 
     A leg is a line of sight between two places. It is in the chain's sight if one of its members sees both.
 
@@ -63,32 +63,33 @@ def follow_chain(places: Floats, visible: Bools, covered: Bools, rest: Floats, a
         places: (n, 2) float, metres.
         visible: (n, n) bool, symmetric: which of them see each other.
         covered: (k, n) bool: the places that each member of the chain is linked with; k is at most 63.
-        rest: (n,) float, metres: what it counts to end at each place; inf where no way ends.
-        astray: what a metre of any other leg counts.
+        rest: (n,) float, metres: the terminal cost of each place; inf where no path ends.
+        astray: the factor on the length of a leg that is out of the chain's sight.
 
     Complexity: O(n²), by Dijkstra's method.
     """
     n = len(places)
-    eyes = np.zeros(n, np.int64)
+    seen_by = np.zeros(n, np.int64)
     lengths = rest.copy()
     waiting = rest.copy()
     for member in range(len(covered)):
         for p in range(n):
-            eyes[p] |= np.int64(covered[member, p]) << member
+            seen_by[p] |= np.int64(covered[member, p]) << member
+
     for _ in range(n):
         p = 0
         least = np.inf
         for q in range(n):
             if waiting[q] < least:
-                p = q
-                least = waiting[q]
+                p, least = q, waiting[q]
         if least == np.inf:
             break
         waiting[p] = np.inf
+
         for q in range(n):
             if visible[p, q] and lengths[q] > least:
                 leg = math.sqrt((places[p, 0] - places[q, 0]) ** 2 + (places[p, 1] - places[q, 1]) ** 2)
-                length = least + (leg if eyes[p] & eyes[q] else astray * leg)
+                length = least + (leg if seen_by[p] & seen_by[q] else astray * leg)
                 if length < lengths[q]:
                     lengths[q] = waiting[q] = length
     return lengths

@@ -1,8 +1,8 @@
-"""What a robot is worth at each place and moment, while all others keep to their ways.
+"""Computes the value (*worth*) of a robot at each position and moment, while all others keep to their paths.
 
-A moment at which the chain holds is worth 1. One at which it does not is worth a little, the more the fewer relays
-lack: so robots also take the first places of a chain that none of them can make alone. Each robot that is not joined to
-the base station costs something.
+A moment at which the chain holds has the value 1. A moment at which it is broken has a small value, which is greater if
+fewer relays are missing. So robots also take the first positions of a chain that none of them can make alone. Each
+robot that is not connected to the base station has a cost.
 
 Symbols: T moments, N placements, k members: the base station, the agent, then the robots. Metres, map frame.
 """
@@ -27,20 +27,21 @@ FAR: Final = 100
 
 @kernel
 def count_lacking(way: Floats, places: Floats, between: Bytes, model: LinkTables) -> Bytes:
-    """How many relays it takes between a member on a way (T, 2) and each placement (N, 2): (T, N), 0 if linked.
+    """Return the number of relays needed between a member on a path (T, 2) and each placement (N, 2): (T, N).
 
-    ``between`` (N, N) has the same for two placements, below :data:`FAR`. Complexity: O(T N v) for v in view.
+    It is 0 where they are linked. ``between`` (N, N) has that number for two placements, below :data:`FAR`. Complexity:
+    O(T N v) for v placements in view.
     """
     lacking = np.empty((len(way), len(places)), np.uint8)
     seen = np.empty(len(places), np.int64)
     for t in range(len(way)):
-        x = way[t, 0]
-        y = way[t, 1]
+        x, y = way[t, 0], way[t, 1]
         row = lacking[t]
         if t and x == way[t - 1, 0] and y == way[t - 1, 1]:
             for p in range(len(row)):
                 row[p] = lacking[t - 1, p]
             continue
+
         at = locate(x, y, model)
         count = 0
         for p in range(len(row)):
@@ -48,6 +49,7 @@ def count_lacking(way: Floats, places: Floats, between: Bytes, model: LinkTables
             if linked_from(at, x, y, places[p, 0], places[p, 1], model):
                 seen[count] = p
                 count = count + 1
+
         for i in range(count):
             over = between[seen[i]]
             for p in range(len(row)):
@@ -60,10 +62,9 @@ def count_lacking(way: Floats, places: Floats, between: Bytes, model: LinkTables
 @borrowing
 @kernel
 def link_member(ways: Floats, member: int, links: Bools, model: LinkTables, agent_model: LinkTables) -> None:
-    """Enter into ``links`` (T, k, k) with whom a member is linked on these paths (k, T, 2)."""
+    """Enter into ``links`` (T, k, k) the links of one member, given the paths of all members (k, T, 2)."""
     for t in range(ways.shape[1]):
-        x = ways[member, t, 0]
-        y = ways[member, t, 1]
+        x, y = ways[member, t, 0], ways[member, t, 1]
         at = locate(x, y, model)
         at_for_agent = locate(x, y, agent_model)
         for j in range(len(ways)):
@@ -76,9 +77,9 @@ def link_member(ways: Floats, member: int, links: Bools, model: LinkTables, agen
 
 @kernel
 def find_groups(links: Bools, without: int) -> Ints:
-    """The first member that these links (T, k, k) join each one to: (T, k). O(T k³) at worst.
+    """Return for each member the first member to which ``links`` (T, k, k) connect it: (T, k). O(T k³) at worst.
 
-    The agent passes nothing on, and neither does the member ``without``. Both get -1.
+    The agent forwards nothing, and neither does the member ``without``. Both get -1.
     """
     groups = np.empty(links.shape[:2], np.int64)
     for t in range(len(links)):
@@ -86,8 +87,7 @@ def find_groups(links: Bools, without: int) -> Ints:
         for i in range(len(group)):
             group[i] = -1 if i in (AGENT, without) else i
             for j in range(i):
-                low = min(group[i], group[j])
-                high = max(group[i], group[j])
+                low, high = min(group[i], group[j]), max(group[i], group[j])
                 if 0 <= low < high and links[t, i, j]:
                     for other in range(i + 1):
                         if group[other] == high:
@@ -99,17 +99,17 @@ def find_groups(links: Bools, without: int) -> Ints:
 def weigh_places(
     lacking: Bytes, links: Bools, groups: Ints, worths: Float32s, parted: float
 ) -> tuple[Float32s, Float32s]:
-    """What each moment is worth with a robot in each placement.
+    """Return the value of each moment with a robot in each placement.
 
     Args:
         lacking: (k, T, N): :func:`count_lacking` of each member.
-        links: (T, k, k) bool.
+        links: (T, k, k) bool: the links between the members.
         groups: :func:`find_groups` without this robot.
-        worths: of a moment by the number of relays that lack; the last stands for all more.
-        parted: price of each robot that is not joined to the base station.
+        worths: the value of a moment by the number of missing relays; the last stands for all greater numbers.
+        parted: cost of each robot that is not connected to the base station.
 
     Returns:
-        (T, N) twice: the worth; and that of the chain alone, given that it does not hold.
+        (T, N) twice: the value; and the value of the chain alone, given that it does not hold.
 
     Complexity: O(T k (k + N)).
     """
@@ -119,6 +119,7 @@ def weigh_places(
     inward = np.empty(n, np.uint8)
     outward = np.empty(n, np.uint8)
     meets = np.empty(n, np.uint8)
+
     for t in range(moments):
         group = groups[t]
         row = found[t]
@@ -126,6 +127,7 @@ def weigh_places(
         for p in range(n):
             outward[p] = lacking[AGENT, t, p]
             row[p] = 0.0
+
         for first in range(k):
             if group[first] != first:
                 continue
@@ -140,17 +142,19 @@ def weigh_places(
                     own = lacking[j, t]
                     for p in range(n):
                         meets[p] = min(meets[p], own[p])
+
             if first == BASE:
-                robots = 1
-                without = 0 if watches else without  # this robot itself is parted where they do not see it
+                robots = 1  # this robot itself is cut off where the base station's group has no link to it
+                without = 0 if watches else without
                 for p in range(n):
                     inward[p] = meets[p]
             elif watches:
                 for p in range(n):
                     outward[p] = min(outward[p], meets[p])
-            price = np.float32(parted * robots)
+            cost = np.float32(parted * robots)
             for p in range(n):
-                row[p] -= price if meets[p] | inward[p] else np.float32(0.0)
+                row[p] -= cost if meets[p] | inward[p] else np.float32(0.0)
+
         for p in range(n):
             without = min(without, int(np.int64(inward[p] + outward[p])) + 1)
         for p in range(n):
@@ -171,33 +175,34 @@ def weigh_tracks(
     model: LinkTables,
     agent_model: LinkTables,
 ) -> Float32s:
-    """What the first t moments are worth with a robot on each of c tracks (c, t, 2), anywhere in free space: (c, t).
+    """Return the value (c, t) of the first t moments with a robot on each of c tracks.
 
     Args:
-        tracks: see above.
-        partly: (c, t): the worth of the chain if it does not hold.
-        ways: (k, T, 2) of all members.
-        links: as for :func:`weigh_places`, and so are …
-        groups: … these,
-        parted: … and this.
-        model: of the links between members.
-        agent_model: of the links between members and the agent.
+        tracks: (c, t, 2): positions anywhere in free space.
+        partly: (c, t): the value of the chain if it does not hold.
+        ways: (k, T, 2): the paths of all members.
+        links: as for :func:`weigh_places`.
+        groups: as for :func:`weigh_places`.
+        parted: as for :func:`weigh_places`.
+        model: the link model between members.
+        agent_model: the link model between members and the agent.
 
     Complexity: O(c t k) lines of sight.
     """
     k = len(ways)
     found = np.empty(tracks.shape[:2], np.float32)
     meets = np.empty(k, np.bool_)
+
     for t in range(tracks.shape[1]):
         group = groups[t]
         for c in range(len(tracks)):
-            x = tracks[c, t, 0]
-            y = tracks[c, t, 1]
+            x, y = tracks[c, t, 0], tracks[c, t, 1]
             at = locate(x, y, model)
             for j in range(k):
                 meets[j] = False
                 if group[j] >= 0 and not meets[group[j]]:
                     meets[group[j]] = linked_from(at, x, y, ways[j, t, 0], ways[j, t, 1], model)
+
             apart = 0 if meets[BASE] else 1
             holds = False
             for j in range(k):
