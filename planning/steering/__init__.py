@@ -1,1 +1,1 @@
-"""How does one robot choose its next two seconds? Rollouts, their costs, and whether it can still stop."""
+"""The kernels by which one robot chooses its next two seconds: routes, rollouts, their costs, and reserved areas."""

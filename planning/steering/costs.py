@@ -28,7 +28,7 @@ IN_MARGIN: Final = 10.0
 
 @kernel
 def measure_way_left(tracks: Floats, ways: Grid, moments: Ints, enough_m: Floats) -> Floats:
-    """The mean way left (c,) at some moments (k,), metres, less what is near enough (k,) at each."""
+    """The mean distance to go (c,) at some moments (k,), metres, minus the tolerance ``enough_m`` (k,) of each."""
     values, x0, y0, cell_m = ways
     left_m = np.zeros(len(tracks))
     for c in range(len(tracks)):
@@ -46,8 +46,7 @@ def measure_facing(tracks: Floats, ways: Grid, moment: int) -> Floats:
     away = np.empty(len(tracks))
     step = STEPS_PER_MOMENT * (moment + 1)
     for c in range(len(tracks)):
-        x = tracks[c, step, 0]
-        y = tracks[c, step, 1]
+        x, y = tracks[c, step, 0], tracks[c, step, 1]
         heading = tracks[c, step, 2]
         ahead_m = look_up_way(values, x0, y0, cell_m, x + 0.3 * math.cos(heading), y + 0.3 * math.sin(heading))
         away[c] = min(max((ahead_m - look_up_way(values, x0, y0, cell_m, x, y)) / 0.3 + 1.0, 0.0), 2.0)
@@ -56,7 +55,7 @@ def measure_facing(tracks: Floats, ways: Grid, moment: int) -> Floats:
 
 @kernel
 def measure_driving(tracks: Floats, metre: float, radian: float) -> Floats:
-    """The cost (c,) of the distance that each of c rollouts drives and the angle that it turns, at these prices."""
+    """The cost (c,) of the distance that each rollout drives and the angle that it turns, per metre and radian."""
     costs = np.empty(len(tracks))
     for c in range(len(tracks)):
         speeds = 0.0
@@ -70,16 +69,15 @@ def measure_driving(tracks: Floats, metre: float, radian: float) -> Floats:
 
 @kernel
 def measure_swerving(tracks: Floats, steps: int, before_rad_s: float) -> tuple[Floats, Floats]:
-    """How much each rollout turns to both sides (c,), and how much turning it gains (c,), in ``steps`` steps; rad/s.
+    """Return how much each rollout turns to both sides (c,), and speeds up its turning (c,), in ``steps`` steps; rad/s.
 
-    The first is the lesser of its greatest rates to the left and to the right, among which one from before counts.
-    Ending a turn adds to neither, or a robot would rather spin for ever.
+    The first is the lesser of its greatest rates to the left and to the right, including the rate ``before_rad_s``.
+    Ending a turn adds to neither measure, because otherwise a robot would prefer to spin for ever.
     """
     both_ways = np.empty(len(tracks))
     gained = np.zeros(len(tracks))
     for c in range(len(tracks)):
-        left = max(before_rad_s, 0.0)
-        right = max(-before_rad_s, 0.0)
+        left, right = max(before_rad_s, 0.0), max(-before_rad_s, 0.0)
         for step in range(1, steps + 1):
             left = max(left, tracks[c, step, 4])
             right = max(right, -tracks[c, step, 4])
@@ -113,7 +111,7 @@ def measure_depths(tracks: Floats, capsules: Floats, first: int) -> Floats:
 
 @kernel
 def measure_wall_nearness(tracks: Floats, clearances: Grid, wanted: Room, spare_m: float) -> Floats:
-    """The room that each rollout lacks, times the time for which it does: (c,), metre-seconds.
+    """The clearance that each rollout lacks, integrated over time: (c,), metre-seconds.
 
     A lack beyond ``spare_m`` counts :data:`IN_MARGIN` times.
     """
@@ -132,8 +130,7 @@ def measure_off_lane(tracks: Floats, route: Floats, inwards: Floats) -> Floats:
     off_m = np.zeros(len(tracks))
     for c in range(len(tracks)):
         for k in range(MOMENTS):
-            x = tracks[c, STEPS_PER_MOMENT * (k + 1), 0]
-            y = tracks[c, STEPS_PER_MOMENT * (k + 1), 1]
+            x, y = tracks[c, STEPS_PER_MOMENT * (k + 1), 0], tracks[c, STEPS_PER_MOMENT * (k + 1), 1]
             nearest = 0
             least = math.inf
             for r in range(len(route)):
@@ -149,14 +146,13 @@ def measure_off_lane(tracks: Floats, route: Floats, inwards: Floats) -> Floats:
 def measure_nearness(tracks: Floats, others: Floats, wanted_m: Floats, weights: Floats) -> Floats:
     """The distance (c,) that each rollout lacks from some bodies (n, MOMENTS, 2), summed over moments and bodies.
 
-    ``wanted_m`` (n,) is the distance to keep from each, and ``weights`` (n, MOMENTS) how much each counts when.
+    ``wanted_m`` (n,) is the distance to keep from each body, and ``weights`` (n, MOMENTS) its weight at each moment.
     """
     lacks = np.zeros(len(tracks))
     for c in range(len(tracks)):
         fades = 1.0
         for k in range(MOMENTS):
-            x = tracks[c, STEPS_PER_MOMENT * (k + 1), 0]
-            y = tracks[c, STEPS_PER_MOMENT * (k + 1), 1]
+            x, y = tracks[c, STEPS_PER_MOMENT * (k + 1), 0], tracks[c, STEPS_PER_MOMENT * (k + 1), 1]
             for o in range(len(others)):
                 square = (others[o, k, 0] - x) ** 2 + (others[o, k, 1] - y) ** 2
                 if square < wanted_m[o] ** 2:
@@ -175,8 +171,7 @@ def _find_groups(members: Floats, k: int, links: LinkTables) -> Ints:
             if groups[j] != groups[i] and linked_from(
                 located, members[i, k, 0], members[i, k, 1], members[j, k, 0], members[j, k, 1], links
             ):
-                low = min(groups[i], groups[j])
-                high = max(groups[i], groups[j])
+                low, high = min(groups[i], groups[j]), max(groups[i], groups[j])
                 for other in range(i + 1):
                     groups[other] = low if groups[other] == high else groups[other]
     return groups
@@ -198,24 +193,25 @@ def measure_breaks(
 ) -> Floats:
     """The costs (c, 3) of broken links: persons out of contact, persons out of sight, and robots that are cut off.
 
-    Only the cheapest rollouts get exact costs. The others are added up until they are dearer, and then get infinity.
+    Only the cheapest rollouts get exact costs. The others are added up until they cost more, and then get infinity.
 
     Args:
-        tracks: of the rollouts.
-        so_far: (c,): their other costs; minus infinity for one that has to be exact.
+        tracks: the rollouts.
+        so_far: (c,): their other costs; minus infinity for a rollout whose cost has to be exact.
         members: (n, MOMENTS, 2), n ≤ 62: the base station, then the intentions of the teammates.
         paths: (p, MOMENTS, 2): where persons may walk.
-        chances: (p,): of these paths.
-        weights: (n + 3,): the cost of a moment for which each member is cut off, then this robot; then that of a
+        chances: (p,): the probabilities of these paths.
+        weights: (n + 3,): the cost of a moment for which each member is cut off, then this robot; then the cost of a
             moment for which a person is out of contact, and out of everybody's sight.
-        mate_links: between the members.
-        team_links: between this robot and a member.
-        person_links: between a member and a person.
+        mate_links: the links between the members.
+        team_links: the links between this robot and a member.
+        person_links: the links between a member and a person.
         wanted: how many rollouts count as the cheapest.
         trusted: from this moment on, a robot that is still joined to the base station counts on staying so.
 
     Complexity: O(n² + n p + c (n + p)) lines of sight for each moment.
     """
+    # Without this robot: the groups of connected members, and which of them see each person.
     n = len(members)
     groups = np.empty((MOMENTS, n), np.int64)
     watching = np.zeros((MOMENTS, len(paths)), np.int64)
@@ -232,6 +228,8 @@ def measure_breaks(
                     located, paths[p, k, 0], paths[p, k, 1], members[o, k, 0], members[o, k, 1], person_links
                 ):
                     watching[k, p] |= 1 << found[o]
+
+    # Add up the rollouts in the order of their other costs.
     costs = np.zeros((len(tracks), 3))
     cheapest = np.full(wanted, math.inf)
     waiting = so_far.copy()
@@ -246,8 +244,8 @@ def measure_breaks(
             if total >= cheapest[wanted - 1]:
                 costs[c, 0] = math.inf
                 break
-            x = tracks[c, STEPS_PER_MOMENT * (k + 1), 0]
-            y = tracks[c, STEPS_PER_MOMENT * (k + 1), 1]
+
+            x, y = tracks[c, STEPS_PER_MOMENT * (k + 1), 0], tracks[c, STEPS_PER_MOMENT * (k + 1), 1]
             located = locate(x, y, team_links)
             joined = joined & 1 if k >= trusted else 0
             start = first[k]
@@ -258,6 +256,7 @@ def measure_breaks(
                 ):
                     joined |= 1 << groups[k, o]
                     first[k] = o if groups[k, o] == 0 else first[k]
+
             reached = joined if joined & 1 else 1
             out = 0.0
             unseen = 0.0
@@ -272,11 +271,13 @@ def measure_breaks(
                 )
                 out += 0.0 if sees and joined & 1 else chances[p] * weights[n + 1]
                 unseen += 0.0 if sees or watching[k, p] else chances[p] * weights[n + 2]
+
             costs[c, 0] += fades * out
             costs[c, 1] += fades * unseen
             costs[c, 2] += fades * cut_off
             total = total + fades * (out + unseen + cut_off)
             fades = fades * FADING
+
         if costs[c, 0] < math.inf and so_far[c] > -math.inf:
             for rank in range(wanted):
                 if total < cheapest[rank]:

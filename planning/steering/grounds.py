@@ -1,6 +1,6 @@
-"""The geometry of ground: how much of a claim is free, and which capsules a robot still needs.
+"""The geometry of reserved areas: how much of a claim is free, and which capsules a robot still needs.
 
-Ground is an array of capsules (:mod:`planning.segments`), in metres in the map frame.
+A reserved area, or *ground*, is an array of capsules (:mod:`planning.segments`), in metres in the map frame.
 """
 
 from __future__ import annotations
@@ -15,41 +15,39 @@ from planning.kernel import borrowing, callee, kernel
 from planning.segments import distance_to_capsules, distance_to_segment, gaps_to_capsules
 
 LEEWAY_M: Final = 0.15
-"""Where it is free, a robot is granted this much on either side of its claim, so that it can change its mind."""
+"""Extra width that a robot is granted on either side of its claim, where that is free. It lets the robot change its
+path."""
 
 LEAST_LEEWAY_M: Final = 0.04
-"""With less, a robot with a noisy pose could not use a grant."""
+"""Least leeway of an ordinary grant. With less, a robot with a noisy pose could not use the grant."""
 
 THINNEST_M: Final = 0.005
-"""The least leeway of a way out."""
+"""Least leeway of a path out of another robot's ground."""
 
 
 @kernel
 def grant_claim(claim: Floats, radius_m: float, taken: Floats, bounds: Floats) -> Floats:
     """The capsules (g, 5) of the first part of a claim that is free.
 
-    A robot that is at the edge of another's ground already, or in it after a push, is granted a way out: the part of
-    its claim that leads no nearer, with all leeway on the far side. Between two such grounds, the way out begins up to
-    :data:`planning.guard.tracks.ONTO_M` beside the robot.
+    A robot that is already at the edge of another robot's ground, or in it after a push, is granted a path out. That is
+    the part of its claim that leads no nearer, with all leeway on the far side. Between the grounds of two robots, the
+    path out begins up to :data:`planning.guard.tracks.ONTO_M` beside the robot.
 
     Args:
         claim: (k, 2), k ≥ 2: a path from the robot's position on.
-        radius_m: of the ground that the robot needs around each position.
+        radius_m: the radius of the ground that the robot needs around each position.
         taken: (t, 5): the ground of all other robots.
         bounds: (b, 5): capsules, each of which has to contain all that is granted.
     """
     granted = np.empty((len(claim) - 1, 5))
     at_start = gaps_to_capsules(claim[0, 0], claim[0, 1], claim[0, 0], claim[0, 1], taken) - radius_m
     for k in range(len(granted)):
-        ax = claim[k, 0]
-        ay = claim[k, 1]
-        bx = claim[k + 1, 0]
-        by = claim[k + 1, 1]
+        ax, ay = claim[k, 0], claim[k, 1]
+        bx, by = claim[k + 1, 0], claim[k + 1, 1]
         capsule = _widen(ax, ay, bx, by, radius_m, taken, at_start, bounds)
         cuts = 0
         while capsule[4] < 0.0 and cuts < 2:
-            bx = 0.5 * (ax + bx)
-            by = 0.5 * (ay + by)
+            bx, by = 0.5 * (ax + bx), 0.5 * (ay + by)
             cuts = cuts + 1
             capsule = _widen(ax, ay, bx, by, radius_m, taken, at_start, bounds)
         for column in range(5):
@@ -65,25 +63,24 @@ def _widen(
 ) -> tuple[float, float, float, float, float]:
     """The capsule that can be granted for a segment; its radius is below 0 if the segment is not free."""
     gaps = gaps_to_capsules(ax, ay, bx, by, taken) - radius_m
-    u = 0.0
-    v = 0.0
     for t in range(len(taken)):
         if gaps[t] < min(LEAST_LEEWAY_M, at_start[t] - 0.001):
             return ax, ay, bx, by, -1.0
-    for _ in range(3):  # each turn comes nearer to a shift that has the least leeway on all sides
+
+    # Shift the segment by (u, v). Each iteration comes nearer to a shift that has the least leeway on all sides.
+    u, v = 0.0, 0.0
+    for _ in range(3):
         for t in range(len(taken)):
             if gaps[t] < LEAST_LEEWAY_M:
                 away_x, away_y = _away_from(taken[t], ax, ay)
                 lacks_m = max(LEAST_LEEWAY_M - max(gaps[t], 0.0) - u * away_x - v * away_y, 0.0)
-                u = u + lacks_m * away_x
-                v = v + lacks_m * away_y
+                u, v = u + lacks_m * away_x, v + lacks_m * away_y
     if u != 0.0 or v != 0.0:
         share = min(LEAST_LEEWAY_M / math.sqrt(u * u + v * v), 1.0)
-        ax = round(ax + share * u, 3)
-        ay = round(ay + share * v, 3)
-        bx = round(bx + share * u, 3)
-        by = round(by + share * v, 3)
+        ax, ay = round(ax + share * u, 3), round(ay + share * v, 3)
+        bx, by = round(bx + share * u, 3), round(by + share * v, 3)
         gaps = gaps_to_capsules(ax, ay, bx, by, taken) - radius_m
+
     leeway_m = LEEWAY_M
     for t in range(len(taken)):
         room_m = gaps[t] - min(at_start[t], 0.0)
@@ -100,13 +97,10 @@ def _widen(
 @callee
 def _away_from(capsule: Floats, x: float, y: float) -> tuple[float, float]:
     """The unit vector from the nearest point of a capsule's axis to a position; zero on the axis."""
-    u = capsule[2] - capsule[0]
-    v = capsule[3] - capsule[1]
-    x = x - capsule[0]
-    y = y - capsule[1]
+    u, v = capsule[2] - capsule[0], capsule[3] - capsule[1]
+    x, y = x - capsule[0], y - capsule[1]
     share = min(max((u * x + v * y) / max(u * u + v * v, 1e-18), 0.0), 1.0)
-    x = x - share * u
-    y = y - share * v
+    x, y = x - share * u, y - share * v
     off_m = max(math.sqrt(x * x + y * y), 1e-12)
     return x / off_m, y / off_m
 
@@ -114,25 +108,22 @@ def _away_from(capsule: Floats, x: float, y: float) -> tuple[float, float]:
 @kernel
 def enclose(capsules: Floats) -> Floats:
     """One capsule (5,) that contains some others (n, 5), n ≥ 1. Its ends are rounded to centimetres."""
+    # The axis joins the two ends that are farthest apart.
     around = np.zeros(5)
     longest = -1.0
     for i in range(2 * len(capsules)):
         for j in range(i + 1):
-            ax = capsules[i // 2, 2 * (i % 2)]
-            ay = capsules[i // 2, 2 * (i % 2) + 1]
-            bx = capsules[j // 2, 2 * (j % 2)]
-            by = capsules[j // 2, 2 * (j % 2) + 1]
+            ax, ay = capsules[i // 2, 2 * (i % 2)], capsules[i // 2, 2 * (i % 2) + 1]
+            bx, by = capsules[j // 2, 2 * (j % 2)], capsules[j // 2, 2 * (j % 2) + 1]
             if (ax - bx) ** 2 + (ay - by) ** 2 > longest:
                 longest = (ax - bx) ** 2 + (ay - by) ** 2
-                around[0] = ax
-                around[1] = ay
-                around[2] = bx
-                around[3] = by
+                around[0], around[1] = ax, ay
+                around[2], around[3] = bx, by
+
     for k in range(4):
         around[k] = math.floor(100.0 * around[k] + 0.5) / 100.0
     for i in range(2 * len(capsules)):
-        x = capsules[i // 2, 2 * (i % 2)]
-        y = capsules[i // 2, 2 * (i % 2) + 1]
+        x, y = capsules[i // 2, 2 * (i % 2)], capsules[i // 2, 2 * (i % 2) + 1]
         off_m = distance_to_segment(x, y, around[0], around[1], around[2], around[3])
         around[4] = max(around[4], math.ceil(100.0 * (off_m + capsules[i // 2, 4])) / 100.0)
     return around
@@ -146,12 +137,10 @@ def from_here_on(chain: Floats, x: float, y: float) -> Floats:
     for i in range(len(chain)):
         off_m = distance_to_segment(x, y, chain[i, 0], chain[i, 1], chain[i, 2], chain[i, 3])
         if off_m < least - 1e-9:
-            first = i
-            least = off_m
+            first, least = i, off_m
     rest = chain[first:].copy()
     if len(rest):
-        u = rest[0, 2] - rest[0, 0]
-        v = rest[0, 3] - rest[0, 1]
+        u, v = rest[0, 2] - rest[0, 0], rest[0, 3] - rest[0, 1]
         share = min(max((u * (x - rest[0, 0]) + v * (y - rest[0, 1])) / max(u * u + v * v, 1e-18), 0.0), 1.0)
         rest[0, 0], rest[0, 1] = rest[0, 0] + share * u, rest[0, 1] + share * v
     return rest
@@ -166,8 +155,7 @@ def needed_capsules(track: Floats, x: float, y: float, capsules: Floats, radius_
     for k in range(len(track)):
         square = (track[k, 0] - x) ** 2 + (track[k, 1] - y) ** 2
         if square < least:
-            first = k
-            least = square
+            first, least = k, square
     for k in range(first, len(track)):
         for i in range(len(capsules)):
             if distance_to_capsules(track[k, 0], track[k, 1], capsules[i : i + 1]) <= 1e-9 - radius_m:

@@ -3,7 +3,7 @@
 A robot *bars* the way if a person cannot walk round it on either side. Walls then cut the circle of that walk in two
 places or more. This one test serves for doors, corridors and stairs.
 
-A corridor has a *lane* if a person can pass a robot at its wall, but not a robot in its middle. All robots take the
+A corridor has a lane if a person can pass a robot at its wall, but not a robot in its middle. All robots take the
 same wall, whichever way they drive, so the person never has to weave between them. A corridor is measured as the widest
 empty strip through a position. So rough walls and furniture narrow it, and a side door does not interrupt it.
 

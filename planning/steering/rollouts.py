@@ -1,8 +1,8 @@
 """Rollouts: where a robot would be during the next 2.4 s if it aimed at one heading and speed, and then at another.
 
-Positions are metres in the map frame, and headings are radians counter-clockwise from its x axis. Sampling and pricing
-rollouts follows G. Williams et al., "Aggressive driving with model predictive path integral control" (ICRA 2016), but
-the cheapest rollout is taken as it is: the mean of two ways round a pillar leads into it.
+Positions are metres in the map frame, and headings are radians counter-clockwise from its x axis. Rollouts are sampled
+and scored after G. Williams et al., "Aggressive driving with model predictive path integral control" (ICRA 2016). But
+the cheapest rollout is taken as it is, because the mean of two paths round a pillar leads into the pillar.
 """
 
 from __future__ import annotations
@@ -32,14 +32,14 @@ MOMENT_S: Final = STEP_S * STEPS_PER_MOMENT
 """Most costs are judged at the end of every third step, and an intention has the positions of these moments."""
 
 ALONG_ROUTE: Final = 100.0
-"""In place of a heading: pursue the route."""
+"""A special value of an aim's heading, which means that the rollout pursues the route."""
 
 RIPPLE_M: Final = (0.002, 0.01)
-"""The room of a disc, and that of a box, seems to vary by this much on the grid while it keeps its distance."""
+"""Apparent variation of the clearance on the grid, for a disc and for a box, while the true distance is constant."""
 
 TURN_SHARE: Final = 0.4
-"""A robot turns so fast that it takes out this share of the error of its heading in each period, unless it could
-then not end the turn in time."""
+"""Share of its heading error that a robot corrects in each period. It turns more slowly if it could otherwise not end
+the turn in time."""
 
 
 @kernel
@@ -47,28 +47,28 @@ def sample_aims(state: BodyState, dynamics: Dynamics, kept: Floats, ways: Grid, 
     """The aims of c rollouts, (c, 5): first heading and speed, second heading and speed, and the time of the change.
 
     The first rows are the kept aims, then standing, then pursuing the route at three speeds. The others are random:
-    near the first kept aim, near the robot's heading, near the way downhill, or anywhere.
+    near the first kept aim, near the robot's heading, near the direction of steepest descent, or anywhere.
 
     Args:
-        state: of the robot.
-        dynamics: of the robot.
+        state: the robot's state.
+        dynamics: the robot's limits.
         kept: (k, 5): aims that were good at the last choice; k ≥ 1.
-        ways: the way left to the goal.
+        ways: the grid of the distance to the goal.
         draws: (c, 8), uniform from 0 to 1; c ≥ k + 4.
     """
-    x = state.x_m
-    y = state.y_m
+    x, y = state.x_m, state.y_m
     heading = state.heading_rad
     top = dynamics.top_m_s
     reverse = dynamics.reverse_m_s
+
     downhill = heading
     least = math.inf
     for turn in range(16):
         angle = turn * math.pi / 8.0
         way = look_up_way(ways[0], ways[1], ways[2], ways[3], x + 0.3 * math.cos(angle), y + 0.3 * math.sin(angle))
         if way < least:
-            downhill = angle
-            least = way
+            downhill, least = angle, way
+
     aims = np.empty((len(draws), 5))
     for c in range(len(draws)):
         draw = draws[c]
@@ -122,12 +122,11 @@ def _is_in_sight(clearances: Grid, x: float, y: float, u: float, v: float, lengt
 def _pace_behind(
     x: float, y: float, heading: float, persons: Floats, step: int, dynamics: Dynamics, clearances: Grid
 ) -> float:
-    """About the speed to which the limit of the persons would hold a robot that drives in a direction."""
+    """Estimate the speed to which the guard's limit for persons would hold a robot that drives in a direction."""
     top = dynamics.top_m_s
     allowed = dynamics.top_m_s
     for p in range(len(persons)):
-        u = persons[p, step, 0] - x
-        v = persons[p, step, 1] - y
+        u, v = persons[p, step, 0] - x, persons[p, step, 1] - y
         apart_m = persons[p, step, 4]
         unaware_s = persons[p, step, 5]
         walks_m_s = persons[p, step, 6]
@@ -135,14 +134,15 @@ def _pace_behind(
         brakes_s = top / dynamics.brake_m_s2
         if gap_m > apart_m + (top + walks_m_s) * (unaware_s + brakes_s):
             continue
-        u = u / gap_m
-        v = v / gap_m
+
+        u, v = u / gap_m, v / gap_m
         towards = u * math.cos(heading) + v * math.sin(heading)
         away = persons[p, step, 2] * u + persons[p, step, 3] * v
         away = min(away, persons[p, step, 7])
         stands_m = apart_m + approach_m(away, walks_m_s, unaware_s)
         drives_m = max(towards, 0.0) * top * (unaware_s + 0.5 * brakes_s)
         free_m = apart_m + drives_m + approach_m(away, walks_m_s, unaware_s + brakes_s)
+
         if towards > -0.3 and gap_m < free_m and _is_in_sight(clearances, x, y, u, v, gap_m - 0.1):
             allowed = min(allowed, top * max(gap_m - stands_m, 0.0) / (free_m - stands_m + 1e-9))
     return allowed
@@ -162,13 +162,13 @@ def roll_out(
     """Drive c rollouts. A rollout ends where it would come too near to a wall.
 
     Args:
-        state: where they begin.
-        dynamics: of the robot.
+        state: the state in which all rollouts begin.
+        dynamics: the robot's limits.
         aims: (c, 5), as :func:`sample_aims` returns them.
         route: (m, 2), m ≥ 1: evenly spaced points from the robot on.
-        paces_m_s: (m,): the greatest speed of a rollout that pursues the route at each.
+        paces_m_s: (m,): at each point, the greatest speed of a rollout that pursues the route.
         clearances: the distances to walls.
-        room: what the robot needs of them.
+        room: the clearance that the robot needs.
         persons: (p, STEPS, 8): for each person or passer-by and each step, the likely position and velocity, the
             distance at which the robot has to stand, the time for which it would not react, their greatest speed, and
             the greatest speed away from the robot that the guard would count on.
@@ -176,11 +176,12 @@ def roll_out(
     Returns:
         The tracks (c, STEPS + 1, 5), each a :class:`BodyState` from the start on. The commands (c, 3) of the first
         step: speed, turning rate, and the heading aimed at. For each rollout the speed at which it has met a wall and
-        the step of that, (c, 2); zeros if it has met none.
+        the step at which it did, (c, 2); zeros if it has met none.
     """
     tracks = np.empty((len(aims), STEPS + 1, 5))
     commands = np.zeros((len(aims), 3))
     crashes = np.zeros((len(aims), 2))
+
     margin = room.margin
     at_start = measure_room(clearances, state.x_m, state.y_m, state.heading_rad, room)
     ripple_m = RIPPLE_M[1] if room.box.side_m < room.box.radius_m else RIPPLE_M[0]
@@ -189,6 +190,7 @@ def roll_out(
     period_s = max(dynamics.period_s, STEP_S)  # with fewer commands, each has to be gentler
     turn_hz = min(TURN_SHARE / period_s, dynamics.turn_gain_rad_s2 / dynamics.turning_rad_s)
     change_rad_s = dynamics.turn_gain_rad_s2 * period_s
+
     for c in range(len(aims)):
         now = state
         nearest = 0
@@ -198,9 +200,9 @@ def roll_out(
                 tracks[c, step, k] = now[k]
             if step == STEPS or crashes[c, 0] > 0.0:
                 continue
+
             column = 2 if step * STEP_S >= max(aims[c, 4], STEP_S) else 0
-            x = now.x_m
-            y = now.y_m
+            x, y = now.x_m, now.y_m
             aim = aims[c, column]
             speed = aims[c, column + 1]
             if aim == ALONG_ROUTE:
@@ -209,6 +211,7 @@ def roll_out(
                 speed = min(abs(speed), math.sqrt(dynamics.brake_m_s2 * left_m + 1e-9) if left_m else 0.0)
                 speed = min(speed, (1.0 if is_nimble else 0.6) * left_m / period_s, paces_m_s[nearest])
                 aim = aim if left_m > 0.03 or is_nimble else now.heading_rad
+
             if margin.slack_m > 0.0 and clearance < margin.full_m:
                 speed = math.copysign(min(abs(speed), speed_within(margin, clearance)), speed)
             off = aim - now.heading_rad
@@ -218,8 +221,9 @@ def roll_out(
             speed *= 1.0 if is_nimble else max(0.0, 1.0 - 0.45 * off * off)
             spare_m_s = max(dynamics.wheel_m_s - 0.5 * dynamics.axle_m * abs(turning), 0.0)  # as the guard bounds it
             speed = max(-spare_m_s, min(speed, spare_m_s))
+
             if not is_nimble and speed != 0.0 and abs(off) > 0.05:
-                # As the limit of the walls would, it brakes for a wall straight ahead, and turns on.
+                # Brake for a wall straight ahead, as the guard would, but keep turning.
                 ahead_m = (
                     math.copysign(0.05 + 0.5 * now.speed_m_s**2 / dynamics.brake_m_s2, speed) + STEP_S * now.speed_m_s
                 )
@@ -228,16 +232,18 @@ def roll_out(
                     clearances, x + ahead_m * math.cos(course), y + ahead_m * math.sin(course), course, room
                 )
                 speed = 0.0 if ahead < min(least_m + 0.01, clearance) else speed
+
             if len(persons) and speed != 0.0:
                 course = (aim if is_nimble else now.heading_rad) + (math.pi if speed < 0.0 else 0.0)
                 allowed = _pace_behind(x, y, course, persons, step, dynamics, clearances)
-                commands[c, 0] = speed if step == 0 else commands[c, 0]  # the limit itself decides on the first step
+                commands[c, 0] = speed if step == 0 else commands[c, 0]  # the guard itself limits the first step
                 speed = max(-allowed, min(speed, allowed))
             elif step == 0:
                 commands[c, 0] = speed
             if step == 0:
                 commands[c, 1] = turning
                 commands[c, 2] = aim
+
             after = advance(BodyState(x, y, aim, speed, 0.0) if is_nimble else now, speed, turning, STEP_S, dynamics)
             clearance = measure_room(clearances, after.x_m, after.y_m, after.heading_rad, room)
             if clearance < least_m:
@@ -252,22 +258,22 @@ def roll_out(
 @borrowing
 @callee
 def _pursue(route: Floats, nearest: int, x: float, y: float, ahead_m: float) -> tuple[int, float, float]:
-    """The route's nearest point from an earlier one on, the heading to a point farther on, and the way left."""
+    """The route's nearest point from an earlier one on, the heading to a point farther on, and the length left."""
     least = (route[nearest, 0] - x) ** 2 + (route[nearest, 1] - y) ** 2
     for k in range(nearest + 1, len(route)):
         square = (route[k, 0] - x) ** 2 + (route[k, 1] - y) ** 2
         if square < least:
-            nearest = k
-            least = square
+            nearest, least = k, square
         elif k > nearest + 3:
             break
+
     aim = nearest
     while aim < len(route) - 1 and (aim == nearest or (route[aim, 0] - x) ** 2 + (route[aim, 1] - y) ** 2 < ahead_m**2):
         aim += 1
     left_m = math.sqrt((route[aim, 0] - x) ** 2 + (route[aim, 1] - y) ** 2)
     if aim < len(route) - 1:
-        pitch_m = math.sqrt((route[-1, 0] - route[-2, 0]) ** 2 + (route[-1, 1] - route[-2, 1]) ** 2)
-        left_m += (len(route) - 1 - aim) * pitch_m
+        spacing_m = math.sqrt((route[-1, 0] - route[-2, 0]) ** 2 + (route[-1, 1] - route[-2, 1]) ** 2)
+        left_m += (len(route) - 1 - aim) * spacing_m
     return nearest, math.atan2(route[aim, 1] - y, route[aim, 0] - x), left_m
 
 
@@ -295,8 +301,8 @@ def shift_intention(points: Floats, passed: float, last: float) -> Floats:
 def measure_rollout(track: Floats, x: float, y: float, first_steps: int, far_steps: int) -> tuple[Floats, Floats]:
     """The path of a rollout (STEPS + 1, 5) from a position on, (STEPS + 2, 2), and five figures of it.
 
-    These are its length, that of its first ``far_steps`` points, its greatest speed within ``first_steps`` and at all,
-    and the farthest that it gets from its start along either axis. Metres and seconds.
+    The figures are its length, the length of its first ``far_steps`` points, its greatest speed within ``first_steps``,
+    its greatest speed overall, and the farthest that it gets from its start along either axis. Metres and seconds.
     """
     path = np.empty((STEPS + 2, 2))
     figures = np.zeros(5)

@@ -1,4 +1,4 @@
-"""Makes a shortest path into a *route* that a robot on wheels can drive, and finds the speeds on it.
+"""Turns a shortest path into a route that a robot on wheels can drive, and finds the speeds on it.
 
 The route is an elastic band (S. Quinlan and O. Khatib, ICRA 1993): walls push it away, and it resists bending. The two
 jambs of a door hold it on the door's axis, so it meets the door square-on. Its speeds are regulated by curvature and
@@ -24,15 +24,16 @@ RELAXATIONS = 60
 """The band has a knot every `KNOT_M`, and each knot is moved this many times."""
 
 PUSH = 0.01
-FEELS_M = 0.06
-"""Walls move a knot by the share `PUSH` of the clearance that it lacks. It feels their slope this far to each side."""
+SLOPE_STEP_M = 0.06
+"""Walls move a knot by the share `PUSH` of the clearance that it lacks. The slope of the clearance is sampled
+`SLOPE_STEP_M` to each side."""
 
 TURNS = 0.6
 BRAKES = 0.4
 """A route's speeds use these shares of a robot's turning rate and deceleration. The rest corrects its errors."""
 
 STRAYS_M: Final = 0.06
-"""Those speeds allow for a robot that is this far beside its route."""
+"""Lateral tracking error for which a route's speeds allow."""
 
 FLANK_M: Final = 0.075
 """A robot's flanks are measured at this spacing at most. A jamb between two points seems farther than the guard finds
@@ -40,7 +41,7 @@ it, and a pilot that counts on that room wedges the robot in the door."""
 
 
 class Room(NamedTuple):
-    """What a robot needs of the walls."""
+    """The clearance that a robot needs from the walls."""
 
     box: Box
     margin: Margin
@@ -55,15 +56,14 @@ def measure_room(clearances: Grid, x: float, y: float, heading_rad: float, room:
     centre_m = interpolate(values, x0, y0, cell_m, x, y)
     if centre_m >= room.margin.full_m or side_m >= radius_m:
         return centre_m
-    u = math.cos(heading_rad)
-    v = math.sin(heading_rad)
+
+    u, v = math.cos(heading_rad), math.sin(heading_rad)
     gap_m = centre_m - side_m
     pieces = math.ceil((front_m + back_m) / FLANK_M)
     for piece in range(pieces + 1):
         ahead_m = (front_m + back_m) * piece / pieces - back_m
         for left_m in (side_m, -side_m):
-            at_x = x + ahead_m * u - left_m * v
-            at_y = y + ahead_m * v + left_m * u
+            at_x, at_y = x + ahead_m * u - left_m * v, y + ahead_m * v + left_m * u
             gap_m = min(gap_m, interpolate(values, x0, y0, cell_m, at_x, at_y))
     for end_m in (front_m, -back_m):
         gap_m = min(gap_m, interpolate(values, x0, y0, cell_m, x + end_m * u, y + end_m * v))
@@ -75,10 +75,10 @@ def relax_band(knots: Floats, clearances: Grid, wanted_m: float, side_m: float) 
     """Knots (k, 2) that are :data:`KNOT_M` apart, moved sideways until their bends are round. Both ends stay.
 
     Args:
-        knots: of a path that leads through no wall.
+        knots: points on a path that leads through no wall.
         clearances: the distances to walls.
-        wanted_m: walls push a knot that has less clearance.
-        side_m: half the robot's width. They push harder as the clearance comes near that.
+        wanted_m: walls push a knot that has less clearance than this.
+        side_m: half the robot's width. Walls push harder as the clearance comes near that.
     """
     values, x0, y0, cell_m = clearances
     band = knots.copy()
@@ -86,28 +86,27 @@ def relax_band(knots: Floats, clearances: Grid, wanted_m: float, side_m: float) 
     at_end_m = interpolate(values, x0, y0, cell_m, band[last, 0], band[last, 1])
     for _ in range(RELAXATIONS):
         for k in range(1, last):
-            u = band[k - 1, 1] - band[k + 1, 1]
-            v = band[k + 1, 0] - band[k - 1, 0]
+            u, v = band[k - 1, 1] - band[k + 1, 1], band[k + 1, 0] - band[k - 1, 0]
             length_m = max(math.sqrt(u * u + v * v), 1e-9)
-            u = u / length_m
-            v = v / length_m
-            x = band[k, 0]
-            y = band[k, 1]
+            u, v = u / length_m, v / length_m
+
+            x, y = band[k, 0], band[k, 1]
             move_m = 0.0
             for j in range(max(k - 1, 1), min(k + 2, last)):
                 bend_x = band[j - 1, 0] - 2.0 * band[j, 0] + band[j + 1, 0]
                 bend_y = band[j - 1, 1] - 2.0 * band[j, 1] + band[j + 1, 1]
                 move_m += (2.0 if j == k else -1.0) * (bend_x * u + bend_y * v) / 6.0
-            left_m = interpolate(values, x0, y0, cell_m, x + FEELS_M * u, y + FEELS_M * v)
-            right_m = interpolate(values, x0, y0, cell_m, x - FEELS_M * u, y - FEELS_M * v)
+
+            left_m = interpolate(values, x0, y0, cell_m, x + SLOPE_STEP_M * u, y + SLOPE_STEP_M * v)
+            right_m = interpolate(values, x0, y0, cell_m, x - SLOPE_STEP_M * u, y - SLOPE_STEP_M * v)
             here_m = 0.5 * (left_m + right_m)
             # A goal beside a wall is reached without a detour.
             lacks_m = max(min(wanted_m, at_end_m + 0.3 * KNOT_M * (last - k)) - here_m, 0.0)
             firmness = (wanted_m - side_m) / max(here_m - side_m, 0.25 * (wanted_m - side_m))
-            move_m += PUSH * lacks_m * firmness * (left_m - right_m) / (2.0 * FEELS_M)
-            move_m = max(-0.5 * FEELS_M, min(move_m, 0.5 * FEELS_M))
-            band[k, 0] = x + move_m * u
-            band[k, 1] = y + move_m * v
+            move_m += PUSH * lacks_m * firmness * (left_m - right_m) / (2.0 * SLOPE_STEP_M)
+
+            move_m = max(-0.5 * SLOPE_STEP_M, min(move_m, 0.5 * SLOPE_STEP_M))
+            band[k, 0], band[k, 1] = x + move_m * u, y + move_m * v
     return band
 
 
@@ -117,20 +116,20 @@ def pace_route(route: Floats, clearances: Grid, dynamics: Dynamics, room: Room) 
     speeds_m_s = np.full(len(route), dynamics.top_m_s)
     last = len(route) - 1
     wider = Room(room.box, Margin(room.margin.full_m + STRAYS_M, 0.0, 0.0, 0.0))
+
     for k in range(last - 1, -1, -1):
         before = max(k - 4, 0)
         after = min(k + 4, last)
-        x = route[k, 0]
-        y = route[k, 1]
-        a = x - route[before, 0]
-        b = y - route[before, 1]
-        c = route[after, 0] - x
-        d = route[after, 1] - y
+        x, y = route[k, 0], route[k, 1]
+        a, b = x - route[before, 0], y - route[before, 1]
+        c, d = route[after, 0] - x, route[after, 1] - y
         bend_rad = abs(math.atan2(a * d - b * c, a * c + b * d)) if after - before == 8 else 0.0
         speed_m_s = TURNS * dynamics.turning_rad_s * math.sqrt(c * c + d * d) / max(bend_rad, 1e-9)
+
         if room.margin.slack_m > 0.0:
             room_m = measure_room(clearances, x, y, math.atan2(b + d, a + c), wider)
             speed_m_s = min(speed_m_s, speed_within(room.margin, room_m - STRAYS_M))
+
         step_m = math.hypot(route[k + 1, 0] - x, route[k + 1, 1] - y)
         in_time_m_s = math.sqrt(speeds_m_s[k + 1] ** 2 + 2.0 * BRAKES * dynamics.brake_m_s2 * step_m)
         speeds_m_s[k] = min(max(speed_m_s, room.margin.crawl_m_s), in_time_m_s, dynamics.top_m_s)
