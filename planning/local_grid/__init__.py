@@ -1,1 +1,1 @@
-"""What has a robot's scanner shown of the floor around it, and when?"""
+"""A robot's local occupancy grid: what its scanner has shown of the floor around it, and when."""

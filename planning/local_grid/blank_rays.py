@@ -1,4 +1,4 @@
-"""What the rays without an echo say: that nothing is within reach, or nothing at all. Metres and radians, map frame."""
+"""Interprets rays without an echo, which show free floor or are failures. Metres and radians, map frame."""
 
 from __future__ import annotations
 
@@ -13,16 +13,17 @@ from planning.kernel import kernel
 
 DUE = 0.8
 GRAZING_RAD = math.radians(20.0)
-"""An echo is due from a wall within this share of the scanner's reach, unless the ray meets it at a flatter angle."""
+"""An echo is expected from a wall within the share `DUE` of the scanner's reach, unless the ray meets the wall at an
+angle below `GRAZING_RAD`."""
 
 MOST_DUE: Final = 0.25
-"""The plan explains a run of blank rays if echoes are due for no greater share of them."""
+"""The floor plan explains a run of blank rays if echoes are expected for at most this share of them."""
 
 WIDE_RAD: Final = math.radians(35.0)
-"""Flat angles explain no wider run."""
+"""Widest run of blank rays that grazing angles can explain."""
 
 LEG_M: Final = 0.12
-"""A narrower gap between two rays hides nobody. Points stand for a wider one at this spacing."""
+"""Width of a leg: a narrower gap between two rays hides nobody. A wider gap is sampled at this spacing."""
 
 BODY_M: Final = 0.3
 """A gap that is this wide may hide both legs of a walker."""
@@ -33,9 +34,9 @@ _STEP_RAD: Final = math.radians(1.0)
 def explain_blanks(
     origin: tuple[float, float], angles_rad: Floats, ranges_m: Floats, walls: Floats, reach_m: float
 ) -> Floats:
-    """How far (r,) each ray shows free floor, for a scanner whose infinite ranges may be failures; NaN: not at all.
+    """Return how far (r,) each ray shows free floor, if infinite ranges may be failures; NaN if it shows nothing.
 
-    ``walls`` (w, 5) are those of the plan. A scan without any echo shows nothing, since the scanner may be covered.
+    ``walls`` (w, 5) come from the floor plan. A scan without any echo shows nothing, since the scanner may be covered.
     """
     if not np.isfinite(ranges_m).any():
         return np.full(len(ranges_m), np.nan)
@@ -52,8 +53,10 @@ def _explain(angles_rad: Floats, ranges_m: Floats, plan_m: Floats, reach_m: floa
     near = 0
     due = 0
     step_rad = abs(angles_rad[min(1, rays - 1)] - angles_rad[0])
+
     while begin < rays and ranges_m[begin] == math.inf:  # a run may go on over the end of the scan
         begin += 1
+
     for step in range(begin, begin + rays + 1):
         if step < begin + rays and ranges_m[step % rays] == math.inf:
             degree = round(angles_rad[step % rays] / _STEP_RAD) % 360
@@ -79,6 +82,7 @@ def find_cover(origin: tuple[float, float], angles_rad: Floats, fails: Bools, wa
     runs = np.cumsum(~fails[order])[fails[order]]
     widths_rad = np.bincount(runs)[runs] * np.median(np.abs(angles_rad - np.roll(angles_rad, 1)))
     failed_rad = angles_rad[order[fails[order]]]
+
     away_m = np.arange(BODY_M, reach_m, LEG_M)[:, None]
     plan_m = cast_rays(origin, 0.0, 360, reach_m, walls[:, :4].reshape(-1, 2, 2), ())
     fits = (away_m * widths_rad >= BODY_M) & (
@@ -102,15 +106,13 @@ def _sample_gaps(angles_rad: Floats, from_m: float, until_m: float, least_rad: f
     points = np.empty((rings * (int(2.0 * math.pi * until_m / LEG_M) + 1), 2))
     count = 0
     for ray in range(len(angles_rad)):
-        gap_rad = (angles_rad[ray + 1] if ray + 1 < len(angles_rad) else angles_rad[0] + 2.0 * math.pi) - angles_rad[
-            ray
-        ]
+        next_rad = angles_rad[ray + 1] if ray + 1 < len(angles_rad) else angles_rad[0] + 2.0 * math.pi
+        gap_rad = next_rad - angles_rad[ray]
         for ring in range(rings if gap_rad >= least_rad and gap_rad * until_m >= LEG_M else 0):
             away_m = from_m + ring * LEG_M
             across = int(gap_rad * away_m / LEG_M)
             for step in range(across):
                 angle_rad = angles_rad[ray] + gap_rad * (step + 0.5) / across
-                points[count, 0] = away_m * math.cos(angle_rad)
-                points[count, 1] = away_m * math.sin(angle_rad)
+                points[count, 0], points[count, 1] = away_m * math.cos(angle_rad), away_m * math.sin(angle_rad)
                 count += 1
     return points[:count].copy()

@@ -11,19 +11,19 @@ from planning.arrays import Floats
 from planning.kernel import borrowing, kernel
 
 FREE, HIT, SINCE, PASSES = range(4)
-"""The values of a cell: when a ray last passed it; when something was last hit at it; since when that has been there;
-and in how many scans echoes have come from well behind it, while nothing was known to be there."""
+"""The values of a cell: the time at which a ray last passed it; the time of the last hit in it; the time since which it
+is occupied; and the number of scans with echoes from well behind it, while it was not known to be occupied."""
 
 BLANK: Final = (-math.inf, -math.inf, math.inf, 0.0)
 
 GONE_S = 3.0
 FADES_S = 6.0
 KEPT_S = 30.0
-"""Thin and dark things miss many scans in a row. So a thing is forgotten only if it has not been hit for the first time
-while echoes come from behind it, for the second while any rays pass it, or for the third while it is hidden."""
+"""Thin and dark obstacles are missed in many scans in a row. So an obstacle is forgotten only after a time without
+hits: `GONE_S` while echoes come from behind it, `FADES_S` while any rays pass it, and `KEPT_S` while it is hidden."""
 
 STAYS_S: Final = 0.75
-"""Whatever is hit at one place for this long has stayed."""
+"""An obstacle that is hit at one position for this long counts as stationary."""
 
 
 @borrowing
@@ -31,20 +31,18 @@ STAYS_S: Final = 0.75
 def mark_rays(
     cells: Floats, starts: Floats, angles_rad: Floats, first: Floats, free: Floats, proven: Floats, time_s: float
 ) -> None:
-    """Note r rays. Each shows the cells free between two lengths (r,), and proves them empty up to a third."""
+    """Enter r rays. Each shows the cells free from ``first`` to ``free`` (r,), and proves them empty to ``proven``."""
     size = len(cells)
     for ray in range(len(starts)):
-        dx = math.cos(angles_rad[ray])
-        dy = math.sin(angles_rad[ray])
+        dx, dy = math.cos(angles_rad[ray]), math.sin(angles_rad[ray])
         along = first[ray]
         while along < free[ray]:
-            x = starts[ray, 0] + along * dx
-            y = starts[ray, 1] + along * dy
+            x, y = starts[ray, 0] + along * dx, starts[ray, 1] + along * dy
             if not (0.0 <= x < size and 0.0 <= y < size):
                 break
-            i = int(x)
-            j = int(y)
+            i, j = int(x), int(y)
             along += 0.5
+
             if cells[i, j, FREE] == time_s:
                 continue
             if along < proven[ray] and time_s > cells[i, j, HIT] + GONE_S:
@@ -85,8 +83,7 @@ def mark_hits(cells: Floats, hits: Floats, margins: Floats, time_s: float) -> No
     """Note hits (h, 2) in all cells within their margins (h,)."""
     size = len(cells)
     for hit in range(len(hits)):
-        x = hits[hit, 0]
-        y = hits[hit, 1]
+        x, y = hits[hit, 0], hits[hit, 1]
         margin = margins[hit]
         if not (0.0 <= x < size and 0.0 <= y < size):
             continue
@@ -100,7 +97,7 @@ def mark_hits(cells: Floats, hits: Floats, margins: Floats, time_s: float) -> No
 @borrowing
 @kernel
 def read_since(cells: Floats, i: int, j: int, time_s: float) -> float:
-    """Since when something has been at a cell, as far as that is remembered at a time; infinite if nothing has."""
+    """Return the time since which a cell is occupied, as far as it is remembered at ``time_s``; inf if it is not."""
     kept_s = KEPT_S if cells[i, j, HIT] >= cells[i, j, SINCE] + STAYS_S else GONE_S
     return float(cells[i, j, SINCE]) if time_s <= cells[i, j, HIT] + kept_s else math.inf
 
@@ -111,8 +108,7 @@ def read_cells(cells: Floats, points: Floats, time_s: float) -> Floats:
     values = np.empty((4, len(points)))
     size = len(cells)
     for row in range(len(points)):
-        x = points[row, 0]
-        y = points[row, 1]
+        x, y = points[row, 0], points[row, 1]
         is_inside = 0.0 <= x < size and 0.0 <= y < size
         for value in range(4):
             values[value, row] = cells[int(x), int(y), value] if is_inside else BLANK[value]
@@ -123,7 +119,7 @@ def read_cells(cells: Floats, points: Floats, time_s: float) -> Floats:
 
 @kernel
 def find_edge(cells: Floats, x: float, y: float, reach: float, since_s: float) -> Floats:
-    """The middles (e, 2) of the patches of 2 × 2 cells that no ray has passed since a time, and that border on one."""
+    """The middles (e, 2) of the patches of 2 × 2 cells that no ray has passed since a time, beside a passed cell."""
     found = np.empty((int(2.0 * reach + 2.0) ** 2, 2))
     count = 0
     size = len(cells)
@@ -135,7 +131,6 @@ def find_edge(cells: Floats, x: float, y: float, reach: float, since_s: float) -
                 across_s = max(cells[i - 2, j + k, FREE], cells[i + 1, j + k, FREE])
                 beside_s = max(beside_s, across_s, cells[i + k, j - 2, FREE], cells[i + k, j + 1, FREE])
             if beside_s >= since_s and (i - x) ** 2 + (j - y) ** 2 <= reach**2:
-                found[count, 0] = i
-                found[count, 1] = j
+                found[count, 0], found[count, 1] = i, j
                 count += 1
     return found[:count].copy()

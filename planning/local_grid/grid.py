@@ -34,7 +34,7 @@ CELL_M: Final = 0.1
 
 SIZE = 220
 ROAMS = 20
-"""The cells along the grid, and how many of them the robot may be off its middle."""
+"""The number of cells along the grid, and the number of cells by which the robot may be off its middle."""
 
 REACH_M: Final = CELL_M * (SIZE // 2 - ROAMS)
 
@@ -43,28 +43,28 @@ SKEW_RAD: Final = 0.025
 
 EMPTY_SCANS = 2
 SETTLES_S = 1.5
-"""Floor was empty if `EMPTY_SCANS` scans have proved it. What comes onto it is fixed only after this time, which
-tells it from somebody who moves at 0.1 m/s."""
+"""Floor was empty if `EMPTY_SCANS` scans have proved it. An obstacle on such floor counts as fixed only after
+`SETTLES_S`, which tells it from a person who moves at 0.1 m/s."""
 
 
 class Cells(NamedTuple):
     """What the grid knows at p points; (p,) each."""
 
     free_s: Floats
-    """When a ray last passed; minus infinity if none has."""
+    """The time at which a ray last passed; minus infinity if none has."""
     hit_s: Floats
-    """When something that does not walk was last hit within the margin."""
+    """The time of the last hit within the margin, except for hits on walkers."""
     is_fixed: Bools
-    """Whether that has been there for long enough to count as an obstacle that stands."""
+    """Whether the point has been occupied for long enough to count as a stationary obstacle."""
     was_empty: Bools
-    """Whether it is not fixed, and echoes have proved the floor empty before."""
+    """Whether the point has no fixed obstacle, and echoes have proved the floor empty before."""
 
 
 class LocalGrid:
     """The grid of one robot.
 
     Args:
-        margin_m: two hits on the same spot nearby are no farther apart.
+        margin_m: greatest distance between two hits on the same nearby spot.
     """
 
     def __init__(self, margin_m: float) -> None:
@@ -72,7 +72,7 @@ class LocalGrid:
         self._cells: Floats = np.empty((0, 0, len(BLANK)))
         self._corner: Floats = np.zeros(2)
         self._scrolled: Ints = np.zeros(2, np.int64)
-        """By how many cells the grid has followed the robot."""
+        """The number of cells by which the grid has followed the robot."""
 
     def add_rays(
         self, starts: Floats, angles_rad: Floats, free_m: Floats, echoes: Bools, time_s: float, least_m: float = 0.0
@@ -88,18 +88,18 @@ class LocalGrid:
         mark_rays(self._cells, self._in_cells(starts), angles_rad, first, free, proven, time_s)
 
     def add_hits(self, origin: tuple[float, float], hits: Floats, time_s: float) -> None:
-        """Take the hits (h, 2) of that scan, but for those on bodies that are known to move."""
+        """Take the hits (h, 2) of the last scan. The caller leaves out hits on bodies that are known to move."""
         margins_m = np.hypot(self.margin_m, SKEW_RAD * np.hypot(*(hits - origin).T))
         mark_hits(self._cells, self._in_cells(hits), margins_m / CELL_M, time_s)
 
     def forget_hits(self, middle: Floats, within_m: float, since_s: float) -> None:
-        """Forget what has come since a time into a square around a position (2,), and has left again."""
+        """Forget the hits in a square around a position (2,) that have appeared since a time, and have gone again."""
         (i, j), (k, m) = np.maximum(self._in_cells(middle + np.array([[-within_m], [within_m]])), 0.0).astype(int)
         cells = self._cells[i : k + 1, j : m + 1]
         cells[(cells[..., SINCE] >= since_s) & (cells[..., FREE] > cells[..., HIT]), SINCE] = math.inf
 
     def read(self, points: Floats, time_s: float) -> Cells:
-        """What is known at some points (p, 2) by a time."""
+        """Return the state of the grid at some points (p, 2) and a time."""
         free_s, hit_s, since_s, passes = read_cells(self._cells, self._in_cells(points), time_s)
         was_empty = passes >= EMPTY_SCANS
         is_fixed = time_s >= since_s + np.where(was_empty, SETTLES_S, STAYS_S)
@@ -123,7 +123,7 @@ class LocalGrid:
         return passed
 
     def shift(self, by: Floats) -> None:
-        """Move all that is known by a vector (2,), because the robot's frame has jumped."""
+        """Move the whole grid by a vector (2,), because the robot's frame has jumped."""
         self._corner = self._corner + by
 
     def _in_cells(self, points: Floats) -> Floats:
@@ -133,9 +133,11 @@ class LocalGrid:
         off = [math.floor(value) - SIZE // 2 for value in self._in_cells(origin).tolist()]
         if len(self._cells) and max(map(abs, off)) <= ROAMS:
             return
+
         before = self._cells
         self._cells = np.tile(BLANK, (SIZE, SIZE, 1))
         if max(map(abs, off)) < len(before):
             to, of = (tuple(slice(max(sign * by, 0), SIZE + min(sign * by, 0)) for by in off) for sign in (-1, 1))
             self._cells[to] = before[of]
-        self._corner, self._scrolled = self._corner + CELL_M * np.array(off), self._scrolled + np.array(off)
+        self._corner = self._corner + CELL_M * np.array(off)
+        self._scrolled = self._scrolled + np.array(off)

@@ -1,8 +1,8 @@
-"""Where somebody can be whom no scan has shown. They cannot cross floor that a scanner watches, or a wall.
+"""The region in which a walker can be whom no scan has shown. A walker cannot cross watched floor, or a wall.
 
 This is the contaminated region of pursuit and evasion, for an evader of bounded speed. It lives on the corners of the
-local grid's cells, the *nodes*. With each scan it grows by a walk, and loses the nodes beside which a ray has passed.
-Somebody may always be near a hit on a body, and beyond the window. Positions are metres in the map frame.
+local grid's cells, the *nodes*. With each scan it grows by the distance walked, and loses the nodes beside which a ray
+has passed. A walker may always be near a hit on a body, and beyond the window. Positions are metres in the map frame.
 """
 
 from __future__ import annotations
@@ -20,15 +20,16 @@ from planning.segments import distance_to_segment
 
 NODES = 128
 BLOCK = 4
-"""The nodes along the window, and along one of the blocks that other evidence rules out as a whole."""
+"""The number of nodes along the window, and along one of the blocks that other evidence rules out as a whole."""
 
 FORGETS_S: Final = 0.6
-"""After a longer time without a scan, somebody may be anywhere."""
+"""After a longer time than this without a scan, the walker may be anywhere."""
 
 BESIDE_WALL = 1.5
 BESIDE_HIT = 4
 BESIDE_NODE = 3
-"""In cells: the least distance from a walker's centre to a wall, and the greatest to a hit on them or their node."""
+"""Distances from a walker's centre, in cells: the least to a wall, the greatest to a hit on the walker, and the
+greatest to the walker's node."""
 
 STRAIGHT = 0.92
 DIAGONAL = 1.3
@@ -41,18 +42,18 @@ class HiddenWalker:
     """The region around one robot.
 
     Args:
-        grid: has the robot's scans.
+        grid: the local grid with the robot's scans.
         speed_m_s: the walker's greatest speed.
     """
 
     def __init__(self, grid: LocalGrid, speed_m_s: float) -> None:
         self.time_s = -math.inf
-        """Of the last scan that it has followed."""
+        """The time of the last scan that was followed."""
         self._grid = grid
         self._speed_m_s = speed_m_s
         self._first = np.zeros(2, np.int64)
         self._spare: Floats = np.full((NODES, NODES), DIAGONAL)
-        """How many cells beyond each node the walker can have got; below 0 if they are not there."""
+        """The number of cells beyond each node that the walker can have reached; below 0 if the node is ruled out."""
 
     def follow(self, origin: tuple[float, float], bodies: Floats, walls: Floats, time_s: float) -> None:
         """Follow the scan that the grid has last taken, given its hits (b, 2) that lie on none of the walls (w, 5)."""
@@ -72,7 +73,7 @@ class HiddenWalker:
         )
 
     def confine(self, is_within: Callable[[Floats, float], Bools]) -> None:
-        """Take other evidence, which says of positions (n, 2) whether the walker may be within a distance of each."""
+        """Apply other evidence: ``is_within`` says whether the walker may be within a distance of positions (n, 2)."""
         blocks = self._spare.reshape(NODES // BLOCK, BLOCK, -1, BLOCK).swapaxes(1, 2)
         held = np.argwhere(blocks.max(axis=(2, 3)) >= 0.0)
         middles = CELL_M * (BLOCK * held + 0.5 * (BLOCK - 1) - self._in_nodes(np.zeros(2)))
@@ -92,28 +93,29 @@ def _walk(before: Floats, di: int, dj: int, walked: float, passed: Bools, bodies
     spare = np.full((NODES, NODES), DIAGONAL + walked)
     is_open = np.ones((NODES, NODES), np.bool_)
     for wall in range(len(walls)):
-        ax = walls[wall, 0]
-        ay = walls[wall, 1]
-        bx = walls[wall, 2]
-        by = walls[wall, 3]
+        ax, ay = walls[wall, 0], walls[wall, 1]
+        bx, by = walls[wall, 2], walls[wall, 3]
         for i in range(max(int(min(ax, bx)) - 1, 0), min(int(max(ax, bx)) + 3, NODES)):
             for j in range(max(int(min(ay, by)) - 1, 0), min(int(max(ay, by)) + 3, NODES)):
                 if distance_to_segment(float(i), float(j), ax, ay, bx, by) < BESIDE_WALL:
                     is_open[i, j] = False
                     spare[i, j] = _RULED_OUT
+
+    # Move the window, and let the region grow.
     for i in range(max(1, -di), min(NODES - 1, NODES - di)):
         for j in range(max(1, -dj), min(NODES - 1, NODES - dj)):
             was = before[i + di, j + dj]
             spare[i, j] = min(was, DIAGONAL) + walked if was >= 0.0 and is_open[i, j] else _RULED_OUT
     for step in (1, -1, 1):
         _spread(spare, is_open, step)
+
+    # Remove the nodes beside which a ray has passed, and add those near hits on bodies.
     for i in range(NODES):
         for j in range(NODES):
             if passed[i, j] or passed[i + 1, j] or passed[i, j + 1] or passed[i + 1, j + 1]:
                 spare[i, j] = _RULED_OUT
     for body in range(len(bodies)):
-        x = round(bodies[body, 0])
-        y = round(bodies[body, 1])
+        x, y = round(bodies[body, 0]), round(bodies[body, 1])
         for i in range(max(x - BESIDE_HIT, 0), min(x + BESIDE_HIT + 1, NODES)):
             for j in range(max(y - BESIDE_HIT, 0), min(y + BESIDE_HIT + 1, NODES)):
                 spare[i, j] = max(spare[i, j], 0.0)
@@ -137,8 +139,7 @@ def _spread(spare: Floats, is_open: Bools, step: int) -> None:
 def _find_held(spare: Floats, places: Floats) -> Bools:
     is_held = np.zeros(len(places), np.bool_)
     for row in range(len(places)):
-        x = round(places[row, 0])
-        y = round(places[row, 1])
+        x, y = round(places[row, 0]), round(places[row, 1])
         for i in range(x - BESIDE_NODE, x + BESIDE_NODE + 1):
             for j in range(y - BESIDE_NODE, y + BESIDE_NODE + 1):
                 is_near = (i - x) ** 2 + (j - y) ** 2 <= BESIDE_NODE**2
