@@ -1,1 +1,4 @@
-"""How many robots hold the agent whatever it does? Start with :mod:`planning.lookouts.team_sizes`."""
+"""Bounds the number of robots that keep contact whatever the agent does.
+
+Start with :mod:`planning.lookouts.team_sizes`.
+"""

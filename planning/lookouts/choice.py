@@ -1,8 +1,8 @@
 """Chooses lookouts: places from which robots see all of the ground, joined to the base station by lines of sight.
 
-To find the fewest is NP-hard (the connected art gallery problem). The search is greedy: it adds the place that shows
-the most new ground for each robot that it takes, with those that join it, then leaves out what is not needed. Points
-stand for the ground. Each piece that the choice does not see adds one, until all is seen.
+To find the fewest is NP-hard (the connected art gallery problem). The search is greedy. It adds the place that shows
+the most new ground per robot, counting the robots that connect it, and finally drops places that are not needed. Sample
+points, the *witnesses*, represent the ground. Each unseen piece adds a witness, until all is seen.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ def choose_lookouts(overview: Overview, taste: Floats, kept: Ints) -> Ints | Non
     """Choose lookouts that see all of the ground.
 
     Args:
-        overview: who sees what. It gets further witnesses.
+        overview: the visibility of the places. Further witnesses are added to it.
         taste: (n,) above 0: how much each place is preferred.
         kept: places to begin with; those that are not joined, or not needed in the end, are left out.
 
@@ -65,14 +65,15 @@ def _cover(overview: Overview, taste: Floats, kept: Ints) -> Ints | None:
     while not seen.all():
         before, hops = _reach(overview, chosen)
         gains = (overview.witnesses & ~seen).sum(axis=1) * taste
-        worth = np.where(hops > 0, gains / np.maximum(hops, 1), 0.0)
-        place = int(worth.argmax())
-        if worth[place] == 0.0:
+        value = np.where(hops > 0, gains / np.maximum(hops, 1), 0.0)
+        place = int(value.argmax())
+        if value[place] == 0.0:
             return None
         while place >= 0:
             chosen.append(place)
             seen |= overview.witnesses[place]
             place = int(before[place])
+
     for place in np.array(chosen)[np.argsort(taste[chosen], kind="stable")].tolist():
         rest = [other for other in chosen if other != place]
         if _suffices(overview, np.array(rest, np.int64)):
@@ -81,7 +82,7 @@ def _cover(overview: Overview, taste: Floats, kept: Ints) -> Ints | None:
 
 
 def _reach(overview: Overview, chosen: list[int]) -> tuple[Ints, Ints]:
-    """For each place, the one before it on the shortest chain from the chosen ones, or -1; how many robots it takes."""
+    """For each place: its predecessor on the shortest chain from the chosen ones, or -1; and the robots needed."""
     reached = overview.spread & (overview.from_base | overview.visible[chosen].any(axis=0))
     hops = reached.astype(np.int64)
     before = np.full(len(reached), -1)
@@ -97,7 +98,7 @@ def _reach(overview: Overview, chosen: list[int]) -> tuple[Ints, Ints]:
 
 
 def _suffices(overview: Overview, lookouts: Ints) -> bool:
-    """Whether these are joined to the base station, and see all witnesses."""
+    """Whether these lookouts are connected to the base station, and see all witnesses."""
     if not overview.witnesses[lookouts].any(axis=0).all():
         return False
     return bool(np.all(find_parents(overview, lookouts)[0] > -2))

@@ -1,4 +1,4 @@
-"""What a base station and robots see of the ground on which the agent walks."""
+"""The parts of the agent's ground that a base station and robots at the placements see."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from planning.placements.placement_graph import PlacementGraph
 
 
 class Overview:
-    """Who sees what, from n placements.
+    """The visible regions of n placements and of the base station.
 
     The agent is as wide as a robot, so the ground is where the robots' centres can be.
 
@@ -27,10 +27,11 @@ class Overview:
         self.environment = graph.environment
         self.ground = graph.free
         self.geodesics = graph.geodesics
+
         self.places: Floats = graph.positions
-        """(n, 2) metres."""
+        """(n, 2) metres: the positions of the placements."""
         self.distances: Floats = graph.distances
-        """(n, n) metres: of the shortest ways."""
+        """(n, n) metres: the lengths of the shortest paths between places."""
         self.visible: Bools = graph.visible
         """(n, n): which places see each other."""
         self.from_base: Bools = graph.sees(base)
@@ -39,10 +40,12 @@ class Overview:
         """(n, n): where two robots would touch."""
         self.spread = _keep_apart(self.near)
         """(n,): places so far apart that a robot can stand at each."""
+
         self.regions = [visible_region(self.environment, (x, y)) for x, y in self.places.tolist()]
-        """What each place sees."""
+        """The visible region of each place."""
         self.base = base
         self.base_region = visible_region(self.environment, base)
+
         self.witnesses: Bools = np.empty((len(graph), 0), np.bool_)
         """(n, w): which places see each of w points that stand for the ground that the base station does not see."""
         self.add_witnesses(graph.probes)

@@ -1,9 +1,10 @@
-"""How many relays no team can do without, wherever its robots stand.
+"""A lower bound on the number of relays that a team needs, wherever its robots stand.
 
-The base station lights what it sees. A relay in the light lights what it sees in turn, and so on. What is dark after i
-relays cannot be joined by i relays. Sight lines leave the light only across its *windows*, the pieces of its border
-that are no wall, so it suffices to look from there. The light is always a little too large, never too small
-(:func:`~planning.environment.visible_region.seen_from_lines`): so the bound holds for all places, not for a sample.
+Think of the base station as a lamp that lights what it sees. A relay in the light lights what it sees in turn. Ground
+that is dark after i relays cannot be connected by i relays. Lines of sight leave the lit region only across its
+*windows*, the pieces of its border that are no wall, so it suffices to look from there. The lit region is always a
+little too large, never too small (:func:`~planning.environment.visible_region.seen_from_lines`). So the bound holds for
+all positions, and not only for a sample.
 """
 
 from __future__ import annotations
@@ -17,13 +18,13 @@ from planning.environment import Environment
 from planning.environment.visible_region import seen_from_lines, visible_region
 
 STRIP_M: Final = 0.02
-"""Strips of ground that are narrower do not count as places where the agent can be."""
+"""Strips of ground that are narrower than this do not count as positions of the agent."""
 
 VIEWS: Final = 2000
-"""Places from which windows are looked through, for each relay."""
+"""Number of viewpoints on the windows, for each relay."""
 
 LEAST_SHARE: Final = 1e-4
-"""Of the map's size: two such places are not nearer."""
+"""Least distance between two viewpoints, as a share of the map's size."""
 
 
 def count_surely_needed(
@@ -35,18 +36,19 @@ def count_surely_needed(
         environment: the map as drawn.
         ground: where the agent can be.
         base: (x, y), metres, map frame.
-        views: places that are looked from, for each relay. More make the bound sharper, above all with thin walls.
+        views: number of viewpoints for each relay. More make the bound sharper, above all with thin walls.
 
     Returns:
-        A lower bound. With many views it is the least number wherever that does not hang on a few centimetres.
+        A lower bound. With many views it is the least number, unless that depends on a few centimetres.
 
-    Complexity: that of as many regions in sight as there are views, for each relay.
+    Complexity: one visible region for each view and each relay.
     """
     lit: shapely.Geometry = visible_region(environment, base)
     old: shapely.Geometry = shapely.Polygon()
     inside = shapely.buffer(environment.polygon, -10.0 * environment.tolerance_m)
     least_m = LEAST_SHARE * math.sqrt(environment.area)
     relays = 0
+
     while not is_strip(shapely.difference(ground.polygon, lit)):
         windows = shapely.difference(shapely.intersection(shapely.boundary(lit), inside), old)
         distance_m = max(least_m, shapely.length(windows) / (2.0 * views))

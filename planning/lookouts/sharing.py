@@ -1,8 +1,8 @@
-"""Which lookouts one robot can man in turn, so that it is always there before the agent.
+"""Decides which lookouts one robot can occupy in turn, so that it is always there before the agent.
 
 A robot drives ρ times as fast as the agent walks. It is to stand at lookout p while the agent is in a region U_p, for
-several lookouts p. It only uses ways of one tree, on which the lookouts are d(p, q) apart. It can do so if and only if
-for all of them
+several lookouts p. It only uses the paths of one tree, on which the lookouts are d(p, q) apart. It can do so if and
+only if, for all pairs of lookouts,
 
     d(p, q) ≤ ρ · D(U_p, U_q)
 
@@ -11,8 +11,8 @@ x. The robot is in time if it is within ρ · D(x, U_p) of each p. These balls m
 and balls in a tree that meet pairwise have a point in common. When the agent walks on by a step s, the ball of ρ · s
 about the robot meets all the new ones, too, by the same inequality. So the robot always finds a place that it reaches.
 
-Robots that a lookout asks for at the same time conflict, as their regions overlap. The fewest robots are found as the
-fewest colours of a graph are.
+Lookouts that are needed at the same time conflict, because their regions overlap. The fewest robots are found by
+colouring the graph of conflicts.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from planning.lookouts.overview import Overview
 from planning.lookouts.zones import Zones
 
 MOST_STEPS: Final = 3000
-"""Of the search for fewer colours."""
+"""Greatest number of steps of the search for fewer colours."""
 
 _ROUNDS = 2
 
@@ -38,7 +38,7 @@ def draw_nearer(overview: Overview, zones: Zones, ratio: float) -> Ints:
 
     Args:
         overview: the places.
-        zones: of the lookouts.
+        zones: the zones of the lookouts.
         ratio: how many times as fast as the agent the robots are.
 
     Returns:
@@ -48,6 +48,7 @@ def draw_nearer(overview: Overview, zones: Zones, ratio: float) -> Ints:
     regions = shapely.buffer(overview.regions, 1e-6)
     shapely.prepare(regions)
     able = [shapely.covers(regions, polygon) | shapely.is_empty(polygon) for polygon in zones.polygons]
+
     for lookout in list(range(len(lookouts))) * _ROUNDS:
         parent = zones.parents[lookout]
         children = lookouts[zones.parents == lookout]
@@ -57,30 +58,30 @@ def draw_nearer(overview: Overview, zones: Zones, ratio: float) -> Ints:
         choices = np.flatnonzero(free)
         late = overview.distances[np.ix_(choices, others)] - ratio * np.delete(zones.apart[lookout], lookout)
         if len(choices):
-            worth = np.count_nonzero(late > 0.0, axis=1) + 1e-3 * np.maximum(late, 0.0).sum(axis=1)
-            lookouts[lookout] = choices[worth.argmin()]
+            cost = np.count_nonzero(late > 0.0, axis=1) + 1e-3 * np.maximum(late, 0.0).sum(axis=1)
+            lookouts[lookout] = choices[cost.argmin()]
     return lookouts
 
 
 class Shifts:
-    """Tells which lookouts one robot can man in turn.
+    """Tells which lookouts one robot can occupy in turn.
 
     Args:
-        distances: (m, m) metres: of the shortest ways between lookouts.
-        limits: (m, m) metres: how far a robot drives while the agent walks from where it needs one to where it needs
-            the other.
+        distances: (m, m) metres: the lengths of the shortest paths between lookouts.
+        limits: (m, m) metres: how far a robot drives while the agent walks from where it needs one lookout to where it
+            needs the other.
     """
 
     def __init__(self, distances: Floats, limits: Floats) -> None:
         self._distances = distances
         self._limits = limits
         self.conflicts: Bools = distances > limits
-        """(m, m): pairs that no robot can man both."""
+        """(m, m): the pairs of lookouts that cannot share a robot."""
         np.fill_diagonal(self.conflicts, False)
         self._known: dict[frozenset[int], bool] = {}
 
     def suit(self, members: frozenset[int]) -> bool:
-        """Whether one robot can man all of these, on the shortest tree of ways that joins them."""
+        """Whether one robot can occupy all these lookouts in turn, on the shortest tree of paths that joins them."""
         if members not in self._known:
             chosen = np.array(sorted(members))
             self._known[members] = not self.conflicts[np.ix_(chosen, chosen)].any() and (
@@ -95,9 +96,9 @@ class Shifts:
 
 
 def assign_robots(shifts: Shifts) -> Ints:
-    """Find a robot for each lookout: (m,) int, from 0; as few robots as are found.
+    """Assign a robot to each lookout, with as few robots as the search finds: (m,) int, from 0.
 
-    As colours are found for a graph, with backtracking for up to :data:`MOST_STEPS` steps: the lookout that conflicts
+    This is graph colouring, with backtracking for up to :data:`MOST_STEPS` steps. The lookout that conflicts
     with most robots comes first (D. Brélaz 1979, doi:10.1145/359094.359101).
     """
     conflicts = shifts.conflicts
@@ -129,10 +130,10 @@ def assign_robots(shifts: Shifts) -> Ints:
 
 
 def man_most(shifts: Shifts, zones: Zones, robots: int) -> Ints:
-    """Man as many lookouts as the robots can, those near to the base station first, then those with large zones.
+    """Occupy as many lookouts as the robots can, first those near the base station, then those with large zones.
 
     Returns:
-        (m,) int, from 0: the robot of each lookout; -1 for those left out, with all that they join.
+        (m,) int, from 0: the robot of each lookout; -1 for a lookout that is left out, and for all that depend on it.
     """
     areas = shapely.area(zones.polygons)
     manned = [frozenset[int]()] * robots

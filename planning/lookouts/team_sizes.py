@@ -1,4 +1,4 @@
-"""How many robots hold the agent whatever it does: bounds from below and from above, both proven."""
+"""Proven lower and upper bounds on the number of robots that keep contact whatever the agent does."""
 
 from __future__ import annotations
 
@@ -18,31 +18,32 @@ from planning.lookouts.zones import Zones, part_ground
 from planning.placements.placement_graph import PlacementGraph
 
 TRIES: Final = 12
-"""Choices of lookouts that are compared on a floor of up to :data:`FEW` lookouts; fewer on larger ones."""
+"""Number of choices of lookouts that are compared on a floor of up to :data:`FEW` lookouts; fewer on larger ones."""
 
 FEW: Final = 20
 
 SECONDS: Final = 3.0
 SECONDS_PER_PAIR: Final = 1.3e-5
-"""Of reflex vertices of the map, measured in a hospital of 907 of them."""
+"""The run time: a fixed part, and a part for each pair of reflex vertices. Measured in a hospital with 907 of them."""
 
 KEPT_SHARE: Final = 0.6
-"""Of the best choice, when the next one is made from it."""
+"""Share of the best choice's lookouts that the next choice keeps."""
 
 
 @dataclass(frozen=True, eq=False)
 class TeamSizes:
-    """What a team is worth on a map, against an agent that goes wherever it likes.
+    """The team sizes that keep contact on a map with an agent that goes wherever it likes.
 
     Attributes:
-        needed: fewer robots cannot hold it: there is a place to which no chain of fewer relays reaches.
-        enough: number of robots that hold it, if they know where it is; None if no proof was found.
-        standing: number of robots that hold it without moving, however fast it is; None likewise.
-        lookouts: (m, 2) float, metres: the places that ``enough`` robots man in turn.
-        zones: what is looked at from each, metres; the base station sees the rest.
-        robots: (m,) int, from 0: which robot mans each lookout.
-        left_out: by number of robots from ``needed`` to ``enough`` - 1, the lookouts that they cannot man in time,
-            besides the others.
+        needed: the lower bound. There is a position that no chain of fewer relays reaches.
+        enough: number of robots that keep contact if they know where the agent is; None if no proof was found.
+        standing: number of robots that keep contact without moving, however fast the agent is; None if no proof was
+            found.
+        lookouts: (m, 2) float, metres: the positions that ``enough`` robots occupy in turn.
+        zones: the region that each lookout watches, metres; the base station sees the rest.
+        robots: (m,) int, from 0: the robot of each lookout.
+        left_out: for each number of robots from ``needed`` to ``enough`` - 1, the lookouts that they cannot reach in
+            time while they serve the others.
     """
 
     needed: int
@@ -60,7 +61,7 @@ def forecast_team_sizes(environment: Environment) -> float:
 
 
 def find_team_sizes(graph: PlacementGraph, base: tuple[float, float], ratio: float) -> TeamSizes:
-    """Find how many robots hold an agent whatever it does.
+    """Find how many robots keep contact with an agent whatever it does.
 
     Args:
         graph: placements on points.
@@ -68,23 +69,35 @@ def find_team_sizes(graph: PlacementGraph, base: tuple[float, float], ratio: flo
         ratio: how many times as fast as the agent the robots are.
 
     Returns:
-        Bounds; they need not meet.
+        A lower and an upper bound, which may differ.
     """
     needed = count_surely_needed(graph.environment, graph.free, base)
     overview = Overview(graph, base)
     chosen = choose_lookouts(overview, np.ones(len(overview.places)), np.empty(0, np.int64))
     if chosen is None:
-        return TeamSizes(needed, None, None, np.empty((0, 2)), [], np.empty(0, np.int64), {})
+        return TeamSizes(
+            needed=needed,
+            enough=None,
+            standing=None,
+            lookouts=np.empty((0, 2)),
+            zones=[],
+            robots=np.empty(0, np.int64),
+            left_out={},
+        )
     if not len(chosen):
-        return TeamSizes(0, 0, 0, np.empty((0, 2)), [], chosen, {})
+        return TeamSizes(
+            needed=0, enough=0, standing=0, lookouts=np.empty((0, 2)), zones=[], robots=chosen, left_out={}
+        )
+
     tries = int((TRIES - 1) * min(1.0, (FEW / len(chosen)) ** 2))
-    fewest = _find_fewest(overview, chosen, needed, 3 * tries)  # they are cheap, as nobody mans them
-    best = _man(overview, chosen, ratio)
+    fewest = _find_fewest(overview, chosen, needed, 3 * tries)  # these tries are cheap, as they assign no robots
+    best = _staff(overview, chosen, ratio)
     rng = np.random.default_rng(0)
     for _ in range(tries):
         if len(fewest) > needed and (other := _vary(overview, best.zones.lookouts, rng)) is not None:
-            best = min(best, _man(overview, other, ratio), key=lambda watch: watch.worth)
-    best = min(best, _man(overview, fewest, ratio), key=lambda watch: watch.worth)
+            best = min(best, _staff(overview, other, ratio), key=lambda watch: watch.cost)
+    best = min(best, _staff(overview, fewest, ratio), key=lambda watch: watch.cost)
+
     robots = best.robots
     left_out = {}
     for number in range(needed, int(robots.max()) + 1):
@@ -93,12 +106,20 @@ def find_team_sizes(graph: PlacementGraph, base: tuple[float, float], ratio: flo
             robots = fewer
             break
         left_out[number] = np.flatnonzero(fewer < 0).tolist()
-    places = overview.places[best.lookouts]
-    return TeamSizes(needed, int(robots.max()) + 1, len(fewest), places, best.zones.polygons, robots, left_out)
+
+    return TeamSizes(
+        needed=needed,
+        enough=int(robots.max()) + 1,
+        standing=len(fewest),
+        lookouts=overview.places[best.lookouts],
+        zones=best.zones.polygons,
+        robots=robots,
+        left_out=left_out,
+    )
 
 
 def _find_fewest(overview: Overview, chosen: Ints, needed: int, tries: int) -> Ints:
-    """The smallest of some choices of lookouts, beginning with one. Speeds have no part in it."""
+    """The smallest of some choices of lookouts, beginning with ``chosen``. Speeds are ignored."""
     rng = np.random.default_rng(0)
     for _ in range(tries):
         if len(chosen) > needed and (other := _vary(overview, chosen, rng)) is not None:
@@ -114,7 +135,7 @@ def _vary(overview: Overview, chosen: Ints, rng: np.random.Generator) -> Ints | 
 
 @dataclass(frozen=True, eq=False)
 class _Watch:
-    """Lookouts, and the robots that man them."""
+    """Lookouts, and the robots that occupy them."""
 
     zones: Zones
     lookouts: Ints
@@ -122,13 +143,13 @@ class _Watch:
     robots: Ints
 
     @property
-    def worth(self) -> tuple[int, int]:
-        """Less is better."""
+    def cost(self) -> tuple[int, int]:
+        """The highest robot's number, then the number of conflicts. Less is better."""
         return int(self.robots.max()), int(np.count_nonzero(self.shifts.conflicts))
 
 
-def _man(overview: Overview, chosen: Ints, ratio: float) -> _Watch:
-    """Part the ground among chosen lookouts, and find robots for them."""
+def _staff(overview: Overview, chosen: Ints, ratio: float) -> _Watch:
+    """Divide the ground among chosen lookouts, and assign robots to them."""
     zones = part_ground(overview, chosen)
     lookouts = draw_nearer(overview, zones, ratio)
     shifts = Shifts(overview.distances[np.ix_(lookouts, lookouts)], ratio * zones.apart)

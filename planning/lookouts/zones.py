@@ -1,7 +1,8 @@
-"""Parts the ground among lookouts: while the agent is in a lookout's *zone*, this one looks at it.
+"""Divides the ground among lookouts. While the agent is in a lookout's *zone*, that lookout watches it.
 
-What the base station sees needs no lookout. Of the rest, a lookout gets what it sees and none with a shorter chain
-does. So the zones are small and far apart, and robots have time to get from one lookout to another.
+Ground that the base station sees needs no lookout. Of the rest, a lookout gets the ground that it sees, unless a
+lookout with a shorter chain sees it too. So the zones are small and far apart, and robots have time to get from one
+lookout to another.
 """
 
 from __future__ import annotations
@@ -19,7 +20,8 @@ from planning.lookouts.overview import Overview
 from planning.paths.geodesic_table import GeodesicTable
 
 SPACING_M: Final = 0.25
-"""Of the points on borders of zones between which distances are measured. Distances are too short by this at most."""
+"""Spacing of the points on the zones' borders between which distances are measured. Distances are too short by this at
+most."""
 
 _TOUCHING_M: Final = 1e-6
 
@@ -27,19 +29,19 @@ _NEAR_M: Final = 1e-3
 """A point within this distance of a zone counts as on its border, whatever overlays have rounded."""
 
 _SMALL_M2: Final = 3.0
-"""Smaller pieces go to a neighbour that sees them, too."""
+"""A piece that is smaller than this goes to a neighbour that also sees it."""
 
 
 @dataclass(frozen=True, eq=False)
 class Zones:
-    """Who looks where.
+    """The lookouts, and the zone that each of them watches.
 
     Attributes:
         lookouts: (m,) int: places of an :class:`~planning.lookouts.overview.Overview`.
         parents: (m,) int: the lookout before each one on its chain from the base station, -1 if there is none.
-        polygons: what each looks at, metres, map frame; empty if it only joins others.
+        polygons: the zone of each lookout, metres, map frame; empty if it only connects others.
         apart: (m, m) float, metres: the agent walks at least this far from where it needs one lookout to where it needs
-            the other. It needs those on the chain to whoever looks at it.
+            the other. The agent needs all lookouts on the chain to the lookout that watches it.
     """
 
     lookouts: Ints
@@ -49,7 +51,7 @@ class Zones:
 
 
 def part_ground(overview: Overview, lookouts: Ints) -> Zones:
-    """Part the ground among lookouts (m,) that see all of it and are joined to the base station.
+    """Divide the ground among lookouts (m,) that see all of it and are joined to the base station.
 
     Complexity: overlays of m regions, and O(b² s) for b points on borders and the s triangles that a sight line passes.
     """
@@ -63,7 +65,7 @@ def part_ground(overview: Overview, lookouts: Ints) -> Zones:
 
 
 def _list_needs(parents: Ints) -> Bools:
-    """(m, m): whether whoever is in the zone of the first needs the second."""
+    """(m, m): whether an agent in the zone of the row's lookout needs the column's lookout."""
     needs = np.eye(len(parents), dtype=np.bool_)
     for lookout in range(len(parents)):
         at = parents[lookout]
@@ -82,6 +84,8 @@ def _share(overview: Overview, lookouts: Ints, depths: Ints) -> list[shapely.Geo
         seen = shapely.get_parts(shapely.intersection(left, regions[lookout]))
         pieces += [(piece.area, piece, lookout) for piece in seen if isinstance(piece, shapely.Polygon)]
         left = shapely.difference(left, regions[lookout])
+
+    # Give each small piece to a larger neighbour whose lookout also sees it.
     pieces.sort(key=lambda piece: piece[0])
     owners = [owner for _, _, owner in pieces]
     shapes = np.array([shape for _, shape, _ in pieces], dtype=object)
@@ -94,6 +98,7 @@ def _share(overview: Overview, lookouts: Ints, depths: Ints) -> list[shapely.Geo
             if owners[neighbour] != owner and shapely.covers(wider[owners[neighbour]], shape):
                 owners[index] = owners[neighbour]
                 break
+
     return [
         shapely.union_all([shape for shape, owner in zip(shapes, owners, strict=True) if owner == lookout])
         for lookout in range(len(lookouts))
@@ -103,7 +108,7 @@ def _share(overview: Overview, lookouts: Ints, depths: Ints) -> list[shapely.Geo
 def _measure(overview: Overview, polygons: list[shapely.Geometry]) -> Floats:
     """How far the agent walks at least from one zone to another: (m, m) metres, 0 if they touch, inf for empty ones.
 
-    It leaves a zone across a border that is no wall.
+    The agent leaves a zone across a border that is no wall.
     """
     inside = shapely.buffer(overview.ground.polygon, -_TOUCHING_M)
     lines = shapely.intersection(shapely.union_all(shapely.boundary(polygons)), inside)
