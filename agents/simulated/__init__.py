@@ -1,4 +1,4 @@
-"""What is true in a simulation, whatever the team believes? No part of a voter's mind can reach it.
+"""The ground truth of a simulation: floor, bodies, people and radios. No component of a voter's role can read it.
 
 Start with :mod:`agents.simulated.ground_truth`.
 """

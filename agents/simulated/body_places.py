@@ -1,9 +1,9 @@
-"""The places of a team's bodies, in a file that all of its processes map, so that they outlive the processes.
+"""The positions of a team's bodies, in a memory-mapped file that all processes share and that outlives them.
 
-Each process writes the place of its own body. The launcher reads it when it starts another process under that name, and
-simulated scanners see the bodies there. Messages cannot replace this: they would be late, and an independent person
-does not publish their position. The launcher writes what share of the commanded speed each body drives, to try what
-happens when one is slow or stuck. A simulated battery keeps its charge here, too.
+Each process writes the position of its own body. The launcher reads that position when it restarts the process, and
+simulated scanners see the bodies there. Messages cannot replace this file: they would be late, and an independent
+person does not publish their position. The launcher writes each body's pace, the share of the commanded speed that it
+drives, to test what happens when a body is slow or stuck. A simulated battery also keeps its charge here.
 """
 
 from __future__ import annotations
@@ -24,16 +24,16 @@ _PLACE: Final = struct.Struct("<dd")
 _PACE: Final = struct.Struct("<d")
 _CHARGE: Final = struct.Struct("<d")
 _SIZE: Final = _PLACE.size + _PACE.size + _CHARGE.size
-"""Bytes of each body: its place, its pace, and its charge."""
+"""Number of bytes for each body: its position, its pace and its charge."""
 
 
 class BodyPlaces:
-    """The last place of each body, its pace and its charge, by the peer's name.
+    """The last position, pace and charge of each body, by the peer's name.
 
     Args:
-        file: made by the launcher.
-        names: of all bodies, in an order that all processes know.
-        create: create the file, without places.
+        file: the shared file, which the launcher creates.
+        names: the names of all bodies, in an order that all processes know.
+        create: whether to create the file, without positions.
 
     Raises:
         OSError: the file cannot be created or opened.
@@ -41,7 +41,7 @@ class BodyPlaces:
     """
 
     def __init__(self, file: Path, names: Sequence[str], *, create: bool = False) -> None:
-        self._index = {name: place for place, name in enumerate(names)}
+        self._index = {name: index for index, name in enumerate(names)}
         if create:
             file.write_bytes((_PLACE.pack(math.nan, math.nan) + _PACE.pack(1.0) + _CHARGE.pack(math.nan)) * len(names))
         with file.open("r+b") as opened:
@@ -50,20 +50,20 @@ class BodyPlaces:
             raise ValueError(f"{file}: does not hold the positions of {len(names)} bodies; remove it")
 
     def put(self, name: str, place: Point) -> None:
-        """Store the place of a body."""
+        """Store the position of a body."""
         _PLACE.pack_into(self._cells, self._index[name] * _SIZE, *place)
 
     def get(self, name: str) -> Point | None:
-        """The last place of a body; None if none was ever stored."""
+        """Return the last position of a body; None if none was ever stored."""
         x, y = _PLACE.unpack_from(self._cells, self._index[name] * _SIZE)
         return None if math.isnan(x) else (x, y)
 
     def locate(self, name: str, carriers: Mapping[str, str]) -> Point | None:
-        """As :meth:`get`, but a router that has not been put down is where its entry in ``carriers`` is."""
+        """Return a position like :meth:`get`. A router that is still carried is at its entry in ``carriers``."""
         return self.get(name) or self.get(carriers.get(name, name))
 
     def set_pace(self, name: str, pace: float) -> None:
-        """Let a body drive this share of the speed that its mind commands."""
+        """Let a body drive this share of the speed that its role commands."""
         _PACE.pack_into(self._cells, self._index[name] * _SIZE + _PLACE.size, pace)
 
     def pace(self, name: str) -> float:

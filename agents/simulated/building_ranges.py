@@ -1,11 +1,11 @@
-"""What a building and the wearer's body do to ultra-wideband ranges: errors that belong to the place, and lost answers.
+"""The effects of a building and of the wearer's body on ultra-wideband ranges: local errors and lost answers.
 
 Each effect is a Gaussian field over both ends of a link (:mod:`planning.radio.shadowing`), so a link repeats its error
-for as long as both ends stand. A table of quantiles turns the field's value into metres.
+for as long as both ends stand still. A table of quantiles turns the field's value into metres.
 
 Sources:
 
-- Errors in and out of sight: the university of J. Fontaine et al., doi:10.1109/JIOT.2023.3299319.
+- Errors in and out of sight: the university data of J. Fontaine et al., doi:10.1109/JIOT.2023.3299319.
 - The body: Sensors 23, 8289. A chest tag that faces away errs by 0.32 m in the median, and by 1.53 m at 99 %.
 - Lost answers: along a corridor, 43 % of packets arrive over 15 to 20 m (github.com/d3s-trento/selfloc). A wall costs 5
   to 6 dB, with a spread of at least 6 dB.
@@ -29,20 +29,21 @@ _SCORES: Final = [NormalDist().inv_cdf(share) for share in (0.001, 0.01, 0.05, 0
 
 IN_SIGHT_M: Final = (-0.35, -0.27, -0.17, -0.08, -0.02, 0.04, 0.13, 0.65, 1.0)
 HIDDEN_M: Final = (-0.22, -0.01, 0.16, 0.33, 0.58, 1.24, 3.14, 4.46, 4.92)
-"""Range minus distance at the shares 0.1, 1, 5, 25, 50, 75, 95, 99 and 99.9 %."""
+"""Quantiles of range minus distance, in sight and behind walls, at 0.1, 1, 5, 25, 50, 75, 95, 99 and 99.9 %."""
 
 SHADOW_M = 0.33
 SHADOW_SPREAD = 0.65
-"""What the body adds is log-normal, with this median and this standard deviation of the logarithm."""
+"""The error that the wearer's body adds is log-normal, with this median and this standard deviation of the
+logarithm."""
 
 SHADOW_RAD: Final = (math.radians(90.0), math.radians(135.0))
 """The shadow begins and is complete at these angles between the person's heading and the other radio. Chosen."""
 
 REPEATS_M: Final = 0.03
-"""A standing link repeats its range within this distance."""
+"""A link whose ends stand still repeats its range within this distance."""
 
 CHANGES_M: Final = 1.2
-"""Length of a move after which 1/e of the correlation is left. Measured for signal strength in a flat."""
+"""Length of a move after which the correlation has fallen to 1/e. Measured for signal strength in a flat."""
 
 HALF_M = 15.5
 """Distance in sight over which half of the answers arrive."""
@@ -51,27 +52,27 @@ WALL_DB = 5.5
 """Loss by a wall, or by the wearer's body."""
 
 PLACE_DB = 5.0
-"""Standard deviation of the loss from place to place."""
+"""Standard deviation of the loss from position to position."""
 
 PACKET_DB = 3.3
 """Standard deviation of the loss from packet to packet."""
 
 STEP_M: Final = 0.1
-"""The person faces the way of their last step of this length."""
+"""The person faces in the direction of their last step of this length."""
 
 _APART_M: Final = 1000.0
-"""Distance at which a field has nothing in common with itself. So one field serves for all effects, and for both
+"""Distance at which a field's values are uncorrelated. With such offsets, one field serves for all effects and for both
 ends."""
 
 
 class BuildingRanges:
-    """The ranges to one tag.
+    """The errors of the ranges to one tag.
 
     Args:
-        seed: of the building. Equal seeds give equal errors at equal positions.
-        tag: where the tag is worn; None: nothing shadows it.
-        chance: decides what differs from one range to the next.
-        space: of the positions.
+        seed: the building's seed. Equal seeds give equal errors at equal positions.
+        tag: where the tag is worn; None if nothing shadows it.
+        chance: draws the errors that differ from one range to the next.
+        space: the space in which the positions lie.
     """
 
     def __init__(self, seed: int, tag: Tag | None, chance: Random, space: Space = ONE_FLOOR) -> None:
@@ -83,29 +84,32 @@ class BuildingRanges:
         self._heading_rad = 0.0
 
     def follow(self, position: Point) -> None:
-        """Note where the tag is now; metres, map frame. Its wearer turns to where they walk."""
+        """Note the tag's present position (metres, map frame). Its wearer faces in the direction in which they walk."""
         x, y = self._stepped = self._space.project(self._stepped or position, position)
         if math.dist((x, y), position) >= STEP_M:
             self._stepped = position
             self._heading_rad = math.atan2(position[1] - y, position[0] - x)
 
     def error_m(self, anchor: Point, position: Point, walls: int) -> float | None:
-        """Range minus distance between a radio and the tag, with this many walls between them; None: no answer."""
+        """Return range minus distance between a radio and the tag, through this many walls; None if no answer comes."""
         offsets = _APART_M * np.arange(1.0, 4.0)[:, None]
         ends = (CORRELATED_M / CHANGES_M) * np.array([anchor, position])
         own, body, loss = self._field.between(ends[0] + offsets, ends[1] - offsets).tolist()
         shadow = self._shadow(anchor, position)
+
         margin_db = 20.0 * math.log10(HALF_M / max(math.dist(anchor, position), 0.1)) - WALL_DB * (walls + shadow)
         if margin_db < PLACE_DB * loss + self._chance.gauss(0.0, PACKET_DB):
             return None
+
         error_m = float(np.interp(own, _SCORES, HIDDEN_M if walls else IN_SIGHT_M))
         error_m += shadow * SHADOW_M * math.exp(SHADOW_SPREAD * body)
         return error_m + self._chance.uniform(-REPEATS_M, REPEATS_M)
 
     def _shadow(self, anchor: Point, position: Point) -> float:
-        """How much of the body is between the tag and a radio, from 0 to 1."""
+        """The share of the body's full shadow that lies between the tag and a radio, from 0 to 1."""
         if not self._is_shadowed:
             return 0.0
+
         bearing_rad = math.atan2(anchor[1] - position[1], anchor[0] - position[0])
         begins, ends = SHADOW_RAD
         off_rad = abs(math.remainder(bearing_rad - self._heading_rad, math.tau))

@@ -1,7 +1,7 @@
-"""People who have nothing to do with the mission. They walk about, and stand now and then.
+"""Bystanders: simulated people who have nothing to do with the mission. They walk about, and stand now and then.
 
 Their positions are functions of seed and time, so every process and the review compute the same ones. For the same
-reason they give way to nobody. They keep clear of every place where a thing ever is.
+reason they give way to nobody. They keep clear of every position that a thing occupies at any time.
 """
 
 from __future__ import annotations
@@ -30,13 +30,13 @@ _TRIES: Final = 16
 
 
 class Bystander:
-    """One bystander, whose track is drawn as far as it is asked for.
+    """One bystander. Its trajectory is drawn lazily, up to the latest time that was requested.
 
     Args:
-        world: the floor with all things on it. The bystander stays in the part that holds its anchor.
+        world: the floor with all things on it. The bystander stays in the region that contains the world's anchor.
         starts: (n, 2) float, metres: positions to stay away from.
-        seed: decides on the track.
-        speed_m_s: at which the bystander walks.
+        seed: determines the trajectory.
+        speed_m_s: the walking speed.
     """
 
     def __init__(
@@ -44,7 +44,7 @@ class Bystander:
     ) -> None:
         self._space = world.space(BYSTANDER_RADIUS_M, world.anchor)
         self._starts = starts
-        self._chance = np.random.default_rng(seed)
+        self._rng = np.random.default_rng(seed)
         self._speed_m_s = speed_m_s
         self._times_s = [0.0]
         self._corners = [self._draw()]
@@ -54,6 +54,7 @@ class Bystander:
         time_s = max(time_s, 0.0)
         while self._times_s[-1] <= time_s:
             self._stand_and_walk()
+
         after = bisect_right(self._times_s, time_s)
         (x0, y0), (x1, y1) = self._corners[after - 1 : after + 1]
         share = (time_s - self._times_s[after - 1]) / (self._times_s[after] - self._times_s[after - 1])
@@ -61,17 +62,17 @@ class Bystander:
 
     def _stand_and_walk(self) -> None:
         here = self._corners[-1]
-        self._times_s.append(self._times_s[-1] + self._chance.uniform(*STANDS_S))
+        self._times_s.append(self._times_s[-1] + self._rng.uniform(*STANDS_S))
         self._corners.append(here)
         for x, y in self._space.geodesics.path(here, self._draw())[1:].tolist():
             self._times_s.append(self._times_s[-1] + math.dist(self._corners[-1], (x, y)) / self._speed_m_s)
             self._corners.append((x, y))
 
     def _draw(self) -> Point:
-        """A position, uniform by area; or else the corner of the floor that is farthest from the starts."""
+        """Draw a position, uniformly by area. If no draw succeeds, return the corner farthest from the starts."""
         free = self._space.free
         for _ in range(_TRIES):
-            places = self._chance.uniform(free.bounds[:2], free.bounds[2:], (_DRAWS, 2))
+            places = self._rng.uniform(free.bounds[:2], free.bounds[2:], (_DRAWS, 2))
             places = places[free.contains(places) & (self._apart_m(places) >= APART_M)]
             if len(places):
                 return float(places[0, 0]), float(places[0, 1])
@@ -90,12 +91,14 @@ def bystanders_of(floor: ChangingFloor, scenery: Scenery, seed: int) -> tuple[By
     """
     if not scenery.bystanders:
         return ()
+
     world = World(floor.among(range(len(floor.things))), scenery.starts[0])
     worlds = [world]
     if world.free.building is not None:  # each stays on one storey
         storeys = [one for one in world.free.layers if not world.free.space.are_on_stairs(one.outer[0])]
         inside = shapely.get_coordinates([shapely.maximum_inscribed_circle(one.polygon, 0.1) for one in storeys])[::2]
         worlds = [World(one, (x, y)) for one, (x, y) in zip(storeys, inside.tolist(), strict=True)]
+
     starts = np.array(scenery.starts)
     return tuple(
         Bystander(worlds[one % len(worlds)], starts, (seed, one), scenery.bystander_speed_m_s)

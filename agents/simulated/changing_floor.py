@@ -1,7 +1,8 @@
 """The true floor at each moment, with the things that are there then.
 
-A thing is cut out of the floor except for a chink along the walls, which no body and hardly any line of sight passes.
-So a shut door does not part the floor: it remains one :class:`~planning.environment.Environment`, with all its rooms.
+A thing is cut out of the floor except for a thin gap along the walls. No body and hardly any line of sight passes that
+gap. So a shut door does not divide the floor: it remains one :class:`~planning.environment.Environment`, with all its
+rooms.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ from planning.environment.polygon_validation import InvalidEnvironment
 from planning.radio.coverage import Coverage, LossyThings
 
 CHINK_M: Final = 5e-4
-"""Width of the chink between a thing and a wall."""
+"""Width of the gap that is left between a thing and a wall."""
 
 
 class ChangingFloor:
@@ -30,7 +31,7 @@ class ChangingFloor:
 
     Args:
         bare: the floor without the things.
-        things: in the frame of the floor.
+        things: the things, in the frame of the floor.
     """
 
     def __init__(self, bare: Environment, things: Sequence[Thing] = ()) -> None:
@@ -40,7 +41,7 @@ class ChangingFloor:
         self.shapes = np.array([shapely.Polygon(thing.outline) for thing in things], dtype=np.object_)
         """(n,) shapely polygons: the outlines of the things."""
         self.changes_s = sorted({time_s for thing in things for time_s in thing.span_s if isfinite(time_s)})
-        """The times at which something comes or goes."""
+        """The times at which a thing appears or disappears."""
         spans_s = [thing.span_s for thing in things]
         self._present = [
             frozenset(index for index, (from_s, until_s) in enumerate(spans_s) if from_s <= time_s < until_s)
@@ -52,7 +53,7 @@ class ChangingFloor:
         self._walls: dict[int, Floats] = {}
 
     def period(self, time_s: float) -> int:
-        """The number of changes until a time."""
+        """Return the number of changes up to a time."""
         return bisect_right(self.changes_s, time_s)
 
     def present(self, time_s: float) -> frozenset[int]:
@@ -60,14 +61,14 @@ class ChangingFloor:
         return self._present[self.period(time_s)]
 
     def sight(self, time_s: float) -> Environment:
-        """The floor as ranges and lines of sight find it at a time."""
+        """Return the floor that limits ranges and lines of sight at a time."""
         period = self.period(time_s)
         if period not in self._sights:
             self._sights[period] = self.among(one for one in self._present[period] if self.things[one].stops_sight)
         return self._sights[period]
 
     def cover(self, coverage: Coverage, time_s: float) -> Coverage:
-        """What the same radios carry on the floor of a time. A thing with a loss of its own is no wall to them."""
+        """Return the same radios' coverage on the floor at a time. A thing with its own loss is not a wall."""
         period = self.period(time_s)
         if period not in self._radio:
             present = [(index, self.things[index]) for index in sorted(self._present[period])]
@@ -77,7 +78,7 @@ class ChangingFloor:
         return coverage.on(*self._radio[period])
 
     def walls(self, time_s: float) -> Floats:
-        """All that a scanner can hit at a time: (w, 2, 2) float, metres, with free space on the left."""
+        """Return all segments that a scanner can hit at a time: (w, 2, 2) float, metres, free space on the left."""
         period = self.period(time_s)
         if period not in self._walls:
             seen = (index for index in sorted(self._present[period]) if self.things[index].stops_scans)
@@ -109,20 +110,23 @@ def sides_of(shape: shapely.Polygon) -> Floats:
 
 
 def _cut_out(floor: Environment, shapes: shapely.Geometry, unwalled: Environment | None) -> Environment:
-    """A floor with holes for some shapes, in one piece."""
+    """Return a floor with holes for some shapes. The floor stays connected."""
     if isinstance(floor, BuildingFloor):
         both = shapely.union_all([shapes, *floor.building.across_gates([shapes])])
         around = unwalled.layer if isinstance(unwalled, BuildingFloor) else lambda _: None
         return floor.remade(lambda layer, _: _cut_out(layer, both, around(floor.number_of(layer))))
+
     # Growing joins shapes that touch in a point, which the rings of an environment must not do.
     grown = shapely.buffer(shapes, 0.1 * CHINK_M, join_style="mitre")
     holes = shapely.intersection(grown, shapely.buffer(floor.polygon, -CHINK_M, join_style="mitre"))
     free = shapely.difference(floor.polygon, holes)
+
     main, *enclosed = sorted(shapely.get_parts(free), key=lambda part: -part.area)
     if enclosed:
         slits = shapely.buffer(shapely.shortest_line(enclosed, main), 0.5 * CHINK_M, cap_style="square")
         free = shapely.difference(floor.polygon, shapely.difference(holes, shapely.union_all(slits)))
         main = max(shapely.get_parts(free), key=lambda part: part.area)
+
     rings = [hole.coords for hole in main.interiors if shapely.Polygon(hole).area > CHINK_M**2]
     if main.area < 0.5 * free.area:
         raise InvalidEnvironment("the obstacles cut the floor into pieces")

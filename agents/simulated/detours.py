@@ -20,11 +20,11 @@ from planning.world.world import World
 from protocol.messages import Point, State
 
 DRAWS: Final = 8
-"""Number of times that a behaviour which chooses its goals is asked for one that can be reached."""
+"""Number of times that a behaviour which draws its goals is asked for a reachable one."""
 
 
 class ReachableGoals(Routine):
-    """A behaviour without the goals that things cover or cut off. A script waits while things may still go.
+    """Wraps a behaviour, and drops the goals that things cover or cut off. A script waits while things may still go.
 
     Args:
         routine: the behaviour, on the floor without things.
@@ -38,7 +38,7 @@ class ReachableGoals(Routine):
         self._goal: Point | None = None
 
     def choose(self, position: Point) -> Point | None:
-        """The behaviour's next goal that is not barred."""
+        """Return the behaviour's next goal that is not blocked."""
         for _ in range(1 if isinstance(self._routine, Script) else DRAWS):
             self._goal = self._routine.choose(position)
             if not self._is_barred(self._goal):
@@ -46,12 +46,12 @@ class ReachableGoals(Routine):
         return self._goal if isinstance(self._routine, Script) and not self.may_change else None
 
     def reconsider(self, position: Point) -> Point | None:
-        """The behaviour's other goal, unless that is barred."""
+        """Return the behaviour's changed goal, unless it is blocked."""
         goal = self._routine.reconsider(position)
         return None if self._is_barred(goal) else goal
 
     def reached(self) -> None:
-        """Pass that on, unless the walk has ended because its goal is barred for a while."""
+        """Tell the behaviour that its goal is reached, unless the walk ended because the goal is blocked for now."""
         if not (self.may_change and self._is_barred(self._goal)):
             self._routine.reached()
 
@@ -60,17 +60,18 @@ class ReachableGoals(Routine):
 
 
 class Detours:
-    """Gives the person another floor whenever a thing comes or goes. It has to come just before the walker.
+    """Gives the person a new floor whenever a thing comes or goes. It must run just before the walker.
 
-    The person knows of every change at once. A thing that appears on top of the person counts when they have left it.
+    The person knows of every change at once. A thing that appears on top of the person counts only after they have left
+    it.
 
     Args:
-        radius_m: the person's.
-        floor: has the things.
-        walker: the person.
+        radius_m: the person's radius.
+        floor: the true floor with its things.
+        walker: the component that moves the person.
         goals: the walker's behaviour.
         now_s: returns the true mission time.
-        passing_on: builds what gets the person past robots, given the floor and where their centre can be on it.
+        passing_on: builds the person's avoidance of robots, from the floor and the free space of the person's centre.
     """
 
     hears = frozenset({"state"})
@@ -91,23 +92,26 @@ class Detours:
         self._walker = walker
         self._goals = goals
         self._now_s = now_s
-        self._minded = frozenset[int]()
+        self._avoided = frozenset[int]()
         self._robots: dict[str, tuple[State, float]] = {}
 
     def team(self) -> list[Point]:
-        """Where base station and robots were when they were heard last."""
+        """Return the last reported positions of the base station and the robots."""
         return [state.position for state, _ in self._robots.values()]
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Remember the robots; look at the things when woken."""
+        """Remember the robots' reports. When woken, check whether the things have changed."""
         if isinstance(event, Heard) and isinstance(event.envelope.body, State):
             self._robots[event.envelope.sender] = event.envelope.body, now_s
         elif isinstance(event, Woken):
             true_s = self._now_s()
             self._goals.may_change = self._floor.period(true_s) < len(self._floor.changes_s)
             present = self._floor.present(true_s)
-            if present != self._minded and (minded := present - self._on_top(present, event.position)) != self._minded:
-                self._mind(minded, event.position, now_s)
+            if (
+                present != self._avoided
+                and (avoided := present - self._on_top(present, event.position)) != self._avoided
+            ):
+                self._avoid(avoided, event.position, now_s)
         return ()
 
     def _on_top(self, present: frozenset[int], position: Point) -> set[int]:
@@ -115,10 +119,10 @@ class Detours:
         # Grown walls have corners that reach a little beyond the radius.
         here = shapely.Point(position)
         room_m = 1.01 * self._radius_m + CLEARANCE_M
-        return {index for index in present - self._minded if self._floor.shapes[index].distance(here) < room_m}
+        return {index for index in present - self._avoided if self._floor.shapes[index].distance(here) < room_m}
 
-    def _mind(self, things: frozenset[int], position: Point, now_s: float) -> None:
-        self._minded = things
+    def _avoid(self, things: frozenset[int], position: Point, now_s: float) -> None:
+        self._avoided = things
         world = World(self._floor.among(things), position, (0, 1))  # as a revision, it stays out of the disk cache
         space = world.space(self._radius_m, position)
         passing = self._passing_on(self._floor.sight(self._now_s()), space.free)

@@ -64,14 +64,14 @@ from planning.world.world import World
 from protocol.messages import Advice, Point, State
 
 SLOW_S: Final = 10.0
-"""Time after a late answer for which the built-in radio of a live run on one machine reads the true world."""
+"""Time after a late answer for which the built-in radio reads the true world directly, in a live run on one machine."""
 
 SEEDS_APART: Final = 1_000_003
-"""Between the seeds of two persons of a crew."""
+"""Difference between the seeds of two consecutive persons of a crew."""
 
 
 class GroundTruth:
-    """Builds the simulated things of a mission, in virtual time and in a live run alike.
+    """Builds the simulated bodies, persons and sensors of a mission, in virtual time and in a live run alike.
 
     Args:
         world: the floor as it truly is, without things.
@@ -85,10 +85,10 @@ class GroundTruth:
         self.changing = ChangingFloor(world.free, scenery.things)
         """The floor at each moment."""
         self._bystanders: dict[int, tuple[Bystander, ...]] = {}
-        """The bystanders of the seed that was asked for last."""
+        """The bystanders of the seed that was requested last."""
 
     def on(self, stage: Stage) -> GroundTruth:
-        """The same truth for one run, whose sensors go by that run's time and see its bodies."""
+        """Return a copy for one run. Its sensors use that run's time and see that run's bodies."""
         other = copy(self)
         other._stage = stage
         return other
@@ -101,18 +101,19 @@ class GroundTruth:
         return self._bystanders[seed]
 
     def bystanders_at(self, seed: int, time_s: float) -> dict[str, Point]:
-        """Where the bystanders are at a mission time, by the names that a simulator knows; metres, map frame."""
+        """Return the bystanders' positions at a mission time, by their names in a simulator; metres, map frame."""
         return {f"bystander{number}": one.place(time_s) for number, one in enumerate(self.bystanders(seed), 1)}
 
     def physics(self, mission: Mission) -> Physics | None:
         """A new simulator for a mission, if the scenario names one.
 
         Raises:
-            UnfitPlugIn: its class cannot be loaded.
-            SimulatorFault: it cannot be built.
+            UnfitPlugIn: the simulator's class cannot be loaded.
+            SimulatorFault: the simulator cannot be built.
         """
         if self.scenery.simulator is None:
             return None
+
         robots = {
             robot.name: SimulatedDisc(robot.start, build.robot_radius_m, build.footprint)
             for robot in mission.robots
@@ -123,6 +124,7 @@ class GroundTruth:
         }
         for name, start in self.bystanders_at(mission.seed, 0.0).items():
             people[name] = SimulatedDisc(start, BYSTANDER_RADIUS_M)
+
         setup = SimulatorSetup(mission.seed, self.floor, self.scenery.things, robots, people)
         return Physics(self.scenery.simulator, setup)
 
@@ -132,7 +134,7 @@ class GroundTruth:
         return self._world.free
 
     def coverage(self, mission: Mission) -> Coverage:
-        """What the radios truly carry on the floor without things; :meth:`ChangingFloor.cover` adds these."""
+        """Return the true radio coverage on the floor without things. :meth:`ChangingFloor.cover` adds the things."""
         radio = self.scenery.true_radio(mission.radio)
         if self.scenery.traces_radio:
             return TracedCoverage(radio, self.floor, mission.seed)
@@ -140,11 +142,11 @@ class GroundTruth:
         return Coverage(radio, self.floor, mission.seed, sees)
 
     def facing(self, mission: Mission) -> Facing:
-        """Follows which way the mission's persons face, for :meth:`Coverage.facing`."""
+        """Return a tracker of the directions in which the mission's persons face, for :meth:`Coverage.facing`."""
         return Facing(mission.person_traits)
 
     def room(self, radius_m: float, start: Point) -> Environment:
-        """Where the centre of a body can be that has this radius and begins here; metres, map frame."""
+        """Return the free space for the centre of a body with this radius and start; metres, map frame."""
         return self._world.space(max(radius_m - CLEARANCE_M, 0.0), start).free
 
     def body(self, mission: Mission, name: str, incarnation: int) -> DiscDriver | DifferentialDriver:
@@ -156,6 +158,7 @@ class GroundTruth:
             person = mission.person_traits[name]
             room = self.room(person.radius_m, entry.start)
             return DiscDriver(entry.start, person.speed_m_s, room, passes=self._bumper(person.radius_m))
+
         build = mission.build_of(name)
         seed = f"{mission.seed}/{name}/{incarnation}"
         localisation = None
@@ -163,19 +166,22 @@ class GroundTruth:
             localisation = Localisation(
                 f"{seed}/pose", noise_m=build.pose_noise_m, jump_m=build.pose_jump_m, bound_m=build.pose_error_m
             )
+
         physics = self._stage.physics
-        sees = build.scanner_limits or BUILT_IN_SCANNER
-        legs: Mapping[str | int, Legs] | None = None if sees.model == "ideal" else defaultdict(Legs)
+        scan_limits = build.scanner_limits or BUILT_IN_SCANNER
+        legs: Mapping[str | int, Legs] | None = None if scan_limits.model == "ideal" else defaultdict(Legs)
         cast = (
-            partial(self._cast, brief(mission), name, _trailing(mission), legs, reach_m=sees.reach_m)
+            partial(self._cast, brief(mission), name, _trailing(mission), legs, reach_m=scan_limits.reach_m)
             if physics is None
-            else partial(physics.scan, name, reach_m=sees.reach_m)
+            else partial(physics.scan, name, reach_m=scan_limits.reach_m)
         )
-        scanner = SimulatedScanner(self.floor, f"{seed}/scanner", cast, sees) if build.scanner else None
+        scanner = SimulatedScanner(self.floor, f"{seed}/scanner", cast, scan_limits) if build.scanner else None
+
         wheels = replace(build.wheel_limits, reverses=build.reverses)
         if physics is not None:
             body = SimulatorBody(entry.start, build.robot_speed_m_s, None, localisation, scanner=scanner, limits=wheels)
             return physics.adopt(name, body)
+
         hull = Hull(build.robot_radius_m, build.footprint)
         bumper = HullBumper(hull, self.room(0.0, entry.start).walls, self.changing) if hull.footprint else None
         kind = partial(DifferentialDriver, limits=wheels, bumper=bumper) if build.body == "differential" else DiscDriver
@@ -209,6 +215,7 @@ class GroundTruth:
         team = briefing.team
         bodies = [(robot, one.radius_m) for robot, one in team.robots.items() if robot != name]
         discs = [(*place, radius_m) for body, radius_m in bodies if (place := self._place_of(team, body)) is not None]
+
         upright: dict[str | int, tuple[Point, float]] = {
             number: (one.place(now_s), BYSTANDER_RADIUS_M) for number, one in enumerate(self.bystanders(briefing.seed))
         }
@@ -220,12 +227,13 @@ class GroundTruth:
                     discs += [(*point, one.radius_m) for point in (place, *trail)]
                 else:
                     upright[person] = place, one.radius_m
+
         for who, (centre, radius_m) in upright.items():
             discs += [(*centre, radius_m)] if legs is None else legs[who].follow(centre, radius_m, now_s)
         return find_ranges(origin, first_rad, self.changing.walls(now_s), discs, self.floor.building, reach_m)
 
     def transponder(self, mission: Mission, person: str, owner: str = "", *, asker: str = "") -> Transponder:
-        """A simulated radio that answers on the true floor; the arguments are those of its class."""
+        """Return a simulated radio that answers on the true floor. See :class:`Transponder` for the arguments."""
         sees = self._sees if self.scenery else None
         return Transponder(mission, self.floor, owner, asker=asker, sees=sees, person=person, now_s=self._stage.now_s)
 
@@ -251,16 +259,17 @@ class GroundTruth:
 
         Args:
             mission: says how the person behaves.
-            name: of the person.
+            name: the person's name.
             now_s: the present time.
             advised: returns what the person's device says.
             is_first: whether no process has played the person before.
-            waits_at: returns the place where their device says to wait, if it names one.
-            shown: returns the whole advice on their device.
-            has_kit: whether stand-ins play the ranges, and not the built-in radio.
+            waits_at: returns the position at which the device says to wait, if it names one.
+            shown: returns the whole advice on the device.
+            has_kit: whether stand-ins provide the ranges, instead of the built-in radio.
         """
         briefing = brief(mission)
         person = mission.person_traits[name]
+
         walking: list[Part]
         reacts_s = ROBOT_REACTS_S if person.is_robot else REACTS_S
         puts_down = person.manners.puts_routers_down and name in mission.carriers.values()
@@ -269,14 +278,17 @@ class GroundTruth:
             walking = [ReplayedAgent(person, briefing.rates, person.behaviour, now_s, heeding)]
         else:
             walking = self._walker(briefing, name, person, now_s, heeding)
+
         walker = next((one for one in walking if isinstance(one, TrackedAgent)), None)
         leave = None if walker is None else partial(walker.leave, briefing.team.starts[name])
         if puts_down:
             walking.insert(0, RouterErrand(self.floor, shown, walker))
         talker: list[Part] = [Remarks(person.says, 0.0 if is_first else now_s, leave)] if person.says else []
+
         radio: list[Part] = [] if person.announces or has_kit or not mission.is_ranged else [self._tag(mission, name)]
         radio += self.barometer(mission, name) if person.barometer else []
         radio += [self._phone(mission.seed, briefing.team.persons[name], now_s)] if person.steps else []
+
         team = briefing.team
         others = partial(self._places_of, team, [other for other in (*team.robots, *team.persons) if other != name])
         return [Visit(team, briefing.rates, name, walking, radio, others), *talker]
@@ -284,7 +296,7 @@ class GroundTruth:
     def barometer(
         self, mission: Mission, name: str, tell: Callable[[float, float], None] = lambda *_: None
     ) -> list[Part]:
-        """The barometer of a peer, which also hands each reading to ``tell``; none on a single floor."""
+        """Return a peer's barometer, which also passes each reading to ``tell``. A single floor needs none."""
         if (building := self.floor.building) is None:
             return []
         return [Barometer(SimulatedBarometer(building, f"{mission.seed}/{name}/barometer").read, tell)]
@@ -295,7 +307,7 @@ class GroundTruth:
         return StepReporter(person.name, phone.read, now_s)
 
     def _tag(self, mission: Mission, name: str) -> Part:
-        """The component that plays a person's tag: it answers the radios, or ranges them itself."""
+        """The component that simulates a person's tag. The tag answers the radios, or measures the ranges itself."""
         briefing = brief(mission)
         radio = self.transponder(mission, name)
         if not mission.ranging.at_tag:
@@ -303,7 +315,7 @@ class GroundTruth:
         return TagReadings(briefing, TagSide(briefing.team, briefing.ranging, name, None), radio, self._stage.place_of)
 
     def kit(self, mission: Mission, sensor: str, role: Role) -> PlayedKit:
-        """The component that feeds the stand-in of a peer's kit; the arguments are those of its class."""
+        """Return the component that feeds the stand-in of a peer's kit. See :class:`PlayedKit` for the arguments."""
         radio_of = partial(self.transponder, mission, asker=role.peer)
         place_of = partial(self._place_of, brief(mission).team)
         return PlayedKit(mission, sensor, role, radio_of, place_of, self._stage.now_s)
@@ -311,15 +323,17 @@ class GroundTruth:
     def _walker(
         self, briefing: Briefing, name: str, person: PersonTraits, now_s: float, heeding: Heeding | None
     ) -> list[Part]:
-        """The components of a person who chooses the path."""
+        """The components of a person who chooses their own path."""
         team = briefing.team
         rates = briefing.rates
         seed = briefing.seed + SEEDS_APART * [*team.persons].index(name)
+
         crew = partial(self._places_of, team, [other for other in team.persons if other != name])
         space = self._world.space(person.radius_m, team.starts[name])
         place_of = partial(self._place_of, team)
         passing_on = partial(Passing, person, team, crew=crew)
         passing = passing_on(self.floor, space.free)
+
         start = partial(begin, person.behaviour, seed, space.free, space.geodesics, self.floor, place_of=place_of)
         walker_with = partial(TrackedAgent, person, rates, seed, space.free, space.geodesics, name=name)
         if not self.scenery.things:
@@ -330,7 +344,7 @@ class GroundTruth:
         return [detours, walker]
 
     def _place_of(self, team: Team, name: str) -> Point | None:
-        """Where a body truly is; None if that is not known here, or it is that of a person outside the building."""
+        """The true position of a body; None if it is unknown here, or the body is a person outside the building."""
         place = self._stage.place_of(name)
         person = team.persons.get(name)
         return place if place is None or person is None or is_there(person, place, self._stage.now_s()) else None
@@ -348,11 +362,11 @@ class GroundTruth:
         )
 
     def put_down_at(self, router: str) -> Point | None:
-        """Where its carrier has put a router down, metres; None while it is carried."""
+        """Return the position at which a router was put down, in metres; None while it is carried."""
         return self._stage.put_down_at(router)
 
     def signal_strengths(self, mission: Mission, name: str, meter: LinkMeter) -> list[Part]:
-        """The component that gives a peer's meter its signals; none if radios are real, or their signals unused."""
+        """Return the component that feeds signals to a peer's meter; none if the radios are real or signals unused."""
         if mission.radio.links == "sight" or mission.meeting or not self.scenery.gives_signal:
             return []
         others = [peer.name for peer in mission.processes if peer.name != name]
@@ -361,7 +375,7 @@ class GroundTruth:
         return [SignalStrengths(name, others, coverage, self.changing, self._stage, meter, mission.seed, persons)]
 
     def radio(self, mission: Mission, name: str, person: Person, ranger: Ranger) -> list[Part]:
-        """The components that play a voter's ranges to a person. They have to come just before the ranger."""
+        """Return the components that simulate a voter's ranges to a person. They must run just before the ranger."""
         answering = self.transponder(mission, person.name, asker=name)
         is_building = mission.ranging.simulated.model == "building"
 
@@ -387,6 +401,6 @@ class GroundTruth:
 
 
 def _trailing(mission: Mission) -> dict[str, TrailingBody]:
-    """For one scanner, the body of each person who will be on the floor."""
+    """Return new trailing bodies for one scanner, one for each person who has postures."""
     postures = {name: one.manners.postures for name, one in mission.person_traits.items()}
     return {name: TrailingBody(own) for name, own in postures.items() if own}

@@ -14,14 +14,14 @@ from planning.footprint import Footprint
 
 @dataclass(frozen=True, slots=True)
 class Hull:
-    """A footprint within its enclosing disc. Without a footprint, or where its heading is NaN, it is that disc."""
+    """A footprint within its enclosing disc. Without a footprint, or with a NaN heading, the hull is that disc."""
 
     radius_m: float
     footprint: Footprint = ()
 
     @property
     def inner_m(self) -> float:
-        """The radius of the disc that it covers at every heading."""
+        """The radius of the disc that the hull covers at every heading."""
         return shapely.LinearRing(self.footprint).distance(shapely.Point(0, 0)) if self.footprint else self.radius_m
 
     def place(self, positions: ArrayLike, headings_rad: ArrayLike) -> NDArray[np.object_]:
@@ -30,7 +30,7 @@ class Hull:
         return np.asarray(shapely.polygons(np.asarray(positions)[:, None] + np.stack([arms.real, arms.imag], axis=2)))
 
     def gaps_m(self, shape: shapely.Geometry, positions: ArrayLike, headings_rad: ArrayLike, exact_m: float) -> Floats:
-        """Its distances (n,) from a shape at the poses of :meth:`place`; at most 0 where they touch.
+        """Return the hull's distances (n,) from a shape at the poses of :meth:`place`; at most 0 where they touch.
 
         A result above ``exact_m`` is only a lower bound, the distance of the disc.
         """
@@ -42,11 +42,11 @@ class Hull:
         return gaps_m
 
     def beyond_m(self, arms: ArrayLike, headings_rad: ArrayLike, exact_m: float = np.inf) -> Floats:
-        """How far points are outside it, (n,) metres; at most 0 inside.
+        """Return the distances (n,) by which points are outside the hull, in metres; at most 0 inside.
 
         Args:
-            arms: (n, 2) metres, map frame: from its centre to each point.
-            headings_rad: (n,): its heading for each point.
+            arms: (n, 2) metres, map frame: the vectors from the hull's centre to the points.
+            headings_rad: (n,): the hull's heading for each point.
             exact_m: as for :meth:`gaps_m`.
         """
         if not self.footprint:

@@ -14,18 +14,18 @@ from agents.simulated.hull import Hull
 from planning.arrays import Floats
 
 HALVINGS: Final = 12
-"""A step of 0.1 m then ends within 0.03 mm of the obstacle."""
+"""Number of bisections of a blocked step. A step of 0.1 m then ends within 0.03 mm of the obstacle."""
 
 
 class HullBumper:
-    """Shortens the steps of a body. An obstacle that already overlaps the body lets it go.
+    """Shortens the steps of a body at obstacles. An obstacle that already overlaps the body does not stop it.
 
-    It measures the clearance, and measures again only when a corner may have moved that far.
+    The clearance is measured again only when a corner of the body may have moved by the last measured clearance.
 
     Args:
-        hull: has a footprint.
+        hull: the body's shape. It must have a footprint.
         walls: (w, 2, 2) metres, map frame.
-        floor: has the things.
+        floor: the true floor with its things.
     """
 
     def __init__(self, hull: Hull, walls: Floats, floor: ChangingFloor) -> None:
@@ -38,21 +38,26 @@ class HullBumper:
         self._clear_m = 0.0
 
     def __call__(self, start: Stance, end: Stance, time_s: float) -> Stance:
-        """Where a step ends at a mission time. The step has to be shorter than the body."""
+        """Return the pose at which a step ends, at a mission time. The step must be shorter than the body."""
         if (period := self._floor.period(time_s)) != self._period:
             things = self._floor.shapes[sorted(self._floor.present(time_s))]
-            self._period, self._obstacles, self._clear_m = period, shapely.STRtree([*self._walls, *things]), 0.0
+            self._period = period
+            self._obstacles = shapely.STRtree([*self._walls, *things])
+            self._clear_m = 0.0
+
         x, y, heading_rad = self._measured
         if math.dist((x, y), end[:2]) + self._hull.radius_m * abs(end[2] - heading_rad) < self._clear_m:
             return end
+
         _, gaps_m = self._obstacles.query_nearest(self._outline(end), return_distance=True)
         self._measured = end
         self._clear_m = float(gaps_m[0])
-        if self._clear_m > 0.0 or self._touched(end) <= (excused := self._touched(start)):
+        if self._clear_m > 0.0 or self._touched(end) <= (overlapping := self._touched(start)):
             return end
+
         for _ in range(HALVINGS):
             middle = 0.5 * (start[0] + end[0]), 0.5 * (start[1] + end[1]), 0.5 * (start[2] + end[2])
-            start, end = (middle, end) if self._touched(middle) <= excused else (start, middle)
+            start, end = (middle, end) if self._touched(middle) <= overlapping else (start, middle)
         return start
 
     def _outline(self, stance: Stance) -> shapely.Polygon:

@@ -8,17 +8,23 @@ from typing import Final
 from protocol.messages import Point
 
 LEG = 0.35
+"""Radius of a leg, in radii of the person's disc."""
+
 ASIDE = 0.5
+"""Distance of a leg from the line of the walk, in radii of the person's disc."""
+
 SWING = 0.7
-"""In radii of the person's disc: the radius of a leg, its distance from the line of the walk, and how far it swings
-ahead. At full stride, a leg reaches a fifth of that radius beyond the disc."""
+"""Distance by which a leg swings ahead, in radii of the person's disc. At full stride, a leg reaches a fifth of that
+radius beyond the disc."""
 
 STRIDE_M: Final = 1.2
 """The length of two steps."""
 
 FULL_SWING_M_S = 0.8
+"""Speed below which the legs swing less."""
+
 SETTLES_S = 0.3
-"""Legs swing less below this speed, and follow a change of speed with this time constant."""
+"""Time constant with which the swing follows a change of speed."""
 
 
 class Legs:
@@ -39,10 +45,9 @@ class Legs:
                 self._phase_rad += math.tau * step_m / STRIDE_M
             wanted = SWING * min(step_m / passed_s / FULL_SWING_M_S, 1.0)
             self._swing = wanted + (self._swing - wanted) * math.exp(-passed_s / SETTLES_S)
+
         ahead_m = radius_m * self._swing * math.sin(self._phase_rad)
         aside_m = radius_m * ASIDE
-        cos = math.cos(self._heading_rad)
-        sin = math.sin(self._heading_rad)
-        u = cos * ahead_m - sin * aside_m
-        v = sin * ahead_m + cos * aside_m
+        cos, sin = math.cos(self._heading_rad), math.sin(self._heading_rad)
+        u, v = cos * ahead_m - sin * aside_m, sin * ahead_m + cos * aside_m
         return [(x + u, y + v, LEG * radius_m), (x - u, y - v, LEG * radius_m)]

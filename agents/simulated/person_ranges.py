@@ -1,4 +1,4 @@
-"""The built-in radio's ranges to the person, read off the true world instead of asked over the bus."""
+"""The built-in radio's ranges to the person, read from the true world instead of requested over the bus."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ class PersonRanges:
     """Ranges the person whenever the ranger is about to ask. Only the reading reaches the ranger.
 
     Args:
-        ranger: of this peer.
+        ranger: this peer's ranger.
         radio: answers as the person's radio would, on the true floor.
-        name: of this peer.
-        person: whom it ranges.
+        name: this peer's name.
+        person: the name of the person who is ranged.
         is_there: says whether the person, at a position, is at the building.
-        last_place: returns where the person truly was a moment ago; None if that is not known. A live run reads the
-            range from there, so that it does not depend on the radio that carries messages.
-        age_s: how long ago that may be.
+        last_place: returns the person's true position a moment ago; None if it is unknown. A live run reads the range
+            from that position, so that the range does not depend on the radio that carries messages.
+        age_s: the greatest age of that position.
     """
 
     hears = frozenset[str]()
@@ -48,11 +48,11 @@ class PersonRanges:
         self._last_place = last_place
         self._age_s = age_s
         self.locate: Callable[[], tuple[Point, Point] | None] | None = None
-        """Returns where this peer and the person truly are, metres, map frame; None if the ranger has to ask over the
-        bus. A simulation of both sets it."""
+        """Returns the true positions of this peer and the person (metres, map frame); None if the ranger has to ask
+        over the bus. It is set by a simulation that contains both."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Hand the ranger a reading, or the lack of one."""
+        """Give the ranger a reading, or tell it that no answer came."""
         if now_s < self._ranger.next_s - EARLY_S or not isinstance(event, Woken):
             return ()
         if self.locate is not None:

@@ -1,4 +1,4 @@
-"""Runs somebody else's simulator in step with a mission, checks its answers, and keeps its truth."""
+"""Runs a third-party simulator in step with a mission, checks its answers, and records its ground truth."""
 
 from __future__ import annotations
 
@@ -29,11 +29,11 @@ class Physics:
     """The simulator of one mission.
 
     Args:
-        choice: its class and options.
-        setup: what it is told.
+        choice: the simulator's class and options.
+        setup: the floor and the bodies that the simulator is given.
 
     Raises:
-        SimulatorFault: it cannot be built. All methods raise that, too, from its first failure on.
+        SimulatorFault: the simulator cannot be built. After its first failure, all methods raise this too.
     """
 
     def __init__(self, choice: SimulatorChoice, setup: SimulatorSetup) -> None:
@@ -43,8 +43,9 @@ class Physics:
         self._robots = tuple(setup.robots)
         self._fault: SimulatorFault | None = None
         self._bodies: dict[str, SimulatorBody] = {}
-        made = SIMULATORS.load(choice.simulator, choice.folder, METHODS)
-        self._simulator: Simulator = self._ask("__init__", lambda: made(setup, **choice.options))
+
+        simulator_class = SIMULATORS.load(choice.simulator, choice.folder, METHODS)
+        self._simulator: Simulator = self._ask("__init__", lambda: simulator_class(setup, **choice.options))
         for robot, disc in setup.robots.items():
             place, _ = self._ask("pose", partial(self._pose, robot))
             if math.dist(place, disc.start) > disc.radius_m:
@@ -54,7 +55,7 @@ class Physics:
                 )
 
     def adopt(self, robot: str, body: SimulatorBody) -> SimulatorBody:
-        """The body of a robot: this one, unless it has one from an earlier process."""
+        """Register a robot's body and return it. If an earlier process has registered one, return that instead."""
         return self._bodies.setdefault(robot, body)
 
     def tick(self, now_s: float, people: Mapping[str, Point]) -> None:
@@ -64,6 +65,7 @@ class Physics:
             robot: body.command(now_s) for robot, body in self._bodies.items()
         }
         self._ask("step", lambda: self._simulator.step(now_s + TICK_S, wheels, people))
+
         poses = self._ask("pose", lambda: {robot: self._pose(robot) for robot in self._robots})
         contacts = self._ask("contacts", self._contacts)
         self.testimony.touches.extend(Touch(now_s, robot, other, poses[robot][0]) for robot, other in contacts)
@@ -108,7 +110,7 @@ class Physics:
         return contacts
 
     def _ask(self, method: str, call: Callable[[], AnswerT]) -> AnswerT:
-        """The result of a call. A failure is kept for the next tick, since a peer survives what its radio raises."""
+        """Return a call's result. A failure is kept for the next tick, because a peer survives its radio's errors."""
         if self._fault is not None:
             raise self._fault
         try:

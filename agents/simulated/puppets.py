@@ -19,7 +19,7 @@ from agents.simulator import SimulatedDisc
 from protocol.messages import Point
 
 ABSENT_M: Final = 3.0
-"""A puppet that is not there hangs this high, above all robots and walls."""
+"""Height at which an absent puppet hangs, above all robots and walls."""
 
 
 def joint_topic(puppet: str, joint: str) -> str:
@@ -38,7 +38,7 @@ class Puppets:
         self.people = {name: SimulatedDisc(one.start, one.radius_m) for name, one in self._persons.items()}
         """Simulated agents and bystanders at their starts. Joints: ``x``, ``y``, ``z``, ``leg_x`` and ``leg_y``."""
         self.robots = {name for name, one in self._persons.items() if one.is_robot}
-        """The agents among them that are robots, and so have no legs."""
+        """The simulated agents that are robots, and so have no legs."""
         for name, start in truth.bystanders_at(mission.seed, 0.0).items():
             self.people[name] = SimulatedDisc(start, BYSTANDER_RADIUS_M)
         numbered = enumerate(truth.scenery.things, 1)
@@ -48,7 +48,7 @@ class Puppets:
     def joints(self, now_s: float, place_of: Callable[[str], Point | None] = lambda _: None) -> dict[str, float]:
         """Topic → the position of its joint at a mission time, metres along the map's axes.
 
-        ``place_of`` says where a person truly is; None means at the start. The right leg mirrors the left one.
+        ``place_of`` returns a person's true position; None means the start. The right leg mirrors the left one.
         """
         bystanders = self._truth.bystanders_at(self._seed, now_s)
         joints: dict[str, float] = {}

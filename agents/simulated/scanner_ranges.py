@@ -16,7 +16,7 @@ from planning.environment.ray_cast import cast_rays
 from protocol.messages import Point
 
 LEVEL_M: Final = 1.8
-"""A scanner sees no body in another layer, and over no gate, that is this far above or below its robot."""
+"""A scanner sees neither bodies in another layer nor through gates if they are this far above or below its robot."""
 
 
 def find_ranges(
@@ -30,15 +30,16 @@ def find_ranges(
     """The distance (RAYS,) along each ray to the first wall, step or body, metres; infinite beyond the scanner's reach.
 
     Args:
-        origin: of the rays; metres in the plane, like all positions.
+        origin: the origin of the rays; metres in the plane, like all positions.
         first_rad: the direction of the first ray, counter-clockwise from the x axis.
         walls: (w, 2, 2), with free space on their left.
         discs: (d, 3): x, y and the radius of each body.
-        building: None for a single floor.
-        reach_m: of the scanner.
+        building: the building; None for a single floor.
+        reach_m: the scanner's greatest range.
     """
     if building is None:
         return cast_rays(origin, first_rad, RAYS, reach_m, walls, discs)
+
     bodies = np.array(discs, dtype=np.float64).reshape(-1, 3)
     own = building.layer_of(origin)
     height_m, *heights_m = building.elevations_m(np.vstack([origin, bodies[:, :2]])).tolist()

@@ -1,4 +1,4 @@
-"""What a simulated world has on its true floor: things that come and go, and bystanders. No voter is told of them."""
+"""The things and bystanders on the true floor of a simulated world. No voter is told of them."""
 
 from __future__ import annotations
 
@@ -22,28 +22,28 @@ class Thing(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """The corners of a simple polygon; metres, map frame. It may reach into walls."""
     from_s: float = 0.0
     until_s: float | None = None
-    """Mission times at which it appears and goes; None: it stays."""
+    """The mission times at which the thing appears and disappears; None if it stays."""
     stops_sight: bool = True
-    """Whether it also stops radio and ranges, as a wall does."""
+    """Whether the thing also stops radio and ranges, as a wall does."""
     stops_scans: bool = True
-    """Whether it also stops the rays of scanners."""
+    """Whether the thing also stops the rays of scanners."""
     loss_db: float | None = None
-    """What it costs a radio link that passes through it, in the place of a wall's loss."""
+    """The loss of a radio link that passes through the thing, instead of a wall's loss."""
 
     @property
     def span_s(self) -> tuple[float, float]:
-        """From when until when it is there. A thing of the first moment has always been there."""
+        """The times between which the thing is there. A thing that is there at time 0 has always been there."""
         return self.from_s or -math.inf, math.inf if self.until_s is None else self.until_s
 
 
 class SimulatorChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Whose physics moves the robots (:mod:`agents.simulator`)."""
+    """The simulator that moves the robots (:mod:`agents.simulator`)."""
 
     simulator: str
     """``package.module:Class``, or ``mujoco``."""
     options: dict[str, Any] = {}
     folder: str = ""
-    """Where modules are looked for after the Python path: the folder of the scenario."""
+    """The folder of the scenario. Modules are searched there after the Python path."""
 
 
 class Scenery(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -54,10 +54,10 @@ class Scenery(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     bystander_speed_m_s: float = BYSTANDER_SPEED_M_S
     starts: tuple[Point, ...] = ()
     """The starts of the base station, and then of the other peers; metres, map frame. Bystanders begin away from all of
-    them, in the part of the floor that holds the first. A restarted peer's mission has other starts, so these are
-    kept."""
+    them, in the region of the floor that contains the first. They are kept here because a restarted peer's mission has
+    other starts."""
     simulator: SimulatorChoice | None = None
-    """None: Sightline moves the robots itself."""
+    """The third-party simulator; None if Sightline moves the robots itself."""
     radio: dict[str, float] = {}
     """The fields of :class:`~planning.radio.radio_model.RadioModel` whose true values differ from the team's."""
     gives_signal: bool = True
@@ -70,7 +70,7 @@ class Scenery(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         return bool(self.things or self.bystanders or self.simulator or has_own_radio)
 
     def true_radio(self, believed: RadioModel) -> RadioModel:
-        """The radio as it truly is. What was learned of the walls is taken to be true, but not what was of places."""
+        """Return the true radio model. A learned loss of walls counts as true, but learned local corrections do not."""
         if (known := believed.learned) is not None:
             power_dbm = believed.power_dbm - known.offset_db
             believed = replace(believed, wall_db=known.wall_db, power_dbm=power_dbm, learned=None)

@@ -1,4 +1,4 @@
-"""The signal strengths that the built-in radio gives its peer, read off the true floor."""
+"""The signal strengths that the built-in radio gives its peer, computed on the true floor."""
 
 from __future__ import annotations
 
@@ -24,21 +24,21 @@ NOISE_DB: Final = 3.0
 """The standard deviation of a reading. Radios average over some packets, and so over most of the fading. Chosen."""
 
 WEAKEST_DBM: Final = -130.0
-"""No message holds a weaker signal."""
+"""Weakest signal that a message can report."""
 
 
 class SignalStrengths:
-    """Tells a voter's meter how strong the signals of those peers are whose packets arrive.
+    """Gives a voter's meter the signal strengths of the peers whose packets arrive.
 
     Args:
-        name: of this voter.
+        name: this voter's name.
         others: the other peers.
-        coverage: what radios truly carry.
+        coverage: the true radio coverage.
         floor: the true floor at each time.
-        stage: has the true time and positions.
-        meter: of this voter's links.
-        seed: of the noise.
-        persons: those of the others whose bodies may shadow their radios.
+        stage: gives the true time and positions.
+        meter: this voter's link meter.
+        seed: determines the noise.
+        persons: the other peers whose bodies may shadow their radios.
     """
 
     hears = frozenset[str]()

@@ -18,8 +18,8 @@ class Stage:
     place_of: Callable[[str], Point | None] = lambda _: None
     """Returns where the body of a peer is, metres in the map frame; None if that is not known here."""
     physics: Physics | None = None
-    """Somebody else's simulator, which moves the robots and casts all rays."""
+    """A third-party simulator, which moves the robots and casts all rays."""
     has_radio: Callable[[str], bool] = lambda _: True
     """Says in a live run whether messages pass to and from a peer."""
     put_down_at: Callable[[str], Point | None] = lambda _: None
-    """Returns where its carrier has put a router down, metres in the map frame; None while it is carried."""
+    """Returns the position at which a router was put down (metres, map frame); None while it is carried."""

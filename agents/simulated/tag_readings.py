@@ -18,11 +18,11 @@ class TagReadings:
     """Ranges the radios that the person's peer has chosen. It passes all events on to that peer's component.
 
     Args:
-        briefing: has the rates, and the traits of the radios.
-        side: takes the ranges.
-        radio: reads them off the true world.
-        place_of: returns where a peer truly was within the last control period; None if that is not known on this
-            host. The peer's last report stands in then.
+        briefing: gives the rates, and the traits of the radios.
+        side: the component that receives the ranges.
+        radio: reads the ranges from the true world.
+        place_of: returns a peer's true position within the last control period; None if it is unknown on this host.
+            The peer's last report is then used instead.
     """
 
     hears = TagSide.hears | {"state"}
@@ -45,7 +45,7 @@ class TagReadings:
 
     @property
     def next_s(self) -> float:
-        """When the tag measures next."""
+        """The time of the tag's next measurement."""
         return self._measuring.next_s
 
     def handle(self, event: Event, now_s: float) -> Iterator[Effect]:

@@ -1,4 +1,4 @@
-"""Which team members answer the built-in radio. That is evidence of links where peers do not relay."""
+"""Finds which team members answer the built-in radio. An answer is evidence of a link where peers do not relay."""
 
 from __future__ import annotations
 
@@ -15,15 +15,15 @@ from protocol.messages import State
 
 
 class TeammateAnswers:
-    """Ranges all team members once a period, on the true floor. Only who has answered reaches the meter.
+    """Ranges all team members once a period, on the true floor. The meter learns only which members have answered.
 
     Args:
         team: names the voters.
-        ranging: has the rate of ranges.
-        name: of this peer.
+        ranging: gives the rate of ranges.
+        name: this peer's name.
         radio: answers as a team member's radio would.
-        meter: of this peer's links.
-        state_of: the last report of a peer; None if it is absent.
+        meter: this peer's link meter.
+        state_of: returns the last report of a peer; None if the peer is absent.
     """
 
     hears = frozenset[str]()
@@ -43,10 +43,10 @@ class TeammateAnswers:
         self._meter = meter
         self._state_of = state_of
         period_s = 1.0 / ranging.rate_hz
-        self._asking = Rhythm(period_s, -AHEAD * period_s)  # when the ranger wakes the mind anyway
+        self._asking = Rhythm(period_s, -AHEAD * period_s)  # when the ranger wakes the role anyway
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Tell the meter who answers."""
+        """Tell the meter which members answer."""
         if isinstance(event, Woken) and self._asking.due(now_s) and not event.lost:
             for other in self._others:
                 if (state := self._state_of(other)) is not None:

@@ -14,9 +14,9 @@ class TeammateRanges:
     """Ranges one team member whenever the ranger is about to ask for the person. Only the reading reaches the ranger.
 
     Args:
-        ranger: of this peer.
+        ranger: this peer's ranger.
         radio: answers as a team member's radio would, on the true floor.
-        name: of this peer.
+        name: this peer's name.
     """
 
     hears = frozenset[str]()
@@ -28,7 +28,7 @@ class TeammateRanges:
         self._name = name
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Hand the ranger a reading, or the lack of one."""
+        """Give the ranger a reading, or tell it that no answer came."""
         if isinstance(event, Woken) and not event.lost and (member := self._ranger.member_to_range(now_s)) is not None:
             other, position = member
             self._ranger.take_check(other, event.position, self._radio.read_m(self._name, event.position, position))

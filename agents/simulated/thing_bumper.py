@@ -11,19 +11,19 @@ import shapely
 from agents.simulated.changing_floor import ChangingFloor
 from protocol.messages import Point
 
-NEAR_M: Final = 0.5
+LOOKUP_DISTANCE_M: Final = 0.5
 """Distance that a body moves before the things near it are looked up again."""
 
 INSIDE_M: Final = 1e-6
-"""A body that reaches deeper into a thing has not run into it: the thing has appeared on top of the body."""
+"""A body that is deeper than this inside a thing has not run into it: the thing has appeared on top of the body."""
 
 
 class ThingBumper:
-    """Says which steps of a disc are free of things. A thing that has appeared on top of the disc lets it go.
+    """Says which steps of a disc are free of things. A thing that has appeared on top of the disc does not stop it.
 
     Args:
-        floor: has the things.
-        radius_m: of the disc.
+        floor: the true floor with its things.
+        radius_m: the disc's radius.
     """
 
     def __init__(self, floor: ChangingFloor, radius_m: float) -> None:
@@ -37,12 +37,16 @@ class ThingBumper:
         """Whether the disc's centre gets from ``start`` to ``end`` (metres, map frame) at a mission time."""
         floor = self._floor
         period = self._floor.period(time_s)
-        if period != self._period or max(math.dist(start, self._centre), math.dist(end, self._centre)) > NEAR_M:
+        if (
+            period != self._period
+            or max(math.dist(start, self._centre), math.dist(end, self._centre)) > LOOKUP_DISTANCE_M
+        ):
             shapes = floor.shapes[sorted(floor.present(time_s))]
-            within_m = self._radius_m + max(NEAR_M, math.dist(start, end))
+            within_m = self._radius_m + max(LOOKUP_DISTANCE_M, math.dist(start, end))
             self._near = shapes[shapely.dwithin(shapes, shapely.Point(start), within_m)]
             self._centre = start
             self._period = period
+
         if not len(self._near):
             return True
         touched = self._near[shapely.distance(self._near, shapely.linestrings([start, end])) < self._radius_m]

@@ -21,20 +21,20 @@ from planning.radio.reach import nominal_reach_m
 from protocol.messages import Point, RangeReply, RangeRequest
 
 WALLS_PER_FLOOR: Final = 2
-"""Number of walls that affect a range as much as one floor does. They take about as much from Wi-Fi, too."""
+"""Number of walls that affect a range as much as one floor does. The ratio is about the same for Wi-Fi."""
 
 
 class Transponder:
-    """Answers questions with the distance that a radio would measure: a person's, or a team member's in a check.
+    """Answers range requests as a radio would: a person's tag, or a team member's radio in a check.
 
     Args:
-        mission: bound, noise and faults of the ranges, and the seed of the noise.
+        mission: gives the bound, noise and faults of the ranges, and the seed of the noise.
         environment: the true floor. Its walls stop ranges, and its unexplored space does not.
-        owner: whose radio it is; the person's if empty.
-        asker: the only peer that it answers, so that each has noise of its own; empty if it answers all.
-        sees: says whether nothing is between two positions now; None: the walls of the floor decide.
-        person: whose ranges it plays; the first person's if empty.
-        now_s: returns the mission time, by which the person's posture goes.
+        owner: the team member whose radio this is; empty for the person's tag.
+        asker: the only peer that this radio answers, so that each peer has its own noise; empty if it answers all.
+        sees: says whether nothing is between two positions now; if None, the walls of the floor decide.
+        person: the person whose ranges are simulated; the first person if empty.
+        now_s: returns the mission time, which determines the person's posture.
     """
 
     hears = frozenset({"range_request"})
@@ -55,12 +55,14 @@ class Transponder:
         self._sees: Callable[[Point, Point], bool] = sees or self._floor.sees
         self._space = self._floor.space
         self._reach_m = nominal_reach_m(mission.radio)
+
         self._person = person = person or mission.tracked_agent.name
         traits = mission.person_traits[person]
         self._postures = traits.manners.postures
         self._now_s = now_s
         self.upright_tag_m = None if owner else traits.tag_height_m
-        """The tag's height while the person stands; None: heights count for nothing."""
+        """The tag's height while the person stands; None if heights are ignored."""
+
         seed = f"{mission.seed}/{person}" if person in mission.crew else mission.seed
         self._noise = Random(f"{seed}/{owner}/ranging" if owner else f"{seed}/ranging{asker}")
         self._errors_m = cache(mission.ranging_errors_m)
@@ -71,16 +73,17 @@ class Transponder:
             self._building = BuildingRanges(
                 mission.seed, None if owner else mission.ranging.tag, self._noise, self._space
             )
+
         self._waiting: dict[str, RangeRequest] = {}
-        """The last question of each peer, until the next wake-up tells where the body is."""
+        """The last request of each peer, kept until the next wake-up gives the body's position."""
 
     @property
     def next_s(self) -> float:
-        """At once while a question waits."""
+        """The time of the next wake-up: at once while a request waits, and otherwise never."""
         return -math.inf if self._waiting else math.inf
 
-    def handle(self, event: Event, now_s: float) -> Iterator[Effect]:  # noqa: ARG002 - questions have no age here
-        """Keep questions, and answer them when woken."""
+    def handle(self, event: Event, now_s: float) -> Iterator[Effect]:  # noqa: ARG002 - requests have no age here
+        """Keep requests, and answer them when woken."""
         match event:
             case Woken(position):
                 waiting = self._waiting
@@ -93,7 +96,7 @@ class Transponder:
                     self._waiting[address.speaker] = envelope.body
 
     def read_m(self, asker: str, anchor: Point, position: Point) -> float | None:
-        """What the radio of an asker at ``anchor`` reads of one at ``position``, metres; None: it gets no answer."""
+        """Return the range in metres from an asker at ``anchor`` to a radio at ``position``; None without an answer."""
         if self._building is not None:
             self._building.follow(position)
         if (error_m := self._error_m(asker, anchor, position)) is None:
@@ -101,9 +104,9 @@ class Transponder:
         return max(0.0, self._ranging.simulated.scale.get(asker, 1.0) * self.slant_m(anchor, position) + error_m)
 
     def slant_m(self, anchor: Point, position: Point, heights_m: tuple[float, float] | None = None) -> float:
-        """The true distance between the antennas, metres. Any thread may ask.
+        """Return the true distance between the antennas, in metres. Any thread may call this.
 
-        ``heights_m`` are those of the radio and of the upright tag; by default, those of the built-in radio.
+        ``heights_m`` are the heights of the radio and of the upright tag. They default to the built-in radio's.
         """
         apart_m = self._space.distance_m(anchor, position)
         antenna_m, upright_m = heights_m or (USUAL_ANTENNA_M, self.upright_tag_m)
@@ -139,12 +142,13 @@ class Transponder:
         return max(int(walls[0]) + round(WALLS_PER_FLOOR * float(floors[0])), 1)
 
     def _error_m(self, asker: str, anchor: Point, position: Point) -> float | None:
-        """By how much a range is too long, besides its scale; None: there is no answer."""
+        """The error of a range, apart from its scale error; None if there is no answer."""
         faults = self._ranging.simulated
         bias_m = faults.bias_m.get(asker, 0.0) + self._own_bias_m
         if self._building is not None and self._space.distance_m(anchor, position) <= self._reach_m:
             drawn_m = self._draw_error_m(self._building, anchor, position)
             return None if drawn_m is None else drawn_m + bias_m
+
         if not self.answers(anchor, position):
             return None
         error_m = self._errors_m(asker)[1] * (2.0 * self._noise.random() - 1.0) + bias_m

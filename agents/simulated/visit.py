@@ -15,12 +15,12 @@ from agents.simulated.person.tracked_agent import TrackedAgent
 from protocol.messages import Goal, GoalReply, Heartbeat, Point
 
 DOOR_M: Final = 0.6
-"""A person who leaves is out of the building this near to their start."""
+"""A person who leaves is out of the building when within this distance of their start."""
 
 ROOM_M: Final = 0.3
 """A person comes in only when nobody is nearer to them than this."""
 
-LOOK_S: Final = 0.25
+DOOR_CHECK_PERIOD_S: Final = 0.25
 
 
 def is_there(person: Person, position: Point, now_s: float) -> bool:
@@ -30,15 +30,15 @@ def is_there(person: Person, position: Point, now_s: float) -> bool:
 
 
 class Visit:
-    """Holds the parts of one person's body, and gives them events only while that person is inside.
+    """Holds the components of one person's body, and gives them events only while that person is inside.
 
     Args:
-        team: has the persons and the robots.
-        rates: of the heartbeats.
-        name: of the person.
-        walking: the parts that move the body.
-        radio: the parts that answer ranges. They do so at the door, too, so that robots make room there.
-        others: returns where the robots and the other persons are.
+        team: describes the persons and the robots.
+        rates: gives the rate of the heartbeats.
+        name: the person's name.
+        walking: the components that move the body.
+        radio: the components that answer ranges. They also answer at the door, so that robots make room there.
+        others: returns the positions of the robots and the other persons.
     """
 
     def __init__(
@@ -61,15 +61,15 @@ class Visit:
         self.hears = frozenset({"goal"}).union(*(part.hears for part in (*walking, *radio)))
         self._is_inside = not self._traits.enters_s
         self._is_there = False
-        self._looks_s = -math.inf
+        self._next_check_s = -math.inf
 
     @property
     def next_s(self) -> float:
-        """When a part is due, or the person looks whether it is time to come in."""
+        """The time at which a component is due, or the person next checks whether to come in."""
         return (
             min((part.next_s for part in self._parts), default=math.inf)
             if self._is_inside
-            else min([self._looks_s, *(part.next_s for part in self._parts)])
+            else min([self._next_check_s, *(part.next_s for part in self._parts)])
         )
 
     @property
@@ -91,13 +91,14 @@ class Visit:
                         correlation=goal.correlation, accepted=False, reason=f"{self._name} is not in the building"
                     )
                 )
+
         for part in self._parts:
             if not isinstance(event, Heard) or event.address.kind in part.hears:
                 yield from part.handle(event, now_s)
 
     def _pass_door(self, position: Point, now_s: float) -> Iterable[Effect]:
         self._is_there = is_there(self._traits, position, now_s)
-        self._looks_s = now_s + LOOK_S
+        self._next_check_s = now_s + DOOR_CHECK_PERIOD_S
         if self._is_inside and not self._is_there:
             self._is_inside = False
             return Drive((0.0, 0.0)), Record(Attended(inside=False))

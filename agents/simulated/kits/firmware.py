@@ -1,6 +1,7 @@
-"""What the kits write, and how they answer commands. These models share no code with the parsers.
+"""Models of the kits' firmware: their reports, and their answers to commands. They share no code with the parsers.
 
-Each begins as it comes from the factory, and ranges only after the right commands. The far ends count as set up.
+Each model starts with its factory settings, and measures ranges only after the right commands. The kits at the far ends
+are assumed to be set up.
 """
 
 from __future__ import annotations
@@ -18,13 +19,13 @@ class Firmware(ABC):
     """The program in one kit.
 
     Args:
-        role: that the rest of the team expects of this kit.
+        role: the role that the rest of the team expects of this kit.
     """
 
     kit: ClassVar[str]
     """The name of the kit."""
     period_s: ClassVar[float]
-    """Between two reports."""
+    """Time between two reports."""
 
     def __init__(self, role: Role) -> None:
         self.role = role
@@ -42,7 +43,7 @@ class Firmware(ABC):
 
     @abstractmethod
     def report(self, ranges_m: Mapping[str, float]) -> bytes:
-        """The report of one round, given the range to each address that answers. Empty if the kit is silent."""
+        """Return one round's report, given the range to each address that answers. It is empty if the kit is silent."""
 
 
 class Dwm3001Firmware(Firmware):
@@ -68,7 +69,7 @@ class Dwm3001Firmware(Firmware):
         return f"{command}\r\nok\r\n"
 
     def report(self, ranges_m: Mapping[str, float]) -> bytes:
-        """One SESSION_INFO_NTF."""
+        """Return one SESSION_INFO_NTF notification."""
         lines = [
             f' [mac_address=0x{int(peer):04x}, status="SUCCESS", distance[cm]={round(100 * ranges_m[peer])}]'
             if self._is_known and peer in ranges_m
@@ -107,7 +108,7 @@ class Dwm1001Firmware(Firmware):
         return f"{command}\r\ndwm> "
 
     def report(self, ranges_m: Mapping[str, float]) -> bytes:
-        """One line of ``lec``."""
+        """Return one line of the output of ``lec``."""
         self._anchors = tuple(one for one in dict.fromkeys((*self._anchors, *ranges_m)) if one in ranges_m)[:4]
         if not (self._is_tag and self._reports and self._anchors):
             return b""
@@ -116,14 +117,14 @@ class Dwm1001Firmware(Firmware):
 
 
 class MaUwbFirmware(Firmware):
-    """Takes a role only when it is saved and the module restarts. A silent anchor has a clear bit, and reads 0."""
+    """Adopts a role only after it is saved and the module restarts. A silent anchor has a clear bit, and reads 0."""
 
     kit = "mauwb"
     period_s = 0.1
     _chosen = _saved = _running = ""
 
     def obey(self, command: str) -> str:
-        """Choose, save or take up a role."""
+        """Choose, save or adopt a role."""
         if chosen := re.fullmatch(r"AT\+SETCFG=(\d+),([01]),1,[01]", command):
             self._chosen = "TA"[int(chosen[2])] + chosen[1]
         elif command == "AT+SAVE":
@@ -135,7 +136,7 @@ class MaUwbFirmware(Firmware):
         return "OK\r\n"
 
     def report(self, ranges_m: Mapping[str, float]) -> bytes:
-        """One AT+RANGE for each tag."""
+        """Return one AT+RANGE line for each tag."""
         own = self.role.address
         if self._running != own:
             return b""
@@ -161,11 +162,11 @@ class LinkTrackFirmware(Firmware):
         self._last: dict[str, tuple[int, float]] = {}
 
     def obey(self, command: str) -> str:  # noqa: ARG002 - it takes none
-        """Nothing."""
+        """Ignore the command."""
         return ""
 
     def report(self, ranges_m: Mapping[str, float]) -> bytes:
-        """One Node_Frame3."""
+        """Return one Node_Frame3 frame."""
         self._last = {node: last for node, last in self._last.items() if (self.round - last[0]) * self.period_s < 1.0}
         self._last |= {node: (self.round, range_m) for node, range_m in ranges_m.items()}
         nodes = b"".join(
@@ -183,4 +184,4 @@ def _node(address: str) -> bytes:
 
 
 FIRMWARE: Final[Mapping[str, type[Firmware]]] = {one.kit: one for one in Firmware.__subclasses__()}
-"""By the name of the kit."""
+"""The firmware classes, by the name of the kit."""

@@ -23,14 +23,14 @@ JITTER_M: Final = 0.01
 class PlayedKit:
     """One peer's kit, played by a stand-in. As a component of the peer, it draws the errors of the ranges.
 
-    The walls are not safe for two threads. So the stand-in's thread only adds those errors to the present distances.
+    The walls are not thread-safe. So the stand-in's thread only adds those errors to the present distances.
 
     Args:
-        mission: has the heights of the antennas, and when a cable is out.
-        sensor: the name of the kit's lines.
-        role: of this kit.
+        mission: gives the heights of the antennas, and the times at which a cable is unplugged.
+        sensor: the name of the kit's entries in ``mission.sensors``.
+        role: this kit's role.
         radio_of: returns the simulated radio of a person, which knows the true floor.
-        place_of: returns where a body truly is; None if that is unknown, or it is a person outside the building.
+        place_of: returns a body's true position; None if it is unknown, or the body is a person outside the building.
         now_s: returns the mission time.
     """
 
@@ -55,7 +55,8 @@ class PlayedKit:
         """The address of each far end → the radio and the person between which that range lies."""
         self._radios = {person: radio_of(person) for _, person in self._pairs.values()}
         self._errors_m: Mapping[str, float] = {}
-        """By the addresses that answer. Replaced whole, because the stand-in's thread reads it."""
+        """The range error of each address that answers. It is replaced as a whole, because the stand-in's thread reads
+        it."""
         self._rhythm = Rhythm(1.0 / mission.ranging.rate_hz, 0.0)
         self._is_logged = False
         self._role = role
@@ -65,13 +66,14 @@ class PlayedKit:
 
     @property
     def next_s(self) -> float:
-        """When the errors are drawn next."""
+        """The time at which the errors are drawn next."""
         return self._rhythm.next_s
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Find out which far ends answer, and with what error."""
         if not isinstance(event, Woken) or not self._rhythm.due(now_s):
             return ()
+
         errors_m = {}
         for address, (radio, person) in self._pairs.items():
             anchor = self._place_of(radio)
@@ -80,13 +82,14 @@ class PlayedKit:
             if anchor and position and (read_m := answering.read_m(radio, anchor, position)) is not None:
                 errors_m[address] = read_m - answering.slant_m(anchor, position)
         self._errors_m = errors_m
+
         was_logged = self._is_logged
         self._is_logged = True
         text = f"a stand-in plays the {self._kit}, because the person is simulated"
         return () if was_logged else (Record(LogLine(level="info", text=text)),)
 
     def boot(self) -> Firmware:
-        """The kit's firmware, as it comes from the factory."""
+        """Return the kit's firmware with its factory settings."""
         return FIRMWARE[self._kit](self._role)
 
     def is_plugged(self) -> bool:

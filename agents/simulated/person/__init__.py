@@ -1,4 +1,4 @@
-"""How does a simulated person walk?
+"""The simulated person: their goals, their walk, their reaction to advice, and their phone.
 
 Start with :mod:`agents.simulated.person.tracked_agent`.
 """

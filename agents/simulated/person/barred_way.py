@@ -1,7 +1,7 @@
-"""Decides for how long robots hold the simulated person up.
+"""Decides when a hold-up of the simulated person begins and ends.
 
-A hold-up begins when the person has to wait for a robot. It ends when the person has got past the robots, or could.
-A person who steps back, gives up their goal, or shuffles along behind a slow robot is thus still held up.
+It begins when the person has to wait for a robot. It ends when the person has got past the robots, or could get past. A
+person who steps back, gives up their goal, or shuffles along behind a slow robot is thus still held up.
 """
 
 from __future__ import annotations
@@ -20,17 +20,17 @@ from planning.paths.polyline import length, walk
 from protocol.messages import Point
 
 BEYOND_M: Final[Floats] = np.array([3.2, 2.8, 2.4, 2.0])
-"""The way is clear if the person can get to one of these distances along the path on which they were stopped. One robot
-cannot cover them all."""
+"""The path on which the person was stopped is clear if they can get to one of these distances along it. One robot
+cannot cover all of them."""
 
 DETOUR_M: Final = 2.0
-"""A way round the robots has to stay within this distance of the shortest path."""
+"""A detour round the robots has to stay within this distance of the shortest path."""
 
 SPARE_M: Final = 0.05
-"""A gap counts as a way only if it has this much room to spare. The person's own search may miss a narrower one."""
+"""A gap counts as passable only if it has this much room to spare. The person's own search may miss a narrower one."""
 
-LOOK_S: Final = 0.2
-"""Time between two searches for a way round the robots."""
+SEARCH_PERIOD_S: Final = 0.2
+"""Time between two searches for a detour round the robots."""
 
 
 class BarredWay:
@@ -48,7 +48,7 @@ class BarredWay:
         """Positions behind the robot, the farthest first. The list is empty while the person is not held up."""
         self._left_m = math.inf
         """The path length from the farthest position at which the person has waited to the first of ``_beyond``."""
-        self._look_s = -math.inf
+        self._next_search_s = -math.inf
 
     @property
     def holds_up(self) -> bool:
@@ -62,34 +62,34 @@ class BarredWay:
 
     def wait(self, path: Sequence[Point]) -> None:
         """Note that the person waits for a robot, and wants to walk along a path that begins at their position."""
-        self._look_s = -math.inf
-        way = self._find_way(path[0], self._beyond[0]) if self._beyond else None
-        if way is None or length(way) < self._left_m:
+        self._next_search_s = -math.inf
+        onward = self._find_path(path[0], self._beyond[0]) if self._beyond else None
+        if onward is None or length(onward) < self._left_m:
             self._left_m = min(float(BEYOND_M[0]), length(path))
             self._beyond = [(x, y) for x, y in walk(path, np.minimum(BEYOND_M, self._left_m)).tolist()]
 
     def look(self, position: Point, robots: Sequence[Point], apart_m: float, now_s: float) -> None:
         """End the hold-up of a person who does not wait, if it is over. They keep ``apart_m`` from robots' centres."""
-        if not self._beyond or now_s < self._look_s:
+        if not self._beyond or now_s < self._next_search_s:
             return
-        self._look_s = now_s + LOOK_S
+        self._next_search_s = now_s + SEARCH_PERIOD_S
 
-        ways = [way for end in self._beyond if (way := self._find_way(position, end)) is not None]
-        if not ways or any(self._leads_past(way, robots, apart_m) for way in ways):
+        paths = [path for end in self._beyond if (path := self._find_path(position, end)) is not None]
+        if not paths or any(self._leads_past(path, robots, apart_m) for path in paths):
             self._beyond = []
 
-    def _find_way(self, start: Point, end: Point) -> Floats | None:
+    def _find_path(self, start: Point, end: Point) -> Floats | None:
         try:
             return self._routes.path(start, end)
         except ValueError:
             return None
 
-    def _leads_past(self, way: Floats, robots: Sequence[Point], apart_m: float) -> bool:
+    def _leads_past(self, path: Floats, robots: Sequence[Point], apart_m: float) -> bool:
         """Whether the person can get round the robots from one end of a path (m, 2) to the other, on each level."""
-        radii_m = [min(apart_m + SPARE_M, math.dist(one, way[0]) - 0.01) for one in robots]
+        radii_m = [min(apart_m + SPARE_M, math.dist(one, path[0]) - 0.01) for one in robots]
         discs = shapely.union_all(shapely.buffer(shapely.points(np.reshape(robots, (-1, 2))), radii_m))
 
-        for piece in self._free.space.split(way):
+        for piece in self._free.space.split(path):
             near = self._free.free_part(shapely.LineString([*piece, piece[-1]]).buffer(DETOUR_M))
             parts = shapely.get_parts(shapely.difference(near, discs))
             has_ends = shapely.dwithin(parts[:, None], shapely.points(piece[[0, -1]]), 1e-3)

@@ -16,13 +16,13 @@ from protocol.messages import Point
 
 
 class Script(Routine):
-    """Goals in order; resumes an interrupted one."""
+    """Visits goals in order, and resumes an interrupted one."""
 
     def __init__(self, goals: tuple[Point, ...]) -> None:
         self._ahead = list(reversed(goals))
 
     def choose(self, position: Point) -> Point | None:  # noqa: ARG002 - a script goes on wherever the person is
-        """The first goal that has not been reached yet."""
+        """Return the first goal that has not been reached yet."""
         return self._ahead[-1] if self._ahead else None
 
     def reached(self) -> None:
@@ -31,7 +31,7 @@ class Script(Routine):
 
 
 class Exploration(Routine):
-    """Goals of a :class:`~agents.simulated.person.wander.Wanderer`; abandons an interrupted one."""
+    """Takes goals from a :class:`~agents.simulated.person.wander.Wanderer`, and abandons an interrupted one."""
 
     def __init__(self, wanderer: Wanderer) -> None:
         self._wanderer = wanderer
@@ -53,13 +53,13 @@ def begin(
     """Start a person's behaviour.
 
     Args:
-        behaviour: as the mission names it.
-        seed: decides on the person's choices.
+        behaviour: the behaviour that the mission names.
+        seed: determines the person's choices.
         free: where the person's centre can be.
-        geodesics: shortest paths there, if they have been found.
+        geodesics: the shortest paths in ``free``, if they are already computed.
         environment: the map as drawn, if it is not ``free``.
-        team: returns where base station and robots are.
-        place_of: returns where another person of the crew is; None: not in the building.
+        team: returns the positions of the base station and the robots.
+        place_of: returns the position of another person of the crew; None if they are not in the building.
     """
     match behaviour:
         case Scripted(goals=goals):

@@ -14,18 +14,18 @@ from planning.paths.polyline import length, walk
 from protocol.messages import Point
 
 BEHIND_M: Final = 0.8
-"""Distance before the other person at which the goal lies."""
+"""Distance behind the other person at which the goal lies."""
 
 SLACK_M: Final = 0.3
-"""A goal that is nearer is not worth setting off for."""
+"""The person does not set off for a goal that is nearer than this."""
 
 
 class Company(Routine):
-    """Goals just behind another person.
+    """Chooses goals just behind another person.
 
     Args:
         geodesics: this person's shortest paths.
-        other: returns where the other person is, metres, map frame; None: not in the building.
+        other: returns the other person's position (metres, map frame); None if they are not in the building.
     """
 
     def __init__(self, geodesics: GeodesicMap, other: Callable[[], Point | None]) -> None:
@@ -33,7 +33,7 @@ class Company(Routine):
         self._other = other
 
     def choose(self, position: Point) -> Point | None:
-        """The position on the shortest path to the other person that is just behind them; None if that is here."""
+        """Return the position just behind the other person on the shortest path to them; None if it is very near."""
         if (other := self._other()) is None:
             return None
         path = self._geodesics.path(self._geodesics.nearest(position), self._geodesics.nearest(other))
@@ -41,5 +41,5 @@ class Company(Routine):
         return (x, y) if math.dist((x, y), position) > SLACK_M else None
 
     def reconsider(self, position: Point) -> Point | None:
-        """Choose that position again, as the other person walks on."""
+        """Choose the goal again, because the other person walks on."""
         return self.choose(position)

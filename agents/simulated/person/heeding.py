@@ -1,4 +1,4 @@
-"""How a simulated person follows the advice: a moment late, and to the letter."""
+"""Lets a simulated person follow the advice exactly, after a short delay."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ class Heeding:
 
     Args:
         advised: returns what the person's device says now.
-        waits_at: returns the place where the advice says to wait, metres; None: where the person is.
+        waits_at: returns the position at which the advice says to wait, in metres; None means where the person is.
         shown: returns the whole advice on the device.
-        reacts_s: the delay.
+        reacts_s: the person's reaction time.
         puts_routers_down: whether the person puts a router down when asked, instead of turning back.
     """
 
@@ -44,12 +44,12 @@ class Heeding:
         self.steps_back = False
         """Whether the last advice to go back was to let a robot out of a door, and not to retrace their steps."""
         self.leaves = False
-        """Whether the person has been told to take the shortest way out, and has not walked on since."""
+        """Whether the person has been told to take the shortest path out, and has not walked on since."""
         self.returns_to: Point | None = None
-        """The place that the last advice to go back named, metres."""
+        """The position that the last advice to go back named, in metres."""
         self._has_turned = False
         self.counsel: Counsel = "wait"
-        """What the person follows now."""
+        """The advice that the person follows now."""
         self._advised = advised
         self._latest: Counsel = self.counsel
         self._coming: deque[tuple[float, Counsel]] = deque()
@@ -57,17 +57,17 @@ class Heeding:
 
     @property
     def next_s(self) -> float:
-        """When the person reacts next."""
+        """The time of the person's next reaction."""
         return self._coming[0][0] if self._coming else math.inf
 
     @property
     def pace(self) -> float:
-        """The share of their speed at which they get on."""
+        """The share of their speed at which the person walks on."""
         return PACES[self.counsel]
 
     @property
     def is_at_limit(self) -> bool:
-        """Whether the person waits where the team reaches no farther or is late, and has yet to turn back."""
+        """Whether the person waits because the team is at its limit or late, and has not turned back yet."""
         return self.counsel == "wait" and not self._has_turned and self._may_turn()
 
     @property
@@ -87,7 +87,7 @@ class Heeding:
         return (shown := self._shown()) is not None and shown.for_s is not None
 
     def waits_at(self) -> Point | None:
-        """The place to which the advice sends the person, metres; None if there is none, or they have yet to react."""
+        """Return the position to which the advice sends the person, in metres; None if none, or before they react."""
         return None if self._latest == "back" and self.counsel != "back" else self._waits_at()
 
     def turn_back(self) -> None:
@@ -95,15 +95,17 @@ class Heeding:
         self._has_turned = True
 
     def listen(self, now_s: float) -> None:
-        """Hear what the device says now, and react to what it has said."""
+        """Read the device's present advice, and react to earlier advice whose delay has passed."""
         self._has_turned &= self._may_turn()
         advised: Counsel = "go" if self._has_turned else self._advised()
         if advised == "back":
             text = "" if (shown := self._shown()) is None else shown.text
-            self.steps_back, self.returns_to = text == STEP_BACK, self._waits_at()
+            self.steps_back = text == STEP_BACK
+            self.returns_to = self._waits_at()
             self.leaves |= text == WAY_OUT
         elif self.pace:
             self.leaves = False
+
         if advised != self._latest:
             self._latest = advised
             self._coming.append((now_s + self._reacts_s, advised))
@@ -111,7 +113,7 @@ class Heeding:
             self.counsel = self._coming.popleft()[1]
 
     def record(self, *, has_goal: bool) -> list[Effect]:
-        """A record, if what the person does has changed."""
+        """Return a record of the advice that the person follows, if it has changed."""
         heeded = Heeded(what=self.counsel if has_goal else None)
         before = self._recorded
         self._recorded = heeded

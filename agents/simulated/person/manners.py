@@ -35,4 +35,4 @@ class Manners(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     puts_routers_down: bool = True
     """Whether the person puts down a router that they carry when the phone asks for it, even if ``heeds`` is false."""
     postures: Annotated[tuple[Posture, ...], Meta(max_length=1000)] = ()
-    """When the person kneels, crawls or lies."""
+    """The times at which the person kneels, crawls or lies."""

@@ -1,9 +1,9 @@
-"""How the person gets past robots: they walk round those that stand in the way, as people do.
+"""Steers the simulated person round robots that stand in the way, as people do.
 
-The simulated person knows of a robot only what a real one would: the position of one that is near and in sight. That
-comes from the robot's ``state`` messages. They take no step that ends in a robot. Where there is no way round, they
-stand and wait, and after a while they step aside and try again. Their manners may have them keep a distance from
-robots, and wait without stepping aside.
+The simulated person knows only what a real one would: the positions of the robots that are near and in sight. These
+come from the robots' ``state`` messages. The person takes no step that ends in a robot. If there is no detour, the
+person waits, and after a while steps aside and tries again. With other manners, the person keeps a distance from
+robots, or waits without stepping aside.
 """
 
 from __future__ import annotations
@@ -26,25 +26,25 @@ from planning.paths.geodesic import GeodesicMap, NotInFreeSpace
 from planning.paths.polyline import length, tail, walk
 from protocol.messages import Point, State
 
-NEAR_M: Final = 3.0
-"""The person takes notice of robots that are nearer than this."""
+NOTICE_RADIUS_M: Final = 3.0
+"""The person notices robots that are nearer than this."""
 
 GAP_M: Final = 0.05
 """Room that the person leaves to a robot that they walk round."""
 
 AGAIN_S: Final = 0.5
-"""Least time between two looks for a way round."""
+"""Least time between two searches for a detour."""
 
 STEP_S: Final = 0.2
-"""The person looks this far ahead to see whether they would walk into somebody."""
+"""Time for which the person looks ahead, to see whether they would walk into somebody."""
 
 PATIENCE_S: Final = 2.0
-"""The person waits this long for a robot before stepping aside."""
+"""Time for which the person waits for a robot before stepping aside."""
 
 ASIDE_M: Final = (1.5, 0.75)
-"""How far the person steps aside, if there is room."""
+"""Distances by which the person tries to step aside, in this order."""
 
-_PITCH_M: Final = 0.25
+_SPACING_M: Final = 0.25
 _ANGLES: Final = np.arange(16) * 2.0 * np.pi / 16
 _DIRECTIONS: Final = np.column_stack([np.cos(_ANGLES), np.sin(_ANGLES)])
 
@@ -53,8 +53,8 @@ class Passing:
     """Steers the person past robots.
 
     Args:
-        person: has the radius and the manners.
-        team: has the robots' size, and the name of the base station, which takes no room.
+        person: gives the radius and the manners.
+        team: gives the robots' size, and the name of the base station, which takes no room.
         environment: the map as drawn; walls hide robots.
         free: where the centre of the person can be.
         crew: returns where the other persons in the building are. The person avoids them like robots.
@@ -78,19 +78,19 @@ class Passing:
         self._manners = person.manners
         self._base = team.base
         self._robots: dict[str, tuple[State, float]] = {}
-        """The last report of each robot, and when it came."""
-        self._look_s = -math.inf
-        """When the person may look for a way round again."""
+        """The last report of each robot, and its time of arrival."""
+        self._next_search_s = -math.inf
+        """The time from which the person may search for a detour again."""
         self._waits_since_s = math.inf
         self.waits_for_robot = False
-        """Whether a robot barred the last step that the person wanted to take."""
+        """Whether a robot blocked the last step that the person wanted to take."""
 
     def team(self) -> list[Point]:
-        """Where base station and robots were when they were heard last, seen or not."""
+        """Return the last reported positions of the base station and the robots, whether in sight or not."""
         return [state.position for state, _ in self._robots.values()]
 
     def robots(self) -> list[Point]:
-        """Where the robots were when they were heard last, seen or not."""
+        """Return the last reported positions of the robots, whether in sight or not."""
         return [state.position for name, (state, _) in self._robots.items() if name != self._base]
 
     def hear(self, robot: str, state: State, now_s: float) -> None:
@@ -98,13 +98,14 @@ class Passing:
         self._robots[robot] = state, now_s
 
     def steer(self, follower: PathFollower, position: Point, now_s: float) -> Leg:
-        """The next leg of the person's path, which may change to lead round robots; standing if they must wait."""
+        """Return the next leg of the person's path, which may become a detour; ``STANDING`` if they must wait."""
         leg = follower.steer(position)
         others = self._seen(position, now_s) if leg != STANDING else []
-        if others and now_s >= self._look_s and self._is_barred(follower.remaining(position), others):
-            self._look_s = now_s + AGAIN_S
-            follower.take(self._way_round(follower.remaining(position), others))
+        if others and now_s >= self._next_search_s and self._is_barred(follower.remaining(position), others):
+            self._next_search_s = now_s + AGAIN_S
+            follower.take(self._detour(follower.remaining(position), others))
             leg = follower.steer(position)
+
         barring = [other for other in others if _nears(position, leg, other, self._apart_m(other))]
         self.waits_for_robot = any(other not in self._persons for other in barring)
         if not barring:
@@ -114,10 +115,11 @@ class Passing:
         return STANDING
 
     def step_aside(self, position: Point, now_s: float) -> Point | None:
-        """Where the person goes after waiting too long: away from the robots; None if they go on as before."""
+        """Return a position away from the robots if the person has waited too long; None if they go on as before."""
         if now_s < self._waits_since_s + PATIENCE_S or (self.waits_for_robot and not self._manners.steps_aside):
             return None
         self._waits_since_s = math.inf
+
         seen = self._seen(position, now_s)
         others = np.array(seen).reshape(-1, 1, 2)
         for distance_m in ASIDE_M:
@@ -139,7 +141,9 @@ class Passing:
 
     def _seen(self, position: Point, now_s: float) -> list[Point]:
         """The positions of the robots and other persons that this person sees."""
-        near = (other for one in self._crew() if math.dist(other := self._as_met(one, position), position) < NEAR_M)
+        near = (
+            other for one in self._crew() if math.dist(other := self._as_met(one, position), position) < NOTICE_RADIUS_M
+        )
         self._persons = [other for other in near if self._environment.line_of_sight(position, other)]
         places = [*self._persons]
         for state, heard_s in (report for name, report in self._robots.items() if name != self._base):
@@ -147,7 +151,7 @@ class Passing:
             u, v = state.velocity
             age_s = min(now_s - heard_s, STEP_S)
             place = self._as_met((x + u * age_s, y + v * age_s), position)
-            if math.dist(place, position) < NEAR_M and self._environment.line_of_sight(position, place):
+            if math.dist(place, position) < NOTICE_RADIUS_M and self._environment.line_of_sight(position, place):
                 places.append(place)
         return places
 
@@ -161,15 +165,17 @@ class Passing:
             way = [*way[: jumps[0] + 1], *(space.project(point, way[0]) for point in way[jumps[0] + 2 : jumps[0] + 3])]
         return any(distance_off(a, b, other) < self._apart_m(other) for a, b in pairwise(way) for other in others)
 
-    def _way_round(self, way: Sequence[Point], others: Sequence[Point]) -> Sequence[Point]:
-        """The path with its first part replaced by the shortest detour round the others; unchanged if none exists."""
+    def _detour(self, way: Sequence[Point], others: Sequence[Point]) -> Sequence[Point]:
+        """Return the path with its first part replaced by the shortest detour round the others, if there is one."""
         here = shapely.Point(way[0])
-        near = shapely.get_parts(self._free.free_part(shapely.buffer(here, NEAR_M)))
-        ground = near[np.argmin(shapely.distance(near, here))]
+        near = shapely.get_parts(self._free.free_part(shapely.buffer(here, NOTICE_RADIUS_M)))
+        region = near[np.argmin(shapely.distance(near, here))]
+
         line = np.array(way)
-        ahead_m = np.arange(_PITCH_M, min(length(line), NEAR_M), _PITCH_M)
+        ahead_m = np.arange(_SPACING_M, min(length(line), NOTICE_RADIUS_M), _SPACING_M)
+
         try:
-            room = Environment(ground.exterior.coords, [hole.coords for hole in ground.interiors])
+            room = Environment(region.exterior.coords, [hole.coords for hole in region.interiors])
             discs = [(other, self._apart_m(other) + GAP_M) for other in others]
             back = self._step_back(way[0], others)
             start = np.array(back or way[:1])
@@ -178,7 +184,7 @@ class Passing:
                 place = walk(line, np.array([there_m]))[0]
                 if routes.environment.contains([place])[0]:
                     if back and self._is_barred([(x, y) for x, y in tail(line, there_m).tolist()], others):
-                        break  # the step back would lead to no way round
+                        break  # the step back would lead to no detour
                     path = np.concatenate([line[: len(back)], routes.path(start[0], place), tail(line, there_m)[1:]])
                     return [(float(x), float(y)) for x, y in path]
         except (InvalidEnvironment, NotInFreeSpace):
@@ -204,7 +210,7 @@ class Passing:
 
 
 def _nears(position: Point, leg: Leg, other: Point, apart_m: float, for_s: float = STEP_S) -> bool:
-    """Whether a step leads into a robot; not if it leads away from one that is too near already."""
+    """Whether a step leads into a robot. A step away from a robot that is already too near does not."""
     x, y = position
     u, v = leg.velocity
     step_s = min(leg.lasts_s, for_s)

@@ -1,6 +1,7 @@
-"""A simulated person kneels, crawls or lies: how fast they move then, how high their tag is, and where their body is.
+"""A simulated person's speed, tag height and body while they kneel, crawl or lie.
 
-The person's position is that of the tag. A body on the floor trails behind it, along the way that it has come.
+The person's position is the position of the tag. A body on the floor trails behind the tag, along the path that the
+person has come.
 """
 
 from __future__ import annotations
@@ -15,8 +16,8 @@ from msgspec import Meta
 from protocol.messages import Point
 
 TRAILS_M: Final = 1.5
-"""Distance from the tag of a person on the floor to their feet. Somebody who falls while walking gets this much
-farther."""
+"""Distance from the tag of a person on the floor to their feet. A person who falls while walking moves on by this
+distance."""
 
 CRAWLS_M_S: Final = 0.35
 
@@ -24,7 +25,7 @@ CHANGES_S: Final = 1.0
 """Time that the tag takes to come down, or up again."""
 
 _HIGHEST_M: Final = {"kneel": 0.9, "crawl": 0.5, "lie": 0.1}
-"""Of the tag."""
+"""Greatest height of the tag in each posture."""
 
 
 class Posture(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -43,12 +44,12 @@ class Posture(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     @property
     def until_s(self) -> float:
-        """When the person is upright again."""
+        """The mission time at which the person is upright again."""
         return math.inf if self.for_s is None else self.at_s + self.for_s
 
 
 def posture_at(postures: Sequence[Posture], now_s: float) -> Posture | None:
-    """The one that has begun last among those that last; None: the person is upright."""
+    """Return the current posture that began last; None if the person is upright."""
     return max((one for one in postures if one.at_s <= now_s < one.until_s), key=lambda one: one.at_s, default=None)
 
 

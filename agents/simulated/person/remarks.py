@@ -16,9 +16,9 @@ class Remarks:
     """Sends each text of a simulated person when it is due.
 
     Args:
-        remarks: what the person says.
-        since_s: earlier ones were an earlier process's to send.
-        leave: is told when the person says that they are leaving (True), or staying.
+        remarks: the texts and their times.
+        since_s: texts before this time are skipped, because an earlier process had to send them.
+        leave: is called when the person says that they are leaving (True) or staying (False).
     """
 
     hears = frozenset[str]()
@@ -29,7 +29,7 @@ class Remarks:
 
     @property
     def next_s(self) -> float:
-        """When the next text is due."""
+        """The time at which the next text is due."""
         return self._coming[0].at_s if self._coming else math.inf
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:

@@ -1,7 +1,8 @@
 """A person who walks a recorded track: at each moment they are where the recording was, or on their way there.
 
-The person never leaves the track. If their process was late, they follow at their greatest speed. If they heed advice,
-the rest of the track is put off by the time that this costs.
+The person never leaves the track. If their process was late, they catch up at their greatest speed. If they heed
+advice,
+the rest of the track is delayed by the time that this costs.
 """
 
 from __future__ import annotations
@@ -28,9 +29,9 @@ class ReplayedAgent:
     """The body of a person who replays a track. Operators cannot send this person anywhere.
 
     Args:
-        person: has the speed, and says whether the person announces.
-        rates: of the reports.
-        replay: the track.
+        person: gives the speed, and says whether the person announces.
+        rates: the rates of the reports.
+        replay: the recorded track.
         now_s: the present time by the person's clock.
         heeding: follows the advice; None: the person ignores advice.
     """
@@ -49,13 +50,15 @@ class ReplayedAgent:
         self._arrives_s = -math.inf
         self._heeding = heeding
         self._pace = 1.0
+        """The share of the recorded speed at which the person has walked since the last step."""
         self._walked_s = now_s
+        """The time of the last step."""
         self._late_s = 0.0
-        """The pace since the last step, the time of that step, and the time by which advice has put the track off."""
+        """The time by which advice has delayed the track."""
 
     @property
     def next_s(self) -> float:
-        """When a report is due, or the next place of the track is reached."""
+        """The time at which a report is due, or the next position of the track is reached."""
         return min(self._report.next_s, self._arrives_s, math.inf if self._heeding is None else self._heeding.next_s)
 
     def handle(self, event: Event, now_s: float) -> Sequence[Effect]:
@@ -77,11 +80,13 @@ class ReplayedAgent:
             self._next = self._resume(position, now_s)
         self._late_s += (1.0 - self._pace) * (now_s - self._walked_s)
         self._walked_s = now_s
+
         effects = list[Effect]()
         velocity = (0.0, 0.0)
         if self._heeding is not None:
             self._pace = self._heeding.pace
             effects += self._heeding.record(has_goal=self._next < len(track))
+
         if self._heeding is not None and self._heeding.counsel == "back":
             place, lasts_s = self._step_back(position, now_s)
         else:
@@ -89,6 +94,7 @@ class ReplayedAgent:
         self._arrives_s = now_s + lasts_s
         if place != position:
             velocity = ((place[0] - position[0]) / lasts_s, (place[1] - position[1]) / lasts_s)
+
         ahead = tuple((x, y) for _, x, y in track[self._next : self._next + AHEAD])
         intent = Intent(
             position=position,
@@ -101,7 +107,7 @@ class ReplayedAgent:
         return [drive, *effects, *self._report.due(now_s, intent, silent=not self._announces)]
 
     def _step_on(self, position: Point, track_s: float) -> tuple[Point, float]:
-        """The next place at this time of the track, and how long it takes to get there."""
+        """Return the next position at this time of the track, and the time that it takes to get there."""
         track = self._track
         while self._next < len(track) and track[self._next][0] <= track_s + ARRIVED_M / self._speed_m_s:
             if math.dist(position, track[self._next][1:]) > ARRIVED_M:
@@ -113,7 +119,7 @@ class ReplayedAgent:
         return (x, y), max(time_s - track_s, math.dist(position, (x, y)) / self._speed_m_s) / self._pace
 
     def _step_back(self, position: Point, now_s: float) -> tuple[Point, float]:
-        """The position that the person has passed last, and how long it takes to get there."""
+        """Return the position that the person passed last, and the time that it takes to get there."""
         track = self._track
         while self._next > 0 and math.dist(position, track[self._next - 1][1:]) <= ARRIVED_M:
             self._next -= 1
@@ -124,7 +130,7 @@ class ReplayedAgent:
         return (x, y), math.dist(position, (x, y)) / self._speed_m_s
 
     def _resume(self, position: Point, now_s: float) -> int:
-        """The next place for a process that begins here: behind the piece of the track so far that is nearest."""
+        """Return the index of the next position for a new process: the end of the nearest past segment of the track."""
         until = max(1, sum(time_s <= now_s for time_s, _, _ in self._track))
         places = [(x, y) for _, x, y in self._track[:until]]
         pieces = list(pairwise(places))

@@ -1,4 +1,4 @@
-"""How a simulated person puts a router down when asked: they walk to a wall, bend down, and tap their phone."""
+"""Lets a simulated person put a router down when asked: they walk to a wall, bend down, and tap their phone."""
 
 from __future__ import annotations
 
@@ -20,14 +20,16 @@ from protocol.carrying.channels import TEXT
 from protocol.messages import Advice, Point
 
 STANDS_M = 0.45
+"""The person heads for a position at this distance from the router's spot."""
+
 REACH_M = 0.7
-"""The person heads for a position at the first distance from the spot, and reaches the spot from the second."""
+"""Distance from which the person can reach the router's spot."""
 
 BENDS_S: Final = 2.0
-"""Time that it takes to put a router down and tap. Chosen."""
+"""Time that it takes to put a router down and tap the phone. Chosen, not measured."""
 
 AHEAD_M: Final = np.arange(1.0, 20.0)
-"""The person wants these points of their further path in sight of the router."""
+"""Distances along the path ahead. The person wants the points at these distances in sight of the router."""
 
 WALKS_S: Final = 8.0
 """A person who has not reached the wall after this time puts the router at their feet."""
@@ -37,7 +39,7 @@ class RouterErrand:
     """Follows the requests for routers, whether or not the person follows other advice.
 
     Args:
-        floor: the true one.
+        floor: the true floor.
         shown: returns the advice on the person's device.
         walker: moves the person; None for one who replays a track, and drops the router without stopping.
     """
@@ -60,19 +62,23 @@ class RouterErrand:
         """Take the next step of the errand."""
         if not isinstance(event, Woken):
             return ()
+
         if not self._trail or math.dist(self._trail[-1], event.position) > REACH_M:
             self._trail.append(event.position)
+
         if self._router is None and (shown := self._shown()) and shown.put_down not in (None, *self._down):
             self._router = shown.put_down
             self._begins_s = now_s + REACTS_S
         if self._router is None or now_s < self._begins_s:
             return ()
+
         if self._ends_s == math.inf:
             self._set_out(event.position, now_s)
         if is_there := math.dist(event.position, self._spot) <= REACH_M:
             self._ends_s = min(self._ends_s, now_s + BENDS_S)
         if now_s < self._ends_s:
             return ()
+
         router = self._router
         self._router = None
         self._ends_s = math.inf
@@ -86,6 +92,7 @@ class RouterErrand:
             self._spot = position
             self._ends_s = now_s
             return
+
         ahead = walk(np.array(self._walker.path_from(position) or [position]), AHEAD_M)
         (x, y), (u, v) = (
             one[0].tolist() for one in choose_spots(self._floor, np.array([position]), self._trail, ahead)

@@ -1,4 +1,4 @@
-"""What a running behaviour is: a source of goals."""
+"""The interface of a running behaviour, which supplies a simulated person's goals."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ class Routine(Protocol):
     """A running behaviour."""
 
     def choose(self, position: Point) -> Point | None:
-        """Next goal of an idle person who stands here; None: no goal for now."""
+        """Return the next goal of an idle person at this position; None if there is none for now."""
 
     def reconsider(self, position: Point) -> Point | None:  # noqa: ARG002 - most go on wherever the person is
-        """Another goal for a person who is walking to the one chosen last; None: they walk on."""
+        """Return a new goal for a person who is walking to the last one; None if they walk on."""
         return None
 
     def reached(self) -> None:

@@ -1,4 +1,4 @@
-"""What stairs and lifts do to the walk of a simulated person."""
+"""The effect of stairs and lifts on the walk of a simulated person."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ RIDE_S: Final = 12.0
 """Time for which a person stands in a lift. Chosen, not measured."""
 
 LONGEST_LEG_S: Final = 0.25
-"""Time after which a person in a building looks again, so as to slow down soon after a gate."""
+"""Longest duration of a leg in a building, so that the person slows down soon after a gate."""
 
 
 class StoreyWalk:
@@ -26,7 +26,7 @@ class StoreyWalk:
         self._arrives_s = math.inf
 
     def slow(self, leg: Leg, position: Point) -> Leg:
-        """A leg from a position, metres, at the pace that the person has there."""
+        """Return the leg, slowed to the person's pace at this position (metres)."""
         if leg == STANDING:
             return leg
         on_stairs = Space.of(self._building).are_on_steps(position)
@@ -34,7 +34,7 @@ class StoreyWalk:
         return Leg((pace * leg.velocity[0], pace * leg.velocity[1]), min(leg.lasts_s / pace, LONGEST_LEG_S))
 
     def ride(self, follower: PathFollower, position: Point, now_s: float) -> Point | None:
-        """Where the person is from now on, if a ride has just ended; metres."""
+        """Return the person's new position in metres if a ride in a lift has just ended, and None otherwise."""
         there = follower.rides_to(position)
         self._arrives_s = math.inf if there is None else min(self._arrives_s, now_s + RIDE_S)
         return there if now_s >= self._arrives_s else None

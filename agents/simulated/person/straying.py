@@ -17,7 +17,7 @@ SWERVE_M: Final = 3.0
 """Longest distance that the person walks without a change of direction."""
 
 _STREAM: Final = 2
-"""Keeps these draws apart from those of the goals, which have the same seed."""
+"""Number of this module's random stream. It keeps these draws independent of the goals, which have the same seed."""
 
 _DRAWS: Final = 8
 
@@ -29,17 +29,17 @@ class Straying:
         shortest: shortest paths in ``free``.
         free: where the person's centre can be.
         strays_m: greatest distance from the shortest path.
-        seed: of all draws.
+        seed: determines all draws.
     """
 
     def __init__(self, shortest: Routes, free: Environment, strays_m: float, seed: int) -> None:
         self._shortest = shortest
         self._free = free
         self._strays_m = strays_m
-        self._chance = np.random.default_rng([seed, _STREAM])
+        self._rng = np.random.default_rng([seed, _STREAM])
 
     def path(self, p: Point, q: Point) -> Floats:
-        """Corners from ``p`` to ``q``, (m, 2), metres, map frame.
+        """Return the corners (m, 2) of a path from ``p`` to ``q``; metres, map frame.
 
         Raises:
             ValueError: ``p`` or ``q`` is not in free space.
@@ -49,15 +49,15 @@ class Straying:
         return np.concatenate([self._stray(piece) for piece in pieces])
 
     def _stray(self, corners: Floats) -> Floats:
-        """The same for a shortest path (m, 2) within one layer of a building."""
+        """Return a straying version of a shortest path (m, 2) within one layer of a building."""
         pieces = (np.linspace(a, b, math.ceil(math.dist(a, b) / SWERVE_M) + 1)[1:] for a, b in pairwise(corners))
         path = np.concatenate([corners[:1], *pieces])
         for index in range(1, len(path) - 1):
             before, here, after = path[index - 1 : index + 2]
             # Corners of the inflated map come in dense rows. Moving each of them far would make the person zigzag.
             reach_m = min(self._strays_m, 0.5 * max(math.dist(before, here), math.dist(here, after)))
-            angles = self._chance.uniform(0.0, math.tau, _DRAWS)
-            away_m = reach_m * np.sqrt(self._chance.random((_DRAWS, 1)))
+            angles = self._rng.uniform(0.0, math.tau, _DRAWS)
+            away_m = reach_m * np.sqrt(self._rng.random((_DRAWS, 1)))
             places = here + away_m * np.column_stack([np.cos(angles), np.sin(angles)])
             fit = self._free.line_of_sight(before, places) & self._free.line_of_sight(after, places)
             if fit.any():

@@ -11,14 +11,14 @@ from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point
 
 FAR = 0.5
-"""Least distance of a goal, as a share of the way to the farthest place drawn."""
+"""Least distance of a goal, as a share of the path length to the farthest position drawn."""
 
 _DRAWS = 64
 _TRIES = 64
 
 
 class Tour(Routine):
-    """Draws far places, by area; equal seeds and equal positions give equal goals.
+    """Draws distant positions, uniformly by area. Equal seeds and equal positions give equal goals.
 
     Args:
         geodesics: shortest paths of the person's centre.
@@ -27,27 +27,29 @@ class Tour(Routine):
 
     def __init__(self, geodesics: GeodesicMap, seed: int) -> None:
         self._geodesics = geodesics
-        self._chance = np.random.default_rng(seed)
+        self._rng = np.random.default_rng(seed)
 
     def choose(self, position: Point) -> Point | None:
-        """A place far away and out of sight, if any is; None if no draw hits free space."""
+        """Return a distant position, out of sight if possible; None if no draw hits free space."""
         places = self._draw()
         if len(places) == 0:
             return None
+
         here = self._geodesics.nearest(position)
         away_m = self._geodesics.lengths(here, places)
-        away_m[np.isinf(away_m)] = -1.0  # on a storey to which no way leads
+        away_m[np.isinf(away_m)] = -1.0  # on a storey to which no path leads
         far = away_m >= FAR * max(away_m.max(), 0.0)
         if not far.any():
             return None
+
         hidden = far & ~self._geodesics.environment.line_of_sight(here, places)
         x, y = places[np.flatnonzero(hidden if hidden.any() else far)[0]].tolist()
         return x, y
 
     def _draw(self) -> Floats:
-        """Some places in free space, (n, 2) metres."""
+        """Draw some positions (n, 2) in free space, in metres."""
         for _ in range(_TRIES):
-            free = draw_places(self._geodesics.environment, self._chance, _DRAWS)
+            free = draw_places(self._geodesics.environment, self._rng, _DRAWS)
             if len(free):
                 return free
         return np.empty((0, 2))

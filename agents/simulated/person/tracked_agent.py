@@ -1,10 +1,12 @@
 """The simulated person's body: they choose their own goals, or walk where an operator sends them.
 
 The team does not direct the person, but they may heed advice (:mod:`agents.simulated.person.heeding`). They walk round
-robots that they see (:mod:`agents.simulated.person.passing`), and their manners may have them stop, turn round
-(:mod:`agents.simulated.person.whims`) and stray (:mod:`agents.simulated.person.straying`). A person who *announces*
+robots that they see (:mod:`agents.simulated.person.passing`). Depending on their manners, they stop, turn round
+(:mod:`agents.simulated.person.whims`) and stray (:mod:`agents.simulated.person.straying`). A person who announces
 publishes position, goal and path; a simulated robot may publish its position alone. An *independent* person publishes
-only heartbeats and answers ranging (:mod:`agents.sensing.ranging`); their position goes into the recording alone.
+only heartbeats and answers ranging (:mod:`agents.sensing.ranging`); their position goes only into the recording.
+
+The person has three modes:
 
 =======  ====================================================
 waiting  has had no goal yet
@@ -45,7 +47,7 @@ from protocol.keys import AGENT
 from protocol.messages import Goal, GoalReply, Intent, LyingReport, Mode, Point, State
 
 REMEMBERED_GOALS: Final = 256
-"""Answers kept, so that a repeated goal is answered again but not walked again."""
+"""Number of replies that are kept, so that a repeated goal is answered again but not walked again."""
 
 NOTHING_TO_DO_S: Final = 1.0
 """Time until a behaviour without a goal is asked again."""
@@ -54,7 +56,7 @@ WATCHES_S: Final = 0.2
 """Time until the behaviour of a person who accompanies another is asked again."""
 
 GIVES_UP_S: Final = 30.0
-"""The person gives up a goal of their own if advice has kept them from it for this time, and promises no robot."""
+"""The person gives up a goal of their own if advice has kept them from it for this time, and no robot is promised."""
 
 SECOND_THOUGHT_S: Final = 0.5
 """While the person walks to a goal of their own, the behaviour is asked for another goal at this interval."""
@@ -64,16 +66,16 @@ class TrackedAgent:
     """Walks from goal to goal. An operator's goal interrupts the behaviour, which resumes afterwards.
 
     Args:
-        person: has speed, radius, rests and manners, and says whether the person announces.
-        rates: of the reports.
-        seed: decides on the whims.
+        person: gives speed, radius, rests and manners, and says whether the person announces.
+        rates: the rates of the reports.
+        seed: determines the stops, turns and straying.
         free: where the person's centre can be: the map inflated by their radius.
-        routes: geodesics of ``free``.
-        routine: source of the person's own goals.
-        passing: gets the person past robots.
+        routes: the shortest paths in ``free``.
+        routine: the source of the person's own goals.
+        passing: steers the person past robots.
         now_s: the present time by the person's clock.
         heeding: follows the advice; None: the person ignores advice.
-        name: of the person.
+        name: the person's name.
     """
 
     hears = frozenset({"goal", "state"})
@@ -92,20 +94,23 @@ class TrackedAgent:
         name: str = AGENT,
     ) -> None:
         self._name = name
-        self._tells_s = -math.inf
+        self._next_lying_report_s = -math.inf
         self._person = person
         self._seed = seed
         self._announces = person.announces
         self._report = SelfReport(rates, "tracked_agent", person.radius_m, now_s)
+
         self._free = free
         self._routine = routine
         self._passing = passing
         self._follower = self._follow(routes)
+
         behaviour = person.behaviour
         self._pause_s, self._idle_until_s = (
             (0.0, 0.0) if isinstance(behaviour, OnDemand | Replay) else (behaviour.pause_s, behaviour.start_after_s)
         )
         self._asks_again_s = WATCHES_S if isinstance(behaviour, Accompanying) else NOTHING_TO_DO_S
+
         self._ordered: Point | None = None
         """An operator's goal that the person has yet to begin."""
         self._errand: Literal["own", "ordered", "aside"] = "own"
@@ -115,28 +120,32 @@ class TrackedAgent:
         self._postponed: Point | None = None
         """The operator's goal that the person goes on to after stepping aside."""
         self._answers: dict[tuple[str, str], GoalReply] = {}
+
         self._patience_s = patience_s(rates.control_hz)
         self._mode: Mode = "waiting"
-        self._thinks_s = -math.inf
-        """When the person may ask their behaviour for another goal."""
+        self._reconsiders_s = -math.inf
+        """The time from which the behaviour may be asked for another goal."""
         self._leg: Leg = STANDING
         self._leg_ends_s = math.inf
         self._logs: list[Effect] = []
+
         self._heeding = heeding
         self._trail = WayCome(routes, person.speed_m_s, free.building)
         self._storeys = None if free.building is None else StoreyWalk(free.building)
         self._held_s = math.inf
-        """Since when advice has kept the person from their goal."""
+        """The time since which advice has kept the person from their goal."""
         self._whims = Whims(person.manners, self._seed)
         self._turned_from: Point | None = None
-        """The goal that the person goes on to after walking back on a whim."""
+        """The goal that the person resumes after a random turn back."""
+
         self._waits = False
         """Whether the person waited for a robot at the last step."""
         self._barred = BarredWay(free, routes)
         self._is_held_up = False
         """Whether the last record says that robots hold the person up."""
+
         self.called_to: Point | None = None
-        """Where the person has to stand for a moment, whatever their goal and the advice; None: nowhere."""
+        """A position at which the person has to stand for a moment, whatever their goal and the advice; or None."""
         self._aside = PathFollower(routes, person.speed_m_s, free.building)
         self._called: Point | None = None
         self._is_leaving = False
@@ -144,7 +153,7 @@ class TrackedAgent:
 
     @property
     def next_s(self) -> float:
-        """When a report is due, or a leg or rest ends; at once after an operator's goal."""
+        """The time at which a report is due, or a leg or rest ends; at once after an operator's goal."""
         if self._ordered is not None:
             return -math.inf
         wake_s = self._report.next_s if self._heeding is None else min(self._report.next_s, self._heeding.next_s)
@@ -156,7 +165,7 @@ class TrackedAgent:
             self._heeding.listen(now_s)
         match event:
             case Woken(position):
-                return self._live(now_s, position)
+                return self._advance(now_s, position)
             case Heard(address, envelope) if isinstance(envelope.body, Goal):
                 return self._answer(address.speaker, envelope.body)
             case Heard(_, envelope) if isinstance(envelope.body, State):
@@ -171,7 +180,7 @@ class TrackedAgent:
             self._ordered = goal
 
     def leave(self, entrance: Point, is_leaving: bool) -> None:
-        """Let the person walk to the entrance and stay there, or else take up their own goals again."""
+        """Let the person walk to the entrance and stay there. If ``is_leaving`` is false, they resume their goals."""
         if is_leaving:
             self._ordered = entrance
         elif self._is_leaving:
@@ -210,6 +219,7 @@ class TrackedAgent:
         known = self._answers.get(asked)
         if known is not None:
             return (Publish(known),)
+
         where = describe_place(goal.goal, self._free.rooms)
         if self._free.contains([goal.goal])[0]:
             reply = GoalReply(correlation=goal.correlation, accepted=True)
@@ -223,30 +233,36 @@ class TrackedAgent:
             )
             reply = GoalReply(correlation=goal.correlation, accepted=False, reason=reason)
             log = Record(LogLine(level="warning", text=f"refused a goal from {operator}: {reason}"))
+
         self._answers[asked] = reply
         if len(self._answers) > REMEMBERED_GOALS:
             del self._answers[next(iter(self._answers))]
         return (Publish(reply), log)
 
-    def _live(self, now_s: float, position: Point) -> Sequence[Effect]:
+    def _advance(self, now_s: float, position: Point) -> Sequence[Effect]:
         self._whims.note(position, now_s)
         self._decide(now_s, position)
         self._waits = False
         self._leg = self._step(position, now_s)
+
         rides_to = None
         if self._storeys is not None:
             follower = (
                 self._trail.back(position) if self._heeding and self._heeding.counsel == "back" else self._follower
             )
-            self._leg, rides_to = self._storeys.slow(self._leg, position), self._storeys.ride(follower, position, now_s)
+            self._leg = self._storeys.slow(self._leg, position)
+            rides_to = self._storeys.ride(follower, position, now_s)
+
         if (pace := pace_at(self._person.manners.postures, self._person.speed_m_s, now_s)) < 1.0:
             x_m_s, y_m_s = self._leg.velocity
             lasts_s = self._leg.lasts_s
             self._leg = Leg((pace * x_m_s, pace * y_m_s), lasts_s / pace) if pace else STANDING
-        if self._announces and is_on_floor(self._person.manners.postures, now_s) and now_s >= self._tells_s:
-            self._tells_s = now_s + AGAIN_S  # nobody ranges them, so only their device can tell
+
+        if self._announces and is_on_floor(self._person.manners.postures, now_s) and now_s >= self._next_lying_report_s:
+            self._next_lying_report_s = now_s + AGAIN_S  # nobody ranges this person, so only their device can report it
             self._logs.append(Publish(LyingReport(agent=self._name, why="low_tag", since_s=now_s)))
         self._record_hold_up(position, now_s)
+
         if self._mode == "moving" and self._follower.arrived:
             if self._turned_from is None:
                 self._rest(position, now_s)
@@ -254,6 +270,7 @@ class TrackedAgent:
                 goal = self._turned_from
                 self._turned_from = None
                 self._go(position, goal, now_s)
+
         effects = self._logs
         self._logs = []
         effects.append(Drive(self._leg.velocity, min(self._leg.lasts_s, self._patience_s), rides_to=rides_to))
@@ -269,7 +286,7 @@ class TrackedAgent:
         return effects
 
     def _step(self, position: Point, now_s: float) -> Leg:
-        """The next leg towards the goal, at the pace that is advised; or back the way that the person came."""
+        """Return the next leg towards the goal at the advised pace, or back along the path that the person came."""
         heeding = self._heeding
         before = self._called
         self._called = self.called_to
@@ -281,9 +298,11 @@ class TrackedAgent:
             return self._steer(self._aside, position, now_s)
         if before is not None and self._mode == "moving" and self._follower.target is not None:
             self._go(position, self._follower.target, now_s)
+
         if heeding is None:
             return STANDING if self._whims.stands(now_s) else self._steer(self._follower, position, now_s)
         self._logs += heeding.record(has_goal=self._mode == "moving")
+
         if heeding.is_free:
             self._trail.left_limit = None
         if heeding.is_at_limit and self._mode == "moving":
@@ -294,11 +313,13 @@ class TrackedAgent:
         if now_s > self._held_s + GIVES_UP_S and self._errand == "own":
             self._follower.stop()
             self._rest(position, now_s)
+
         if heeding.counsel == "back" and not heeding.steps_back:
             end = heeding.returns_to or (self._trail.entrance if heeding.leaves else None)
             return self._steer(self._trail.back(position, end), position, now_s)
         if (place := heeding.waits_at()) is not None and self._mode == "moving":
             return self._steer(self._trail.towards(position, place), position, now_s)
+
         if self._trail.forward(position) and self._mode == "moving" and self._follower.target is not None:
             self._go(position, self._follower.target, now_s)
         if not heeding.pace or self._whims.stands(now_s):
@@ -307,7 +328,7 @@ class TrackedAgent:
         return Leg((heeding.pace * leg.velocity[0], heeding.pace * leg.velocity[1]), leg.lasts_s / heeding.pace)
 
     def _turn_back(self, heeding: Heeding, position: Point, now_s: float) -> None:
-        """Go on if the goal lies back the way that the person came. Otherwise give up a goal of their own."""
+        """Go on if the goal lies back along the path that the person came. Otherwise give up a goal of their own."""
         if self._trail.leads_back(position, self._follower.remaining(position)):
             heeding.turn_back()
             self._trail.left_limit = self._trail.left_limit or position
@@ -330,9 +351,9 @@ class TrackedAgent:
             self._logs.append(Record(Hindered(waits=self._is_held_up, position=position)))
 
     def _decide(self, now_s: float, position: Point) -> None:
-        """Begin an operator's goal at once, and the next one when the person is idle and has rested.
+        """Begin an operator's goal at once, and the next goal when the person is idle and has rested.
 
-        If a robot bars their way for long, the person steps aside, and then goes on to an operator's goal or one of
+        If a robot blocks the path for long, the person steps aside. They then resume an operator's goal, or a goal of
         their script.
         """
         if self._ordered is not None:
@@ -355,10 +376,11 @@ class TrackedAgent:
             elif self._errand != "aside" and (back := self._whims.turn()) and self._free.contains([back])[0]:
                 self._turned_from = self._follower.target
                 self._go(position, back, now_s)
-            elif self._errand == "own" and now_s >= self._thinks_s:
-                self._thinks_s = now_s + SECOND_THOUGHT_S
+            elif self._errand == "own" and now_s >= self._reconsiders_s:
+                self._reconsiders_s = now_s + SECOND_THOUGHT_S
                 if (other := self._routine.reconsider(position)) is not None:
                     self._set_out(position, other, now_s)
+
         elif now_s >= self._idle_until_s - EARLY_S:
             self._errand = "own" if self._postponed is None else "ordered"
             chosen = self._postponed or (None if self._is_leaving else self._routine.choose(position))

@@ -1,4 +1,4 @@
-"""The way that a simulated person has come, so that they can go back along it."""
+"""The path that a simulated person has walked, so that they can go back along it."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ STEPS: Final = 200
 """Spacing and number of the positions that the person remembers."""
 
 BEHIND_M: Final = 2.0
-"""Least distance of the earlier position that shows the person the way back."""
+"""Least distance of the earlier position that gives the person the direction back."""
 
 
 class WayCome:
@@ -28,7 +28,7 @@ class WayCome:
 
     Args:
         routes: the person's shortest paths.
-        speed_m_s: their speed.
+        speed_m_s: the person's speed.
     """
 
     def __init__(self, routes: Routes, speed_m_s: float, building: Building | None = None) -> None:
@@ -36,14 +36,14 @@ class WayCome:
         self._routes = routes
         self._follower = PathFollower(routes, speed_m_s, building)
         self._turned_at: Point = (math.inf, math.inf)
-        """Where the person last began to go back."""
+        """The position at which the person last began to go back."""
         self.entrance: Point | None = None
-        """Where the person came in."""
+        """The position at which the person came in."""
         self.left_limit: Point | None = None
-        """Where the person has turned back from the team's limit; None once they have been told to go on."""
+        """The position at which the person turned back from the team's limit; None once they are told to go on."""
 
     def forward(self, position: Point) -> bool:
-        """Note a position of the person who does not go back. Return whether they did until now."""
+        """Note a position at which the person is not going back. Return whether they were going back until now."""
         self.entrance = self.entrance or position
         if not self._places or math.dist(position, self._places[-1]) >= STEP_M:
             self._places.append(position)
@@ -52,18 +52,20 @@ class WayCome:
         return went_back
 
     def leads_back(self, position: Point, path: Sequence[Point]) -> bool:
-        """Whether a path from a position sets off towards where the person came from, and not to where they turned.
+        """Whether a path sets off towards where the person came from, and avoids the position of their last turn.
 
-        A person who has begun to walk back has last come from the limit, so any path counts that leads away from it.
+        A person who has begun to walk back has last come from the team's limit. So any path that leads away from that
+        limit counts.
         """
         behind = next((one for one in reversed(self._places) if math.dist(one, position) >= BEHIND_M), None)
         ahead = walk(np.array([position, *path]), STEP_M * np.arange(1.0, 8.0, 0.5))
         if behind is None or np.hypot(*(ahead - self._turned_at).T).min() < 0.5 * STEP_M:
             return False
+
         x, y = ahead[2].tolist()
         path_to = self._routes.path
         limit = self.left_limit
-        try:  # by paths, because a room beside the corridor lies the same way as the corridor
+        try:  # compare path lengths, because a room beside the corridor lies in the same direction as the corridor
             if limit is not None and math.dist(position, limit) >= STEP_M:
                 return length(path_to((x, y), limit)) > length(path_to(position, limit))
             return length(path_to((x, y), behind)) < length(path_to(position, behind))
@@ -71,14 +73,14 @@ class WayCome:
             return False
 
     def towards(self, position: Point, place: Point) -> PathFollower:
-        """What leads the person from a position to a place at which they are told to wait; metres."""
+        """Return the follower that leads the person to the position at which they are told to wait; metres."""
         if self._follower.target != place:
             with suppress(Unreachable):
                 self._follower.go(position, place)
         return self._follower
 
     def back(self, position: Point, place: Point | None = None) -> PathFollower:
-        """What leads the person back from a position: straight to a place, or else along all that they remember."""
+        """Return the follower that leads the person back: straight to ``place``, or else along the remembered path."""
         self._turned_at = position if self._follower.target is None else self._turned_at
         if place is not None:
             while self._places and math.dist(position, self._places[-1]) < BEHIND_M:

@@ -1,4 +1,4 @@
-"""When the simulated person stops on the way, or turns round. Both come without warning, at random distances."""
+"""Decides when the simulated person stops or turns round. Both happen without warning, at random distances."""
 
 from __future__ import annotations
 
@@ -15,21 +15,21 @@ STEP_M: Final = 0.25
 """Spacing of the positions that the person remembers."""
 
 _STREAM: Final = 1
-"""Keeps these draws apart from those of the goals, which have the same seed."""
+"""Number of this module's random stream. It keeps these draws independent of the goals, which have the same seed."""
 
 
 class Whims:
-    """Draws stops and turns. Equal seeds and equal walks give equal whims.
+    """Draws stops and turns. Equal seeds and equal walks give equal stops and turns.
 
     Args:
-        manners: how often they come, and how long they last.
-        seed: of all draws.
+        manners: give their frequency and their length.
+        seed: determines all draws.
     """
 
     def __init__(self, manners: Manners, seed: int) -> None:
         self._manners = manners
-        self._chance = np.random.default_rng([seed, _STREAM])
-        self._come: deque[tuple[float, Point]] = deque(maxlen=math.ceil(manners.turn_back_m / STEP_M) + 1)
+        self._rng = np.random.default_rng([seed, _STREAM])
+        self._trail: deque[tuple[float, Point]] = deque(maxlen=math.ceil(manners.turn_back_m / STEP_M) + 1)
         """The last positions, oldest first, each with the distance walked until there."""
         self._walked_m = 0.0
         self._stands_until_s = -math.inf
@@ -38,14 +38,14 @@ class Whims:
 
     def note(self, position: Point, now_s: float) -> None:
         """Note where the person is (metres, map frame). A stop begins if it is due."""
-        step_m = math.dist(position, self._come[-1][1]) if self._come else 0.0
-        if self._come and step_m < STEP_M:
+        step_m = math.dist(position, self._trail[-1][1]) if self._trail else 0.0
+        if self._trail and step_m < STEP_M:
             return
         self._walked_m += step_m
-        self._come.append((self._walked_m, position))
+        self._trail.append((self._walked_m, position))
         if self._walked_m > self._stops_at_m:
             self._stops_at_m = self._walked_m + self._draw_m(self._manners.stops_every_m)
-            self._stands_until_s = now_s + self._manners.stop_s * self._chance.uniform(0.5, 1.5)
+            self._stands_until_s = now_s + self._manners.stop_s * self._rng.uniform(0.5, 1.5)
 
     def stands(self, now_s: float) -> bool:
         """Whether the person has stopped."""
@@ -56,9 +56,9 @@ class Whims:
         if self._walked_m <= self._turns_at_m:
             return None
         back_m = self._manners.turn_back_m
-        # The way back and forth does not count, or frequent turns would keep the person from every goal.
+        # The walk back and forth does not count, or frequent turns would keep the person from every goal.
         self._turns_at_m = self._walked_m + 2.0 * back_m + self._draw_m(self._manners.turns_every_m)
-        return min(self._come, key=lambda one: abs(self._walked_m - one[0] - back_m))[1]
+        return min(self._trail, key=lambda one: abs(self._walked_m - one[0] - back_m))[1]
 
     def _draw_m(self, mean_m: float | None) -> float:
-        return math.inf if mean_m is None else float(self._chance.exponential(mean_m))
+        return math.inf if mean_m is None else float(self._rng.exponential(mean_m))
