@@ -1,5 +1,5 @@
-"""How does a team run on several hosts?
+"""Runs a team on several hosts.
 
-Start with :mod:`launcher.run.hosts.meeting`, the end of `sightline run`; :mod:`launcher.run.live.join` is the other
-one. :mod:`launcher.run.hosts.uplink` joins the two, over other hosts if need be.
+Start with :mod:`launcher.run.hosts.meeting`, the server in `sightline run`. Its client is
+:mod:`launcher.run.live.join`. :mod:`launcher.run.hosts.uplink` connects the two, through other hosts if necessary.
 """

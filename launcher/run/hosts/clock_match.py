@@ -1,9 +1,9 @@
-"""How far another host's clock is ahead of one's own, with a bound, from questions about the time.
+"""Estimates the offset of another host's clock, with an error bound, from timed requests and replies.
 
-Suppose that a question leaves at t₁ and its answer is here at t₄, by one's own clock; the other clock showed t₂ when
-the question was there, and t₃ when the answer left. Then it is between t₃ - t₄ and t₂ - t₁ ahead, whichever of the two
-ways took longer (Cristian, *Probabilistic clock synchronization*, 1989). All exchanges together narrow that down
-(Marzullo and Owicki, *Maintaining the time in a distributed system*, 1983). Between them the bound grows by
+A request leaves at t₁ and its reply arrives at t₄, by the local clock. By the remote clock, the request arrives at t₂
+and the reply leaves at t₃. Then the remote clock is between t₃ - t₄ and t₂ - t₁ ahead, whichever direction took longer
+(Cristian, *Probabilistic clock synchronization*, 1989). The intervals of all exchanges are intersected (Marzullo and
+Owicki, *Maintaining the time in a distributed system*, 1983). Between exchanges, the bound grows at the rate
 :data:`DRIFT`.
 """
 
@@ -13,42 +13,43 @@ import math
 from typing import Final
 
 DRIFT: Final = 5e-4
-"""Greatest drift between two clocks, in seconds a second. NTP daemons allow themselves this, and quartz is better."""
+"""Greatest drift between two clocks, in seconds per second. NTP daemons keep to this limit, and quartz is better."""
 
 KNOWN_S: Final = 0.005
-"""A clock whose offset is known to within this time need not be asked about again before it is used."""
+"""Error bound of the offset below which the remote clock is used without further exchanges."""
 
 PATIENCE_S: Final = 5.0
 """Time after which a clock is used even if its offset is not known to within :data:`KNOWN_S`."""
 
 
 class ClockMatch:
-    """The other clock, as far as it is known. Times are seconds."""
+    """The interval that contains the offset of a remote clock. Times are in seconds."""
 
     def __init__(self) -> None:
         self.restarts = 0
-        """How often an exchange contradicted all before, which a clock does that drifted by more or was set."""
+        """Number of exchanges that contradicted the earlier ones, because a clock was set or drifted too fast."""
         self._span: tuple[float, float] | None = None
-        """Least and greatest lead of the other clock …"""
+        """Least and greatest lead of the remote clock."""
         self._at_s = 0.0
-        """… at this time by the own one."""
+        """Local time at which ``_span`` was valid."""
         self._first_s = math.inf
 
     def is_settled(self, now_s: float) -> bool:
-        """Whether the other clock is known as well as it will soon be. The first exchange often takes long."""
+        """Whether the offset is accurate enough, or the wait for that is over. The first exchange is often slow."""
         if self._span is None:
             return False
         return now_s - self._first_s > PATIENCE_S or self.ahead_s(now_s)[1] < KNOWN_S
 
     def learn(self, asked_s: float, heard_s: float, said_s: float, answered_s: float) -> None:
-        """Take in an exchange: t₁, t₂, t₃ and t₄ of the module. One that took longer than all others costs nothing."""
+        """Narrow the interval by an exchange with the times t₁, t₂, t₃ and t₄. A slow exchange does no harm."""
         least_s = said_s - answered_s
         most_s = heard_s - asked_s
         if least_s > most_s:
-            return  # no clocks behave like that
+            return  # a negative round trip is impossible
+
         if self._span is not None:
             known = self._at(answered_s)
-            # The question was there by t₄ at the latest, so the exchange is about some moment since t₁.
+            # The request arrived by t₄ at the latest, so the exchange describes some moment between t₁ and t₄.
             slack_s = DRIFT * (answered_s - asked_s)
             least_s = least_s - slack_s
             most_s = most_s + slack_s
@@ -57,12 +58,13 @@ class ClockMatch:
             else:
                 least_s = max(least_s, known[0])
                 most_s = min(most_s, known[1])
+
         self._span = (least_s, most_s)
         self._at_s = answered_s
         self._first_s = min(self._first_s, answered_s)
 
     def ahead_s(self, now_s: float) -> tuple[float, float]:
-        """How far the other clock is ahead, and how wrong that is at most.
+        """Return the lead of the remote clock, and the bound on its error.
 
         Raises:
             ValueError: there has been no exchange.

@@ -24,11 +24,11 @@ def equip_hosts(
     """Write the folders of all hosts, and say what to do with each.
 
     Args:
-        folder: is to hold them.
-        file: of the scenario.
-        mission: with endpoints on several hosts.
-        preparation: of the scenario.
-        tell: takes each line for the user.
+        folder: the parent of the hosts' folders.
+        file: the scenario file.
+        mission: the mission, with endpoints on several hosts.
+        preparation: the prepared scenario.
+        tell: receives each line for the user.
 
     Raises:
         ScenarioFault: a host's mission or services cannot be written.
@@ -43,6 +43,7 @@ def equip_hosts(
         services = ", ".join(write_services(folder / name, preparation, peers))
         steps = write_scripts(folder / name, mission, peers)
         install = " and ".join(packages_to_install(mission, peers))
+
         todo = f"copy it to {address_of(mission.entry(name).endpoint)[0]}, "
         todo += f"install {install} there as it is here, " if install else ""
         tell(f"{folder / name}: {todo}and run there: sh {name}/{START}")
@@ -52,6 +53,7 @@ def equip_hosts(
             tell(f"  To install only what a router needs, run there first: sh {name}/{SERVICES}/software.sh CLONE")
     if kinds:
         tell(f"The folders hold kernels for {' and '.join(sorted(kinds))}. A host of another kind compiles once.")
+
     script = write_main_scripts(folder, mission, file)
     run = f"sightline run {shlex.quote(str(file))} --console"
     base, main = (address_of(place)[0] for place in (mission.entry("base").endpoint, mission.meeting))

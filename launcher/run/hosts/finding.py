@@ -1,4 +1,4 @@
-"""What ``sightline doctor`` finds: one line each, with what to do if something is wrong."""
+"""A finding of ``sightline doctor``: one line, with a remedy if something is wrong."""
 
 from __future__ import annotations
 
@@ -7,17 +7,17 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True)
 class Finding:
-    """One thing that has been looked at."""
+    """The result of one check."""
 
     what: str
-    """A word for it."""
+    """The subject of the check, in one word."""
     text: str
     remedy: str = ""
-    """What to do; empty if nothing is wrong."""
+    """The action that the user should take; empty if nothing is wrong."""
     careful: bool = False
-    """Whether it is to be known, though nothing is wrong."""
+    """Whether the finding deserves attention, although nothing is wrong."""
 
     @property
     def grade(self) -> str:
-        """``good``, ``note`` or ``wrong``."""
+        """The severity: ``good``, ``note`` or ``wrong``."""
         return "wrong" if self.remedy else "note" if self.careful else "good"

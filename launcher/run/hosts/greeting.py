@@ -1,4 +1,4 @@
-"""What is said of hosts that join a run: who is missing, who hears whom, and how their clocks differ."""
+"""Describes the hosts that join a run: missing hosts, missing links, and the offsets of clocks."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from launcher.run.hosts.team_reach import cut_off, relays_to
 from launcher.wording import counted
 
 STEP_S: Final = 1.0
-"""Wall clocks that differ by less are not worth a word."""
+"""Least difference between wall clocks that is reported."""
 
 
 def describe_guest(mission: Mission, guest: Guest) -> tuple[str, str]:
-    """A host that has joined, and what to do if something is odd there; empty if nothing is."""
+    """Describe a host that has joined. Also return a remedy, which is empty if nothing is wrong there."""
     names = " and ".join(peer.name for peer in guest.report.peers)
     error_s = guest.report.clock_error_s
     ahead_s = guest.wall_ahead_s
@@ -25,24 +25,26 @@ def describe_guest(mission: Mission, guest: Guest) -> tuple[str, str]:
     if error_s is not None:
         known = f"mission time is known there to within {1e3 * error_s:.1f} ms"
     wall = "" if abs(ahead_s) < STEP_S else f"; its wall clock is {_describe_lead(ahead_s)}, which changes nothing"
+
     odd = ""
     bound_s = mission.ranging.clock_bound_s
     if guest.report.version != (own := version("sightline")):
         odd = f"it has version {guest.report.version}, and this host has {own}: install the same version on all hosts"
     elif mission.is_ranged and (error_s is None or error_s > bound_s / 2):
         odd = f"make ranging.clock_bound_s, {1e3 * bound_s:g} ms, more than twice that error, or use a faster network"
+
     address = address_of(mission.entry(guest.report.peers[0].name).endpoint)[0]
     return f"{names} joined from {address}{_over(guest.report.over[::-1])}; {known}{wall}", odd
 
 
 def describe_missing(mission: Mission, missing: Sequence[str]) -> str:
-    """Who has not joined, and what to do there."""
+    """Describe the peers that have not joined, and the command to run on their hosts."""
     places = [f"{name} at {address_of(mission.entry(name).endpoint)[0]}" for name in missing]
     return f"{', '.join(places)}: run `sightline join FOLDER {missing[0]}` there"
 
 
 def describe_deaf(mission: Mission, unheard: Sequence[tuple[str, str]]) -> tuple[str, str]:
-    """Whom no path joins to the base station, and what to do about it. There must be such a peer."""
+    """Describe the peers without a route to the base station, and return a remedy. There must be such a peer."""
     apart = cut_off(mission, unheard)
     name, other = next(pair for pair in unheard if (pair[0] in apart) != (pair[1] in apart))
     return (
@@ -53,7 +55,7 @@ def describe_deaf(mission: Mission, unheard: Sequence[tuple[str, str]]) -> tuple
 
 
 def describe_relays(mission: Mission, unheard: Sequence[tuple[str, str]]) -> str:
-    """Who is reached over whom in a team that is connected, although some peers do not hear each other."""
+    """Describe the relayed routes of a team that is connected, although some peers do not hear each other."""
     name, other = unheard[0]
     more = len({frozenset(pair) for pair in unheard}) - 1
     deaf = f"{name} gets no answer from {other}" + (f" (and {counted(more, 'more pair')})" if more else "")
@@ -75,7 +77,7 @@ def _open_ports(mission: Mission) -> str:
 
 
 def _describe_lead(ahead_s: float) -> str:
-    """How far a clock is ahead, or behind, in words."""
+    """Describe how far a clock is ahead or behind."""
     size_s = abs(ahead_s)
     size = f"{size_s / 3600:.1f} h"
     if size_s < 7200:

@@ -1,4 +1,4 @@
-"""Who has joined a run from other hosts, and what each of them is told. Pure: reports and the time go in, words out."""
+"""Tracks the hosts that have joined a run, and composes the replies to their reports. It does no I/O."""
 
 from __future__ import annotations
 
@@ -26,11 +26,11 @@ class Guest:
     report: HostReport
     heard_s: float
     wall_ahead_s: float
-    """How far its wall clock is ahead of ours, to some milliseconds."""
+    """Lead of that host's wall clock over the local one, accurate to a few milliseconds."""
 
 
 class GuestBook:
-    """The launchers that join.
+    """The launchers that join from other hosts, with their last reports and pending commands.
 
     Args:
         peers: names of the peers that run on other hosts.
@@ -40,29 +40,29 @@ class GuestBook:
     def __init__(self, peers: Sequence[str], mission: str) -> None:
         self.peers = tuple(peers)
         self.begins: RunBegins | None = None
-        """Set when the run begins."""
+        """The parameters of the run; None until it begins."""
         self.over = False
-        """Set when it ends."""
+        """Whether the run has ended."""
         self.gauges = False
-        """Set while the hosts shall measure their links."""
+        """Whether the hosts are asked to measure their links."""
         self.surveys = False
-        """Set while they shall survey their kits."""
+        """Whether the hosts are asked to survey their kits."""
         self.hampered: Callable[[], tuple[dict[str, dict[str, int]], dict[str, float]]] = lambda: ({}, {})
-        """What is lost on links, and the paces of bodies."""
+        """Returns the injected faults: the message loss on each link, and the speed factor of each body."""
         self.refused: dict[str, str] = {}
-        """Peers whose host cannot take part, and why."""
+        """Peer → the reason why its host cannot take part."""
         self._mission = mission
         self._guests: dict[str, Guest] = {}
-        """By peer."""
+        """Peer → the launcher that runs it."""
         self._incarnations: dict[str, int] = {}
         self._commands: dict[str, list[HostCommand]] = {}
         self._number = 0
         self._sent_s: dict[str, float] = {}
 
     def answer(self, report: HostReport, now_s: float, unix_s: float, doubt: str = "") -> HostWord:
-        """Take in a report that arrived at ``now_s``, and answer it. The caller sets when the answer leaves.
+        """Enter a report that arrived at ``now_s``, and return the reply. The caller sets the time at which it is sent.
 
-        ``doubt`` says why the report is not authentic; empty: it is.
+        ``doubt`` says why the report is not authentic. It is empty for an authentic report.
         """
         word = HostWord(heard_s=now_s, said_s=now_s)
         if refused := doubt or self._objection(report, now_s):
@@ -70,6 +70,7 @@ class GuestBook:
             return structs.replace(word, refused=refused)
         if report.run and (self.begins is None or report.run != self.begins.run):
             return structs.replace(word, over=True)  # its run has lost its launcher
+
         guest = Guest(report, now_s, report.unix_s - unix_s)
         commands: list[HostCommand] = []
         for peer in report.peers:
@@ -78,6 +79,7 @@ class GuestBook:
                 self._incarnations[peer.name] = self._incarnations.get(peer.name, 0) + 1
             if self.begins is not None and report.run == self.begins.run:
                 self._incarnations[peer.name] = max(peer.incarnation, self._incarnations.get(peer.name, 0))
+
             self._guests[peer.name] = guest
             self.refused.pop(peer.name, None)
             due = [
@@ -88,6 +90,7 @@ class GuestBook:
             if due:
                 self._commands[peer.name] = due
                 commands += due
+
         lost, paces = self.hampered()
         begins = self.begins
         if begins is not None:
@@ -107,7 +110,7 @@ class GuestBook:
         )
 
     def missing(self, now_s: float) -> list[str]:
-        """Peers whose host has not reported of late."""
+        """Return the peers whose host has not reported recently."""
         return [name for name in self.peers if self.guest(name, now_s) is None]
 
     def guest(self, peer: str, now_s: float) -> Guest | None:
@@ -116,12 +119,12 @@ class GuestBook:
         return guest if guest is not None and now_s - guest.heard_s < GONE_AFTER_S else None
 
     def there(self, peer: str) -> PeerThere | None:
-        """A peer as its host last reported it."""
+        """Return a peer's state as its host last reported it."""
         guest = self._guests.get(peer)
         return next((one for one in guest.report.peers if one.name == peer), None) if guest is not None else None
 
     def unheard(self, now_s: float) -> list[tuple[str, str]]:
-        """Pairs of peers of different hosts that have joined, of which the first gets no answer from the second."""
+        """Return the pairs of peers on different joined hosts in which the first gets no answer from the second."""
         here = {name for name in self.peers if self.guest(name, now_s) is not None}
         pairs = {
             pair for name in here if (guest := self.guest(name, now_s)) is not None for pair in guest.report.unheard
@@ -129,16 +132,16 @@ class GuestBook:
         return sorted(pair for pair in pairs if pair[1] in here or pair[1] not in self.peers)
 
     def command(self, command: HostCommand) -> None:
-        """Have a host carry out a command, whose number is set here."""
+        """Number a command, and queue it for the host of its peer."""
         self._number += 1
         self._commands.setdefault(command.who, []).append(structs.replace(command, number=self._number))
 
     def undelivered(self) -> list[str]:
-        """Peers whose host has not sent what it recorded."""
+        """Return the peers whose host has not sent its recordings."""
         return [name for name, guest in self._guests.items() if not guest.report.delivered]
 
     def awaited(self, now_s: float) -> list[str]:
-        """Those of :meth:`undelivered` whose host is in reach, or has sent a piece of a recording of late."""
+        """Return the :meth:`undelivered` peers whose host is in reach, or has recently sent a piece of a recording."""
         return [
             name
             for name in self.undelivered()
@@ -146,7 +149,7 @@ class GuestBook:
         ]
 
     def note_piece(self, peers: Iterable[str], now_s: float) -> None:
-        """The host of these peers has sent a piece of a recording. On a slow link, pieces crowd out its reports."""
+        """Note that these peers' host has sent a piece of a recording. On a slow link, pieces crowd out its reports."""
         self._sent_s |= dict.fromkeys(peers, now_s)
 
     def _objection(self, report: HostReport, now_s: float) -> str:

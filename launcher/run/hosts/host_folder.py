@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 MISSION: Final = "mission.json"
 SCENARIO: Final = "scenario.toml"
 BARE_MAP: Final = "bare_map.json"
-"""The map as it enters the digest. Routers compare these bytes, since reading a map takes kernels."""
+"""File with the map as it enters the digest. Routers compare these bytes, because parsing a map needs kernels."""
 DRIVERS: Final = "drivers"
 KEYS: Final = "keys"
 
@@ -45,15 +45,15 @@ def write_host_folders(
     true_floor: Environment | None = None,
     scenery: Scenery = NO_SCENERY,
 ) -> Mapping[str, Sequence[str]]:
-    """Write a folder for each host that joins. What else is in them stays.
+    """Write a folder for each host that joins. Other files in these folders are kept.
 
     Args:
-        folder: is made if need be.
-        scenario: its file.
-        mission: with endpoints on several hosts.
+        folder: the parent of the hosts' folders. It is created if necessary.
+        scenario: the scenario file.
+        mission: the mission, with endpoints on several hosts.
         environment: the map.
         true_floor: the floor of the simulated bodies, if it differs from the map.
-        scenery: the things and bystanders on that floor.
+        scenery: the obstacles and bystanders on that floor.
 
     Returns:
         Name of each folder → peers that run there.
@@ -67,12 +67,14 @@ def write_host_folders(
         for names in hosts_of(mission).values():
             if not names or names[0] not in elsewhere(mission):
                 continue
+
             home = folder / names[0]
             home.mkdir(parents=True, exist_ok=True)
             (home / SCENARIO).write_bytes(scenario.read_bytes())
             save_floors(home, mission, environment, true_floor, scenery)
             if any(are_routers(mission, [name]) for name in names):
                 (home / BARE_MAP).write_bytes(_bare_map(environment))
+
             own = _take_plug_ins(mission, names, home / DRIVERS)
             if mission.keys:
                 KeyFolder(Path(mission.keys)).hand_out(names, home / KEYS)
@@ -87,7 +89,10 @@ def write_host_folders(
 
 
 def packages_to_install(mission: Mission, names: Sequence[str]) -> Sequence[str]:
-    """The packages of policy, estimator and these peers' drivers that are installed here, and in no host's folder."""
+    """Return the installed packages that provide the policy, the estimator, or these peers' drivers and sensors.
+
+    A host's folder does not contain them.
+    """
     from agents.policies.loading import SOCKET  # a router's host loads no planner
 
     choices = [mission.drivers[name] for name in names if name in mission.drivers]
@@ -102,7 +107,7 @@ def packages_to_install(mission: Mission, names: Sequence[str]) -> Sequence[str]
 
 
 def is_host_folder(name: str) -> bool:
-    """Whether what a user has typed is a folder that was written for a host."""
+    """Whether a name that the user has typed is a folder that was written for a host."""
     return all(os.path.isfile(Path(name, file)) for file in (MISSION, SCENARIO))  # noqa: PTH113 - it raises nothing
 
 
@@ -136,7 +141,7 @@ def read_host_folder(folder: Path) -> Mission:
 
 
 def check_keys(mission: Mission, names: Sequence[str]) -> None:
-    """Raise ScenarioFault if the keys of these peers are missing or void here, where none can be made."""
+    """Raise ScenarioFault if these peers' credentials are missing or invalid. This host cannot issue new ones."""
     if not mission.keys:
         return
     folder = KeyFolder(Path(mission.keys))
@@ -156,7 +161,7 @@ def check_keys(mission: Mission, names: Sequence[str]) -> None:
 
 
 def digest_mission(mission: Mission, environment: Environment) -> str:
-    """Stands for all that the hosts of a run must agree on: the mission without what each run sets, and the map."""
+    """Return the digest of all that the hosts must agree on: the map, and the mission without its per-run values."""
     return _digest(mission, _bare_map(environment))
 
 
@@ -175,7 +180,7 @@ def _digest(mission: Mission, bare_map: bytes) -> str:
     mission = mission.with_plug_ins(lambda choice: msgspec.structs.replace(choice, folder=""))
     radio = dataclasses.replace(mission.radio)  # msgspec does not write a field of a dataclass that its file lacked
     common = msgspec.structs.replace(mission, epoch_unix_s=0.0, duration_s=None, radio=radio, keys="", rules=RULES)
-    common = msgspec.json.decode(msgspec.json.encode(common), type=Mission)  # as a file would say it
+    common = msgspec.json.decode(msgspec.json.encode(common), type=Mission)  # as if it were read from a file
     return hashlib.blake2b(msgspec.json.encode(common) + bare_map, digest_size=16).hexdigest()
 
 
@@ -214,7 +219,7 @@ def _take_plug_ins(mission: Mission, names: Sequence[str], folder: Path) -> Miss
 
 
 def _copy_imported(scenario: Path, folder: Path) -> None:
-    """Copy modules and packages beside a scenario that are imported by now."""
+    """Copy the modules and packages beside a scenario that have been imported so far."""
     for file in driver_files(scenario):
         copy = folder / file.name
         copy.parent.mkdir(exist_ok=True)

@@ -24,11 +24,11 @@ if TYPE_CHECKING:
 KERNELS: Final = "kernels"
 
 MAP_PARTS: Final = ("planning.maps",)
-"""A host needs these parts to read its map."""
+"""The groups of kernels that a host needs to read its map."""
 
 
 def parts_of_host(mission: Mission, floor: Environment, names: Sequence[str]) -> Sequence[str]:
-    """The parts of :mod:`launcher.kernels` that the host of these peers needs.
+    """Return the groups of kernels (:mod:`launcher.kernels`) that the host of these peers needs.
 
     A robot needs all those of the mission, since it may have to lead. A real person's device only reads the map, and
     a router needs none. An agent that is a robot gets all of them, since its peer checks routes against the walls.
@@ -41,7 +41,7 @@ def parts_of_host(mission: Mission, floor: Environment, names: Sequence[str]) ->
 
 
 def take_kernels(home: Path, parts: Sequence[str]) -> list[str]:
-    """Replace the kernels in a host's folder by those that this machine keeps of these parts. Return their kinds.
+    """Replace the kernels in a host's folder by this machine's cached ``parts``. Return the kinds of hosts they fit.
 
     Raises:
         OSError: the folder cannot be written.
@@ -62,7 +62,7 @@ def compile_lacking(home: Path, parts: Sequence[str], announce: Callable[[str], 
     """Compile the kernels that neither the cache nor the host's folder has. Say why, and how others can share them.
 
     Raises:
-        CompilationFailed: it cannot be done.
+        CompilationFailed: the kernels cannot be compiled.
     """
     if are_compiled(parts):
         return

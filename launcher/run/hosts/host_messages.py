@@ -1,10 +1,12 @@
-"""What the launchers of one team on several hosts say to each other.
+"""The messages between the launchers of one team on several hosts.
 
-Those who join ask the one that runs, five times a second, and it answers. During a run they share the team's radio, so
-the answer waits until there is news. Both say what is so and what shall be, rather than what has changed. So a lost
-answer costs nothing, and one who comes late needs no history. Only commands are numbered, as each is to be carried out
-once. Each exchange also compares the clocks (:mod:`launcher.run.hosts.clock_match`).
-Hosts that are out of range ask over others (:mod:`launcher.run.hosts.uplink`).
+Each joining launcher sends a report to the main launcher five times a second, and gets a reply. During a run they share
+the team's radio, so the reply is held back until there is news. Reports and replies carry the whole actual and desired
+state, not changes. So a lost reply does no harm, and a host that joins late needs no history. Only commands are
+numbered, because each must be carried out once.
+
+Each exchange also compares the clocks (:mod:`launcher.run.hosts.clock_match`). A host that is out of range sends its
+reports through other hosts (:mod:`launcher.run.hosts.uplink`).
 """
 
 from __future__ import annotations
@@ -19,36 +21,36 @@ from protocol.messages import Name, Point
 ASK_EVERY_S: Final = 0.2
 ANSWER_WITHIN_S: Final = 1.0
 GONE_AFTER_S: Final = 2.5
-"""A host that has not asked for this long is out of reach."""
+"""Time without a report after which a host counts as out of reach."""
 
 CALM_S: Final = 5.0
 """Time for which an answer without news is held back during a run."""
 
 LEASE_MS: Final = 10_000
-"""Of the links between launchers. A short one would cost more packets than all that they say."""
+"""Lease of the zenoh links between launchers. A short lease would cost more packets than all their messages."""
 
 LONGEST_WAIT_S: Final = 10.0
-"""No question waits longer for its answer."""
+"""Longest time for which a request waits for its reply."""
 
 PARTING_S: Final = 3 * ASK_EVERY_S
-"""Launchers stay for this long after the last recording has arrived, so that the hosts behind them learn that too."""
+"""Time for which launchers stay after the last recording has arrived, so that the hosts behind them learn of it."""
 
 
 class PeerThere(msgspec.Struct, frozen=True, kw_only=True):
-    """A peer on the host that asks."""
+    """The state of a peer on a joining host."""
 
     name: Name
     runs: bool = False
-    """Whether it has a process."""
+    """Whether the peer has a process."""
     gone: str = ""
-    """Why it will not come back by itself; empty if it will."""
+    """The reason why the peer will not restart by itself; empty if it will."""
     incarnation: int = 0
     place: Point | None = None
-    """Where its body is."""
+    """Position of the peer's body."""
 
 
 class GaugedLink(msgspec.Struct, frozen=True, kw_only=True):
-    """What the host of one peer has received over UDP from that of another (:mod:`launcher.run.hosts.link_gauge`)."""
+    """The measured quality of the UDP link between two peers' hosts (:mod:`launcher.run.hosts.link_gauge`)."""
 
     speaker: Name
     hearer: Name
@@ -59,58 +61,58 @@ class GaugedLink(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HostReport(msgspec.Struct, frozen=True, kw_only=True):
-    """A launcher that joins says how things are, and asks what to do."""
+    """The state of a joining launcher, which it sends to ask for instructions."""
 
     joined: str
-    """Names this process."""
+    """Identifier of the sender's process."""
     peers: tuple[PeerThere, ...]
     version: str
-    """Of Sightline."""
+    """The sender's version of Sightline."""
     mission: str
-    """Digest of the mission that it has been prepared for (:func:`launcher.run.hosts.host_folder.digest_mission`)."""
+    """Digest of the mission that the host was prepared for (:func:`launcher.run.hosts.host_folder.digest_mission`)."""
     unix_s: float
-    """What its wall clock shows. Only people are told."""
+    """The sender's wall-clock time. It is only shown to users."""
     clock_error_s: float | None = None
-    """How wrong its mission time may be; None: it is still finding out."""
+    """Bound on the error of the sender's mission time; None while it is being measured."""
     unheard: tuple[tuple[Name, Name], ...] = ()
-    """Before the run: a peer here, and one of another host that has not answered it of late."""
+    """Before the run: pairs of a peer on this host and a peer on another host that has not answered it recently."""
     run: str = ""
-    """The run that its peers take part in (:attr:`agents.mission.Mission.recording_id`)."""
+    """The run in which the sender's peers take part (:attr:`agents.mission.Mission.recording_id`)."""
     delivered: bool = False
-    """Whether nothing is left to send of what it recorded."""
+    """Whether the sender has sent all its recordings."""
     done: int | None = None
-    """Number of the last command that it has carried out; None: it has just started, and earlier ones do not concern
-    it."""
+    """Number of the last command that the sender has carried out. None: it has just started, and earlier commands do
+    not concern it."""
     over: tuple[Name, ...] = ()
     """The launchers that pass this report on, the nearest to its sender first."""
     meeting: str = ""
-    """:attr:`HostWord.meeting` of the last answer. A report counts only with the right one, …"""
+    """The :attr:`HostWord.meeting` of the last reply. A report with another value is ignored."""
     number: int = 0
-    """… and only if this has risen. So a host that has passed a report on cannot use it again, in any run."""
+    """Sequence number, which must rise. With :attr:`meeting`, it keeps a relay from replaying a report in any run."""
     waits_s: Annotated[float, msgspec.Meta(ge=0, le=CALM_S)] = 0.0
-    """For how long the answer may wait for news."""
+    """Longest time for which the reply may wait for news."""
     links: tuple[GaugedLink, ...] | None = None
-    """None until it has measured them for ``doctor``."""
+    """The links that the sender has measured for ``doctor``; None until then."""
     kit: HostSurvey | None = None
-    """None until it has surveyed its kit for ``doctor``."""
+    """The survey of the sender's kit for ``doctor``; None until it is complete."""
 
 
 class RunBegins(msgspec.Struct, frozen=True, kw_only=True):
-    """The run that those who ask shall take part in."""
+    """The run in which the joining hosts are to take part."""
 
     folder: str
-    """Name of its folder."""
+    """Name of the run's folder."""
     run: str
     epoch_unix_s: float
     began_s: float
-    """When mission time began, by the clock of the host that answers."""
+    """Start of mission time, by the main host's clock."""
     duration_s: float | None
     incarnations: dict[Name, int]
-    """The next one of each peer that asks."""
+    """The next incarnation of each peer on the joining host."""
 
 
 class HostCommand(msgspec.Struct, frozen=True, kw_only=True):
-    """Do this once with the process of a peer."""
+    """An action that a host carries out once on the process of a peer."""
 
     number: int
     action: Literal["kill", "pause", "start"]
@@ -121,18 +123,18 @@ class HostCommand(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HostWord(msgspec.Struct, frozen=True, kw_only=True):
-    """The answer of the launcher that runs the team."""
+    """The main launcher's reply to a report."""
 
     heard_s: float
-    """When the question arrived, by the clock of the host that answers;"""
+    """Time at which the report arrived, by the main host's clock."""
     said_s: float
-    """and when the answer left."""
+    """Time at which the reply left, by the main host's clock."""
     meeting: str = ""
-    """Names the process that answers."""
+    """Identifier of the main launcher's process."""
     refused: str = ""
-    """Why the sender cannot take part."""
+    """The reason why the joining host cannot take part; empty if it can."""
     missing: tuple[Name, ...] = ()
-    """Who has not joined yet."""
+    """The peers that have not joined yet."""
     begins: RunBegins | None = None
     over: bool = False
     """Whether the run is over, and all processes shall end."""
@@ -142,11 +144,11 @@ class HostWord(msgspec.Struct, frozen=True, kw_only=True):
     lost: dict[Name, dict[Name, int]] = {}
     """Speaker → hearer → percentage of messages that are lost on purpose."""
     paces: dict[Name, float] = {}
-    """Bodies that drive another share of their speed than all of it."""
+    """Peer → its speed as a share of its normal speed, where that is not 1."""
     gauges: bool = False
-    """Whether the hosts shall measure their links."""
+    """Whether the hosts are asked to measure their links."""
     surveys: bool = False
-    """Whether they shall survey their kits."""
+    """Whether the hosts are asked to survey their kits."""
 
 
 def meeting_key(team: str) -> str:
@@ -160,7 +162,7 @@ def offer_key(team: str, name: str) -> str:
 
 
 def errand_key(team: str, name: str) -> str:
-    """The key under which a launcher takes questions to pass on."""
+    """The key under which a launcher accepts requests that it is to forward."""
     return f"host/v1/{team}/errand/{name}"
 
 

@@ -1,4 +1,4 @@
-"""Finds out why another host is silent: is it there, does anybody listen, and do keys fit?"""
+"""Finds out why another host is silent: it may be unreachable, not listening, or have other credentials."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from protocol.credentials.certificates import AUTHORITY
 from protocol.credentials.key_folder import describe_clock
 
 SILENT_S: Final = 10.0
-"""Whoever waits for a host knocks after this time."""
+"""Time after which a launcher that waits for a host tests the connection to it."""
 
 KNOCK_S: Final = 2.0
 
@@ -33,14 +33,17 @@ REJOIN: Final = (
 
 
 def knock(mission: Mission, name: str) -> Finding:
-    """Find out why a peer has not joined: is its host there, and does anybody listen?"""
+    """Find out why a peer has not joined, by connecting to its port."""
     address, port = address_of(mission.entry(name).endpoint)
     where = f"{address}, port {port}"
     join = f"run `sightline join FOLDER {name}` there"
+
     try:
-        with socket.create_connection((address, port), timeout=KNOCK_S) as door:
-            if mission.keys and (doubt := _doubt(door, Path(mission.keys))):
-                return Finding(name, f"listens at {where}, but its credentials do not fit those here ({doubt})", ANEW)
+        with socket.create_connection((address, port), timeout=KNOCK_S) as connection:
+            if mission.keys and (mismatch := _certificate_problem(connection, Path(mission.keys))):
+                return Finding(
+                    name, f"listens at {where}, but its credentials do not fit those here ({mismatch})", ANEW
+                )
             return Finding(
                 name,
                 f"listens at {where}, but does not reach this machine",
@@ -61,14 +64,14 @@ def knock(mission: Mission, name: str) -> Finding:
         )
 
 
-def _doubt(door: socket.socket, keys: Path) -> str:
-    """What is wrong with the certificate of whoever listens there; empty: nothing."""
+def _certificate_problem(connection: socket.socket, keys: Path) -> str:
+    """Return the problem with the certificate at the other end of a connection; empty if there is none."""
     trust = ssl.create_default_context(cafile=keys / f"{AUTHORITY}.crt")
     trust.check_hostname = False  # certificates name peers, not addresses
     # From Python 3.13 on, the default demands key identifiers, which our certificates lack and zenoh does not need.
     trust.verify_flags &= ~ssl.VERIFY_X509_STRICT
     try:
-        with trust.wrap_socket(door):
+        with trust.wrap_socket(connection):
             return ""
     except ssl.SSLCertVerificationError as problem:
         clock = f" {describe_clock(time.time())}" if problem.verify_code in OUT_OF_DATE else ""
@@ -78,7 +81,7 @@ def _doubt(door: socket.socket, keys: Path) -> str:
 
 
 def distrust(mission: Mission) -> str:
-    """Why this host cannot talk to the launcher of another one that is in range; empty if it can, or none is."""
+    """Return the reason why a reachable host's credentials do not fit this host's; empty if no such host is found."""
     if not mission.keys:
         return ""
     doors = doors_of(mission)
@@ -89,9 +92,9 @@ def distrust(mission: Mission) -> str:
 def _distrust_at(keys: Path, place: str) -> str:
     address, port = address_of(place)
     try:
-        with socket.create_connection((address, port), timeout=KNOCK_S) as door:
-            doubt = _doubt(door, keys)
+        with socket.create_connection((address, port), timeout=KNOCK_S) as connection:
+            mismatch = _certificate_problem(connection, keys)
     except OSError:
         return ""
     anew = "run `sightline prepare` again, and copy the new folders to the hosts"
-    return f"{address} is reachable, but its credentials do not fit those here ({doubt}): {anew}" if doubt else ""
+    return f"{address} is reachable, but its credentials do not fit those here ({mismatch}): {anew}" if mismatch else ""

@@ -24,16 +24,20 @@ GAUGED_S: Final = 5.0
 """Duration of a measurement."""
 
 PERIOD_S = 0.05
+"""Time between two short datagrams."""
+
 BURST_EVERY = 40
+"""Number of turns in a round. One turn of each round is a burst."""
+
 BURST = 8
-"""Time between two short datagrams, the number of these in a round with one burst, and the length of a burst."""
+"""Number of datagrams in a burst."""
 
 _HEAD: Final = struct.Struct(">BII")
-"""The sender's number, that of the datagram, and that of its burst or 0."""
+"""Header of a datagram: the sender's number, the datagram's number, and the burst's number or 0."""
 
 
 class LinkGauge:
-    """Measures in the place of one peer, until it is closed.
+    """Measures the links of one peer on that peer's UDP port, until it is closed.
 
     Raises:
         BusUnavailable: the peer's UDP port is taken.
@@ -53,7 +57,7 @@ class LinkGauge:
         self._thread.start()
 
     def links(self) -> list[GaugedLink] | None:
-        """What has arrived from each peer of another host; None while the measurement goes on."""
+        """Return the measured link from each peer of another host; None while the measurement goes on."""
         if time.monotonic() < self._until_s:
             return None
         heard = [(at_s, *_HEAD.unpack(head)) for at_s, head in self._heard]
@@ -89,7 +93,7 @@ class LinkGauge:
 
 
 def is_burst(speaker: str, hearer: str, turn: int) -> bool:
-    """Whether a link's turn is a burst. Each round draws anew, so two bursts that have met do not meet again."""
+    """Whether a link's turn is a burst. Each round draws it anew, so two links' bursts do not keep colliding."""
     number, place = divmod(turn - 1, BURST_EVERY)
     return place == Random(f"{speaker}/{hearer}/{number}").randrange(BURST_EVERY)
 

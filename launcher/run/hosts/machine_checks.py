@@ -1,4 +1,4 @@
-"""Looks at this machine: what is installed, whether kernels are compiled, and whether there is room."""
+"""Checks this machine: the installed packages, the compiled kernels, and the free disk space."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ SCARCE_B: Final = 1e9
 
 
 def check_machine() -> Iterator[Finding]:
-    """Versions, kernels and disk."""
+    """Yield the findings on versions, kernels and disk space."""
     lacking = []
     for requirement in requires("sightline") or ():
         name = requirement.split(";")[0].strip()
@@ -29,10 +29,12 @@ def check_machine() -> Iterator[Finding]:
                 version(name)
             except PackageNotFoundError:
                 lacking.append(name)
+
     zenoh = version("eclipse-zenoh")
     python = platform.python_version()
     remedy = f"install {', '.join(lacking)}: run `pip install` for Sightline again" if lacking else ""
     yield Finding("versions", f"Sightline {version('sightline')}, zenoh {zenoh}, Python {python}", remedy)
+
     if are_compiled(["planning.mission", "estimation.mission"]):
         yield Finding("kernels", "compiled on this machine")
     else:
@@ -41,6 +43,7 @@ def check_machine() -> Iterator[Finding]:
             "not compiled yet on this machine, so the first start takes a minute",
             "run `python -m launcher.kernels`",
         )
+
     free_b = shutil.disk_usage(RUNS if RUNS.is_dir() else Path()).free
     room = f"{free_b / 1e9:.1f} GB left for recordings on this machine"
     yield Finding("disk", room, "make room, or change to a folder on another disk" if free_b < SCARCE_B else "")

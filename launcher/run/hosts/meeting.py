@@ -1,4 +1,4 @@
-"""The end of ``sightline run`` where other hosts join: hears their launchers, and tells them what to do."""
+"""The server in ``sightline run`` that other hosts join. It receives their reports, and tells them what to do."""
 
 from __future__ import annotations
 
@@ -23,14 +23,15 @@ from protocol.buses.questions import QuestionBus
 from protocol.credentials.holders import LAUNCHER, Speaker
 
 LOOK_S: Final = 0.1
+"""Polling period while the main launcher waits for other hosts."""
 
 
 class Meeting:
     """Answers the launchers of other hosts until it is closed. ``book`` may be used while :attr:`lock` is held.
 
     Args:
-        mission: with endpoints.
-        book: of those who join.
+        mission: the mission, with endpoints.
+        book: the state of the joining launchers.
 
     Raises:
         BusUnavailable: the port is taken, or the address is not this machine's.
@@ -44,14 +45,14 @@ class Meeting:
         self._numbers: dict[str, int] = {}
         """Launcher that has joined → the number of its last report."""
         self._told: dict[str, HostWord] = {}
-        """And what it was told last, without the times."""
+        """Launcher that has joined → the last reply to it, without the times."""
         self._ends = threading.Event()
         self._bus = QuestionBus(mission.meeting, [], identity_of(mission, LAUNCHER, time.time), LEASE_MS)
         self._bus.answer(meeting_key(mission.team), self._answer, waits=True)
         self._bus.answer(offer_key(mission.team, LAUNCHER), lambda *_: msgspec.json.encode(()))
 
     def take_parcels(self, run: Path) -> None:
-        """Take what the other hosts have recorded into the folder of the run."""
+        """Accept the other hosts' recordings, and store them in the folder of the run."""
 
         def take(said: bytes, speaker: Speaker) -> bytes | None:
             peers = self._represented(speaker)
@@ -62,7 +63,7 @@ class Meeting:
         self._bus.answer(parcel_key(self._mission.team, self._name), take)
 
     def wait_until(self, done: Callable[[], bool], within_s: float) -> bool:
-        """Wait for those who join. Return whether it is done in time."""
+        """Wait until ``done`` returns True under the lock. Return whether it did so in time."""
         until_s = time.monotonic() + within_s
         while time.monotonic() < until_s:
             with self.lock:
@@ -72,12 +73,12 @@ class Meeting:
         return False
 
     def close(self) -> None:
-        """Answer no more."""
+        """Stop answering."""
         self._ends.set()
         self._bus.close()
 
     def _represented(self, speaker: Speaker) -> Sequence[str]:
-        """Peers for which somebody may speak: those of the same host, and all in a team without keys."""
+        """Return the peers for which a sender may report: those of its host, or all in a team without credentials."""
         if not self._mission.keys:
             return self.book.peers
         if speaker.doubt:
@@ -93,12 +94,16 @@ class Meeting:
                 heard_s=heard_s, said_s=heard_s, refused=f"install the same version on all hosts ({problem})"
             )
             return msgspec.json.encode(word)
+
         doubt = speaker.doubt
-        may = self._represented(speaker)
+        represented = self._represented(speaker)
         if doubt:
             doubt += "; run `sightline prepare` again, and copy the new folder to that host"
-        elif false := [peer.name for peer in report.peers if peer.name in self.book.peers and peer.name not in may]:
-            doubt = f"{speaker.name} signed the message, but may not publish as {false[0]}"
+        elif unauthorised := [
+            peer.name for peer in report.peers if peer.name in self.book.peers and peer.name not in represented
+        ]:
+            doubt = f"{speaker.name} signed the message, but may not publish as {unauthorised[0]}"
+
         if not doubt and report.meeting != self._name:  # its first report, or one that was meant for another run
             return msgspec.json.encode(HostWord(heard_s=heard_s, said_s=since_start_s(), meeting=self._name))
         with self.lock:
@@ -107,12 +112,13 @@ class Meeting:
                     return None
                 self._numbers[report.joined] = report.number
             word = self.book.answer(report, heard_s, time.time(), doubt)
+
         if not doubt:
             word = self._await_news(report, word, heard_s + report.waits_s)
         return msgspec.json.encode(structs.replace(word, heard_s=heard_s, said_s=since_start_s(), meeting=self._name))
 
     def _await_news(self, report: HostReport, word: HostWord, until_s: float) -> HostWord:
-        """The answer to a report, as soon as it differs from the last one, or the time is over."""
+        """Return the reply to a report as soon as it differs from the last reply, or the time is over."""
         while _content(word) == self._told.get(report.joined) and since_start_s() < until_s:
             if self._ends.wait(LOOK_S):
                 break
@@ -125,5 +131,5 @@ class Meeting:
 
 
 def _content(word: HostWord) -> HostWord:
-    """What a running host acts on."""
+    """Return a reply without the fields that a running host does not act on."""
     return structs.replace(word, heard_s=0.0, said_s=0.0, missing=())

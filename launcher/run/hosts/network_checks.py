@@ -1,4 +1,4 @@
-"""Looks at the network of a team: ports, addresses, who has joined, who hears whom, and clocks."""
+"""Checks the network of a team: its ports and addresses, the hosts that have joined, their links and clocks."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from protocol.buses.zenoh_settings import BusUnavailable
 from protocol.credentials.key_folder import KeyFolder, as_day
 
 SETTLE_S: Final = 3.0
-"""Links that are not up this long after the team is connected count as missing."""
+"""Time after the team is connected until a link that is not up counts as missing."""
 
 
 def check_network(
@@ -35,13 +35,13 @@ def check_network(
     within_s: float,
     then: Callable[[Meeting], Iterable[Finding]] = lambda _: (),
 ) -> Iterator[Finding]:
-    """Stand in for `sightline run` until all other hosts have joined and are connected, or the time is over.
+    """Take the place of `sightline run` until all other hosts have joined and are connected, or the time is over.
 
     Args:
-        mission: with endpoints on several hosts.
-        environment: its map.
-        within_s: longest wait.
-        then: further checks with the hosts that have joined.
+        mission: the mission, with endpoints on several hosts.
+        environment: the map.
+        within_s: the longest wait.
+        then: makes further checks with the hosts that have joined.
     """
     address, port = address_of(mission.meeting)
     here = next(iter(hosts_of(mission).values()))
@@ -56,6 +56,7 @@ def check_network(
         said, _, remedy = str(problem).partition(": ")
         yield Finding("ports", said, remedy or "end other teams, or set network.address to an address of this machine")
         return
+
     first = address_of(mission.endpoints[0])[1]
     yield Finding("ports", f"{first} to {port} are free here, at {address}")
     if mission.keys:
@@ -82,6 +83,7 @@ def check_network(
         if meeting.wait_until(is_connected, within_s):
             meeting.wait_until(is_direct, min(SETTLE_S, until_s - time.monotonic()))
         yield from _judge(mission, meeting, sounding)
+
         with meeting.lock:
             is_whole = is_connected()
             apart = unheard()
@@ -97,7 +99,7 @@ def check_network(
 
 
 def _gauge(mission: Mission, meeting: Meeting, sounding: Sounding, unheard: list[tuple[str, str]]) -> Iterator[Finding]:
-    """Let all hosts measure their links, and judge these."""
+    """Let all hosts measure their links, and judge the results."""
     found: list[tuple[GaugedLink, ...] | None] = []
 
     def has_all() -> bool:
@@ -125,6 +127,7 @@ def _judge(mission: Mission, meeting: Meeting, sounding: Sounding) -> Iterator[F
         guests = {name: guest for name in book.peers if (guest := book.guest(name, now_s)) is not None}
         refused = dict(book.refused)
         unheard = [*sounding.unheard(), *book.unheard(now_s)]
+
     for name in elsewhere(mission):
         if name in guests:
             text, odd = describe_guest(mission, guests[name])
@@ -133,6 +136,7 @@ def _judge(mission: Mission, meeting: Meeting, sounding: Sounding) -> Iterator[F
             yield Finding(name, "asks to join, but is refused", refused[name])
         else:
             yield knock(mission, name)
+
     if len(guests) < len(elsewhere(mission)):
         return  # a host that is missing may be the one that connects the others
     if cut_off(mission, unheard):

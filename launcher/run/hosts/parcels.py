@@ -1,4 +1,4 @@
-"""Brings what a host has recorded to the one where the run was started, when the run is over."""
+"""Sends a joining host's recordings and logs to the main host when the run is over."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ import msgspec
 from launcher.run.hosts.host_messages import ASK_EVERY_S, LONGEST_WAIT_S
 
 FOLDERS: Final = {"recordings": "*.rrd", "logs": "*.log"}
-"""Folders in that of a run that are sent, and which of their files."""
+"""Subfolder of a run → the pattern of the files in it that are sent."""
 
 _PIECE_B: Final = 48_000
-"""Sent at a time. A piece fits into one batch of zenoh's, and holds up the reports on a slow link only briefly."""
+"""Size of a piece. It fits into one batch of zenoh, and delays the reports on a slow link only briefly."""
 
 _TRIES: Final = 3
 
@@ -27,35 +27,35 @@ class Piece(msgspec.Struct, frozen=True, kw_only=True):
     """A part of a file."""
 
     file: str
-    """Relative to the folder of the run."""
+    """Path of the file, relative to the folder of the run."""
     start: int
     content: bytes
 
 
 def parcel_key(team: str, meeting: str) -> str:
-    """The key under which pieces are taken. It names the process that takes them, so they are void in other runs."""
+    """The key under which pieces are accepted. It names the receiving process, so pieces are invalid in other runs."""
     return f"host/v1/{team}/piece/{meeting}"
 
 
 def files_to_send(run: Path, peers: Sequence[str]) -> list[Path]:
-    """What a host has recorded of these peers, in the folder of its run."""
+    """Return the recordings and logs of these peers in the folder of a run."""
     files = (file for folder, pattern in FOLDERS.items() for file in sorted((run / folder).glob(pattern)))
     return [file for file in files if _belongs_to(file.relative_to(run).as_posix(), peers)]
 
 
 def send(ask: Callable[[bytes, float], bytes | None], run: Path, peers: Sequence[str]) -> bool:
-    """Send everything. Return whether it has arrived.
+    """Send all files of these peers. Return whether they have arrived.
 
     Args:
-        ask: sends a piece to the launcher of the run, and returns its answer, or None after the given seconds at most.
-        run: folder of the run here.
-        peers: names of those that have run here.
+        ask: sends a piece to the main launcher. Returns its reply, or None after the given seconds at most.
+        run: the folder of the run on this host.
+        peers: names of the peers that have run on this host.
     """
     return all(_send_piece(ask, piece) for file in files_to_send(run, peers) for piece in _pieces(run, file))
 
 
 def take_into(run: Path, peers: Sequence[str]) -> Callable[[bytes], bytes | None]:
-    """What takes pieces into the folder of a run. Only files of these peers and their launchers are taken."""
+    """Return a handler that stores pieces in a run's folder. It accepts only files of these peers and launchers."""
 
     def take(said: bytes) -> bytes | None:
         try:
@@ -67,7 +67,7 @@ def take_into(run: Path, peers: Sequence[str]) -> Callable[[bytes], bytes | None
         file = run / piece.file
         file.parent.mkdir(exist_ok=True)
         file.touch()
-        with file.open("r+b") as opened:  # nothing is cut off: a piece may come again, after later ones
+        with file.open("r+b") as opened:  # no truncation: a piece may come again, after later ones
             opened.seek(piece.start)
             opened.write(piece.content)
         return b"taken"
@@ -76,7 +76,7 @@ def take_into(run: Path, peers: Sequence[str]) -> Callable[[bytes], bytes | None
 
 
 def _belongs_to(file: str, peers: Sequence[str]) -> bool:
-    """Whether a file, relative to the folder of a run, is of these peers, of their launcher, or of their page."""
+    """Whether a file, relative to the folder of a run, belongs to these peers, their launcher, or their page."""
     names = {name for peer in peers for name in (peer, f"launcher_{peer}", f"device_{peer}")}
     if "agent" in peers:
         names.add("device")
@@ -93,7 +93,7 @@ def _pieces(run: Path, file: Path) -> Iterator[Piece]:
 
 
 def _send_piece(ask: Callable[[bytes, float], bytes | None], piece: Piece) -> bool:
-    """Try several times, and for long enough to find another route."""
+    """Send a piece, with enough retries and time to find another route. Return whether it has arrived."""
     said = msgspec.msgpack.encode(piece)
     tries = 1
     until_s = time.monotonic() + LONGEST_WAIT_S

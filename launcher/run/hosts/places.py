@@ -1,7 +1,7 @@
-"""Where each peer of a team listens: at the address of its host, at a port that all know beforehand.
+"""Assigns each peer its endpoint: the address of its host, and a port that all hosts know beforehand.
 
-A host is an address. Each peer listens at one port for TCP and UDP, and no two share a port, whatever their hosts:
-then one rule opens all firewalls. The launchers of all hosts listen at the port after those of the base station, the
+A host is identified by its address. Each peer listens at one port for TCP and UDP. No two peers share a port, even on
+different hosts, so one rule opens all firewalls. All launchers listen at the port after those of the base station, the
 persons and the robots. The routers' ports follow, so adding a router moves no other port.
 """
 
@@ -21,38 +21,39 @@ from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.hosts.driver_files import driver_state
 
 _LAUNCHERS: Final = "the launchers"
-"""Stands among the names of the peers for the port at which the launchers meet."""
+"""Placeholder among the names of the peers for the port at which the launchers listen."""
 
 _ANY_PORT: Final = 9
-"""To ask for a route a port is needed; nothing is sent there."""
+"""An arbitrary port, because the query for a route needs one. Nothing is sent there."""
 
 _USUAL_PREFIX: Final = {4: 24, 6: 64}
 """Version of IP → addresses that share this many bits count as one network. A routed mesh gives its cards no mask."""
 
 
 def spread(mission: Mission, network: Network) -> Mission:
-    """The mission of a team on several hosts, with endpoints.
+    """Return the mission of a team on several hosts, with endpoints.
 
-    It also says in what state the drivers are, which must have been imported: hosts have copies of them.
+    It also gets the digests of the drivers, because the hosts have copies of them. The drivers must have been imported.
 
     Raises:
-        ScenarioFault: this machine has no way to another host.
+        ScenarioFault: this machine has no route to another host.
     """
     here = network.address or own_address(next(iter(network.hosts.values())))
     port = network.base_port or HOSTS_PORT
     routers = [entry.name for entry in mission.processes if entry.role == "router"]
     names = [*(entry.name for entry in mission.processes if entry.name not in routers), _LAUNCHERS, *routers]
     listens = {name: endpoint(network.hosts.get(name, here), port + place) for place, name in enumerate(names)}
+
     roster = tuple(structs.replace(entry, endpoint=listens.get(entry.name, "")) for entry in mission.roster)
     mission = mission.with_plug_ins(lambda choice: structs.replace(choice, state=driver_state(Path(choice.folder))))
     return structs.replace(mission, roster=roster, meeting=listens[_LAUNCHERS], network_kind=network.kind)
 
 
 def own_address(other: str) -> str:
-    """The address of this machine from which it would send to another one.
+    """Return the address from which this machine would send to another host.
 
     Raises:
-        ScenarioFault: there is no way to it.
+        ScenarioFault: there is no route to that host.
     """
     family = socket.AF_INET6 if ip_address(other).version == 6 else socket.AF_INET
     with socket.socket(family, socket.SOCK_DGRAM) as probe:
@@ -101,7 +102,7 @@ def address_of(place: str) -> tuple[str, int]:
 
 
 def hosts_of(mission: Mission) -> Mapping[str, Sequence[str]]:
-    """Address → names of the peers there, that of ``sightline run`` first. Empty if the team runs on one machine."""
+    """Map each address to the names of its peers, the main host first. Empty if the team runs on one machine."""
     if not mission.meeting:
         return {}
     hosts: dict[str, list[str]] = {address_of(mission.meeting)[0]: []}
@@ -111,14 +112,14 @@ def hosts_of(mission: Mission) -> Mapping[str, Sequence[str]]:
 
 
 def doors_of(mission: Mission) -> list[str]:
-    """The endpoints at which the launchers of all hosts listen, that of ``sightline run`` first."""
+    """Return the endpoints at which the launchers of all hosts listen, the main launcher's first."""
     return [endpoint(address, address_of(mission.meeting)[1]) for address in hosts_of(mission)]
 
 
 def launcher_endpoints(mission: Mission, names: Sequence[str]) -> tuple[str | None, list[str]]:
-    """Where the launcher that joins with these peers listens, and whom it dials.
+    """Return the endpoint at which the launcher of these peers listens, and the endpoints that it dials.
 
-    Of two launchers only one dials the other (:mod:`protocol.buses.zenoh_settings`), and that of the run dials nobody.
+    Of two launchers only one dials the other (:mod:`protocol.buses.zenoh_settings`). The main launcher dials nobody.
     If a host has several launchers, only the one that runs its first peer listens.
     """
     doors = doors_of(mission)

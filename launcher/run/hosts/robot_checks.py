@@ -1,4 +1,4 @@
-"""Looks at the ROS 2 robots of a scenario: are they fit for it, and does a base stop when commands stay away?"""
+"""Checks that the ROS 2 robots of a scenario are fit for it, and that a base stops when its commands cease."""
 
 from __future__ import annotations
 
@@ -28,10 +28,10 @@ from launcher.run.hosts.ros2.survey import RobotSetup, wrong
 from planning.environment import Environment
 
 TIMING_S: Final = 0.05
-"""A base may notice its timeout this late, because it checks once in a cycle. A robot's latency includes that."""
+"""Time by which a base may notice its timeout late, since it checks once a cycle. A robot's latency includes it."""
 
 SETS_OFF_S: Final = 0.1
-"""The measured delay may be too long by this much, because the base has to gain speed and its odometry is sampled."""
+"""Greatest excess of the measured delay over the true one. The base has to accelerate, and its odometry is sampled."""
 
 
 def check_robots(
@@ -59,6 +59,7 @@ def check_robots(
             agents.append(Ros2PoseOptions(name, **choice.options))
         else:
             robots.append(Ros2Options(name, **choice.options))
+
     everybody = [*robots, *(agent.locating for agent in agents)]
     setups = [_setup_of(scenario, mission, plan, options, robots) for options in robots]
     setups += [_setup_of_agent(scenario, mission, plan, options, everybody) for options in agents]
@@ -67,6 +68,7 @@ def check_robots(
             yield wrong(setup.options.name, survey)
         else:
             yield from judge(setup, survey)
+
     if robots:
         text = "whether a base stops without commands is not known; test each once with --stop-test ROBOT"
         yield Finding("robots", text, careful=True)
@@ -122,8 +124,8 @@ def check_stopping(file: Path, robot: str, wait_s: float) -> Iterator[Finding]:
     """Move a robot by a few centimetres, and tell whether it answers within its latency and stops within its timeout.
 
     Args:
-        file: the scenario.
-        robot: its name there.
+        file: the scenario file.
+        robot: the robot's name in the scenario.
         wait_s: longest wait for the robot's topics.
 
     Raises:
@@ -133,6 +135,7 @@ def check_stopping(file: Path, robot: str, wait_s: float) -> Iterator[Finding]:
     options = _options_of(file, scenario, robot)
     plan = f"will be commanded on {options.commands_to} to creep forwards, at {SPEED_M_S} m/s"
     yield Finding(robot, f"{plan} for up to {silence_s(options):g} s", careful=True)
+
     try:
         with closing(open_node(options.domain, options.interface, options.zenoh_router, "sightline_doctor")) as node:
             stopping = try_stopping(node, options, wait_s)
@@ -140,6 +143,7 @@ def check_stopping(file: Path, robot: str, wait_s: float) -> Iterator[Finding]:
         why, _, remedy = str(problem).partition("; ")
         yield Finding(robot, f"is not known to stop by itself, because {why}", remedy)
         return
+
     stated_s = scenario.own.get(robot, OwnTable()).differences.get("latency_s", scenario.robots.latency_s)
     yield _judge_delay(robot, stopping.delay_s, LATE_S if stated_s is None else stated_s)
     yield _judge_timeout(options, stopping)
@@ -180,6 +184,7 @@ def _options_of(file: Path, scenario: Scenario, robot: str) -> Ros2Options:
     # On this machine, the same topics may be those of another robot.
     if (host := scenario.network.hosts.get(robot)) is not None and not _is_here(host):
         raise ScenarioFault(f"{file}: the peer of {robot} runs on {host}; run this command there")
+
     options = Ros2Options(robot, **drivers[robot].options)
     if options.command == "path":
         raise ScenarioFault(

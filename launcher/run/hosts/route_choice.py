@@ -1,9 +1,9 @@
-"""Chooses over which hosts a launcher that joins reaches the launcher of the run.
+"""Chooses the hosts through which a joining launcher reaches the main launcher.
 
-Each launcher offers its neighbours the route that works for it, as a list of all hosts on the way. Nobody takes a route
-on which it lies itself, so there are no loops (path-vector routing, as in RFC 4271, section 9.1.2).
+Each launcher offers its neighbours its own working route, as a list of all hosts on it. No launcher takes a route that
+contains itself, so there are no loops (path-vector routing, as in RFC 4271, section 9.1.2).
 
-A pure core: it knows no clock or socket. Times are seconds.
+This module uses no clock or socket. Times are in seconds.
 """
 
 from __future__ import annotations
@@ -13,32 +13,32 @@ from collections.abc import Iterable
 from typing import Final, TypeAlias
 
 HostRoute: TypeAlias = tuple[str, ...]
-"""The launchers that pass a question on, the nearest first. Each has the name of its first peer. Empty: directly."""
+"""The launchers that forward a request, the nearest first. Each has its first peer's name. Empty: a direct link."""
 
 COMPARE_S: Final = 1.0
-"""Time between two comparisons of a route over other hosts with the offers, since a shorter one may have come."""
+"""Time between two comparisons of an indirect route with the offers, since a shorter route may have appeared."""
 
 SHUNNED_S: Final = 5.0
-"""A neighbour whose offer has brought no answer is the last choice for this long."""
+"""Time for which a neighbour is the last choice after its offered route has brought no reply."""
 
 
 class RouteChoice:
-    """Picks the hosts over which a joining launcher reaches the launcher of the run.
+    """Picks the hosts through which a joining launcher reaches the main launcher.
 
     Args:
-        name: of this launcher.
+        name: this launcher's name.
     """
 
     def __init__(self, name: str) -> None:
         self.route: HostRoute = ()
-        """For the next question."""
+        """The route for the next request."""
         self.works = False
-        """Whether the last question on that route was answered."""
+        """Whether the last request on that route was answered."""
         self._name = name
         self._is_untried_offer = False
         self._chosen_s = -math.inf
         self._failed_s: dict[HostRoute, float] = {}
-        """First hop → when its offer has last brought no answer."""
+        """First hop → the last time at which its offered route brought no reply."""
 
     @property
     def offer(self) -> HostRoute | None:
@@ -59,11 +59,12 @@ class RouteChoice:
             return self._failed_s.get(route[:1], -math.inf), len(route), route != self.route, route
 
         best = min(routes, key=rank, default=())
-        self.route, self.works = best, self.works and best == self.route
+        self.works = self.works and best == self.route
+        self.route = best
         self._is_untried_offer = bool(routes) and not self.works
 
     def note(self, route: HostRoute, now_s: float, *, answered: bool) -> None:
-        """Take note of what has become of a question on a route."""
+        """Record whether a request on a route was answered."""
         if route != self.route:
             return
         if answered:

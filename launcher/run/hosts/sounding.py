@@ -1,10 +1,10 @@
-"""Finds out before a run which hosts hear each other: over the same ports, and with the same settings, as their peers.
+"""Finds out before a run which hosts hear each other, over the same ports and with the same settings as their peers.
 
-An open port proves little. A firewall may let one direction pass, and a link may carry small packets and lose large
-ones; two hosts then look connected and exchange nothing. So each peer's place asks all others, and only a long answer
-counts.
+An open port proves little. A firewall may let only one direction pass, and a link may carry small packets and lose
+large ones. Two hosts then look connected and exchange nothing. So each peer's endpoint sends an echo request to all
+others, and only a long reply counts.
 
-Each place listens with one session and dials with another. A session that dials a host out of range takes seconds to
+Each endpoint listens with one session and dials with another. A session that dials a host out of range takes seconds to
 close, and the peer needs the port at once.
 """
 
@@ -23,7 +23,7 @@ from launcher.run.hosts.places import hosts_of
 from protocol.buses.questions import QuestionBus
 
 LONG: Final = bytes(range(256)) * 16
-"""4 kB: longer than any packet of a radio."""
+"""The payload of an echo request. Its 4 kB are more than any packet of a radio holds."""
 
 HEARD_FOR_S: Final = 3.0
 """Time for which an answer counts."""
@@ -33,11 +33,11 @@ _ANSWER_WITHIN_S: Final = 1.0
 
 
 class Sounding:
-    """Stands in for the peers of this host until they start.
+    """Tests the links on the ports of this host's peers, until these peers start.
 
     Args:
-        mission: with endpoints.
-        names: of the peers of this host.
+        mission: the mission, with endpoints.
+        names: the peers of this host.
 
     Raises:
         BusUnavailable: a port is taken, or the address is not this machine's.
@@ -53,6 +53,7 @@ class Sounding:
         self._ends = threading.Event()
         self._asks = threading.Event()
         self._asks.set()
+
         self._listeners: list[tuple[str, QuestionBus]] = []
         self._diallers: list[tuple[str, QuestionBus]] = []
         try:
@@ -66,31 +67,32 @@ class Sounding:
         except ValueError:
             self.close()
             raise
+
         for name, bus in (*self._listeners, *self._diallers):
             bus.answer(echo_key(mission.team, name), lambda said, _: said)
             threading.Thread(target=self._ask, args=(bus, mission.team, name), name="sounding", daemon=True).start()
 
     def unheard(self) -> tuple[tuple[str, str], ...]:
-        """Pairs of a peer here and one of another host that has not answered it of late."""
+        """Return the pairs of a peer on this host and a peer on another host that has not answered it recently."""
         now_s = time.monotonic()
         return tuple(pair for pair in self._pairs if now_s - self._heard_s.get(pair, -HEARD_FOR_S) >= HEARD_FOR_S)
 
     def rest(self, resting: bool) -> None:
-        """Ask nobody while nobody wants to know: robots may wait for a run for days."""
+        """Pause or resume the echo requests. Robots may wait for a run for days, and need none in that time."""
         if resting:
             self._asks.clear()
         else:
             self._asks.set()
 
     def gauge(self, gauging: bool) -> None:
-        """Begin to measure the links over UDP, or cease. Raises BusUnavailable if a port is taken."""
+        """Start or stop measuring the links over UDP. Raises BusUnavailable if a port is taken."""
         if gauging and not self._gauges:
             self._gauges = [LinkGauge(self._mission, name) for name in self._names]
         while self._gauges and not gauging:
             self._gauges.pop().close()
 
     def links(self) -> tuple[GaugedLink, ...] | None:
-        """What the peers here have received of those on other hosts; None until that has been measured."""
+        """Return the measured links from the peers of other hosts to the peers here; None until they are measured."""
         found = [gauge.links() for gauge in self._gauges]
         return None if not found or None in found else tuple(link for links in found for link in links or ())
 

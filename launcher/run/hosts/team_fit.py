@@ -1,4 +1,4 @@
-"""Whether a team fits into the links that its hosts have measured."""
+"""Judges whether the measured links between hosts can carry the team's traffic."""
 
 from __future__ import annotations
 
@@ -12,17 +12,17 @@ from launcher.run.hosts.places import address_of
 from launcher.run.hosts.team_reach import cut_off
 
 PAIR_BIT_S: Final = 52_000
-"""What a team sends for each ordered pair of peers, rounded up from the figures of `make air`."""
+"""Traffic of a team for each ordered pair of peers, rounded up from the figures of `make air`."""
 
 VOICE_BIT_S: Final = 70_000
-"""What one voice takes on each hop, with all heads."""
+"""Traffic of one voice on each hop, with all headers."""
 
 TIGHT: Final = 0.6
-"""A team that needs more than this share of the measured rate may or may not fit. Its short frames cost more airtime
-than a burst shows. But all hosts measure at once, so a burst shows less than the free channel carries."""
+"""Share of the measured rate above which a team may or may not fit. Its short frames cost more airtime than a burst
+shows. But all hosts measure at once, so a burst shows less than the free channel carries."""
 
 LOSSY: Final = 0.2
-"""The loss that plans accept for a link."""
+"""Share of lost datagrams that plans accept for a link."""
 
 
 def needs_bit_s(peers: int) -> float:
@@ -33,17 +33,18 @@ def needs_bit_s(peers: int) -> float:
 def judge_links(
     mission: Mission, links: Collection[GaugedLink], unheard: Collection[tuple[str, str]]
 ) -> Iterator[Finding]:
-    """What the measurements show, for a team that is connected.
+    """Judge the measured links of a team that is connected.
 
     Args:
-        mission: with endpoints on several hosts.
-        links: what has arrived over UDP.
+        mission: the mission, with endpoints on several hosts.
+        links: the links as measured over UDP.
         unheard: pairs of peers of which the first gets no answer from the second over TCP.
     """
     hosts = {entry.name: address_of(entry.endpoint) for entry in mission.processes}
     apart = {frozenset(pair) for pair in unheard}
     pairs = [(one, other) for one in hosts for other in hosts if hosts[one][0] != hosts[other][0]]
     gauged = {(link.speaker, link.hearer): link for link in links}
+
     missing = [pair for pair in pairs if pair not in gauged and frozenset(pair) not in apart]
     hearers = {hearer for _, hearer in gauged}
     # A link is set up in both directions. So a host that gets no datagram at all is not heard either.
@@ -53,7 +54,7 @@ def judge_links(
         yield Finding("radio", text, careful=True)
 
     def worst(links: Collection[GaugedLink]) -> GaugedLink | None:
-        """Of links in the order of their quality, the one that the team cannot do without."""
+        """Return the worst link that the team needs to be connected. ``links`` has the best link first."""
         lacking = {pair for pair in pairs if pair in gauged or frozenset(pair) in apart}
         for link in links:
             lacking.discard((link.speaker, link.hearer))
@@ -65,6 +66,7 @@ def judge_links(
     lossiest = worst(sorted(links, key=lambda link: -link.delivery))
     if slowest is None or lossiest is None:
         return
+
     needs = needs_bit_s(len(hosts))
     lost = 1.0 - lossiest.delivery
     bit_s = slowest.bit_s
@@ -72,6 +74,7 @@ def judge_links(
         text = f"too little arrives from {slowest.speaker} at {slowest.hearer} to tell the rate, or if the team fits"
         yield Finding("radio", f"{text}; that link loses {100.0 * (1.0 - slowest.delivery):.0f} %", careful=True)
         return
+
     text = (
         f"of the links that the team needs, {slowest.speaker} to {slowest.hearer} is the slowest, with "
         f"{1e-6 * bit_s:.1f} Mbit/s, and {lossiest.speaker} to {lossiest.hearer} loses most, {100.0 * lost:.0f} %; "

@@ -1,4 +1,4 @@
-"""Whether the peers of a team on several hosts are connected, and over whom the base station reaches each of them."""
+"""Finds the relays through which the base station reaches each peer of a team on several hosts."""
 
 from __future__ import annotations
 

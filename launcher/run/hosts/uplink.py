@@ -1,8 +1,8 @@
-"""Joins the launcher of another host to the launcher of the run, directly or over the launchers in between.
+"""Connects a joining launcher to the main launcher, directly or through the launchers in between.
 
-A question names its whole route (:mod:`launcher.run.hosts.route_choice`), and its answer comes back the same way. Both
-keep the signatures of those who said them. So a host in between can lose or delay them, but cannot alter them. The
-clocks are compared from end to end as well, so whatever the hops take is part of the error bound.
+A request names its whole route (:mod:`launcher.run.hosts.route_choice`), and its reply comes back on the same route.
+Both keep their senders' signatures. So a host in between can lose or delay them, but cannot alter them. The clocks are
+compared from end to end as well, so the delay of all hops is part of the error bound.
 """
 
 from __future__ import annotations
@@ -30,23 +30,23 @@ _Route = Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)]
 
 
 class Errand(msgspec.Struct, frozen=True, kw_only=True):
-    """A question on its way to the launcher of the run."""
+    """A request that is being forwarded to the main launcher."""
 
     question: SignedWords
     over: _Route
-    """The launchers that are still to pass it on."""
+    """The launchers that still have to forward the request."""
     within_s: Annotated[float, msgspec.Meta(gt=0, le=LONGEST_WAIT_S)]
-    """How long its sender waits for the answer."""
+    """Time for which the sender waits for the reply."""
 
 
 class Uplink:
-    """Keeps this host's launcher connected with the launcher of the run.
+    """Keeps this host's launcher connected with the main launcher.
 
-    Until it is closed it also passes on the questions of other hosts.
+    Until it is closed, it also forwards the requests of other hosts.
 
     Args:
-        mission: with endpoints on several hosts.
-        names: of the peers that this launcher runs.
+        mission: the mission, with endpoints on several hosts.
+        names: the peers that this launcher runs.
 
     Raises:
         BusUnavailable: the launchers' port is taken, or the address is not this machine's.
@@ -62,7 +62,7 @@ class Uplink:
         self._bus.answer(errand_key(self._team, self._name), self._pass_on, waits=True)
 
     def find_route(self) -> HostRoute:
-        """Choose the route for the next questions, and return it. Call it several times a second, from one thread."""
+        """Choose the route for the next requests, and return it. Call it several times a second, from one thread."""
         # Only a launcher with a route listens to requests for offers, so robots that wait for a run send nothing.
         if self._choice.works and self._withdraw is None:
             self._withdraw = self._bus.answer(offer_key(self._team, self._name), self._offer)
@@ -78,7 +78,7 @@ class Uplink:
         return self._choice.route
 
     def ask(self, key: str, question: bytes, within_s: float) -> bytes | None:
-        """Ask the launcher of the run, and return its answer; None if no authentic one comes in time. Any thread."""
+        """Ask the main launcher, from any thread. Return its reply; None if no authentic reply comes in time."""
         route = self._choice.route
         asked = self._bus.sign(key, question)
         answers = self._carry(Errand(question=asked, over=route, within_s=within_s))
@@ -89,11 +89,11 @@ class Uplink:
         return said
 
     def close(self) -> None:
-        """Leave. Returns within a second."""
+        """Close the connection. Returns within a second."""
         self._bus.close()
 
     def _carry(self, errand: Errand) -> list[SignedWords]:
-        """Send a question one hop on, and return what comes back, unchecked."""
+        """Send a request to the next hop, and return the replies unchecked."""
         if not errand.over:
             return self._bus.ask_signed(errand.question, errand.within_s)
         rest = msgspec.msgpack.encode(msgspec.structs.replace(errand, over=errand.over[1:]))

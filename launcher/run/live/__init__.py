@@ -1,4 +1,4 @@
-"""How do the processes of a team run?
+"""Starts, supervises and observes the processes of a live team.
 
 Start with :mod:`launcher.run.live.run`.
 """

@@ -1,6 +1,6 @@
 """Decides whether a scenario can be run with real processes, and where its peers listen.
 
-``run``, ``check``, ``doctor`` and ``prepare`` all ask here, so they give one verdict.
+``run``, ``check``, ``doctor`` and ``prepare`` all use this module, so they agree.
 """
 
 from __future__ import annotations
@@ -19,16 +19,16 @@ from protocol.buses.zenoh_bus import free_endpoints
 
 
 def check_network_table(file: Path, scenario: Scenario) -> None:
-    """Check what can be told of ``[network]`` at once, before the map is prepared.
+    """Check the ``[network]`` table as far as that is possible before the map is prepared.
 
     Raises:
-        ScenarioFault: keys are missing or void.
+        ScenarioFault: credentials are missing or invalid.
     """
     key_folder(file, scenario)
 
 
 def on_network(file: Path, preparation: Preparation) -> Mission:
-    """The prepared mission with an endpoint for each peer, and with the folder of its keys.
+    """Return the prepared mission with an endpoint for each peer, and with the folder of its credentials.
 
     Raises:
         ScenarioFault: a port is taken, a host has no route, or a link would not be protected.

@@ -1,4 +1,4 @@
-"""The processes of a whole team: those here, and those on other hosts, which their own launchers steer."""
+"""Controls the processes of a whole team: the local ones directly, and the others through their hosts' launchers."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from protocol.messages import Point
 class AllPeers:
     """Implements :class:`launcher.run.live.supervisor.PeerProcesses` for a team on several hosts.
 
-    What a host is told it carries out within a third of a second, or as soon as it is in reach.
+    Another host carries out a command within a third of a second, or as soon as it is in reach.
 
     Args:
-        supervisor: of the processes here.
-        meeting: with the other hosts.
+        supervisor: controls the processes on this host.
+        meeting: the server for the other hosts.
     """
 
     def __init__(self, supervisor: Supervisor, meeting: Meeting) -> None:
@@ -43,7 +43,7 @@ class AllPeers:
         return self._command("start", name, None, place=place)
 
     def has_process(self, name: str) -> bool:
-        """Whether a peer has a process, as far as its host has told."""
+        """Whether a peer has a process, by its host's last report."""
         if name in self._supervisor.peers:
             return self._supervisor.has_process(name)
         with self._meeting.lock:
@@ -51,7 +51,7 @@ class AllPeers:
         return there is not None and there.runs
 
     def gone(self, name: str) -> str:
-        """Why a peer will not come back by itself; empty if it will, or is there."""
+        """Return the reason why a peer will not restart by itself; empty if it will, or if it is running."""
         if name in self._supervisor.peers:
             return self._supervisor.gone(name)
         with self._meeting.lock:

@@ -14,6 +14,7 @@ from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.live.fault_order import CONTROL, shortened
 
 LOOK_S: Final = 0.2
+"""Time between two searches for the run."""
 
 
 def await_run(run: str | None, announce: Callable[[str], None]) -> RunFolder:

@@ -17,22 +17,22 @@ from agents.call_board import CALLS, FROZEN_S, Call, CallWatch, dump_stacks
 from launcher.run.live.watched_process import KEEPS_LOCK, describe_death
 
 LONGEST_FREEZE_S: Final = 30.0
-"""A peer that is frozen for this long is restarted, whatever time its call may take."""
+"""Longest freeze before a peer is restarted, whatever time its call may take."""
 
 MOST_DEATHS: Final = 2
-"""A plug-in is given up when this many processes have died in its calls. A rare crash must not end all planning."""
+"""Number of deaths in a plug-in's calls at which it is given up. A rare crash must not end all planning."""
 
 SLOWER: Final = 2.0
-"""At the end of a run, a call counts as hanging only if it has lasted this many times as long as any earlier one."""
+"""Least ratio of a call's duration to the longest earlier one for the call to count as hanging at the end of a run."""
 
 
 class CallGuard:
     """Watches the calls of the peers on this host.
 
     Args:
-        folder: of the run.
-        names: of the peers.
-        blame: takes a peer, a plug-in, and what that plug-in has done, as a verb phrase.
+        folder: the folder of the run.
+        names: the peers on this host.
+        blame: is called with a peer, a plug-in, and a verb phrase that says what the plug-in has done.
     """
 
     def __init__(self, folder: Path, names: Iterable[str], blame: Callable[[str, str, str], None]) -> None:
@@ -43,7 +43,7 @@ class CallGuard:
         self._deaths = Counter[str]()
 
     def look(self, name: str, pid: int, passed_s: float) -> None:
-        """Look at a peer's process, which has run for ``passed_s`` seconds since the last look."""
+        """Check a peer's process, which has run for ``passed_s`` seconds since the last check."""
         watch = self._watches[name]
         call = watch.look(passed_s)
         if call is None or watch.frozen_s < FROZEN_S:

@@ -1,8 +1,8 @@
 """Faults of real processes: kills, pauses, dead radios, cut links, and hampered bodies, on a timetable or on request.
 
-A killed process gets SIGKILL, a paused one SIGSTOP. A link is cut in the process that listens
+A killed process gets SIGKILL, a paused one SIGSTOP. A link is cut in the receiving process
 (:mod:`protocol.buses.link_faults`), and a body's pace is set in a file that its process reads
-(:mod:`agents.simulated.body_places`). Everything goes into the recording, so that a review can say what a fault led to.
+(:mod:`agents.simulated.body_places`). Each fault goes into the recording, so that a review can show its effects.
 Other kinds of :mod:`launcher.describe.scenario_file.fault_timetable` need virtual time.
 """
 
@@ -45,10 +45,10 @@ LiveFault: TypeAlias = Kill | Pause | DeadRadio | Partition | Cut | Loss | Stuck
 
 
 def check_live(timetable: Sequence[Fault]) -> tuple[LiveFault, ...]:
-    """Return the faults of a checked timetable if live teams know them all.
+    """Return the faults of a checked timetable, if a live run supports them all.
 
     Raises:
-        ScenarioFault: a fault needs virtual time, or lacks what a live team needs.
+        ScenarioFault: a fault needs virtual time, or lacks a value that a live team needs.
     """
     faults: list[LiveFault] = []
     for place, fault in enumerate(timetable):
@@ -71,14 +71,14 @@ class Chaos:
     """Causes faults in a running team, in the event loop of its supervisor.
 
     Args:
-        mission: the team's.
-        processes: of its peers.
-        links: the table that its processes read.
-        bodies: likewise, with the place and the pace of each body.
-        leader: the present leader's name; None while none is known.
+        mission: the team's mission.
+        processes: controls the peers' processes.
+        links: the table of link faults, which those processes read.
+        bodies: the table with the position and the pace of each body, which they also read.
+        leader: returns the present leader's name; None while none is known.
         roles: finds the relay and the escort.
-        now: mission time, seconds.
-        note: records what has been done.
+        now: returns the mission time, in seconds.
+        note: records each fault.
         sleep: waits for a span of mission time.
     """
 
@@ -98,6 +98,7 @@ class Chaos:
         self._peers = [entry.name for entry in mission.processes]
         self._carried = mission.carriers.keys()
         self._nodes = mission.bodies[len(mission.roster) :]
+
         self._processes = processes
         self._sleep = sleep
         self._links = links
@@ -106,15 +107,16 @@ class Chaos:
         self._roles = roles
         self._now = now
         self._note = note
+
         self._broken: list[DeadRadio | Partition | Cut | Loss] = []
         """Current link faults, the oldest first."""
         self._hampered: list[Stuck | Slow] = []
         """Present faults of bodies, the oldest first."""
         self._paused: set[str] = set()
         self._tasks: set[asyncio.Task[None]] = set()
-        """One for each fault of the timetable that has not begun."""
+        """The tasks that wait to begin or to end a fault."""
         self._postponed: set[asyncio.Task[None]] = set()
-        """One for each order that waits for a role."""
+        """The tasks of the orders that wait until a robot has a role."""
 
     def play(self, faults: Sequence[LiveFault]) -> None:
         """Cause each fault when it is due, and at once if its time has passed."""
@@ -134,14 +136,14 @@ class Chaos:
             return self._leader() if who == LEADER else who
         running = [name for name in self._peers if self._processes.has_process(name) and name not in self._paused]
         places = {name: place for name in (*running, *self._nodes) if (place := self._bodies.get(name)) is not None}
-        if not places.keys() >= set(running) - self._carried:  # a carried router has no place of its own
+        if not places.keys() >= set(running) - self._carried:  # a carried router has no position of its own
             return None  # the order in which processes start must not decide
         return self._roles.find(who, person, TrueState(self._now(), places, self._broken))
 
     def postpone(self, who: Sequence[str], person: str | None, strike: Callable[[Sequence[str]], str]) -> None:
         """Call ``strike`` with the peers that some names and roles stand for, as soon as all are found.
 
-        ``strike`` returns why it could do nothing, or nothing.
+        ``strike`` returns the reason why it could do nothing, or an empty string.
         """
 
         async def wait() -> None:
@@ -153,15 +155,16 @@ class Chaos:
         task.add_done_callback(self._postponed.discard)
 
     def withdraw(self) -> int:
-        """Forget all that was postponed. Return the number of those orders."""
+        """Cancel all postponed orders. Return their number."""
         withdrawn = self._postponed
         self._postponed = set()
         return sum(task.cancel() for task in withdrawn)
 
     def begin(self, fault: LiveFault, role: str = "", *, is_planned: bool = False) -> str:
-        """Cause a fault now, whatever its ``at_s``. Return why that is impossible, or nothing.
+        """Cause a fault now, whatever its ``at_s``. Return the reason why that is impossible, or an empty string.
 
-        The fault names a peer: only :meth:`play` waits for a role. ``role`` is the one by which that peer was found.
+        The fault must name a peer: only :meth:`play` waits for a role. ``role`` is the role by which that peer was
+        found.
         ``is_planned`` says that the fault is on the timetable.
         """
         match fault:
@@ -178,6 +181,7 @@ class Chaos:
             case Stuck() | Slow():
                 self._hampered.append(fault)
                 self._write_pace(fault.who)
+
         self._tell(fault, describe(fault, role), role=role, is_planned=is_planned)
         if not isinstance(fault, Kill) and fault.for_s is not None:
             ending = asyncio.create_task(self._end_after(fault, fault.for_s))
@@ -193,7 +197,7 @@ class Chaos:
         return len(ended)
 
     async def _found(self, who: Sequence[str], person: str | None) -> list[str]:
-        """Wait until each of some names and roles stands for a peer, and return these peers."""
+        """Wait until each of these names and roles stands for a peer, and return those peers."""
         while len(found := [name for one in who if (name := self.find(one, person))]) < len(who):
             await asyncio.sleep(LOOK_S)
         return found
@@ -252,9 +256,9 @@ class Chaos:
         percent = [[0] * len(names) for _ in names]
         for fault in sorted(self._broken, key=lambda fault: not isinstance(fault, Loss)):  # a cut outweighs a loss
             lost = round(CUT * fault.share) if isinstance(fault, Loss) else CUT
-            for i, speaker in enumerate(names):
-                for j, hearer in enumerate(names):
-                    if (i != j or isinstance(fault, DeadRadio)) and concerns(fault, speaker, hearer):
+            for i, sender in enumerate(names):
+                for j, receiver in enumerate(names):
+                    if (i != j or isinstance(fault, DeadRadio)) and concerns(fault, sender, receiver):
                         percent[i][j] = lost
         self._links.lose(percent)
 

@@ -1,4 +1,4 @@
-"""People cause faults in a running team by keys on its terminal, or by ``sightline fault`` from elsewhere.
+"""Lets users cause faults in a running team, by keys on its terminal or with ``sightline fault``.
 
 The launcher listens on a socket in the run's folder (:mod:`launcher.run.live.fault_order`) while the team runs.
 """
@@ -41,7 +41,7 @@ from launcher.run.live.replacement import Replacements
 from launcher.wording import counted
 
 KEYS_FOR_S: Final = 5.0
-"""Duration of what a key causes, pauses aside."""
+"""Duration of a fault that a key causes, other than a pause."""
 
 
 def obey(order: FaultOrder, chaos: Chaos, replacements: Replacements, mission: Mission) -> FaultReply:
@@ -50,6 +50,7 @@ def obey(order: FaultOrder, chaos: Chaos, replacements: Replacements, mission: M
         check_order(order, mission)
     except ScenarioFault as problem:
         return FaultReply(done=False, text=str(problem))
+
     found = {name: chaos.find(name, order.person) for name in order.who}
     if LEADER in found and found[LEADER] is None:
         return FaultReply(done=False, text="no leader is known at the moment; try again in a second")
@@ -57,6 +58,7 @@ def obey(order: FaultOrder, chaos: Chaos, replacements: Replacements, mission: M
         chaos.postpone(order.who, order.person, partial(_strike, order, chaos))
         role = describe_role(missing[0], order.person)
         return FaultReply(done=True, text=f"no robot is {role} at the moment; the fault waits until there is one")
+
     who = [peer for peer in found.values() if peer is not None]
     if order.action == "heal":
         healed = chaos.heal(who[0] if who else None)
@@ -64,35 +66,35 @@ def obey(order: FaultOrder, chaos: Chaos, replacements: Replacements, mission: M
         also = f", and {counted(withdrawn, 'waiting fault')} withdrawn" if withdrawn else ""
         return FaultReply(done=True, text=f"{counted(healed, 'link fault')} ended{also}")
     if order.action == "start":
-        obstacle = replacements.start(who[0], order.at)
-        return FaultReply(done=not obstacle, text=obstacle or f"{who[0]} was started")
-    obstacle = _strike(order, chaos, who)
-    return FaultReply(done=not obstacle, text=obstacle or describe_done(order, who))
+        refusal = replacements.start(who[0], order.at)
+        return FaultReply(done=not refusal, text=refusal or f"{who[0]} was started")
+    refusal = _strike(order, chaos, who)
+    return FaultReply(done=not refusal, text=refusal or describe_done(order, who))
 
 
 def _strike(order: FaultOrder, chaos: Chaos, who: Sequence[str]) -> str:
-    """Cause the faults of an order for the peers that it means. Return why that is impossible, or nothing."""
-    if obstacle := why_no_cut(order, who):
-        return obstacle
+    """Cause the faults of an order for these peers. Return the reason why that is impossible, or an empty string."""
+    if refusal := why_no_cut(order, who):
+        return refusal
     for fault in faults_of(order, who):
-        if obstacle := chaos.begin(fault, role_of(order, who)):
-            return obstacle
+        if refusal := chaos.begin(fault, role_of(order, who)):
+            return refusal
     return ""
 
 
 @contextlib.asynccontextmanager
 async def listening(folder: Path, answer: Callable[[FaultOrder], FaultReply]) -> AsyncIterator[None]:
-    """Take orders on the socket in a run's folder. Raise OSError where the file system has no sockets."""
+    """Accept orders on the socket in a run's folder. Raise OSError where the file system has no sockets."""
 
     async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         # The client may be gone, or send too much. Nobody needs to be told then.
         with contextlib.closing(writer), contextlib.suppress(OSError, ValueError, TimeoutError):
             line = await asyncio.wait_for(reader.readline(), ANSWER_WITHIN_S)
             try:
-                said = answer(msgspec.json.decode(line, type=FaultOrder))
+                reply = answer(msgspec.json.decode(line, type=FaultOrder))
             except msgspec.DecodeError as problem:
-                said = FaultReply(done=False, text=f"not understood: {problem}")
-            writer.write(msgspec.json.encode(said) + b"\n")
+                reply = FaultReply(done=False, text=f"not understood: {problem}")
+            writer.write(msgspec.json.encode(reply) + b"\n")
             await asyncio.wait_for(writer.drain(), ANSWER_WITHIN_S)
 
     listener = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
@@ -103,6 +105,7 @@ async def listening(folder: Path, answer: Callable[[FaultOrder], FaultReply]) ->
     except OSError:
         listener.close()
         raise
+
     try:
         yield
     finally:

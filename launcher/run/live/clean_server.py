@@ -37,18 +37,18 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 _READY: Final = b"\n"
-"""What a process says when it is ready. Anything else is a sentence on why it is not."""
+"""The message of a process that is ready. Any other message is a sentence that says why it is not."""
 
 _LONGEST_REFUSAL: Final = 4000
 
 
 @dataclass(frozen=True)
 class Team:
-    """What the server makes the casting of.
+    """The inputs from which the server builds the :class:`~agents.peer.composition.Casting`, the factory of peers.
 
     Attributes:
-        kernel_parts: are loaded for all peers.
-        kernel_folders: hold kernels, besides the cache.
+        kernel_parts: the groups of kernels that are loaded for all peers.
+        kernel_folders: the folders that hold kernels, besides the cache.
         plans: whether a peer of this host may ever plan.
     """
 
@@ -62,15 +62,23 @@ class Team:
 
     @classmethod
     def of(cls, casting: Casting, kernel_parts: Sequence[str], *, plans: bool = True) -> Team:
-        """The team of a casting in this process."""
+        """Return the inputs of a factory that exists in this process."""
         from maps.compilation.kernel_files import other_folders
 
         floor = casting.environment
         true_floor = None if casting.true_floor is floor else casting.true_floor
-        return cls(casting.mission, floor, true_floor, casting.scenery, kernel_parts, other_folders, plans)
+        return cls(
+            mission=casting.mission,
+            environment=floor,
+            true_floor=true_floor,
+            scenery=casting.scenery,
+            kernel_parts=kernel_parts,
+            kernel_folders=other_folders,
+            plans=plans,
+        )
 
     def cast(self) -> Casting:
-        """Load the kernels, and build all that needs no code of the user's."""
+        """Load the kernels, and build all parts of the factory that need no user code."""
         from agents.peer.composition import Casting
         from launcher.describe.scenario_file.preparation import has_users_policy, rehearse_planning
         from launcher.kernels import load
@@ -85,11 +93,11 @@ class Team:
 
 
 class CleanServer(ForkServer):
-    """The launcher's end. It returns when the server and the first processes are ready.
+    """The launcher's handle of the server. Its constructor returns when the server and the first forks are ready.
 
     Args:
-        team: None on a router's host.
-        count: of the processes that stand by.
+        team: the inputs of the factory; None on a router's host.
+        count: number of processes that stand by.
 
     Raises:
         ScenarioFault: the user's code fails as it is loaded, or in its first plan.
@@ -146,11 +154,13 @@ class CleanServer(ForkServer):
 
     def _await_server(self) -> None:
         select([self._socket], [], [])
-        if (said := self._socket.recv(MOST_BYTES)) != _READY:
-            raise ChildProcessError(f"the process that forks peers could not start: {said.decode() or 'it has died'}")
+        if (message := self._socket.recv(MOST_BYTES)) != _READY:
+            raise ChildProcessError(
+                f"the process that forks peers could not start: {message.decode() or 'it has died'}"
+            )
 
     def _fork_standing_by(self, board: Path) -> int:
-        """Only the first process writes to the terminal, because all would say the same."""
+        """Fork a process that stands by. Only the first writes to the terminal, because all would print the same."""
         link, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
         plans = self._team is not None and self._team.plans
         terminal = [] if self._standing_by else [2]
@@ -166,18 +176,18 @@ class CleanServer(ForkServer):
             while process.look() and not select([link], [], [], LOOK_S)[0]:
                 pass
 
-            said = link.recv(MOST_BYTES) if select([link], [], [], 0.0)[0] else b""
-            if said == _READY:
+            message = link.recv(MOST_BYTES) if select([link], [], [], 0.0)[0] else b""
+            if message == _READY:
                 continue
-            if said:
-                raise ScenarioFault(said.decode())
+            if message:
+                raise ScenarioFault(message.decode())
             if (call := watch.look()) is None:
                 raise ChildProcessError(f"a peer {describe_end(process.wait())} while it loaded your code")
             raise ScenarioFault(f"before the run began, {call.who} {process.describe_loss()}; fix that code")
 
 
 def serve(launcher: int, descriptor: int, recipe: int) -> None:
-    """Be the server, in a process that has started from scratch."""
+    """Run the server, in a process that has started from scratch."""
     asked = socket.socket(fileno=descriptor)
     asked.set_inheritable(False)
 
@@ -205,7 +215,7 @@ def _load(loads: Sequence[Callable[[], object]]) -> None:
 
 
 def _load_first(loads: Sequence[Callable[[], object]], task: Task, casting: Casting | None) -> None:
-    with suppress(ValueError):  # the peer meets the same fault, and has a log for it
+    with suppress(ValueError):  # the peer meets the same error, and logs it
         _load(loads)
     task(casting)
 

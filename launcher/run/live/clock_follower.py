@@ -1,6 +1,6 @@
-"""Makes mission time of the times on a simulator's ``/clock``. It reads no clock and no socket.
+"""Derives mission time from the times on a simulator's ``/clock``. It reads no clock and no socket.
 
-Mission time starts at zero, and adds up the simulator's steps forward. It glides through each step, so that a coarse
+Mission time starts at zero, and adds up the simulator's steps forward. Each step is interpolated, so that a coarse
 ``/clock`` does not make all timers of the team expire together. It never runs back, and never overtakes the simulator.
 Only time beyond the highest so far counts, so that several sources on one topic do not add up.
 """
@@ -13,13 +13,13 @@ from typing import Final
 from agents.ros2.locating.robot_clock import PAUSED_S, TOPIC
 
 LONGEST_STEP_S: Final = 0.5
-"""A longer step is a jump, and does not count: the peers could not renew their leases during it."""
+"""Longest step that counts. A longer one is a jump, during which the peers could not renew their leases."""
 
 RESETS_APART_S: Final = 1.0
 """Least real time between two resets. A clock that falls back more often has several sources."""
 
 GLIDES_S: Final = (0.02, 0.2)
-"""Mission time takes as much real time for a step as the simulator did, within these bounds."""
+"""Bounds on the real time over which a step is interpolated. Within them, it takes as long as in the simulator."""
 
 ARRIVES_S: Final = 4.0
 """Real time that discovery may take, before the user is told that the team waits."""
@@ -29,23 +29,27 @@ JUMPS_TOLD_S: Final = 5.0
 
 
 class ClockFollower:
-    """Follows one simulator. Arguments ``real_s`` are of this machine's monotonic clock, and never fall."""
+    """Follows one simulator. Each argument ``real_s`` is a time on this machine's monotonic clock."""
 
     def __init__(self, real_s: float) -> None:
-        self.now_s = self.pace = 0.0
-        """Mission time, and its seconds in a real second."""
+        self.now_s = 0.0
+        """Mission time."""
+        self.pace = 0.0
+        """Seconds of mission time in a real second."""
         self._goal_s = 0.0
+        """Mission time of the latest message."""
         self._said_s = math.nan
-        """The mission time and the simulator's time of the latest message."""
+        """The simulator's time in the latest message."""
         self._highest_s = math.nan
+        """The simulator's highest time since its last reset."""
         self._fell_s = -math.inf
-        """The simulator's highest time since its last reset, and the real time at which it last fell back."""
+        """Real time at which the simulator's time last fell back."""
         self._looked_s = self._stepped_s = real_s
         self._jumped_s = -math.inf
         self._waits = False
 
     def look(self, said_s: float | None, real_s: float) -> str:
-        """Advance, given the newest time on ``/clock`` or None. Returns news for the user, or nothing."""
+        """Advance, given the newest time on ``/clock`` or None. Return news for the user, or an empty string."""
         self.now_s = min(self.now_s + self.pace * (real_s - self._looked_s), self._goal_s)
         self._looked_s = real_s
         step_s = 0.0

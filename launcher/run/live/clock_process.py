@@ -27,27 +27,29 @@ NAME: Final = "sightline-clock"
 """Name of the process in ``ps``; the kernel keeps 15 characters."""
 
 CLOCK_LOG: Final = "logs/clock.log"
-"""In the folder of a run."""
+"""Path of the process's log, relative to the folder of a run."""
 
 JOINS_EVERY_S: Final = 1.0
 """Time between two tries to join the ROS domain. Its router may start after the team."""
 
 
 class ClockProcess:
-    """The launcher's end. Create it while the launcher may fork, before any process reads mission time.
+    """The launcher's handle of the process. Create it while the launcher may fork, before anybody reads mission time.
 
     Args:
         domain: the arguments of :func:`~agents.ros2.transport.open_node` that lead to the simulator.
-        folder: of the run.
+        folder: the folder of the run.
         puppeteer: moves the persons' bodies in the simulator, in step with its time.
     """
 
     def __init__(self, domain: Mapping[str, Any], folder: Path, puppeteer: Puppeteer) -> None:
         self.failure = ""
-        """Why mission time will never pass again, as :meth:`news` has found; empty while the process lives."""
+        """The reason why mission time has stopped for good, as :meth:`news` has found; empty while the process
+        lives."""
         clock = SimulatorClock(folder / SIMULATOR_CLOCK, create=True)
         self._log = folder / CLOCK_LOG
         self._log.parent.mkdir(exist_ok=True)
+
         launcher = os.getpid()
         self._news, writing = os.pipe()
         self._pid = os.fork()

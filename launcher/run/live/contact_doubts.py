@@ -1,7 +1,7 @@
-"""What speaks against a team's report that a person is in contact. Pure; times are mission time.
+"""Finds evidence against a team's report that a person is in contact. It does no I/O; times are mission time.
 
-The report, the peers' own messages and the person's device speak at different rates. A listener takes a person to be
-in contact only while none of them says otherwise.
+The report, the peers' own messages and the device's messages come at different rates. An observer takes a person to be
+in contact only while none of them contradicts that.
 """
 
 from __future__ import annotations
@@ -18,10 +18,10 @@ class ContactDoubts:
     """Follows the advice to one person, and checks the reports of their chain.
 
     Args:
-        name: of the person.
-        hears_device: whether a working device is always heard. Where peers relay it may be out of the listener's
+        name: the person's name.
+        hears_device: whether a working device is always heard. Where peers relay, it may be out of the observer's
             reach, and the team probes it instead.
-        naming: of the mission's agents.
+        naming: the words for the mission's agents.
     """
 
     def __init__(self, name: str, *, hears_device: bool, naming: Naming = PERSONS) -> None:
@@ -29,18 +29,18 @@ class ContactDoubts:
         self._name = name
         self._hears_device = hears_device
         self._advice: dict[bool, tuple[Advice, float]] = {}
-        """Whether the device has published it, and not a leader → the latest advice, and when it runs out."""
+        """The latest advice and its expiry time. The key is True for the device's advice, and False for a leader's."""
 
     def hear(self, sender: str, advice: Advice, now_s: float) -> None:
-        """Take in an advice to this person."""
+        """Record an advice to this person."""
         self._advice[sender == self._name] = advice, now_s + advice.valid_for_s
 
     def about(self, chain: ChainReport, gone: Collection[str], now_s: float) -> str:
-        """Why the report is not believed, as a clause; empty if nothing speaks against it.
+        """Return the reason why the report is not believed, as a clause; empty if nothing contradicts it.
 
         Args:
             chain: the report for this person alone.
-            gone: the peers that have spoken, and are silent now.
+            gone: the peers that were heard before, and are silent now.
             now_s: the present time.
         """
         device = f"the device of {self._name}" if is_named(self._name) else f"{self._naming.call(self._name)}'s device"
@@ -55,7 +55,7 @@ class ContactDoubts:
         return f"{device} reports no contact" if advice.text in WITHOUT_CONTACT else "the advice is still to go back"
 
     def _relied_on(self, links: Sequence[ChainLink]) -> list[str]:
-        """The members of the planned chain if that is whole, for a report without a route."""
+        """Return the members of the planned chain if all its links hold. They stand in for a report's missing route."""
         holds = all(link.sees and link.rests_on == "map" if link.holds is None else link.holds for link in links)
         if not (links and holds and self._name in links[-1].ends):
             return []

@@ -19,22 +19,22 @@ LEAST_B: Final = 5e6
 """Disk space for everything else: map, logs, promises, and merging."""
 
 NEARLY_FULL_B: Final = 1e6
-"""With less than this left, the launcher warns."""
+"""Free disk space below which the launcher warns."""
 
 BEGINNING_S: Final = 60.0
-"""The disk must have room for this much of a run."""
+"""Least duration of a run for which the disk must have room."""
 
 
 def check_room(folder: Path, peers: int, duration_s: float | None) -> str:
     """Compare the room on a disk with what a run will take.
 
     Args:
-        folder: on that disk.
+        folder: any folder on that disk.
         peers: number of processes that record.
-        duration_s: of the run; None if unknown.
+        duration_s: duration of the run; None if unknown.
 
     Returns:
-        A warning if the disk has room for a minute of the run, but not for all; else nothing.
+        A warning if the disk has room for a minute of the run, but not for all of it; else an empty string.
 
     Raises:
         ScenarioFault: there is no room for a minute.
@@ -56,8 +56,8 @@ class RoomWatch:
     """Warns once when a disk is nearly full, and again if that recurs after there was room.
 
     Args:
-        folder: on that disk.
-        say: takes the warning.
+        folder: any folder on that disk.
+        say: receives the warning.
     """
 
     def __init__(self, folder: Path, say: Callable[[str], None]) -> None:
@@ -66,7 +66,7 @@ class RoomWatch:
         self._said = False
 
     def look(self) -> None:
-        """Check once. A folder that is gone has no disk."""
+        """Check the disk once. Do nothing if the folder is gone."""
         try:
             free_b = shutil.disk_usage(self._folder).free
         except OSError:

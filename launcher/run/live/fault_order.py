@@ -50,12 +50,12 @@ class FaultOrder(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
 
     action: Action
     who: tuple[str, ...] = ()
-    """Names on the roster, or roles."""
+    """The affected peers, by their names on the roster or by their roles."""
     person: str | None = None
-    """Whose relay or escort is meant; None: the first person's."""
+    """The person whose relay or escort is meant; None: the first person."""
     for_s: float | None = None
     at: Point | None = None
-    """For ``start``: where another body of that name stands, metres; None: the same body as before."""
+    """For ``start``: the position of a replacement body, in metres; None: the same body as before."""
 
 
 class FaultReply(msgspec.Struct, frozen=True, kw_only=True):
@@ -79,6 +79,7 @@ def check_order(order: FaultOrder, mission: Mission) -> None:
             near = difflib.get_close_matches(name, known, n=1, cutoff=0.5)
             hint = f"did you mean {near[0]}" if near else f"choose one of {', '.join(known)}"
             raise ScenarioFault(f"no peer is called {name}: {hint}")
+
     most = {"cut": 2, "partition": len(names) - 1}.get(order.action, 1)
     if len(order.who) > most or (not order.who and order.action != "heal"):
         wanted = {
@@ -90,6 +91,7 @@ def check_order(order: FaultOrder, mission: Mission) -> None:
         raise ScenarioFault(f"{order.action}: name {wanted.get(order.action, 'one peer, or leader, relay or escort')}")
     if problem := why_no_cut(order, order.who):
         raise ScenarioFault(problem)
+
     if order.for_s is not None and order.action in ("heal", "start"):
         raise ScenarioFault(f"--for does not apply to {order.action}; leave it out")
     if order.at is not None and order.action != "start":
@@ -100,7 +102,7 @@ def check_order(order: FaultOrder, mission: Mission) -> None:
 
 
 def why_no_cut(order: FaultOrder, who: Sequence[str]) -> str:
-    """Why an order cannot cut the link between these peers; empty if it can, or is no such order."""
+    """Return the reason why an order cannot cut the link between these peers; empty if it can, or is no cut."""
     is_loop = order.action == "cut" and len({*who}) < len(who)
     return f"cut: {who[0]} cannot be cut off from itself; name two peers" if is_loop else ""
 
@@ -114,7 +116,7 @@ def faults_of(order: FaultOrder, who: Sequence[str]) -> tuple[Kill | Pause | Dea
     """The faults that an order asks for, unless it is one to heal or to start.
 
     Args:
-        order: checked against the roster.
+        order: an order that has been checked against the roster.
         who: the peers that its names and roles stand for.
     """
     if order.action == "kill":
@@ -129,7 +131,7 @@ def faults_of(order: FaultOrder, who: Sequence[str]) -> tuple[Kill | Pause | Dea
 
 
 def describe_done(order: FaultOrder, who: Sequence[str]) -> str:
-    """What such an order has done, in words."""
+    """Describe the effect of an order that has caused a fault."""
     if len(who) > 1:
         if order.action == "cut":
             return f"{' and '.join(who)} are cut off from each other"
@@ -167,7 +169,7 @@ def give_order(run: RunFolder, mission: Mission, order: FaultOrder) -> str:
 
 @contextlib.contextmanager
 def shortened(folder: Path) -> Iterator[Path]:
-    """Another path of a folder. It is short enough for a socket in it: names of sockets have about 100 characters."""
+    """Yield a short path to a folder, for a socket in it. The path of a socket has at most about 100 characters."""
     descriptor = os.open(folder, os.O_RDONLY | os.O_DIRECTORY)
     try:
         yield Path(f"/proc/self/fd/{descriptor}")

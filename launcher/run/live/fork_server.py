@@ -1,6 +1,6 @@
 """A process that forks peers for a running launcher, with everything imported and built. Linux.
 
-A launcher whose team runs has threads, a bus and an event loop, and must not fork. Before that it forks one process
+Once its team runs, a launcher has threads, a bus and an event loop, and must not fork. Before that it forks one process
 that does nothing but fork peers on request. A restarted peer therefore begins as quickly as the first ones, and does
 not spend two seconds on imports.
 
@@ -33,13 +33,13 @@ NAME: Final = "sightline-forks"
 """Name of the process in ``ps``; the kernel keeps 15 characters."""
 
 ANSWER_WITHIN_S: Final = 3.0
-"""A fork takes milliseconds, but on a busy machine the process has to wait for its turn."""
+"""Longest wait for a fork. It takes milliseconds, but on a busy machine the server has to wait for its turn."""
 
 MOST_BYTES: Final = 65536
 """The greatest length of a packet."""
 
 Task: TypeAlias = Callable[["Casting | None"], object]
-"""What a fork does with the team's casting. It is sent by pickle."""
+"""The function that a fork calls with the team's factory of peers. It is sent by pickle."""
 
 _PR_SET_CHILD_SUBREAPER = 36
 _MOST_DESCRIPTORS = 2
@@ -51,10 +51,10 @@ class ServerGone(Exception):
 
 
 class ForkServer:
-    """The launcher's end. Create it after the first peers have been forked, so that none of them holds it open.
+    """The launcher's handle of the server. Create it after forking the first peers, so that none holds it open.
 
     Args:
-        casting: the team's, for all peers; None on a router's host.
+        casting: the factory of all peers; None on a router's host.
 
     Raises:
         OSError: the launcher cannot adopt peers, or the system has no process left.
@@ -95,9 +95,9 @@ class ForkServer:
             os._exit(1)  # whatever happens, this is not the launcher any more
 
     def _request(self, task: Callable[..., object], descriptors: Sequence[int]) -> int:
-        """As :meth:`fork`. After the casting, the task gets its own copies of the file descriptors."""
+        """As :meth:`fork`. The task's arguments are the factory and its own copies of the file descriptors."""
         answer = b""
-        with contextlib.suppress(OSError):  # a timeout is one
+        with contextlib.suppress(OSError):  # includes a timeout
             socket.send_fds(self._socket, [pickle.dumps(task)], descriptors)
             answer = self._socket.recv(MOST_BYTES)
         if not answer:
@@ -110,7 +110,7 @@ class ForkServer:
         return int(answer)
 
     def close(self) -> None:
-        """End the process. Peers live on."""
+        """End the server. The peers keep running."""
         if self._socket.fileno() < 0:
             return
         self._socket.close()
@@ -119,7 +119,7 @@ class ForkServer:
 
 
 def serve_forks(asked: socket.socket, launcher: int, prepare: Callable[[], Casting | None]) -> None:
-    """Be the server: get the casting, and fork until the launcher is gone or a fork fails."""
+    """Run the server: get the factory, and fork until the launcher is gone or a fork fails."""
     tie_to(launcher)
     call_oneself(NAME)
     casting = prepare()
@@ -130,11 +130,11 @@ def serve_forks(asked: socket.socket, launcher: int, prepare: Callable[[], Casti
             return
 
         task = partial(pickle.loads(packet), casting, *descriptors)
-        if (between := os.fork()) == 0:
+        if (intermediate := os.fork()) == 0:
             _fork_orphan(task, asked, launcher)
         for descriptor in descriptors:
             os.close(descriptor)
-        if os.waitstatus_to_exitcode(os.waitpid(between, 0)[1]) != 0:
+        if os.waitstatus_to_exitcode(os.waitpid(intermediate, 0)[1]) != 0:
             return
 
 

@@ -1,4 +1,4 @@
-"""Before a run on several hosts: waits until all have joined and are connected, and says who is missing."""
+"""Waits before a run until all hosts have joined and are connected, and collects their recordings afterwards."""
 
 from __future__ import annotations
 
@@ -30,16 +30,16 @@ DEAF_AFTER_S: Final = 5.0
 """Time that two hosts that have both joined may take to hear each other before the delay is reported."""
 
 DELIVERED_WITHIN_S: Final = 600.0
-"""Recordings that take longer are to be fetched by hand."""
+"""Longest wait for the other hosts' recordings. After that, the user has to fetch them."""
 
 
 def gather(mission: Mission, environment: Environment, console: Console) -> Meeting:
     """Wait for all other hosts. The caller closes the meeting.
 
     Args:
-        mission: with endpoints on several hosts.
-        environment: its map.
-        console: to print on.
+        mission: the mission, with endpoints on several hosts.
+        environment: the map.
+        console: the terminal to print on.
 
     Raises:
         BusUnavailable: a port is taken, or an address is not this machine's.
@@ -61,7 +61,7 @@ def gather(mission: Mission, environment: Environment, console: Console) -> Meet
 def _wait(mission: Mission, meeting: Meeting, sounding: Sounding, console: Console) -> None:
     reception = _Reception(mission, console)
     told = ""
-    whole_s = math.inf
+    all_joined_s = math.inf
     knocks_s = since_start_s() + SILENT_S
     while True:
         now_s = since_start_s()
@@ -71,22 +71,25 @@ def _wait(mission: Mission, meeting: Meeting, sounding: Sounding, console: Conso
             refused = dict(book.refused)
             guests = {name: guest for name in book.peers if (guest := book.guest(name, now_s)) is not None}
             unheard = [*book.unheard(now_s), *(pair for pair in sounding.unheard() if pair[1] in guests)]
+
         greeted = reception.greet(guests)
         apart = cut_off(mission, unheard)
         if greeted and not missing and not apart:
             return
-        whole_s = math.inf if missing else min(whole_s, now_s)
+
+        all_joined_s = math.inf if missing else min(all_joined_s, now_s)
         text = told
         if missing:
             text = f"Waiting for {describe_missing(mission, missing)}"
             text += "".join(
                 f"; {name} is reachable but cannot join: {refused[name]}" for name in missing if name in refused
             )
-        elif apart and now_s - whole_s > DEAF_AFTER_S:
+        elif apart and now_s - all_joined_s > DEAF_AFTER_S:
             text = f"Waiting, because {': '.join(describe_deaf(mission, unheard))}"
         if text != told:
             told = text
             tell_wrapped(text, console)
+
         if now_s > knocks_s:
             knocks_s = math.inf
             for found in (knock(mission, name) for name in missing if name not in refused):
@@ -95,7 +98,7 @@ def _wait(mission: Mission, meeting: Meeting, sounding: Sounding, console: Conso
 
 
 class _Reception:
-    """Says once who has joined, as soon as it is known how well their clocks are."""
+    """Announces each host that has joined once, as soon as the error of its clock is known."""
 
     def __init__(self, mission: Mission, console: Console) -> None:
         self._mission = mission
@@ -103,7 +106,7 @@ class _Reception:
         self._greeted: set[str] = set()
 
     def greet(self, guests: Mapping[str, Guest]) -> bool:
-        """Greet who can be greeted. Return whether nobody is left."""
+        """Announce the new hosts whose clocks are measured. Return whether all hosts have been announced."""
         for name, guest in guests.items():
             if guest.report.joined in self._greeted or guest.report.clock_error_s is None:
                 continue
@@ -118,15 +121,15 @@ class _Reception:
 def begin(
     meeting: Meeting, mission: Mission, folder: str, clock: MissionClock, links: LinkTable, bodies: BodyPlaces
 ) -> None:
-    """Have the other hosts take part from now on, and tell them what goes wrong on purpose.
+    """Let the other hosts take part from now on, and keep them informed of the injected faults.
 
     Args:
-        meeting: with them.
-        mission: with the beginning of mission time.
-        folder: name of the run's.
-        clock: of this host.
-        links: what is lost on them.
-        bodies: their paces.
+        meeting: the server for the other hosts.
+        mission: the mission, with the beginning of mission time.
+        folder: name of the run's folder.
+        clock: this host's mission clock.
+        links: the injected loss on each link.
+        bodies: the pace of each body.
     """
     names = [entry.name for entry in mission.roster]
 
@@ -146,11 +149,11 @@ def begin(
 
 
 def dismiss(meeting: Meeting | None, run: Path) -> str:
-    """Tell all other hosts that the run is over, and take what they have recorded. Return a warning if some is missing.
+    """Tell the other hosts that the run is over, and receive their recordings. Return a warning if any are missing.
 
     Args:
-        meeting: with them, if there are any; is closed.
-        run: folder of the run.
+        meeting: the server for the other hosts, if there are any. It is closed afterwards.
+        run: the folder of the run.
     """
     if meeting is None:
         return ""

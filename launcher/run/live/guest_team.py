@@ -1,4 +1,4 @@
-"""The processes of a run that takes place on several hosts, on one that has joined it."""
+"""Runs the peers of a host that has joined a run on several hosts."""
 
 from __future__ import annotations
 
@@ -27,17 +27,17 @@ if TYPE_CHECKING:
 
 
 class GuestTeam:
-    """Peers of a run here. Its folder is that of the run on the other host, with the first peer's name behind.
+    """The peers of a joining host. Their run folder is named after the main host's, plus the first peer's name.
 
     Args:
-        mission: as prepared.
-        begins: the run.
-        names: of the peers.
-        home: folder that was prepared for this host.
-        clock: that of the other host.
-        console: to print on.
+        mission: the prepared mission.
+        begins: the parameters of the run.
+        names: the peers of this host.
+        home: the folder that was prepared for this host.
+        clock: the offset of the main host's clock.
+        console: the terminal to print on.
         forks: forks the peers.
-        casting: the team's; None on a router's host.
+        casting: the factory of the peers; None on a router's host.
 
     Raises:
         ScenarioFault: the run's folder cannot be written.
@@ -58,21 +58,24 @@ class GuestTeam:
         self.done = 0
         """Number of the last command that has been carried out."""
         self.behind_s = 0.0
-        """How far mission time here is behind what it should be."""
+        """Lag of this host's mission time behind the main host's."""
         self._begins = begins
         self._mission = structs.replace(mission, epoch_unix_s=begins.epoch_unix_s, duration_s=begins.duration_s)
+
         files = RunFolder(RUNS / f"{begins.folder}-{names[0]}")
         self.folder = files.path
-        again = files.mission_file.is_file() and files.read_mission().recording_id == self._mission.recording_id
-        if not again:
+        is_rejoining = files.mission_file.is_file() and files.read_mission().recording_id == self._mission.recording_id
+        if not is_rejoining:
             files = RunFolder.create(files.path.name, mission.team)
             plan, true_floor = (None, None) if casting is None else load_floors(home, mission)
             files.write(home / "scenario.toml", self._mission, plan, true_floor, load_scenery(home))
+
         roster = [entry.name for entry in mission.roster]
-        self._bodies = BodyPlaces(self.folder / BODIES, mission.bodies, create=not again)
+        self._bodies = BodyPlaces(self.folder / BODIES, mission.bodies, create=not is_rejoining)
         self._links = LinkTable(self.folder / LINKS, roster, create=True)
         own_s = since_start_s()
-        self._led = LedClock(self.folder / LED_CLOCK, (own_s, self._right_s(clock, own_s)))
+        self._led = LedClock(self.folder / LED_CLOCK, (own_s, self._main_time_s(clock, own_s)))
+
         first = {name: max(begins.incarnations.get(name, 0), self._recorded(name)) for name in names}
         now_s = MissionClock(self.folder, begins.epoch_unix_s).now_s
         self._journal = Journal(self._mission, self.folder, console, now_s, f"{OBSERVER}_{names[0]}")
@@ -80,13 +83,13 @@ class GuestTeam:
             self._mission,
             self.folder,
             casting,
-            self._journal.tell,
-            self._journal.crashed,
-            self._bodies.get,
-            self._journal.revived,
-            first,
-            forks,
-            begins.folder,
+            announce=self._journal.tell,
+            crashed=self._journal.crashed,
+            find=self._bodies.get,
+            revived=self._journal.revived,
+            first=first,
+            forks=forks,
+            run=begins.folder,
             blame=self._journal.blame,
         )
 
@@ -96,13 +99,14 @@ class GuestTeam:
         self._supervisor.watch()
 
     def follow(self, word: HostWord, clock: ClockMatch) -> None:
-        """Do what the launcher of the run says."""
+        """Apply a reply of the main launcher: adjust the clock, set the faults, and carry out new commands."""
         own_s = since_start_s()
-        self.behind_s = self._led.lead(own_s, self._right_s(clock, own_s))
+        self.behind_s = self._led.lead(own_s, self._main_time_s(clock, own_s))
         names = self._links.names
         self._links.lose([[word.lost.get(speaker, {}).get(hearer, 0) for hearer in names] for speaker in names])
         for name in self._supervisor.peers:
             self._bodies.set_pace(name, word.paces.get(name, 1.0))
+
         for command in word.commands:
             if command.number <= self.done or command.who not in self._supervisor.peers:
                 continue
@@ -116,7 +120,7 @@ class GuestTeam:
                     self._supervisor.start(command.who, command.place)
 
     def peers(self) -> tuple[PeerThere, ...]:
-        """The peers here, as they are now."""
+        """Return the present state of this host's peers."""
         return tuple(
             PeerThere(
                 name=name,
@@ -138,11 +142,11 @@ class GuestTeam:
         await self._supervisor.stop()
         self._journal.close()
 
-    def _right_s(self, clock: ClockMatch, own_s: float) -> float:
-        """Mission time by the clock of the run's host."""
+    def _main_time_s(self, clock: ClockMatch, own_s: float) -> float:
+        """Return the mission time by the main host's clock."""
         return own_s + clock.ahead_s(own_s)[0] - self._begins.began_s
 
     def _recorded(self, name: str) -> int:
-        """The first incarnation of a peer that has recorded nothing here."""
+        """Return the first incarnation of a peer that has no recording on this host."""
         files = (self.folder / RECORDINGS).glob(f"{name}.*.rrd")
         return 1 + max((int(file.name.split(".")[1]) for file in files), default=-1)

@@ -1,8 +1,8 @@
-"""``sightline join``: runs some peers of a team here, for a launcher on another host.
+"""``sightline join``: runs some peers of a team on this host, for the main launcher on another host.
 
-It waits for that launcher, starts the peers when the run begins, follows its clock, does what it says, and ends with
-the run. If the other host is out of reach, the peers go on: they are a team, and the launcher is none of it.
-Meanwhile it passes on the questions of hosts that do not reach that launcher themselves.
+It waits for the main launcher, starts the peers when the run begins, follows that launcher's clock and commands, and
+ends with the run. If the main host is out of reach, the peers go on, because the team does not depend on a launcher.
+This launcher also forwards the requests of hosts that do not reach the main launcher themselves.
 """
 
 from __future__ import annotations
@@ -72,7 +72,7 @@ LATE_S = 10.0
 
 
 Beside: TypeAlias = Callable[[RunFolder], contextlib.AbstractContextManager[None]]
-"""Accompanies the peers of a run from their start to their end."""
+"""Returns a context that is open from the start of a run's peers to their end."""
 
 
 def join_team(
@@ -80,7 +80,7 @@ def join_team(
 ) -> int:
     """Run these peers of a prepared folder until the run is over, or a signal comes. Return the exit status.
 
-    ``beside`` accompanies the peers of persons, if any is among them.
+    The context ``beside`` is open while the peers run, if a person is among them.
 
     Raises:
         ScenarioFault: the folder, a name or a driver does not fit.
@@ -92,12 +92,14 @@ def join_team(
         if name not in elsewhere(mission):
             raise ScenarioFault(f"{name} is not a peer of another host: choose one of {', '.join(elsewhere(mission))}")
     check_keys(mission, names)
+
     if are_routers(mission, names):
         _check_plug_ins(home, mission, names)
         casting = None
         team = None
     else:
         casting, team = _load_casting(home, mission, names, console)
+
     import_all(routers_only=casting is None)
     forks = CleanServer(team, len(names)) if LOADED else ForkServer(casting)  # before there are threads
     try:
@@ -123,7 +125,7 @@ def _check_plug_ins(home: Path, mission: Mission, names: Sequence[str]) -> None:
 
 
 def _load_casting(home: Path, mission: Mission, names: Sequence[str], console: Console) -> tuple[Casting, Team]:
-    """Read the map, and load the kernels and planners that these peers need. A router is spared even their imports."""
+    """Read the map, and load the kernels and planners that these peers need. A router does not even import them."""
     from agents.peer.composition import Casting
     from launcher.describe.scenario_file.preparation import rehearse_planning
     from launcher.run.hosts.host_kernels import MAP_PARTS, compile_lacking, parts_of_host, use_kernels
@@ -143,7 +145,7 @@ def _load_casting(home: Path, mission: Mission, names: Sequence[str], console: C
 
 
 class _Guest:
-    """The launcher that joins."""
+    """The launcher of a joining host."""
 
     def __init__(
         self,
@@ -160,6 +162,7 @@ class _Guest:
         self._casting = casting
         self._names = names
         self._console = console
+
         self._joined = secrets.token_hex(8)
         floor = None if casting is None else casting.environment
         self._digest = digest_router_folder(mission, home) if floor is None else digest_mission(mission, floor)
@@ -168,16 +171,18 @@ class _Guest:
         self._sounding: Sounding | None = None
         self._surveyor = Surveyor(mission, floor, names)
         self._uplink: Uplink | None = None
+
         self._meeting = ""
         self._reports = 0
         self._answered_s = self._changed_s = -math.inf
         self._state: object = None
-        """Of the peers here, as last reported."""
+        """The state of this host's peers in the last report."""
         self._host = address_of(mission.meeting)[0]
+
         self._said = ""
         self._delivered = False
         self._beside = contextlib.ExitStack()
-        """What accompanies the peers."""
+        """Holds the context ``beside`` while the peers run."""
 
     async def take_part(self, forks: ForkServer) -> int:
         """Wait for the run, take part in it, and return the exit status."""
@@ -186,6 +191,7 @@ class _Guest:
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             loop.add_signal_handler(number, stop.set)
         stopping: asyncio.Future[Any] = asyncio.ensure_future(stop.wait())
+
         try:
             self._sounding = Sounding(self._mission, self._names)
             self._uplink = Uplink(self._mission, self._names)
@@ -197,19 +203,22 @@ class _Guest:
                 await asyncio.wait([asking, stopping], return_when=asyncio.FIRST_COMPLETED)
                 if stop.is_set():
                     break
-                word = await asking
+                reply = await asking
+
                 if self._sounding is not None:
-                    self._sounding.rest(word is None or word.gauges)
-                    self._gauge(self._sounding, word, asked_s)
-                if word is not None and await self._obey(word, forks):
+                    self._sounding.rest(reply is None or reply.gauges)
+                    self._gauge(self._sounding, reply, asked_s)
+                if reply is not None and await self._obey(reply, forks):
                     return 0
-                if word is None and self._team is None and asked_s > knocks_s:
+
+                if reply is None and self._team is None and asked_s > knocks_s:
                     knocks_s = asked_s + SILENT_S
                     if why := await loop.run_in_executor(None, distrust, self._mission):
                         self._tell(f"{why}.")
-                if word is None and self._is_overdue():
+                if reply is None and self._is_overdue():
                     self._tell("The run's duration is over, and its launcher is unreachable.")
                     return 0
+
                 with contextlib.suppress(TimeoutError):
                     await asyncio.wait_for(stop.wait(), max(asked_s + ASK_EVERY_S - since_start_s(), 0.01))
             return 130
@@ -225,99 +234,110 @@ class _Guest:
                 )
                 if self._delivered:
                     await self._stay_for_others(stop)
-            for open_one in (self._sounding, self._uplink):
-                if open_one is not None:
-                    open_one.close()
+            for connection in (self._sounding, self._uplink):
+                if connection is not None:
+                    connection.close()
 
-    def _gauge(self, sounding: Sounding, word: HostWord | None, asked_s: float) -> None:
+    def _gauge(self, sounding: Sounding, reply: HostWord | None, asked_s: float) -> None:
         """Measure the links and the kit while ``doctor`` asks for that. One lost answer does not end it."""
-        if word is not None or asked_s > self._answered_s + GONE_AFTER_S:
-            self._surveyor.work(word is not None and word.surveys)  # so the devices are free before a run begins
+        if reply is not None or asked_s > self._answered_s + GONE_AFTER_S:
+            self._surveyor.work(reply is not None and reply.surveys)  # so the devices are free before a run begins
             try:
-                sounding.gauge(word is not None and word.gauges)
+                sounding.gauge(reply is not None and reply.gauges)
             except BusUnavailable as problem:
                 self._tell(f"The links cannot be measured, because the {problem}.")
 
     async def _deliver(self, folder: Path) -> str:
-        """Send what was recorded to the host of the run if it is in reach. Return what is to be said about it."""
+        """Send the recordings to the main host if it is in reach. Return a clause on the result, for the user."""
         assert self._uplink is not None
-        word = await self._ask_patiently()
-        if word is None or word.begins is None:  # or it is another run's
+        reply = await self._ask_patiently()
+        if reply is None or reply.begins is None:  # without begins, the main launcher serves another run
             return ""
-        ask = partial(self._uplink.ask, parcel_key(self._mission.team, word.meeting))
+        ask = partial(self._uplink.ask, parcel_key(self._mission.team, reply.meeting))
         sending = asyncio.get_running_loop().run_in_executor(None, send, ask, folder, self._names)
         await self._meanwhile(sending)
         self._delivered = sending.result()
         return f", and at {self._host}" if self._delivered else f"; it could not be sent to {self._host}"
 
     async def _stay_for_others(self, stop: asyncio.Event) -> None:
-        """Report the delivery. After a run, stay while other hosts send their recordings, perhaps over this one."""
-        while (word := await self._ask_patiently()) is not None and word.over and not stop.is_set():
-            await asyncio.sleep(ASK_EVERY_S if word.awaited else PARTING_S)
-            if not word.awaited:
+        """Report the delivery. After a run, stay while other hosts send their recordings, perhaps through this one."""
+        while (reply := await self._ask_patiently()) is not None and reply.over and not stop.is_set():
+            await asyncio.sleep(ASK_EVERY_S if reply.awaited else PARTING_S)
+            if not reply.awaited:
                 return
 
     async def _ask_patiently(self) -> HostWord | None:
-        """Report until there is an answer, as the route may just have changed; None if the launcher is out of reach."""
+        """Report until a reply comes, since the route may just have changed; None if the main host is out of reach."""
         loop = asyncio.get_running_loop()
-        while (word := await loop.run_in_executor(None, self._ask)) is None:
+        while (reply := await loop.run_in_executor(None, self._ask)) is None:
             if since_start_s() > self._answered_s + 2 * GONE_AFTER_S:
                 break
             await asyncio.sleep(ASK_EVERY_S)
-        return word
+        return reply
 
     async def _meanwhile(self, work: asyncio.Future[Any]) -> None:
-        """Report until something is done: who does not counts as gone."""
+        """Keep reporting until ``work`` is done, because a host that does not report counts as gone."""
         while not work.done():
             await asyncio.wait([work], timeout=ASK_EVERY_S)
             await asyncio.get_running_loop().run_in_executor(None, self._ask)
         await work
 
-    async def _obey(self, word: HostWord, forks: ForkServer) -> bool:
-        """Do what the launcher of the run says. Return whether the run is over."""
-        if word.refused:
+    async def _obey(self, reply: HostWord, forks: ForkServer) -> bool:
+        """Act on a reply of the main launcher. Return whether the run is over."""
+        if reply.refused:
             if self._team is not None:  # this is another run
                 return True
-            self._tell(f"{self._host} refuses: {word.refused}.")
+            self._tell(f"{self._host} refuses: {reply.refused}.")
             return False
+
         if self._team is not None:
-            if word.over or word.begins is None or word.begins.run != self._team.run:
+            if reply.over or reply.begins is None or reply.begins.run != self._team.run:
                 return True
-            self._team.follow(word, self._clock)
-        elif word.begins is not None and not word.over and self._clock.is_settled(since_start_s()):
+            self._team.follow(reply, self._clock)
+        elif reply.begins is not None and not reply.over and self._clock.is_settled(since_start_s()):
             assert self._sounding is not None
             self._sounding.close()  # its ports are those of the peers
             self._sounding = None
             self._team = GuestTeam(
-                self._mission, word.begins, self._names, self._home, self._clock, self._console, forks, self._casting
+                mission=self._mission,
+                begins=reply.begins,
+                names=self._names,
+                home=self._home,
+                clock=self._clock,
+                console=self._console,
+                forks=forks,
+                casting=self._casting,
             )
             self._team.launch()
             self._tell(f"The run has begun, with {' and '.join(self._names)} here, for {self._team.folder}.")
             if any(person.name in self._names for person in self._mission.persons):
                 self._beside.enter_context(self._accompany(RunFolder(self._team.folder)))
-        elif word.missing:
-            self._tell(f"{self._host} is reachable, and waits for {', '.join(word.missing)}.")
+        elif reply.missing:
+            self._tell(f"{self._host} is reachable, and waits for {', '.join(reply.missing)}.")
         return False
 
     def _ask(self, *, may_wait: bool = False) -> HostWord | None:
-        """Report to the launcher of the run, and return its answer; None if there is none. Also compares the clocks.
+        """Report to the main launcher, and return its reply; None if there is none. Also compare the clocks.
 
-        With ``may_wait``, the answer waits for news if the peers here have run unchanged for a while.
+        With ``may_wait``, the reply waits for news if this host's peers have run unchanged for a while.
         """
         assert self._uplink is not None
         route = self._uplink.find_route()
         team = self._team
         asked_s = since_start_s()
         self._reports += 1
+
         error_s = None
         if self._clock.is_settled(asked_s):
             error_s = self._clock.ahead_s(asked_s)[1] + (abs(team.behind_s) if team is not None else 0.0)
+
         peers = team.peers() if team is not None else tuple(PeerThere(name=name) for name in self._names)
         state = [(one.runs, one.gone, one.incarnation) for one in peers], None if team is None else team.done
         if state != self._state:
             self._state = state
             self._changed_s = asked_s
         is_calm = team is not None and asked_s - self._answered_s < ANSWER_WITHIN_S < asked_s - self._changed_s
+
         report = HostReport(
             waits_s=CALM_S if may_wait and is_calm else 0.0,
             links=None if self._sounding is None else self._sounding.links(),
@@ -336,25 +356,27 @@ class _Guest:
             meeting=self._meeting,
             number=self._reports,
         )
+
         asked_s = since_start_s()
         question = msgspec.json.encode(report)
         answer = self._uplink.ask(meeting_key(self._mission.team), question, ANSWER_WITHIN_S + 1.5 * report.waits_s)
         if answer is None:
             return None
+
         self._answered_s = since_start_s()
         try:
-            word = msgspec.json.decode(answer, type=HostWord)
+            reply = msgspec.json.decode(answer, type=HostWord)
         except msgspec.DecodeError:
             return HostWord(heard_s=0.0, said_s=0.0, refused="install the same version of Sightline on all hosts")
-        self._meeting = word.meeting
-        self._clock.learn(asked_s, word.heard_s, word.said_s, self._answered_s)
-        return word
+        self._meeting = reply.meeting
+        self._clock.learn(asked_s, reply.heard_s, reply.said_s, self._answered_s)
+        return reply
 
     def _is_overdue(self) -> bool:
         return self._team is not None and self._team.is_overdue(LATE_S)
 
     def _tell(self, text: str) -> None:
-        """Print a line, unless it is the last one again."""
+        """Print a line, unless it repeats the last line."""
         if text != self._said:
             self._said = text
             tell_wrapped(text, self._console)

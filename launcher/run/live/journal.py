@@ -16,18 +16,18 @@ from launcher.terminal import tell_event, tell_wrapped, warn
 from protocol.credentials.holders import LAUNCHER
 
 OBSERVER: Final = LAUNCHER
-"""The launcher joins the bus as an operator of this name, and records under it."""
+"""The operator name under which the launcher joins the bus and records."""
 
 
 class Journal:
-    """Prints and records. The first record creates the file, which must not exist until the team has been forked.
+    """Prints and records events. The first record creates the file, which must not exist until the team is forked.
 
     Args:
-        mission: gives team and time.
-        folder: of the run.
-        console: to print on.
-        now: mission time, seconds.
-        name: of the launcher, which tells those on different hosts apart.
+        mission: gives the team and the time.
+        folder: the folder of the run.
+        console: the terminal to print on.
+        now: returns the mission time, in seconds.
+        name: the launcher's name, which differs from host to host.
     """
 
     def __init__(
@@ -58,11 +58,11 @@ class Journal:
         self._keep(f"in {peer}, {plug_in} {deed}", peer, failure)
 
     def note(self, mishap: Mishap) -> None:
-        """Print and record what befell the team."""
+        """Print and record an incident."""
         self._keep(mishap.text, self._name, mishap)
 
     def _keep(self, text: str, peer: str, record: AnyRecord) -> None:
-        """Print a text, and record under a peer's name. Only print where nothing can be written."""
+        """Print a text, and store a record under a peer's name. If the record cannot be written, warn of that."""
         now_s = self._now()
         tell_event(now_s, "Fault", text, self._console)
         try:

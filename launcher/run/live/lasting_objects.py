@@ -1,4 +1,4 @@
-"""Spares the start of a run its searches for garbage."""
+"""Speeds up the start of a run by pausing the garbage collector."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from contextlib import contextmanager
 
 @contextmanager
 def lasting_objects() -> Iterator[None]:
-    """A context for making what stays to the end, such as modules and tables. The collector never searches these."""
+    """A context for creating long-lived objects, such as modules and tables. The collector never scans these."""
     gc.disable()
     try:
         yield

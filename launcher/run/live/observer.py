@@ -1,4 +1,4 @@
-"""The team as a listener sees it: who is up, what each peer does, and whether the person is in contact.
+"""The state of a team as an observer sees it: which peers are up, their modes, and whether the person is in contact.
 
 :class:`TeamView` is pure: it takes events and the time, and returns a :class:`Status`.
 """
@@ -56,10 +56,10 @@ __all__ = [
 ]  # fmt: skip
 
 UNLINKED_S = 1.0
-"""On several hosts a peer whose token has gone may still be heard over others. It is down after this long a silence."""
+"""Silence after which a peer without a liveliness token is down. On several hosts, others may still relay it."""
 
 LOCATES_S = 5.0
-"""A robot that has just started may take this long to get its first pose, as its driver has yet to find the topics."""
+"""Time allowed for a robot's first pose after its start, because its driver has yet to find the topics."""
 
 HEARD_KINDS = frozenset(
     {
@@ -76,7 +76,7 @@ HEARD_KINDS = frozenset(
         "alarm",
     }
 )
-"""What a listener has to hear."""
+"""The kinds of messages that an observer must receive."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,13 +86,13 @@ class PeerStatus:
     name: str
     up: bool
     mode: str
-    """As in its messages. ``starting`` before the first, and while it awaits its first pose; ``lost`` if it spoke
-    once and is down, or does not know where it is."""
+    """The mode in the peer's messages. It is ``starting`` before the first message and before the first pose. It is
+    ``lost`` if the peer was heard before and is down, or does not know its position."""
     position: Point | None
     obeying: bool
-    """Whether it follows a task, or the stages of a motion."""
+    """Whether the peer follows a task, or the stages of a motion."""
     driving: DrivingReport | None = None
-    """Of a robot that steers itself, while it is up."""
+    """The driving report of a robot that steers itself, while it is up."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,41 +101,50 @@ class Status:
 
     peers: tuple[PeerStatus, ...]
     goal: Point | None
-    """Where the person announces to go."""
+    """The goal that the person announces."""
     deployment: DeploymentOrder | None
     """The leader's latest order."""
     leader: str | None
-    """Who has led within the last lease."""
+    """The peer that has led within the last lease."""
     whereabouts: PersonDisc | None
-    """Of a person who does not announce a position; None: the team has not found the person yet."""
+    """The disc around a person who does not announce a position; None: the team has not found the person yet."""
     contact: Contact | None
-    """None before the team's first report."""
+    """The state of contact; None before the team's first report."""
     crew: tuple[PersonStatus, ...] = ()
     """Each person of a crew; ``goal`` and ``whereabouts`` above are those of the first. Empty without a crew."""
     relief: ReliefReport | None = None
-    """What the leader has lately said of the batteries."""
+    """The leader's recent report on the batteries."""
     chain: ChainReport | None = None
-    """What the team has lately said of the chain: also who acts as a leader, and who closes a gap."""
+    """The team's recent report on the chain. It also names the acting leader, and the robots that close a gap."""
     calls: tuple[OpenCall, ...] = ()
     """The calls for help that were open when the base station was last heard."""
     alarms: tuple[Alarm, ...] = ()
-    """Those that the team has lately reported."""
+    """The alarms that the team has recently reported."""
     nearest: NearestRadio | None = None
     """The radio that hears the person best, in a team without a ranging kit."""
     likely: LikelyDisc | None = None
-    """Where a person with steps probably is."""
+    """The disc in which a person with steps probably is."""
 
     @property
     def persons(self) -> tuple[PersonStatus, ...]:
         """Each person, with or without a crew."""
         route = self.chain.route if self.chain and self.contact and self.contact.holds else ()
         return self.crew or (
-            PersonStatus(AGENT, self.goal, self.whereabouts, self.contact, "kept", route, self.nearest, self.likely),
+            PersonStatus(
+                name=AGENT,
+                goal=self.goal,
+                whereabouts=self.whereabouts,
+                contact=self.contact,
+                state="kept",
+                route=route,
+                nearest=self.nearest,
+                likely=self.likely,
+            ),
         )
 
     @property
     def up(self) -> int:
-        """How many peers are up."""
+        """Number of peers that are up."""
         return sum(peer.up for peer in self.peers)
 
     @property
@@ -151,9 +160,9 @@ class Status:
 class _Known:
     heard_at_s: float = float("-inf")
     locates_until_s: float = float("-inf")
-    """Until when it is no fault that this process has not had a position yet."""
+    """Time until which this process may lack its first position without counting as lost."""
     posed_until_s: float = float("inf")
-    """Until when the last position of an agent that is a robot counts. Without a pose, its peer stays up."""
+    """Expiry time of the last position of an agent that is a robot. Its peer stays up even without a pose."""
     spoke: bool = False
     token: bool = False
     mode: str = "starting"
@@ -162,29 +171,29 @@ class _Known:
     driving: DrivingReport | None = None
     order: tuple[int, int] = (-1, -1)
     reports: dict[tuple[str, str], tuple[int, int]] = field(default_factory=dict)
-    """Kind of message, and the person whom it is about → the order of the last one."""
+    """(Kind of message, person whom it is about) → incarnation and sequence of the last such message."""
 
 
 @dataclass
 class TeamView:
-    """What has been heard of a team."""
+    """The state of a team, as its messages show it."""
 
     mission: Mission
     goal: Point | None = None
     deployment: DeploymentOrder | None = None
     building: Building | None = field(default=None, kw_only=True)
-    """None on a single floor."""
+    """The building; None on a single floor."""
     _known: dict[str, _Known] = field(default_factory=dict)
     _persons: dict[str, PersonView] = field(default_factory=dict)
     _contact: ContactView = field(default_factory=ContactView)
     _relief: tuple[ReliefReport, float] | None = None
     """The latest report of the batteries, and when it was heard."""
     _read: dict[str, bytes] = field(default_factory=dict)
-    """Key → what came last under it: where peers pass on what they hear, the same comes from several."""
+    """Key → its last payload. Where peers relay messages, the same payload arrives from several of them."""
     _latest_term: tuple[int, str] = (-1, "")
-    """The highest epoch in which a leader has spoken, and its name."""
+    """The highest epoch in which a leader has been heard, and that leader's name."""
     _led_at_s: float = float("-inf")
-    """When that leader spoke last."""
+    """Time at which that leader was last heard."""
     _calls: tuple[OpenCall, ...] = field(default=(), init=False)
     _alarms: tuple[AlarmReport, float] | None = field(default=None, init=False)
 
@@ -205,7 +214,7 @@ class TeamView:
         }
 
     def handle(self, event: BusEvent, now_s: float) -> None:
-        """Take in one event of the bus."""
+        """Process one event of the bus."""
         match event:
             case PeerAppeared(peer):
                 if peer in self._known:
@@ -228,15 +237,17 @@ class TeamView:
                     self.hear(envelope, now_s)
 
     def hear(self, envelope: Envelope, now_s: float) -> None:
-        """Take in a message whose sender has been checked. One from outside the roster is dropped."""
+        """Process a message whose sender has been checked. A message from outside the roster is dropped."""
         if (known := self._known.get(envelope.sender)) is None:
             return
+
         order = (envelope.incarnation, envelope.sequence)
-        # Kinds overtake each other. Those that tell of the body replace one another.
+        # Messages of different kinds may overtake each other. Those that describe the body replace one another.
         kind = "state" if isinstance(envelope.body, Heartbeat | Intent) else envelope.kind
         subject = kind, subject_of(envelope.body)
         if order[0] < known.order[0] or order <= known.reports.get(subject, (-1, -1)):
-            return  # late or twice
+            return  # out of order, or a duplicate
+
         known.reports[subject] = order
         if order[0] > known.order[0]:
             known.locates_until_s = now_s + LOCATES_S
@@ -244,6 +255,7 @@ class TeamView:
         known.heard_at_s = now_s
         known.spoke = True
         known.token = True
+
         match envelope.body:
             case Heartbeat(mode=mode):
                 known.mode = mode
@@ -293,47 +305,49 @@ class TeamView:
                     self.deployment = deployment
 
     def leader(self, now_s: float) -> str | None:
-        """Who has led within the last lease, if anybody."""
+        """Return the peer that has led within the last lease, if any."""
         return self._latest_term[1] if now_s - self._led_at_s < LEASE_S else None
 
     def locate(self, person: str, now_s: float) -> PersonDisc | None:
-        """Where a person must be now; None if the team has not found them, or has no person of this name."""
+        """Return the disc in which a person must be now; None if the team has not found them, or has no such person."""
         return self.place(person, now_s).disc
 
     def place(self, person: str, now_s: float) -> PersonPlace:
-        """All that is known of where a person is now; nothing if the team has no person of this name."""
+        """Return all that is known of a person's position now; an empty result if the team has no such person."""
         return self._persons[person].place(now_s) if person in self._persons else PersonPlace()
 
     def status(self, now_s: float) -> Status:
-        """The team now."""
+        """Return the present state of the team."""
         peers = tuple(self._peer(entry.name, now_s) for entry in self.mission.processes)
         gone = {peer.name for peer in peers if peer.mode == "lost" and not peer.up}
         is_lost = self.mission.base_station.name in gone
         persons = tuple(person.at(now_s, base_is_lost=is_lost, gone=gone) for person in self._persons.values())
         doubt = next((one.contact.doubt for one in persons if one.contact is not None and one.contact.doubt), "")
         crew = tuple(person for person in persons if is_named(person.name))
+
         relief = self._relief[0] if self._relief is not None and now_s < self._relief[1] + REPORT_LASTS_S else None
         told = self._contact.chain
         chain = told[0] if told is not None and now_s < told[1] + REPORT_LASTS_S else None
         alarms = self._alarms[0].alarms if self._alarms is not None and now_s < self._alarms[1] + REPORT_LASTS_S else ()
+
         return Status(
-            peers,
-            self.goal,
-            self.deployment,
-            self.leader(now_s),
-            persons[0].whereabouts,
-            self._contact.at(now_s, base_is_lost=is_lost, doubt=doubt),
-            crew,
-            relief,
-            chain,
-            self._calls,
-            alarms,
-            persons[0].nearest,
-            persons[0].likely,
+            peers=peers,
+            goal=self.goal,
+            deployment=self.deployment,
+            leader=self.leader(now_s),
+            whereabouts=persons[0].whereabouts,
+            contact=self._contact.at(now_s, base_is_lost=is_lost, doubt=doubt),
+            crew=crew,
+            relief=relief,
+            chain=chain,
+            calls=self._calls,
+            alarms=alarms,
+            nearest=persons[0].nearest,
+            likely=persons[0].likely,
         )
 
     def _note_leader(self, epoch: int, leader: str, now_s: float) -> None:
-        """A leader has spoken. Leaders of earlier terms do not count."""
+        """Note a message of a leader. Leaders of earlier terms do not count."""
         if epoch >= self._latest_term[0]:
             self._latest_term = (epoch, leader)
             self._led_at_s = now_s

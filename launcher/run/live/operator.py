@@ -58,10 +58,10 @@ def send_goal(
 
     Args:
         mission: the mission that the team runs, from ``read_mission``.
-        goal: where to go.
-        clock: seconds since 1970 by the team's clock.
+        goal: the position to go to.
+        clock: returns the seconds since 1970 by the team's clock.
         agent: the person of a crew who is to go; None: the first person.
-        building: in whose plane the goal is; None for a single floor, or for the storey that is listed first.
+        building: the building that the goal lies in; None for a single floor, or the storey that is listed first.
 
     Raises:
         KeyFault: the team accepts only signed messages, and this machine lacks the launcher's credentials.
@@ -70,6 +70,7 @@ def send_goal(
     """
     if reason := why_no_goal(mission, agent):
         raise ScenarioFault(reason)
+
     name = agent or mission.tracked_agent.name
     request = Goal(goal=goal, correlation=secrets.token_hex(8), agent=name if is_named(name) else None)
     with closing(_ask(mission, request, GoalReply, [name], clock, building)) as replies:
@@ -125,6 +126,7 @@ def send_order(
         request = msgspec.convert(fields, OperatorOrder)
     except msgspec.ValidationError as problem:
         raise ScenarioFault(f"this is not a valid order: {problem}") from problem
+
     tally = OrderTally(0.0)
     peers = [entry.name for entry in mission.roster]
     with closing(_ask(mission, request, OrderReply, peers, clock, building)) as replies:
@@ -135,6 +137,7 @@ def send_order(
                 break
             if (news := tally.take_news(waited_s)) is not None:
                 progress(news)
+
     if tally.reply is None:
         raise ScenarioFault(f"team '{mission.team}': {UNANSWERED}")
     return tally.reply
@@ -148,20 +151,22 @@ def _ask(
     clock: Callable[[], float],
     building: Building | None,
 ) -> Generator[tuple[float, _Reply | None], None, None]:
-    """Repeat a request. Yield the mission time so far with each reply of a speaker, and with None after each round."""
+    """Repeat a request. Yield the elapsed mission time with each reply of ``speakers``, and None after each round."""
     endpoints = mission.endpoints
     if not any(listens(endpoint, 1.0) for endpoint in endpoints):
         raise ScenarioFault(
             f"team '{mission.team}' does not run: none of its peers listens; start it with `sightline run`, "
             "or name the folder of a running team with --run"
         )
+
     identity = identity_of(mission, LAUNCHER, clock)
     name = f"{kind_of(request)}_{secrets.token_hex(4)}" if identity is None else identity.name
     key = Address(mission.team, name, kind_of(request), operator=True).key
     inbox: Inbox[None] = Inbox()
-    # It dials every peer, so that a stop gets through wherever it can. To hear only the replies keeps the radio free.
+    # It dials every peer, so that a stop gets through wherever it can. Receiving only replies keeps the radio free.
     kinds = {f"{kind_of(request)}_reply"}
     bus = ZenohBus.open(mission.team, name, None, endpoints, inbox.put, operator=True, kinds=kinds, identity=identity)
+
     try:
         begun_s = time.monotonic()
         factor = mission.real_time_factor
@@ -185,7 +190,7 @@ def _ask(
 
 
 def _reply(event: Received, expected: type[_Reply], speakers: Collection[str]) -> _Reply | None:
-    """The reply of one of the speakers, if the message is one."""
+    """Return the message as a reply, if it is of the expected type and from one of ``speakers``; else None."""
     address = parse(event.key)
     if address is None or address.operator or address.speaker not in speakers or not address.kind.endswith("_reply"):
         return None

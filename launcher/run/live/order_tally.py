@@ -1,4 +1,4 @@
-"""Adds up the replies to one order, and says no more than they show. Each part of a split team replies for itself."""
+"""Merges the replies to one order, and claims no more than they show. Each partition of a team replies for itself."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ STRAGGLERS_S: Final = 2.0
 """Longest time for which an accepted order waits for the voters that have not confirmed it."""
 
 TELLS_S: Final = 1.0
-"""Time after which the operator is told who has confirmed so far."""
+"""Time after which the operator is shown the confirmations so far."""
 
 UNANSWERED: Final = (
     f"no peer has answered within {ORDER_WITHIN_S:g} s, so it is not known whether any robot has the order; "
@@ -23,8 +23,8 @@ UNANSWERED: Final = (
 )
 
 Outcome: TypeAlias = Literal["confirmed", "partly", "refused"]
-"""``confirmed``: the leader has accepted the order and, for ``hold`` and ``close``, each robot concerned has confirmed
-it. ``partly``: less than that, but some voter has the order."""
+"""The result of an order. ``confirmed``: the leader has accepted it and, for ``hold`` and ``close``, each robot
+concerned has confirmed it. ``partly``: less than that, but some voter has the order."""
 
 
 class OrderTally:
@@ -36,7 +36,7 @@ class OrderTally:
 
     def __init__(self, now_s: float) -> None:
         self.reply: OrderReply | None = None
-        """All replies as one; None before the first."""
+        """The merged replies; None before the first."""
         self._begun_s = now_s
         self._accepted_s = math.inf
         self._told: OrderReply | None = None
@@ -74,12 +74,12 @@ class OrderTally:
 
 
 def _in_order(voters: set[str]) -> tuple[str, ...]:
-    """The base station first, and robot2 before robot10."""
+    """Sort voters: the base station first, and robot2 before robot10."""
     return tuple(sorted(voters, key=lambda name: (len(name), name)))
 
 
 def outcome_of(order: Instruction, reply: OrderReply) -> Outcome:
-    """What has come of an order."""
+    """Return the outcome of an order, given its merged replies."""
     if not reply.accepted:
         return "partly" if reply.confirmed else "refused"
     unbound = [voter for voter in reply.unconfirmed if voter != BASE and order.robot in (None, voter)]
@@ -87,7 +87,7 @@ def outcome_of(order: Instruction, reply: OrderReply) -> Outcome:
 
 
 def describe_confirmations(reply: OrderReply) -> str:
-    """Who has confirmed an order and who has not, in sentences; empty if nobody has."""
+    """List the voters that have and have not confirmed an order, in sentences; empty if none has."""
     if not reply.confirmed:
         return ""
     text = f"Confirmed by {', '.join(reply.confirmed)}."
@@ -95,7 +95,7 @@ def describe_confirmations(reply: OrderReply) -> str:
 
 
 def describe_doubt(reply: OrderReply) -> str:
-    """Why an order is only partly confirmed, and what follows from that."""
+    """Explain why an order is only partly confirmed, and what follows from that."""
     text = "only those that have the order follow it, and the others get it once they are in reach"
     text = text if reply.unconfirmed else "all have the order"
     if reply.reason:

@@ -1,4 +1,4 @@
-"""An operator's orders in words: as they are typed, and as they are confirmed."""
+"""Parses an operator's typed orders, and describes their effects."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ _TAKES: Final = {
     "close": _AREA,
     "open": _AREA,
 }
-"""Order → how many names and how many positions it takes, the same in words, and an example."""
+"""Order → the allowed numbers of names, the allowed numbers of positions, the same in words, and an example."""
 
 _EFFECTS: Final = {
     "hold": "holds",
@@ -58,11 +58,13 @@ def read_order(what: str, words: Sequence[str]) -> tuple[Instruction, tuple[Poin
     robot_counts, point_counts, takes, example = _TAKES[what]
     if len(robots) not in robot_counts or len(points) not in point_counts:
         raise ScenarioFault(f"{what} takes {takes}, as in `sightline order {what} {example}`")
+
     if len(points) == 2:
         (x0, y0), (x1, y1) = points
         if x0 == x1 or y0 == y1:
             raise ScenarioFault(f"{what}: these corners enclose no area; give two that differ in both X and Y")
         points = [(x0, y0), (x1, y0), (x1, y1), (x0, y1)]
+
     fields = {"what": what, "robot": robots[0] if robots else None, "place": points[0] if len(points) == 1 else None}
     try:
         return msgspec.convert(fields, Instruction), tuple(points) if len(points) > 1 else None
@@ -73,7 +75,7 @@ def read_order(what: str, words: Sequence[str]) -> tuple[Instruction, tuple[Poin
 
 
 def addressed(order: Instruction, mission: Mission) -> Instruction:
-    """An order of :func:`read_order` for a mission: if it names a person of the crew, it is about that person.
+    """Address an order of :func:`read_order`: if it names a person of the mission's crew, it is about that person.
 
     Raises:
         ScenarioFault: the order is for robots and names a person, or the other way round.
@@ -108,7 +110,7 @@ def _person_to_locate(mission: Mission, name: str | None) -> str | None:
 
 
 def why_no_goal(mission: Mission, agent: str | None) -> str:
-    """Why a person cannot be sent anywhere, and what to do; empty if they can. None stands for the first person."""
+    """Return the reason why a person takes no goal, with a remedy; empty if they do. None means the first person."""
     name = agent or mission.tracked_agent.name
     if (traits := mission.person_traits.get(name)) is None:
         return _no_person(mission, name)
@@ -141,7 +143,7 @@ def _no_person(mission: Mission, name: str) -> str:
 
 
 def describe_order(order: Instruction, room: str = "", building: Building | None = None) -> str:
-    """What an order that was accepted leads to; ``room`` names its position or area, if the operator did."""
+    """Describe the effect of an accepted order. ``room`` names its position or area, if the operator named one."""
     if order.what == "locate" and order.place is not None:
         return f"the team tracks {order.agent or 'the person'} from {describe_place(order.place, room, building)}"
     if order.agent is not None:
@@ -160,4 +162,5 @@ def describe_place(point: Point, room: str = "", building: Building | None = Non
     """A position, in metres, after the name of its room if that is given; in a building, with its storey."""
     space = Space.of(building)
     x, y = space.in_frame(point)
-    return f"{room}{' at ' * bool(room)}{x:.1f}, {y:.1f}{space.describe_level(point)}"
+    prefix = f"{room} at " if room else ""
+    return f"{prefix}{x:.1f}, {y:.1f}{space.describe_level(point)}"

@@ -1,4 +1,4 @@
-"""What a listener knows of a person: whether they are in contact, and where they are. Pure; times are mission time."""
+"""An observer's view of a person's contact and position. It does no I/O; times are mission time."""
 
 from __future__ import annotations
 
@@ -15,16 +15,16 @@ from planning.building import Building
 from protocol.messages import AlarmReport, ChainReport, EstimateReport, NearestRadio, Point, ReliefReport
 
 SILENT_AFTER_S: Final = 2.0
-"""A peer that is silent for longer counts as down, even if its token is there."""
+"""Silence after which a peer counts as down, even if its liveliness token is still there."""
 
 REPORT_LASTS_S: Final = 4.0
-"""The chain is reported twice a second, and an election takes a second or two. An older report may be false by now."""
+"""Time for which a report is believed. The chain is reported twice a second, and an election takes a second or two."""
 
 LEADER_FIRST_S: Final = 0.8
-"""Time for which a listener that hears both sides of a gap keeps to the leader's report: until the next report."""
+"""Time for which an observer that hears both sides of a gap keeps to the leader's report: until the next report."""
 
 MOST_DELAY_S: Final = 0.3
-"""Longest time that a report waits until a listener looks at it. A greater delay is an error of the clocks."""
+"""Longest time that a report waits until an observer reads it. A greater delay is an error of the clocks."""
 
 Report = AlarmReport | ChainReport | EstimateReport | ReliefReport
 
@@ -37,25 +37,25 @@ class Contact:
     """Whether the person is joined to the base station."""
 
     holds: bool | None
-    """None: the team cannot tell, or has not reported it lately."""
+    """Whether the person is in contact. None: the team cannot tell, or has not reported it lately."""
     since_s: float
-    """Mission time from which on that has been so."""
+    """Mission time since which ``holds`` has had its value."""
     by_map: bool = False
-    """Whether the team takes that from its map, for lack of a measurement."""
+    """Whether the team infers ``holds`` from its map, for lack of a measurement."""
     doubt: str = ""
-    """Why ``holds`` is None although the team reports a chain, as a clause; empty otherwise."""
+    """The reason why ``holds`` is None although the team reports a chain, as a clause; empty otherwise."""
 
 
 @dataclass(frozen=True, slots=True)
 class PersonStatus:
-    """One person at one moment. The fields without a meaning here are those of the team's ``Status``."""
+    """One person at one moment. Undocumented fields mean the same as in the team's ``Status``."""
 
     name: str
     goal: Point | None
     whereabouts: PersonDisc | None
     contact: Contact | None
     state: str = "kept"
-    """As in the latest report of the chain."""
+    """The person's state in the latest report of the chain."""
     route: tuple[str, ...] = ()
     """The names from the base station to the person; empty unless ``contact`` holds."""
     nearest: NearestRadio | None = None
@@ -63,7 +63,7 @@ class PersonStatus:
 
     @property
     def place(self) -> PersonPlace:
-        """All that the estimate says of where the person is."""
+        """The person's estimated position, in all its forms."""
         return PersonPlace(self.whereabouts, self.nearest, self.likely)
 
 
@@ -79,32 +79,32 @@ class ContactView:
         self._has_begun = False
 
     def hear(self, chain: ChainReport, now_s: float, delay_s: float = 0.0) -> None:
-        """Take in a report that was published ``delay_s`` ago.
+        """Process a report that was published ``delay_s`` ago.
 
-        The first contact counts from when the report says, as in the review. After a break, contact counts from when
-        it is shown again, because a new leader may have missed the break.
+        The first contact counts from the time that the report states, as in the review. After a break, contact counts
+        from when it is shown again, because a new leader may have missed the break.
         """
-        if not replaces(chain, self.chain, now_s) or self._is_second_voice(chain, now_s):
+        if not replaces(chain, self.chain, now_s) or self._is_overruled(chain, now_s):
             return
-        said_s = max(0.0, now_s - chain.since_s)
+        stated_s = max(0.0, now_s - chain.since_s)
         before = self._contact
         previous_s = 0.0 if self.chain is None else self.chain[1] - MOST_DELAY_S
         self.chain = chain, now_s
 
         if chain.holds and not self._has_begun:
             self._has_begun = True
-            self._contact = Contact(True, max(said_s - delay_s, previous_s, 0.0))
+            self._contact = Contact(True, max(stated_s - delay_s, previous_s, 0.0))
         elif before is None:
-            self._contact = Contact(chain.holds, said_s)
-        elif chain.holds and before.holds and said_s > before.since_s + SILENT_AFTER_S:
-            self._contact = Contact(True, said_s)  # there was a break whose reports were lost
+            self._contact = Contact(chain.holds, stated_s)
+        elif chain.holds and before.holds and stated_s > before.since_s + SILENT_AFTER_S:
+            self._contact = Contact(True, stated_s)  # there was a break whose reports were lost
         elif before.holds and not chain.holds:
-            self._contact = Contact(chain.holds, max(said_s, before.since_s))
+            self._contact = Contact(chain.holds, max(stated_s, before.since_s))
 
-    def _is_second_voice(self, chain: ChainReport, now_s: float) -> bool:
-        """Whether a report comes from a side without the leader, which is heard too.
+    def _is_overruled(self, chain: ChainReport, now_s: float) -> bool:
+        """Whether to ignore a report from a partition without the leader, because the leader is heard too.
 
-        News of a break counts, because the leader may be beyond the gap. A base station that leads never is.
+        News of a break is not ignored, because the leader may be beyond the gap. A base station that leads never is.
         """
         leader = self.speaking_leader(now_s)
         is_news = self.chain is not None and bool(self.chain[0].holds) and not chain.holds
@@ -129,14 +129,14 @@ class ContactView:
 
 
 class PersonView:
-    """Follows what a team says of one person.
+    """Follows a team's reports on one person.
 
     Args:
-        name: of the person.
-        speed_m_s: their greatest speed.
+        name: the person's name.
+        speed_m_s: the person's greatest speed.
         base: name of the base station.
-        announces: whether they announce their position, which makes the estimate needless.
-        building: None on a single floor.
+        announces: whether the person announces their position, which makes the estimate needless.
+        building: the building; None on a single floor.
         hears_device: as for :class:`~launcher.run.live.contact_doubts.ContactDoubts`.
     """
 
@@ -161,24 +161,33 @@ class PersonView:
         self._estimate: tuple[EstimateReport, float] | None = None
 
     def hear(self, report: ChainReport | EstimateReport, now_s: float, delay_s: float = 0.0) -> None:
-        """Take in the team's report of the chain, or its estimate of this person, published ``delay_s`` ago."""
+        """Process the team's report of the chain, or its estimate of this person, published ``delay_s`` ago."""
         if isinstance(report, ChainReport):
             self._contact.hear(report.for_person(self._name), now_s, delay_s)
         elif replaces(report, self._estimate, now_s):
             self._estimate = report, now_s
 
     def at(self, now_s: float, *, base_is_lost: bool, gone: Collection[str] = ()) -> PersonStatus:
-        """The person now. ``gone`` names the peers that have spoken, and are silent."""
+        """Return the person's present status. ``gone`` names the peers that were heard before, and are silent."""
         own = () if self._contact.chain is None else self._contact.chain[0].persons
         doubt = "" if self._contact.chain is None else self.doubts.about(self._contact.chain[0], gone, now_s)
         contact = self._contact.at(now_s, base_is_lost=base_is_lost, doubt=doubt)
         place = PersonPlace() if self._announces else self.place(now_s)
         route = self._contact.chain[0].route if self._contact.chain and contact and contact.holds else ()
         state = own[0].state if own else "kept"
-        return PersonStatus(self._name, self.goal, place.disc, contact, state, route, place.nearest, place.likely)
+        return PersonStatus(
+            name=self._name,
+            goal=self.goal,
+            whereabouts=place.disc,
+            contact=contact,
+            state=state,
+            route=route,
+            nearest=place.nearest,
+            likely=place.likely,
+        )
 
     def place(self, now_s: float) -> PersonPlace:
-        """Where the person is now, also if they announce it."""
+        """Return the person's estimated position now, even if they announce their position."""
         if self._estimate is None:
             return PersonPlace()
         estimate, heard_s = self._estimate
@@ -186,5 +195,5 @@ class PersonView:
 
 
 def replaces(report: Report, before: tuple[Report, float] | None, now_s: float) -> bool:
-    """Whether a report counts. One of an earlier epoch does only when the later speaker has fallen silent."""
+    """Whether a report replaces the one before. A report of an earlier epoch does so only if that one is outdated."""
     return before is None or report.epoch >= before[0].epoch or now_s > before[1] + SILENT_AFTER_S

@@ -1,4 +1,4 @@
-"""Lets the base station go first on a host that its team fills. Linux.
+"""Gives the base station priority on a host that is fully loaded by its team. Linux.
 
 The base station usually leads, which takes more processor time than a robot. A full host gives each peer the same
 share. The leader then reads its votes too late and loses its lease, and several acting leaders plan in its place, which
@@ -17,11 +17,12 @@ PEERS_PER_CORE: Final = 3
 """Number of peers that come near to filling a core of 2 GHz."""
 
 NICENESS: Final = 2
-"""On a full host, a process with this niceness gets two thirds of the share of one without. With less, the robots of a
-host that is far too slow would be late by seconds, and count as down."""
+"""Niceness of the other peers. On a full host, each gets two thirds of the base station's share. With a smaller share,
+the robots of a host that is far too slow would be late by seconds, and count as down."""
 
 AGAIN_S: Final = 0.11
-"""The kernel takes one change of a session's niceness in 0.1 s, from all users together."""
+"""Time between two attempts. The kernel accepts one change of a session's niceness in 0.1 s, from all users
+together."""
 
 ATTEMPTS: Final = 100
 

@@ -3,7 +3,7 @@
 A launcher that has checked a scenario has imported almost everything that a peer needs, has loaded the compiled kernels
 and has built the planners. Its forks share all that; a process from scratch spends two seconds on it. A fork is safe
 only while the launcher runs no event loop, bus, recording or thread of its own. (The idle threads that rerun and
-pyarrow start on import handle forks themselves.) Later peers are forked by a process that has stayed so
+pyarrow start on import handle forks themselves.) Later peers are forked by a process that has stayed in that state
 (:mod:`launcher.run.live.fork_server`); without it they start from scratch. A launcher that has loaded a user's code
 forks no peer itself (:mod:`launcher.run.live.clean_server`).
 """
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from agents.peer.composition import Casting
 
 _LOOK_S = 0.05
-"""Time between two looks whether a process has ended, where the system does not tell."""
+"""Polling period for the end of a process, where the system gives no notification."""
 
 _ENVIRONMENT = {"OPENBLAS_NUM_THREADS": "1", "OMP_NUM_THREADS": "1"}
 """One thread per process, unless the user says otherwise: a team has a process per peer already."""
@@ -34,9 +34,9 @@ def fork_peer(arguments: list[str], log: Path, casting: Casting | None) -> int:
     """Fork a peer into a session of its own. It writes only to the log. Return its process id.
 
     Args:
-        arguments: of :func:`agents.runtime.main`.
-        log: is appended to.
-        casting: the team's, with everything that the launcher has built; None on a router's host.
+        arguments: the arguments of :func:`agents.runtime.main`.
+        log: the file to which the output is appended.
+        casting: the factory of peers, with everything that the launcher has built; None on a router's host.
     """
     sys.stdout.flush()
     sys.stderr.flush()
@@ -47,7 +47,7 @@ def fork_peer(arguments: list[str], log: Path, casting: Casting | None) -> int:
 
 
 def be_peer(arguments: list[str], log: Path, casting: Casting | None) -> NoReturn:
-    """Be a peer until it ends, in a process that has just been forked. Arguments as of :func:`fork_peer`."""
+    """Run a peer until it ends, in a process that has just been forked. The arguments are as for :func:`fork_peer`."""
     try:
         leave_launcher(log)
         runtime.main(arguments, casting)

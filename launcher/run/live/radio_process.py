@@ -1,4 +1,4 @@
-"""A process beside the peers of a run: it writes down what share of their frames the modelled radio loses. Linux.
+"""A process beside the peers of a run: it writes a table of the share of frames that the modelled radio loses. Linux.
 
 Each peer drops frames as that table says (:mod:`protocol.buses.link_faults`). Programs that watch the team dial the
 peers themselves, and hear everybody.
@@ -31,20 +31,20 @@ NAME: Final = "sightline-radio"
 """Name of the process in ``ps``; the kernel keeps 15 characters."""
 
 RADIO_LOG: Final = "logs/radio.log"
-"""In the folder of a run."""
+"""Path of the process's log, relative to the folder of a run."""
 
 LOOK_S: Final = 0.05
-"""Time between two looks at where the bodies are."""
+"""Time between two readings of the bodies' positions."""
 
 
 class RadioProcess:
-    """The launcher's end. Create it before the peers start.
+    """The launcher's handle of the process. Create it before the peers start.
 
     Args:
         truth: has the true floor and the true radio.
-        mission: as written for the peers.
-        folder: of the run, with the mission and the places of the bodies.
-        forks: forks the process, with a truth of its own; None: the launcher may still fork.
+        mission: the mission as it was written for the peers.
+        folder: the folder of the run, with the mission and the positions of the bodies.
+        forks: forks the process, which then has its own ground truth; None: the launcher may still fork.
     """
 
     def __init__(self, truth: GroundTruth, mission: Mission, folder: Path, forks: ForkServer | None = None) -> None:
@@ -97,6 +97,7 @@ def _follow(mission: Mission, truth: GroundTruth, folder: Path, table: LinkTable
     clock = MissionClock(folder, mission.epoch_unix_s, mission.real_time_factor)
     pairs = np.triu_indices(len(mission.roster), 1)
     lost = np.zeros((len(mission.roster),) * 2, dtype=np.int64)
+
     while True:
         by_name = {entry.name: bodies.locate(entry.name, mission.carriers) or entry.start for entry in mission.roster}
         places = np.array([*by_name.values()])

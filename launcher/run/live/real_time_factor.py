@@ -1,7 +1,7 @@
-"""How fast mission time passes in a live run, as a share of real time. Robot simulators call it the real-time factor.
+"""Chooses the real-time factor of a live run: the speed of mission time as a share of real time.
 
 Each robot of a real team brings a computer. A simulated team shares one, and a peer that lacks processor time loses
-leases and messages as no real robot would. So a team that is simulated whole runs more slowly on a small host.
+leases and messages as no real robot would. So a fully simulated team runs more slowly on a small host.
 If its robots live in a simulator of ROS 2, that simulator sets the pace instead.
 """
 
@@ -19,7 +19,7 @@ IN_BUILDING: Final = 2.0
 """Factor by which a peer costs more where the feasible set and the plans span several storeys."""
 
 LEAST: Final = 0.25
-"""A voice, which keeps real time, still fits into its channel at this factor."""
+"""Least factor that is chosen. A voice, which keeps real time, still fits into its channel at this factor."""
 
 STEPS: Final = 20
 """A chosen real-time factor is a multiple of one divided by this number."""
@@ -29,8 +29,8 @@ def choose_factor(mission: Mission, cores: float, asked: float | None = None, *,
     """The real-time factor of a run.
 
     Args:
-        mission: as its peers will read it.
-        cores: of the host, times their speed (:func:`~launcher.run.hosts.kit.processor.measure_speed`).
+        mission: the mission as its peers will read it.
+        cores: the host's cores times their speed (:func:`~launcher.run.hosts.kit.processor.measure_speed`).
         asked: the user's factor; None: the greatest that the host keeps up with, and at most 1.
         has_storeys: whether the mission's map is a building.
 
@@ -41,6 +41,7 @@ def choose_factor(mission: Mission, cores: float, asked: float | None = None, *,
         if asked is not None and asked < 1.0:
             raise ScenarioFault("this team follows /clock: set the pace in the simulator, not by --real-time-factor")
         return 1.0
+
     real = _what_keeps_real_time(mission)
     if asked is not None:
         if real and asked < 1.0:
@@ -48,6 +49,7 @@ def choose_factor(mission: Mission, cores: float, asked: float | None = None, *,
         return asked
     if real or mission.motion != "steering":
         return 1.0
+
     needs = PEER_CORES * (len(mission.processes) + 1) * (IN_BUILDING if has_storeys else 1.0)  # the leader counts twice
     share = FULL * cores / needs
     return min(max(math.floor(STEPS * share + 1e-9) / STEPS, LEAST), 1.0)

@@ -18,7 +18,7 @@ from planning.space import Space
 from protocol.messages import Point
 
 CLEAR_M: Final = 1.0
-"""Distance of another body to the others' discs. A driving robot stops only once it has heard of the new one."""
+"""Least distance from a new body to the others' discs. A driving robot stops only once it has heard of that body."""
 
 AT: Final = "--at"
 
@@ -27,10 +27,10 @@ class Replacements:
     """Starts peers that have no process.
 
     Args:
-        mission: the team's.
-        ground: its map.
-        processes: of its peers.
-        find: where the body of a peer is.
+        mission: the team's mission.
+        ground: the team's map.
+        processes: controls the peers' processes.
+        find: returns the position of a peer's body.
     """
 
     def __init__(
@@ -42,11 +42,11 @@ class Replacements:
         self._find = find
 
     def start(self, name: str, at: Point | None) -> str:
-        """Start a peer. Return why that is impossible, or nothing.
+        """Start a peer. Return the reason why that is impossible, or an empty string.
 
         Args:
-            name: on the roster.
-            at: where its body is, metres; None: where the last process left it.
+            name: the peer's name on the roster.
+            at: the position of its body, in metres; None: where the last process left it.
         """
         try:
             if at is not None:
@@ -62,10 +62,12 @@ class Replacements:
         distance_m = Space.of(building).distance_m
         if name not in {robot.name for robot in mission.robots}:
             raise ScenarioFault(f"{given} is for robots, and {name} is not a robot; leave it out")
+
         radii_m = {person: traits.radius_m for person, traits in mission.person_traits.items()}
         radii_m |= {robot.name: mission.build_of(robot.name).clear_radius_m for robot in mission.robots}
         base = mission.base_station.start
         self._ground.check_walk("robots.radius_m", {AT: at}, radii_m[name], base, "base.position", mission.door_radii)
+
         for entry in (*mission.persons, *mission.robots):
             place = self._find(entry.name) or entry.start
             least_m = radii_m[name] + radii_m[entry.name] + CLEAR_M

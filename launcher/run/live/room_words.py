@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 MOST_CORNERS: Final = 64
-"""Of the area of an order."""
+"""Greatest number of corners of the area of an order."""
 
 _MOST_SUGGESTED: Final = 4
 _POSITION: Final = re.compile(r"[-+.\de ]*[,;][-+.,;\de ]*")
@@ -38,7 +38,7 @@ def read_room_order(
 
     Args:
         what: the kind of order.
-        words: what follows it. The name of a room may be several words.
+        words: the words that follow it. The name of a room may be several words.
         floor: loads the map; it is called only if the words may name a room or a storey.
         persons: returns the names of the persons, one of which may stand before the room of a ``locate``.
 
@@ -49,12 +49,14 @@ def read_room_order(
         placed = _read_on_storey([word for word in words if "," in word], what, floor())
         names = [word for word in words if "," not in word]
         return *read_order(what, [*names, *(f"{x!r},{y!r}" for x, y in placed)]), ""
+
     if what not in ("go", "meet", "locate", "close", "open") or any(map(_is_position, words)):
         return *read_order(what, words), ""
     has_name = what == "go" or (what == "locate" and len(words) > 1 and words[0] in persons())
     name, rest = (words[:1], words[1:]) if has_name else ((), words)
     if not rest or not (environment := floor()).rooms:
         return *read_order(what, words), ""
+
     room = find_room(environment, " ".join(rest))
     points = [middle_of(environment, room)] if what in ("go", "meet", "locate") else area_of_room(room)
     return *read_order(what, [*name, *(f"{x!r},{y!r}" for x, y in points)]), room.name
@@ -69,7 +71,7 @@ def read_goal(word: str, floor: Callable[[], Environment]) -> tuple[Point, str]:
 
 
 def read_position(word: str, place: str, floor: Callable[[], Environment]) -> Point:
-    """A position of the plane, given as ``X,Y`` or as ``X,Y,STOREY``. ``place`` says in a fault where it was given."""
+    """Parse ``X,Y`` or ``X,Y,STOREY`` as a position of the plane. ``place`` names its source in error messages."""
     return _read_on_storey([word], place, floor())[0] if _ON_STOREY.fullmatch(word) else read_point(word, place)
 
 
@@ -80,6 +82,7 @@ def _read_on_storey(words: Sequence[str], place: str, floor: Environment) -> lis
     if (building := floor.building) is None:
         word = next(word for word in words if _ON_STOREY.fullmatch(word))
         raise ScenarioFault(f"{place}: '{word}' is not a position on a single floor; write it in metres as X,Y")
+
     storeys = [_find_storey(building, name) for name in names]
     if None in storeys:
         name = names[storeys.index(None)]
@@ -121,6 +124,7 @@ def find_room(floor: Environment, name: str) -> Room:
     found = _named(floor.rooms, name)
     if building is not None and not found and (storey := _find_storey(building, after.strip())) is not None:
         found = _named([room for room in floor.rooms if _storey_of(building, room) == storey], plain_name(before))
+
     if len(found) == 1:
         return found[0]
     if building is not None and found and len({_storey_of(building, room) for room in found}) == len(found):
@@ -130,6 +134,7 @@ def find_room(floor: Environment, name: str) -> Room:
         middles = (room.middle(floor.polygon) for room in found[:_MOST_SUGGESTED])
         examples = " or ".join(_as_typed(middle[:2], building) for middle in middles if middle)
         raise ScenarioFault(f"{len(found)} rooms are named '{name}'; give coordinates instead, such as {examples}")
+
     names = {_key(room.name): room.name for room in floor.rooms}
     near = [key for key in names if _key(name) in key] + difflib.get_close_matches(_key(name), names, _MOST_SUGGESTED)
     listed = ", ".join(f"'{names[key]}'" for key in list(dict.fromkeys(near or names))[:_MOST_SUGGESTED])
@@ -151,7 +156,7 @@ def _as_typed(position: Point, building: Building | None) -> str:
 
 
 def middle_of(floor: Environment, room: Room) -> Point:
-    """Where an order sends somebody in a room: metres, map frame.
+    """Return the position in a room to which an order sends somebody: metres, map frame.
 
     Raises:
         ScenarioFault: the room has no floor on this map.
@@ -169,8 +174,8 @@ def area_of_room(room: Room) -> tuple[Point, ...]:
         ScenarioFault: the outline cannot be simplified that far without covering other rooms.
     """
     shape = max(shapely.get_parts(room.polygon), key=lambda part: part.area)
-    for off_m in (0.0, 0.02, 0.05, 0.1, 0.2):
-        corners: Sequence[Sequence[float]] = shapely.simplify(shape, off_m).exterior.coords[:-1]
+    for tolerance_m in (0.0, 0.02, 0.05, 0.1, 0.2):
+        corners: Sequence[Sequence[float]] = shapely.simplify(shape, tolerance_m).exterior.coords[:-1]
         if len(corners) <= MOST_CORNERS:
             return tuple((x, y) for x, y in corners)
     raise ScenarioFault(f"the room '{room.name}' has too many corners for an order; give the corners of an area in it")

@@ -67,17 +67,17 @@ STOPPING = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 """Each of these signals ends the run in order."""
 
 LOOK_S = 0.2
-"""Period in which the launcher processes what it has heard."""
+"""Time between two passes in which the launcher processes the messages that it has received."""
 
 
 @dataclass
 class RunOutcome:
-    """What came of a run."""
+    """The result of a run."""
 
     folder: RunFolder
     interrupted: bool = False
     failure: str = ""
-    """Why the run had to end early; empty if it did not."""
+    """The reason why the run had to end early; empty if it did not."""
 
 
 def run(
@@ -94,14 +94,14 @@ def run(
     """Run a scenario with real processes until its time is over, or Ctrl-C, or all persons are lost for good.
 
     Args:
-        file: the scenario.
-        read: what it says, and its map.
-        name: of the run; None: team and time.
-        duration_s: instead of the scenario's; None: the scenario's.
-        console: to print on.
+        file: the scenario file.
+        read: the parsed scenario, and its map.
+        name: the name of the run; None: the team's name and the time.
+        duration_s: replaces the scenario's duration, unless it is None.
+        console: the terminal to print on.
         timetable: file of further faults, or None.
-        beside: what accompanies the team from when its processes have been started until they have ended.
-        scenario_text: what the run's folder keeps as its scenario, if ``file`` is a bare map.
+        beside: returns a context that is open from when the team's processes have started until they have ended.
+        scenario_text: the scenario that the run's folder keeps, if ``file`` is a bare map.
         real_time_factor: seconds of mission time in a second; None: as many as this host keeps up with.
 
     Raises:
@@ -117,6 +117,7 @@ def run(
         load(() if LOADED else parts)
     for warning in (*preparation.warnings, *warn_of_doors(preparation)):
         warn(warning, console)
+
     mission = on_network(file, preparation)
     network = preparation.scenario.network
     here = [entry.name for entry in mission.processes if entry.name not in elsewhere(mission)]
@@ -125,13 +126,15 @@ def run(
     factor = choose_factor(mission, cores * measure_speed(), real_time_factor, has_storeys=has_storeys)
     mission = structs.replace(mission, duration_s=duration_s or mission.duration_s, real_time_factor=factor)
     if factor < 1.0 and real_time_factor is None:
-        text = f"{counted(len(here), 'peer')} share {cores:g} core{'s' * (cores != 1)}, so mission time passes"
+        plural = "s" if cores != 1 else ""
+        text = f"{counted(len(here), 'peer')} share {cores:g} core{plural}, so mission time passes"
         tell(f"{text} at {100.0 * factor:.0f} % of real time.", console)
         tell("For real time, add --real-time-factor 1.", console)
     if (domain := simulator_domain(mission)) is not None:
         tell("Mission time follows the simulator's /clock.", console)
     elif unfollowed := unfollowed_simulator(mission):
         warn(unfollowed, console)
+
     faults = _faults(file, preparation, timetable)
     for fault in faults:
         if mission.duration_s is not None and fault.at_s >= mission.duration_s:
@@ -139,6 +142,7 @@ def run(
             warn(text, console)
     if scarce := check_room(RUNS if RUNS.is_dir() else Path(), len(here), mission.duration_s):
         warn(scarce, console)
+
     # Between hosts the radios are real, and [radio] only tells the planner what they are like.
     is_modelled = mission.radio.model != "ideal" and not network.hosts
     forks: ForkServer | None = None
@@ -150,12 +154,14 @@ def run(
     if network.hosts:  # this process has threads from now on, so another one forks the peers here
         forks = forks or ForkServer(preparation.casting)
         meeting = _gather(mission, preparation, folder, console, forks)
+
     mission = structs.replace(mission, epoch_unix_s=time.time())
     casting = preparation.casting
     simulator = None
     if domain is not None:  # before others can find the run
         simulator = ClockProcess(domain, folder.path, Puppeteer(mission, casting.truth, folder.path))
     folder.write(file, mission, preparation.environment, casting.true_floor, casting.scenery, scenario_text)
+
     outcome = RunOutcome(folder)
     names = [entry.name for entry in mission.roster]
     bodies = BodyPlaces(folder.path / BODIES, mission.bodies, create=True)
@@ -167,28 +173,42 @@ def run(
         mission,
         folder.path,
         preparation.casting,
-        journal.tell,
-        journal.crashed,
-        bodies.get,
-        journal.revived,
-        dict.fromkeys(here, 0),
-        forks,
+        announce=journal.tell,
+        crashed=journal.crashed,
+        find=bodies.get,
+        revived=journal.revived,
+        first=dict.fromkeys(here, 0),
+        forks=forks,
         sleep=clock.sleep,
         blame=journal.blame,
     )
+
     if meeting is not None:
         meeting.take_parcels(folder.path)
         begin(meeting, mission, folder.path.name, clock, links, bodies)
     stop = asyncio.Event()
     radio = RadioProcess(casting.truth, mission, folder.path, forks) if is_modelled else None
     _launch(supervisor, stop)
-    tell(f"Started {len(here)} process{'es' * (len(here) != 1)} ({_list_team(mission)}); Ctrl-C stops them.", console)
+    plural = "es" if len(here) != 1 else ""
+    tell(f"Started {len(here)} process{plural} ({_list_team(mission)}); Ctrl-C stops them.", console)
     tell(f"Folder     {folder.path}", console)
+
     peers = supervisor if meeting is None else AllPeers(supervisor, meeting)
     replacements = Replacements(mission, preparation.open_ground, peers, bodies.get)
     roles = TrueRoles(mission, casting)
     running = RunningTeam(
-        mission, clock, view, supervisor, links, bodies, journal, replacements, roles, peers, meeting, simulator
+        mission=mission,
+        clock=clock,
+        view=view,
+        supervisor=supervisor,
+        links=links,
+        bodies=bodies,
+        journal=journal,
+        replacements=replacements,
+        roles=roles,
+        peers=peers,
+        meeting=meeting,
+        simulator=simulator,
     )
     try:
         with beside(folder):
@@ -217,9 +237,9 @@ class RunningTeam:
     replacements: Replacements
     roles: TrueRoles
     peers: PeerProcesses
-    """Those of all hosts."""
+    """Controls the processes on all hosts."""
     meeting: Meeting | None
-    """With the other hosts, if there are any."""
+    """The server for the other hosts, if there are any."""
     simulator: ClockProcess | None
     """Writes mission time, if the team follows a simulator."""
 
@@ -289,6 +309,7 @@ async def _accompany(
     loop = asyncio.get_running_loop()
     for number in STOPPING:
         loop.add_signal_handler(number, stop.set)
+
     mission = team.mission
     view = team.view
     supervisor = team.supervisor
@@ -302,14 +323,14 @@ async def _accompany(
 
     chaos = Chaos(
         mission,
-        team.peers,
-        team.links,
-        team.bodies,
-        leader,
-        team.roles,
-        mission_time,
-        team.journal.note,
-        team.clock.sleep,
+        processes=team.peers,
+        links=team.links,
+        bodies=team.bodies,
+        leader=leader,
+        roles=team.roles,
+        now=mission_time,
+        note=team.journal.note,
+        sleep=team.clock.sleep,
     )
     room = RoomWatch(outcome.folder.path, lambda text: warn(text, console))
     guests = None
@@ -317,6 +338,7 @@ async def _accompany(
         guests = GuestWatch(
             mission, team.meeting, team.bodies, lambda text: tell_event(mission_time(), "Host", text, console)
         )
+
     try:
         supervisor.watch()
         identity = identity_of(mission, OBSERVER, team.clock.unix_s)
@@ -332,10 +354,12 @@ async def _accompany(
                         warn(f"refused a message under {event.key}: {event.why}", console)
                     elif event is not None:
                         view.handle(event, now_s)
+
                 status = view.status(now_s)
                 show(status, now_s)
                 if not is_deployed and (is_deployed := _do_all_obey(status, mission)):
                     tell_event(now_s, "Robots", "all follow the leader's orders", console)
+
                 room.look()
                 _note_step(team)
                 if guests is not None:
@@ -391,16 +415,16 @@ def _do_all_obey(status: Status, mission: Mission) -> bool:
 
 
 def _note_step(team: RunningTeam) -> None:
-    """Record that the wall clock was set, which explains times outside of the run, and changes nothing in it."""
+    """Record that the wall clock was set. That does not affect the run, but explains timestamps outside it."""
     step_s = team.clock.find_step_s()
     if step_s:
-        way = "forward" if step_s > 0.0 else "back"
-        text = f"the wall clock was set {abs(step_s):.1f} s {way}; mission time is not affected"
+        direction = "forward" if step_s > 0.0 else "back"
+        text = f"the wall clock was set {abs(step_s):.1f} s {direction}; mission time is not affected"
         team.journal.note(Mishap(kind="clock", who=(), text=text))
 
 
 def _watch_simulator(team: RunningTeam, console: Console) -> str:
-    """Print what the simulator's clock has done. Return why the team can follow it no longer, or nothing."""
+    """Print the news of the simulator's clock. Return the reason why the team can no longer follow it, if any."""
     if team.simulator is None:
         return ""
     for text in team.simulator.news():
@@ -409,7 +433,7 @@ def _watch_simulator(team: RunningTeam, console: Console) -> str:
 
 
 def _irreplaceable_loss(peers: PeerProcesses, mission: Mission) -> str:
-    """Say so if no person will come back. A team can lose any other peer and go on."""
+    """Return the reason to end the run if no person will come back; else empty. A team can lose any other peer."""
     fates = {name: peers.gone(name) if traits.simulated else "" for name, traits in mission.person_traits.items()}
     if not all(fates.values()):
         return ""

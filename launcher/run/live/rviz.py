@@ -33,7 +33,7 @@ MAP: Final = "/sightline/map"
 MARKERS: Final = "/sightline/markers"
 
 DRAWS_S: Final = 0.2
-"""Time between two pictures."""
+"""Time between two updates of the markers."""
 
 KINDS: Final = ("state", "intent", "estimate", "chain", "alarm", "map_corrections")
 
@@ -56,7 +56,7 @@ class _LatchedMap:
             self._latest = envelope.body
 
     def publish(self) -> None:
-        """Publish a grid that is ready, and begin that of the latest revision."""
+        """Publish a grid that is ready, and begin to draw the latest revision."""
         if self._drawing is not None and self._drawing.done():
             self._publisher.write(self._drawing.result())
             self._drawing = None
@@ -78,21 +78,21 @@ def show_in_rviz(
     zenoh_router: str = "",
     clock: MissionClock | None = None,
 ) -> None:
-    """Say on ROS topics how the mission stands, until it is enough. Each storey of a building has its own topics.
+    """Publish the mission's state on ROS topics until ``ended`` is set. Each storey of a building has its own topics.
 
     Args:
         mission: the mission. It need not run yet.
-        environment: its plan, without corrections.
+        environment: the floor plan, without corrections.
         domain: ``ROS_DOMAIN_ID`` of RViz; None: this process's own, or 0.
         interface: address of the network interface to RViz; empty: the default.
         frame: name of the map's frame.
-        ended: set when it is enough.
+        ended: makes this function return when it is set.
         zenoh_router: endpoint of the router if RViz uses rmw_zenoh; empty: it uses DDS.
-        clock: of the run, by which the team's messages age and ours are stamped; None: this machine's.
+        clock: the run's clock, by which the team's messages age and ours are stamped; None: this machine's.
 
     Raises:
         ScenarioFault: there is no such interface or router, or DDS is not installed.
-        KeyFault: the team has keys, and those of the launcher are missing or void.
+        KeyFault: the team has credentials, and the launcher's are missing or invalid.
     """
     identity = identity_of(mission, LAUNCHER, time.time)
     try:
@@ -101,6 +101,7 @@ def show_in_rviz(
         raise ScenarioFault(f"this needs the module cyclonedds; {EXTRAS['cyclonedds']}") from problem
     except NoRosDomain as problem:
         raise ScenarioFault(str(problem)) from problem
+
     building = environment.building
     shown = []
     for storey in range(1 if building is None else len(building.storeys)):
@@ -112,10 +113,12 @@ def show_in_rviz(
         shown.append(
             (grid, MissionMarkers(frame, mission.robot_radius_m, building, storey, mission.footprints), pictures)
         )
+
     with_steps = [name for name, traits in mission.person_traits.items() if traits.steps]
     status = MissionStatus(frame, [person.name for person in mission.persons], building, with_steps)
-    outlets = {topic: node.publisher(topic, kind) for topic, kind in status.topics.items()}
-    tell(f"Contact, positions and alarms are on {', '.join(outlets)}.")
+    publishers = {topic: node.publisher(topic, kind) for topic, kind in status.topics.items()}
+    tell(f"Contact, positions and alarms are on {', '.join(publishers)}.")
+
     now_s = time.monotonic if clock is None else clock.now_s
     stamps_ns = read_stamps_ns(node, clock)
     inbox: Inbox[None] = Inbox()
@@ -126,8 +129,8 @@ def show_in_rviz(
             heard = [*_of_the_team(inbox, mission)]
             for envelope in heard:
                 status.hear(envelope, now_s())
-            for topic, said in status.messages(now_s(), next(stamps_ns)):
-                outlets[topic].write(said)
+            for topic, message in status.messages(now_s(), next(stamps_ns)):
+                publishers[topic].write(message)
             for grid, markers, pictures in shown:
                 for envelope in heard:
                     markers.hear(envelope, now_s())
@@ -142,7 +145,7 @@ def show_in_rviz(
 
 
 def read_stamps_ns(node: Node, clock: MissionClock | None) -> Iterator[int]:
-    """The time for a stamp, whenever one is asked for.
+    """Yield the present time for a stamp, in nanoseconds.
 
     In a simulator, that is the time on ``/clock``, which began before mission time. It is zero until the first one
     arrives, as for any node with ``use_sim_time``.
@@ -152,13 +155,13 @@ def read_stamps_ns(node: Node, clock: MissionClock | None) -> Iterator[int]:
     times = node.subscription(CLOCK, "rosgraph_msgs/Clock")
     latest_ns = 0
     while True:
-        if (said := times.take()) is not None:
-            latest_ns = said.clock.sec * 10**9 + said.clock.nanosec
+        if (message := times.take()) is not None:
+            latest_ns = message.clock.sec * 10**9 + message.clock.nanosec
         yield latest_ns
 
 
 def _of_the_team(inbox: Inbox[None], mission: Mission) -> Iterator[Envelope]:
-    """The waiting messages that peers of the team have sent. Robots may drive by the map, so no operator's counts."""
+    """Yield the waiting messages from peers of the team. Robots may drive by the map, so operators are ignored."""
     names = {entry.name for entry in mission.roster}
     for event in inbox.wait(0.0):
         if isinstance(event, Received) and (address := parse(event.key)) is not None and not address.operator:

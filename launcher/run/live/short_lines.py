@@ -1,4 +1,4 @@
-"""Short forms of the team's texts, for one line of the terminal. The console shows the long forms. Pure."""
+"""Shortens the team's texts to one line of the terminal. The console shows the long forms. It does no I/O."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ KEPT_END: Final = 4
 
 @dataclass(frozen=True, slots=True)
 class ShortLines:
-    """Words facts within a width."""
+    """Formats facts so that they fit a width."""
 
     width: int
     """Greatest number of characters of a text."""
@@ -64,7 +64,8 @@ class ShortLines:
         """
         is_track = isinstance(mark, LikelyDisc)
         circle = _circle_of(mark)
-        bound = _sentence("probably " * is_track + describe_disc(circle))
+        prefix = "probably " if is_track else ""
+        bound = _sentence(prefix + describe_disc(circle))
 
         if likeliest_room(mark) is not None:
             # Without a chance the other rooms are not named, but they still show that the map has named rooms.

@@ -22,13 +22,13 @@ from launcher.wording import printable
 from planning.environment.named_rooms import Room
 
 CALM_S: Final = 2.0
-"""Time for which a change has to last before it is told, unless it is urgent."""
+"""Time for which a change has to last before it is reported, unless it is urgent."""
 
 WAVERING_S: Final = 10.0
-"""Time for which a person has to be back in the room before, until that is told."""
+"""Time for which a person has to be back in the previous room before that is reported."""
 
 START_S: Final = 10.0
-"""Mission time until which a team may start in silence. What is still missing then is told."""
+"""Mission time until which the usual start-up states are not reported. Anything still missing then is reported."""
 
 MOST_ROWS: Final = 4
 """Greatest number of the panel's rows that need attention, and of its rows on routers. Maydays are not limited."""
@@ -58,19 +58,19 @@ class _Told:
     fact: Fact
     at_s: float
     held_s: float
-    """When the line was last true, as far as is known."""
+    """Last time at which the line was known to be true."""
     before: Fact | None
-    """The line before it."""
+    """The previous line on this subject."""
 
 
 class News:
-    """Remembers which facts have been told."""
+    """Remembers which facts have been reported."""
 
     def __init__(self) -> None:
         self._told: dict[Hashable, _Told] = {}
 
     def forget(self, subjects: Iterable[Hashable]) -> None:
-        """Do not tell the end of these troubles, because they go on as a part of another."""
+        """Do not report the end of these troubles, because they go on as a part of another."""
         for subject in subjects:
             self._told.pop(subject, None)
 
@@ -125,7 +125,7 @@ def draw(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] =
         if fact not in hidden:
             # As Text, because rich takes brackets in a string for markup, and users' words may have any.
             remedy = printable(fact.remedy and f"; {fact.remedy}")
-            heading = Text(fact.heading * (fact.heading != above), fact.style)
+            heading = Text(fact.heading if fact.heading != above else "", fact.style)
             rows.add_row(heading, Text.assemble((printable(fact.text), fact.style), (remedy, "dim")))
             above = fact.heading
     if hidden:

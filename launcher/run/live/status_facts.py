@@ -1,4 +1,4 @@
-"""What the terminal says of a running team: contact, the route, where the person is, and what needs attention. Pure."""
+"""The facts that the terminal shows of a running team: contact, route, position and troubles. It does no I/O."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from protocol.messages import Alarm, Point
 from protocol.relaying.reception import HOLDS_S
 
 MOVED_M: Final = 10.0
-"""Outside the named rooms, a position is news when it enters another square of this side."""
+"""Side of the squares outside the named rooms. A position is news when it enters another square."""
 
 LIKELY: Final = 0.6
 """Least chance of a room for the news that a person has entered it."""
@@ -41,15 +41,15 @@ class Fact:
     """One row of the panel, which is also a line in a pipe whenever it is news."""
 
     subject: tuple[str, str | None]
-    """What it is about, and whom. Each subject occurs once at a time."""
+    """The topic of the fact, and the peer that it is about. Each subject occurs once at a time."""
     heading: str
     text: str
     gist: Hashable = None
-    """The fact is news when this changes. It lacks the figures of the text that change all the time."""
+    """The value whose change makes the fact news. It leaves out the figures of the text that change all the time."""
     style: str = ""
     remedy: str = ""
     is_urgent: bool = False
-    """Whether each change is told at once."""
+    """Whether each change is reported at once."""
     is_usual_at_start: bool = False
     """Whether every team begins like this. The fact is then news only if it outlasts the start."""
     is_quiet: bool = False
@@ -57,12 +57,12 @@ class Fact:
 
     @property
     def is_trouble(self) -> bool:
-        """Whether its end is news too."""
+        """Whether the end of the fact is news too."""
         return self.heading in ("MAYDAY", "Attention")
 
     @property
     def can_waver(self) -> bool:
-        """Whether it may go back and forth without a real change, as a position at a door does."""
+        """Whether the fact may go back and forth without a real change, as a position at a door does."""
         return self.subject[0] == "where"
 
 
@@ -95,7 +95,7 @@ def list_facts(status: Status, mission: Mission, now_s: float, rooms: Sequence[R
 
 
 def _short_lines(mission: Mission, now_s: float, rooms: Sequence[Room] = ()) -> ShortLines:
-    """What words a mission's facts for one line. The names of a crew are headings, and take some of its width."""
+    """Return the formatter of a mission's facts. The names of a crew are headings, and take some of the width."""
     names = [*(entry.name for entry in mission.roster), *(room.name for room in rooms)]
     if (building := building_of(rooms)) is not None:
         names += (storey.name for storey in building.storeys)
@@ -105,14 +105,15 @@ def _short_lines(mission: Mission, now_s: float, rooms: Sequence[Room] = ()) -> 
 def _of_contact(
     subject: tuple[str, str | None], heading: str, contact: Contact | None, lines: ShortLines, ending: str = ""
 ) -> Fact:
-    """Whether a person is in contact, and since which mission time."""
+    """Return the fact of whether a person is in contact, and since which mission time."""
     text = "NO CONTACT yet"
     style = "bold yellow"
     basis = ""
     if contact is not None:
         words, style = _CONTACT[contact.holds]
         text = f"{words} since {contact.since_s:.1f} s"
-        basis = f", {contact.doubt}" if contact.doubt else ", by the map" * contact.by_map
+        by_map = ", by the map" if contact.by_map else ""
+        basis = f", {contact.doubt}" if contact.doubt else by_map
 
     whole = text + basis + ending
     text = lines.fit(whole)
@@ -124,7 +125,7 @@ def _of_contact(
 
 
 def _of_route(person: PersonStatus, mission: Mission, lines: ShortLines) -> Fact:
-    """The route to a person, or else how their contact stands. Another relay on the route is no news."""
+    """Return the fact of a person's route, or else of their contact. Another relay on the route is no news."""
     subject = ("route", person.name)
     stops = [mission.naming.call(stop, article="") for stop in person.route]
 
@@ -141,7 +142,7 @@ def _of_route(person: PersonStatus, mission: Mission, lines: ShortLines) -> Fact
 def _of_position(
     person: PersonStatus, peer: PeerStatus | None, mission: Mission, rooms: Sequence[Room], lines: ShortLines
 ) -> Fact:
-    """Where a person is. It is news when they are probably in another room, or announce another goal."""
+    """Return the fact of a person's position. It is news if they are probably in another room, or have a new goal."""
     traits = mission.person_traits[person.name]
     unnamed = "Agent" if traits.is_robot else "Person"
     fact = Fact(("where", person.name), person.name if is_named(person.name) else unnamed, "")
@@ -151,7 +152,8 @@ def _of_position(
             return replace(fact, text="not heard yet", is_usual_at_start=True)
         is_old = not peer.up or peer.mode == "lost"
         goal = None if is_old else person.goal
-        here = "last heard: " * is_old + describe_place(peer.position, rooms)
+        prefix = "last heard: " if is_old else ""
+        here = prefix + describe_place(peer.position, rooms)
         texts = [here] if goal is None else _describe_walk(peer.position, goal, rooms, is_robot=traits.is_robot)
         return replace(fact, text=lines.fit(*texts), gist=(_area_of(peer.position, rooms), goal))
 
@@ -194,7 +196,10 @@ def _area_of(position: Point, rooms: Sequence[Room]) -> Hashable:
 
 
 def _of_gap(status: Status, contact: Hashable, lines: ShortLines) -> Iterator[Fact]:
-    """Who closes a gap, and who is beyond it. Both are news again in each break, which the gist ``contact`` tells."""
+    """Yield the facts of the robots that close a gap, and of the robots beyond it.
+
+    ``contact`` is the gist of the contact's fact. It makes both facts news again in each break.
+    """
     if status.chain is None:
         return
 
@@ -211,7 +216,7 @@ def _of_gap(status: Status, contact: Hashable, lines: ShortLines) -> Iterator[Fa
 
 
 def _of_team(status: Status, mission: Mission, lines: ShortLines) -> Fact:
-    """How many peers are up, who leads, and how many robots relay."""
+    """Return the fact with the number of peers that are up, the leader, and the number of relays."""
     team = f"{status.up}/{len(status.peers)} up, {_leads(status, mission)}"
     relays = f", {counted(status.relays, 'relay')}" if any(person.route for person in status.persons) else ""
     is_starting = status.up < len(status.peers) or status.leader is None or status.deployment is None
@@ -233,7 +238,10 @@ def _of_supplies(status: Status, lines: ShortLines) -> Iterator[Fact]:
 
 
 def _leads(status: Status, mission: Mission) -> str:
-    """Who leads or acts, or why nobody can. A leader that is down does not count, even if its lease still runs."""
+    """Name the leader or the acting leader, or say why there is none.
+
+    A leader that is down does not count, even if its lease still runs.
+    """
     voters = mission.voters
     acting = None if status.chain is None else status.chain.acting
     there = [peer.name for peer in status.peers if peer.up and peer.name in voters.voters]
@@ -249,10 +257,11 @@ def _leads(status: Status, mission: Mission) -> str:
 
 
 def _troubles(status: Status, now_s: float, rooms: Sequence[Room], lines: ShortLines) -> list[Fact]:
-    """What needs attention. An alarm comes some seconds after the first signs, and then adds its remedy to them."""
+    """Return the troubles. An alarm comes some seconds after the first signs, and then adds its remedy to them."""
     signs = _first_signs(status, rooms, lines)
     found = {subject: Fact(subject, "Attention", text, style="yellow") for subject, text in signs}
     contacts = {person.name: person.contact for person in status.crew}
+
     for alarm in status.alarms:
         contact = contacts.get(alarm.who or "", status.contact)
         holds = contact and contact.holds

@@ -37,12 +37,16 @@ if TYPE_CHECKING:
     from agents.peer.composition import Casting
 
 RESTARTS = 3
-"""A peer that crashes more often within :data:`STEADY_S` seconds is given up."""
+"""Greatest number of restarts within :data:`STEADY_S`. A peer that crashes more often is given up."""
+
 STEADY_S = 60.0
+"""Length of the period in which crashes are counted."""
+
 BACKOFF_S = 0.2
-"""Pause before the first restart. It doubles with each crash; a random share of up to as much is added."""
+"""Pause before the first restart. It doubles with each crash, and is lengthened at random by up to 100 %."""
+
 TERMINATE_S = 2.0
-"""Processes that still run this long after the request to stop are killed."""
+"""Time after the request to stop at which the remaining processes are killed."""
 
 
 @dataclass
@@ -54,14 +58,14 @@ class Peer:
     pid: int | None = None
     """Process id; None while there is no process."""
     crashes: list[float] = field(default_factory=list)
-    """Times of its crashes, monotonic seconds."""
+    """Times of the peer's crashes, in monotonic seconds."""
     given_up: bool = False
     killed: Killed | None = None
-    """Set from a kill on purpose until the next process."""
+    """The deliberate kill that ended the last process; None once the next process runs."""
     place: Point | None = None
-    """Place of the next process' body, if it is another body."""
+    """Position of the next process's body, if it is another body."""
     due: asyncio.Event = field(default_factory=asyncio.Event)
-    """Set when the next process, or the end, need not wait any longer."""
+    """Event that ends the wait for the next process. It is also set when the team stops."""
 
     @property
     def gone(self) -> bool:
@@ -71,7 +75,7 @@ class Peer:
 
 @dataclass(frozen=True)
 class Killed:
-    """A kill on purpose."""
+    """A deliberate kill of a peer's process."""
 
     back_after_s: float | None
     """Pause until the next process starts; None: it does not."""
@@ -80,7 +84,7 @@ class Killed:
 
 
 class PeerProcesses(Protocol):
-    """What faults and replacements do to the processes of peers, wherever these run. As of :class:`Supervisor`."""
+    """Controls the processes of peers on any host, for faults and replacements. See :class:`Supervisor`."""
 
     def kill(self, name: str, back_after_s: float | None, *, lose_disk: bool = False) -> bool:
         """Kill a peer's process. Return False if it has none."""
@@ -95,7 +99,7 @@ class PeerProcesses(Protocol):
         """Whether a peer has a process that nobody has killed."""
 
     def gone(self, name: str) -> str:
-        """Why a peer will not come back by itself; empty if it will, or is there."""
+        """Return the reason why a peer will not restart by itself; empty if it will, or if it is running."""
 
 
 class Supervisor:
@@ -104,18 +108,18 @@ class Supervisor:
     Use it from the main thread: the kernel ties peers to the thread that started them.
 
     Args:
-        mission: with endpoints.
-        folder: of the run; holds ``mission.json``.
-        casting: the team's, for forks; None on a router's host.
-        announce: takes other messages about peers.
-        crashed: takes the name of a peer that crashed, and a sentence on what follows.
-        find: returns where a peer's body is. A restarted process takes over that body.
-        revived: takes the name of a peer that runs again after it was killed on purpose or given up.
-        first: peers to start → their first incarnations; None: all of the mission.
+        mission: the mission, with endpoints.
+        folder: the folder of the run, which holds ``mission.json``.
+        casting: the factory of peers, for forks; None on a router's host.
+        announce: receives other messages about peers.
+        crashed: receives the name of a peer that crashed, and a sentence on what follows.
+        find: returns the position of a peer's body. A restarted process takes over that body.
+        revived: receives the name of a peer that runs again after it was killed on purpose or given up.
+        first: peers to start → their first incarnations; None: all peers of the mission.
         forks: forks peers if this process has threads already.
-        run: names the run to `sightline fault`; None: the folder does.
+        run: the name of the run for `sightline fault`; None: the folder's path.
         sleep: waits for a span of mission time, in which pauses and the times until restarts are given.
-        blame: takes a peer, a user's policy or estimator, and what that code has done to the peer.
+        blame: receives a peer, a user's policy or estimator, and what that code has done to the peer.
     """
 
     def __init__(
@@ -138,6 +142,7 @@ class Supervisor:
         self.peers = {name: Peer(name, incarnation) for name, incarnation in first.items()}
         base = mission.base_station.name
         self._giving_way = self.peers.keys() - {base} if base in self.peers and is_crowded(len(self.peers)) else set()
+
         self._folder = folder
         self._run = run or folder
         self._casting = casting
@@ -146,13 +151,14 @@ class Supervisor:
         self._find = find
         self._revived = revived
         self._sleep = sleep
+
         self._stopping = asyncio.Event()
         self._watchers: list[asyncio.Task[None]] = []
         self._paused: dict[str, asyncio.Task[None]] = {}
         self._guard = CallGuard(folder, self.peers, blame)
         self._guarding: asyncio.Task[None] | None = None
         self._forks = forks
-        """Forks peers while it works."""
+        """The fork server, for as long as it works."""
         self._may_fork = forks is None
         """Whether this process has no event loop, bus or thread yet."""
 
@@ -163,7 +169,8 @@ class Supervisor:
         for peer in self.peers.values():
             peer.pid = self.start_process(peer)
         if self._may_fork:
-            self._may_fork, self._forks = False, ForkServer(self._casting)
+            self._forks = ForkServer(self._casting)
+            self._may_fork = False
 
     def watch(self) -> None:
         """Restart processes that crash, from now on. Needs the event loop in which :meth:`stop` will run."""
@@ -174,7 +181,7 @@ class Supervisor:
         """Kill a peer's process. Return False if it has none.
 
         Args:
-            name: of the peer.
+            name: the peer's name.
             back_after_s: pause until the next process starts; None: it does not.
             lose_disk: whether the promises that it made as a voter are deleted.
         """
@@ -189,8 +196,8 @@ class Supervisor:
         """Start a process for a peer that has none. Return False if it has one.
 
         Args:
-            name: of the peer.
-            place: of the new process' body; None: that of the last one.
+            name: the peer's name.
+            place: the position of the new process's body; None: the position of the last one.
         """
         peer = self.peers[name]
         if peer.pid is not None:
@@ -222,7 +229,7 @@ class Supervisor:
             os.kill(pid, signal.SIGCONT)
 
     def gone(self, name: str) -> str:
-        """Why a peer will not come back by itself; empty if it will, or is there."""
+        """Return the reason why a peer will not restart by itself; empty if it will, or if it is running."""
         peer = self.peers[name]
         return "" if not peer.gone else "crashed too often" if peer.given_up else "was killed and not restarted"
 
@@ -232,10 +239,12 @@ class Supervisor:
         if self._guarding is not None:
             self._guarding.cancel()
             self._guard.conclude()
+
         for peer in self.peers.values():
             peer.due.set()
         for name in tuple(self._paused):
             self.resume(name)
+
         self._signal(signal.SIGTERM)
         _, late = await asyncio.wait(self._watchers, timeout=TERMINATE_S)
         if late:
@@ -266,7 +275,7 @@ class Supervisor:
         return spawn([sys.executable, "-P", "-m", "agents.runtime", *arguments], self.log(peer))
 
     def log(self, peer: Peer) -> Path:
-        """Output of all processes of a peer."""
+        """Return the file with the output of all processes of a peer."""
         return self._folder / "logs" / f"{peer.name}.log"
 
     def _remedy(self, peer: Peer) -> str:
@@ -295,16 +304,18 @@ class Supervisor:
             giving_way = asyncio.create_task(give_way(peer.pid)) if peer.name in self._giving_way else None
             status = await wait_for_end(peer.pid)
             if giving_way is not None:
-                giving_way.cancel()  # the id may now become another process'
+                giving_way.cancel()  # the id may now go to another process
             peer.pid = None
             if self._stopping.is_set():
                 return
+
             self._guard.note_end(peer.name, status if peer.killed is None else None)
             peer.due.clear()
             if (timer := self._paused.pop(peer.name, None)) is not None:
                 timer.cancel()
             if peer.killed is not None and peer.killed.lose_disk:
                 VoterFile(self._folder, peer.name).path.unlink(missing_ok=True)
+
             pause_s = self._judge_crash(peer, status) if peer.killed is None else peer.killed.back_after_s
             timer = None if pause_s is None else asyncio.create_task(self._after(pause_s, peer.due.set))
             await peer.due.wait()
@@ -312,6 +323,7 @@ class Supervisor:
                 timer.cancel()
             if self._stopping.is_set():
                 return
+
             revived = peer.killed is not None or peer.given_up
             peer.incarnation += 1
             peer.killed = None

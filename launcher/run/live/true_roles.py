@@ -1,4 +1,4 @@
-"""Which robot is the relay or the escort of a person at one moment, by the true positions on the true floor.
+"""Finds the robot that is the relay or the escort of a person, by the true positions on the true floor.
 
 The team's own plan does not count. So a fault by role hits comparable robots under any policy, and needs no leader.
 """
@@ -30,7 +30,7 @@ class TrueState:
     time_s: float
     """Mission time."""
     places: Mapping[str, Point]
-    """Where the peers are whose processes run, and the nodes that robots have left behind; metres, map frame."""
+    """Positions of the running peers, and of the routers that robots have dropped; metres, map frame."""
     faults: Sequence[Fault] = ()
     """The faults that have begun and are not over."""
 
@@ -39,8 +39,8 @@ class TrueRoles:
     """Finds the robot that has a role. It computes nothing before it is first asked.
 
     Args:
-        mission: the team's.
-        casting: has the true floor and its things.
+        mission: the team's mission.
+        casting: has the true floor and its obstacles.
         sees: says whether two positions see each other in somebody else's simulator; None: the true floor decides.
     """
 
@@ -56,8 +56,8 @@ class TrueRoles:
 
         Args:
             role: ``relay`` or ``escort``.
-            person: whose relay or escort is meant; None: the first person's.
-            state: of the team.
+            person: the person whose relay or escort is meant; None: the first person.
+            state: the true state of the team.
         """
         person = person or self._mission.tracked_agent.name
         if person not in state.places or not is_there(self._persons[person], state.places[person], state.time_s):
@@ -75,13 +75,15 @@ class TrueRoles:
         running = self._mission.router_traits
         routers = {name: position for name, position in self._mission.routers.items() if name not in running}
         places = {**state.places, **routers}
-        others = self._persons.keys() - {person}  # persons pass nothing on
+
+        others = self._persons.keys() - {person}  # persons relay nothing
         others |= {fault.who for fault in state.faults if isinstance(fault, DeadRadio)}
         peers = [entry.name for entry in self._mission.roster]
         members = dict.fromkeys((*peers, *routers, *self._mission.bodies))  # this order decides between equal chains
         names = [name for name in members if name in places and name not in others]
         if base not in names or person not in names:
             return []
+
         linked = self._links.at(state.time_s).among(np.array([places[name] for name in names]), self._sees)
         for fault in state.faults:
             for pair in cut_pairs(fault, peers):

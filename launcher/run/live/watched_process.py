@@ -11,7 +11,7 @@ from typing import Final
 from agents.call_board import FROZEN_S, CallWatch, describe_end, dump_stacks
 
 LOOK_S: Final = 0.2
-"""The time between two looks. A longer gap counts as two looks, because this process may have been suspended."""
+"""Time between two checks. A longer gap counts as two periods, because this process may have been suspended."""
 
 GRACE_S: Final = 3.0
 """Time beyond a call's limit, in which its own process may end it."""
@@ -20,11 +20,11 @@ KEEPS_LOCK: Final = "has kept the interpreter's lock"
 
 
 class WatchedProcess:
-    """Looks after one child.
+    """Watches one child process.
 
     Args:
-        pid: of the child, for which nobody else waits.
-        watch: reads its board.
+        pid: the child's process id. Nobody else may wait for it.
+        watch: reads the file in which the child posts its calls.
     """
 
     def __init__(self, pid: int, watch: CallWatch) -> None:
@@ -36,7 +36,7 @@ class WatchedProcess:
         self._has_warned = False
 
     def look(self) -> bool:
-        """Return whether the process still runs, after killing it if a call is overdue. Call it every few tenths."""
+        """Kill the process if a call is overdue, and return whether it still runs. Call this several times a second."""
         if self._status is None and (ended := os.waitpid(self._pid, os.WNOHANG))[0]:
             self._status = os.waitstatus_to_exitcode(ended[1])
         if self._status is None and (passed_s := time.monotonic() - self._looked_s) >= LOOK_S:
@@ -57,7 +57,7 @@ class WatchedProcess:
         return self._status
 
     def describe_loss(self) -> str:
-        """What the call has done in which the process has ended, as a verb phrase."""
+        """Describe, as a verb phrase, the failure of the call in which the process ended."""
         return self._hang or describe_death(self.wait())
 
     def _check_call(self, passed_s: float) -> None:
@@ -77,5 +77,5 @@ class WatchedProcess:
 
 
 def describe_death(status: int) -> str:
-    """What a call has done in which its process has ended with this status, as a verb phrase."""
+    """Describe, as a verb phrase, a call during which its process ended with this status."""
     return f"was running when its process {describe_end(status)}"

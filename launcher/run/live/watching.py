@@ -18,22 +18,23 @@ if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
 
 PATIENCE_S: Final = 2.0
-"""Another peer stands in for the base station once that has been unreachable for this long."""
+"""Time for which the base station must be unreachable before another peer is dialled instead."""
 
 LOOK_S: Final = 0.5
+"""Time between two checks of the link, and the timeout of a test connection."""
 
 
 def watch_team(mission: Mission, name: str, deliver: Deliver, kinds: Collection[str], identity: Identity | None) -> Bus:
-    """Join a team as an operator. On several hosts that takes one link, since each would cross the radio.
+    """Join a team as an operator. On several hosts only one peer is dialled, since each link would cross the radio.
 
-    On one host each peer is heard directly, and none has to echo. So both parts of a split team stay in view.
+    On one host each peer is heard directly, and none has to echo. So all partitions of a team stay in view.
 
     Args:
-        mission: of the running team.
-        name: of the operator.
-        deliver: is called from other threads with what arrives.
-        kinds: of the messages to receive.
-        identity: of a team with keys.
+        mission: the mission of the running team.
+        name: the operator's name.
+        deliver: is called from other threads with each event.
+        kinds: the kinds of messages to receive.
+        identity: the operator's identity, if the team has credentials.
     """
     join = partial(ZenohBus.open, mission.team, name, None, operator=True, kinds=kinds, identity=identity)
     if not mission.meeting:
@@ -51,7 +52,7 @@ def listens(endpoint: str, within_s: float) -> bool:
 
 
 class _Line:
-    """A bus to one peer, and since when it has no link."""
+    """A bus to one peer, with the time since which its link is down."""
 
     def __init__(self, join: Callable[[Sequence[str], Deliver], Bus], endpoint: str, deliver: Deliver) -> None:
         self.down_s: float | None = time.monotonic()
@@ -79,8 +80,8 @@ class OnePeerBus:
 
     Args:
         join: opens a bus to some endpoints, which delivers to a function.
-        endpoints: the preferred one first.
-        deliver: takes what arrives.
+        endpoints: the peers' endpoints, the preferred one first.
+        deliver: receives each event.
     """
 
     def __init__(
@@ -101,7 +102,7 @@ class OnePeerBus:
                 line.bus.publish(key, payload)
 
     def close(self) -> None:
-        """Leave."""
+        """Close all links."""
         self._ends.set()
         self._first.bus.close()
         self._thread.join()

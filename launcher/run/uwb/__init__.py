@@ -1,1 +1,1 @@
-"""How does a user try one ranging kit, without a mission?"""
+"""Tries one ranging kit without a mission, for ``sightline uwb``."""

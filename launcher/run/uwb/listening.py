@@ -32,15 +32,15 @@ def find_kit(name: str) -> type[Kit]:
 def ranges_of(
     kit: type[Kit], port: Path, role: Role | None, baud: int | None, for_s: float | None, note: Callable[[str], None]
 ) -> Iterator[KitRange]:
-    """The ranges of a kit as they come.
+    """Yield the ranges of a kit as they come.
 
     Args:
-        kit: its kind.
-        port: its serial device, or a file or pipe with its bytes.
-        role: to be stored in the kit; None: it keeps its own.
-        baud: None: the usual rate of its kind.
+        kit: the kind of kit.
+        port: the kit's serial device, or a file or pipe with its bytes.
+        role: the role to store in the kit; None: it keeps its own.
+        baud: the baud rate; None: the usual rate of this kind of kit.
         for_s: how long to listen to a device; None: for ever.
-        note: is told what is wrong meanwhile, and why no range has come.
+        note: receives each problem, and the reason why no range has come.
 
     Raises:
         ScenarioFault: the port cannot be opened, the kit refuses its role, or a file is to be set up.
@@ -64,23 +64,28 @@ def _from_device(
     try:
         while now_s < begun_s + for_s:
             ranges = device.poll(now_s)
-            talk = device.conversation
-            is_refused = role is not None and talk is not None and talk.is_refused
-            if is_refused or (talk is None and now_s == begun_s):
+            conversation = device.conversation
+            is_refused = role is not None and conversation is not None and conversation.is_refused
+            if is_refused or (conversation is None and now_s == begun_s):
                 raise ScenarioFault(device.trouble(now_s))
             yield from ranges
-            if role is not None and talk is not None and talk.is_set_up:
+
+            if role is not None and conversation is not None and conversation.is_set_up:
                 note(f"The kit has been sent the role of {role.peer}.")
                 role = None
                 ranged_s = now_s
-            ranged_s, trouble = now_s if ranges else ranged_s, device.trouble(now_s)
-            if not trouble and talk is not None and role is None and now_s > ranged_s + SILENT_S:
-                why = talk.failure and f" ({talk.failure})"
+
+            ranged_s = now_s if ranges else ranged_s
+            trouble = device.trouble(now_s)
+            if not trouble and conversation is not None and role is None and now_s > ranged_s + SILENT_S:
+                why = conversation.failure and f" ({conversation.failure})"
                 trouble = f"the kit gives no range{why}; check that the other end is on, set up, and within reach"
             if trouble != noted and (noted := trouble):
                 note(trouble + (hint if ranged_s == begun_s else ""))
+
             time.sleep(POLLS_EVERY_S)
             now_s = time.monotonic()
+
         if role is not None:
             raise ScenarioFault(f"the kit has not been set up within {for_s:g} s; give it a longer --duration")
         if ranged_s == begun_s and not noted:
@@ -107,7 +112,7 @@ def _from_file(kit: type[Kit], file: Path, note: Callable[[str], None]) -> Itera
 
 
 def _said_in(parser: Kit, file: Path) -> Iterator[Said]:
-    """What a file says. A terminal on Windows may have saved a kit's text as UTF-16."""
+    """Yield the messages in a file. A terminal on Windows may have saved a kit's text as UTF-16."""
     is_text = isinstance(parser, TextKit)
     with file.open("rb") as stream:
         is_wide = is_text and stream.peek(2).startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))

@@ -12,7 +12,7 @@ from launcher.describe.scenario_file.sensor_lines import sensors_of
 from protocol.keys import AGENT
 
 USUAL_RADIOS: Final = (BASE, "robot1", "robot2", "robot3")
-"""Of a team that no scenario describes."""
+"""The peers with radios if no scenario describes the team."""
 
 
 def role_for(kit: type[Kit], peer: str, scenario: str) -> Role:
@@ -33,7 +33,7 @@ def role_for(kit: type[Kit], peer: str, scenario: str) -> Role:
 
 
 def _usual_team(kit: type[Kit]) -> SensorTeam:
-    """A kit whose addresses are fixed is never told them, so any will do."""
+    """Return the team without a scenario. A kit with a fixed address is never told it, so any addresses will do."""
     addresses = {radio: f"{index:04X}" for index, radio in enumerate(USUAL_RADIOS) if kit.has_fixed_address}
     return SensorTeam(radios=USUAL_RADIOS, persons=(AGENT,), carriers=(*USUAL_RADIOS, AGENT), addresses=addresses)
 

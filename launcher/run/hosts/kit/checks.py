@@ -1,4 +1,4 @@
-"""Has all hosts survey their kit at the same time, since each range and each signal has two ends."""
+"""Makes all hosts survey their kits at the same time, because each range and each signal has two ends."""
 
 from __future__ import annotations
 
@@ -19,16 +19,16 @@ from launcher.run.hosts.meeting import LOOK_S, Meeting
 from launcher.run.hosts.places import hosts_of
 
 REPORTS_S: Final = 10.0
-"""Time that a host's report may take beyond that of its survey."""
+"""Time allowed for a host's report to arrive, in addition to the time for its survey."""
 
 
 def check_kit(preparation: Preparation, mission: Mission, meeting: Meeting | None = None) -> Iterator[Finding]:
     """Open the devices of all peers for some seconds, and judge them and the processors. Nothing moves.
 
     Args:
-        preparation: of the scenario.
-        mission: with endpoints.
-        meeting: with the other hosts. Those that have not joined are left out.
+        preparation: the prepared scenario.
+        mission: the mission, with endpoints.
+        meeting: the server for the other hosts. Hosts that have not joined are left out.
     """
     scenario = preparation.scenario
     hosts = hosts_of(mission)
@@ -42,11 +42,12 @@ def check_kit(preparation: Preparation, mission: Mission, meeting: Meeting | Non
 
 
 def survey_hosts(starts: Starts, here: Sequence[str], meeting: Meeting | None) -> Iterator[Finding]:
-    """The findings of the peers ``here``, and of those that have joined the meeting."""
+    """Yield the findings of the peers ``here``, and of the peers that have joined the meeting."""
     joined = [*_reports(meeting)]
     if any(device.must_range for peer in (*here, *joined) for device in devices_of(starts.mission, peer)):
         placed = f"to {RADIO_PLACED_M:g} m for a radio and {TAG_PLACED_M:g} m for a person who stands upright"
         yield Finding("kit", f"listening; the offsets assume that all are at their starts, {placed}", careful=True)
+
     surveyor = Surveyor(starts.mission, starts.environment, here)
     until_s = time.monotonic() + ANSWERS_S + REPORTS_S
     try:
@@ -60,6 +61,7 @@ def survey_hosts(starts: Starts, here: Sequence[str], meeting: Meeting | None) -
     finally:
         _ask(meeting, surveys=False)
         surveyor.work(False)
+
     surveys = {peer: survey for peer in (*here, *joined) if (survey := reports.get(peer)) is not None}
     yield from judge_kit(starts, surveys)
     if unknown := [starts.mission.naming.call(peer) for peer in (*here, *joined) if peer not in surveys]:

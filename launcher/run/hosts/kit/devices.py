@@ -1,4 +1,4 @@
-"""Which devices of a peer ``doctor`` opens, and what the team expects of each."""
+"""Lists the devices of a peer that ``doctor`` opens, with what the team expects of each."""
 
 from __future__ import annotations
 
@@ -23,20 +23,20 @@ class Device:
 
     peer: str
     name: str
-    """Of the sensor, or :data:`~launcher.run.hosts.kit.survey.DRIVER`."""
+    """Name of the sensor, or :data:`~launcher.run.hosts.kit.survey.DRIVER`."""
     must_range: tuple[str, ...] = ()
     """The real persons, or for a tag the radios, to which the team takes its ranges from this device."""
     chooses: bool = False
-    """Whether it is a tag that is told which radios to range."""
+    """Whether the device is a tag that is told which radios to range."""
     at_once: int | None = None
-    """How many radios it ranges at a time, if it is a tag; None: all."""
+    """Number of radios that a tag ranges at a time; None: all."""
     has_signals: bool = False
-    """Whether its class is made for signal strengths or neighbours."""
+    """Whether the device's class reports signal strengths or neighbours."""
     has_pressure: bool = False
     counts_steps: bool = False
-    """Whether it is the IMU of a real person with steps."""
+    """Whether the device is the IMU that counts a real person's steps."""
     reads_pose: bool = False
-    """Whether it is the pose driver of an agent that is a robot."""
+    """Whether the device is the pose driver of an agent that is a robot."""
     naming: Naming = PERSONS
 
     def __str__(self) -> str:
@@ -58,14 +58,14 @@ def played_kits(mission: Mission, peer: str) -> list[str]:
 
 
 def stated_owners(mission: Mission, sensor: str) -> Mapping[str, str]:
-    """Each name and each address of the scenario by which a device may mean a peer, in lower case → that peer."""
+    """Map each name and address by which a device may refer to a peer, in lower case, to that peer."""
     lines = {peer: own[sensor] for peer, own in mission.sensors.items() if sensor in own}
     names = {entry.name.lower(): entry.name for entry in mission.roster}
     return names | {line.address.lower(): peer for peer, line in lines.items() if line.address}
 
 
 def _far_ends(mission: Mission, peer: str) -> list[str]:
-    """To whom the team takes ranges that this peer measures."""
+    """Return the peers to which this peer measures ranges for the team."""
     team = brief(mission).team
     real = [name for name, person in team.persons.items() if not (person.simulated or person.is_robot)]
     if mission.ranging.at_tag:
@@ -101,6 +101,7 @@ def _driver(mission: Mission, peer: str, sensors: list[Device]) -> Device | None
         return getattr(made, method, None) not in (None, getattr(Driver, method))
 
     has_signals = has("signal_strengths") and full_name not in BUILT_IN.values()
+
     if peer in mission.naming.robots:
         # A ROS 2 robot is checked by listening to its topics: its driver would publish on that of the lock.
         is_ros_2 = any(f"{base.__module__}:{base.__name__}" == ROS_2_POSE_DRIVER for base in made.__mro__)
@@ -109,6 +110,7 @@ def _driver(mission: Mission, peer: str, sensors: list[Device]) -> Device | None
             if is_ros_2
             else Device(peer=peer, name=DRIVER, has_signals=has_signals, reads_pose=True, naming=mission.naming)
         )
+
     targets = range_targets(made, choice, peer)
     by_sensors = {end for sensor in sensors for end in sensor.must_range}
     ends = [end for end in _far_ends(mission, peer) if has("ranges") and end not in by_sensors]

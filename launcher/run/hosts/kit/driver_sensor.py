@@ -17,11 +17,12 @@ from launcher.run.hosts.kit.devices import Device
 from protocol.messages import Point
 
 UNUSED_TOPIC: Final = "sightline_doctor/commands"
-"""Takes what a ROS 2 driver publishes at rest, which would brake a robot that somebody drives to its start."""
+"""Topic for the commands that a ROS 2 driver publishes at rest. On the real topic they would brake a robot that
+somebody drives to its start."""
 
 
 class DriverSensor:
-    """Builds a peer's driver, which may raise anything. Its ranges stay horizontal.
+    """A peer's driver with the interface of a sensor. Its ranges stay horizontal. Building it may raise any exception.
 
     Args:
         mission: names the driver.
@@ -51,6 +52,7 @@ class DriverSensor:
             self._driver.advance(monotonic() - self._began_s)
         self._trouble = ""
         unplaced = self._locate()  # as in a run, since a driver may read its robot only then
+
         answer = self._ask("ranges", ())
         taken = []
         for part in [[one] for one in answer] if isinstance(answer, list | tuple) else [answer]:
@@ -58,25 +60,26 @@ class DriverSensor:
             ranges, wrong = checkpoint.check(part, self._place, 0.0)
             taken += [SlantRange(one.to, one.range_m) for one in ranges]
             self._trouble = self._trouble or wrong
+
         if unplaced and self._device.must_range:
             why, _, remedy = unplaced.partition("; ")
             self._trouble = f"{why}, so none of its ranges counts; {remedy or 'start the robot, and localise it'}"
         return taken
 
     def range_only(self, radios: Sequence[str]) -> None:
-        """Pass the choice on."""
+        """Tell the driver which radios to range."""
         self._driver.range_only(radios)
 
     def signal_strengths(self) -> Any:
-        """The driver's answer."""
+        """Return the driver's signal strengths; None if it has none."""
         return self._ask("signal_strengths", None) or None
 
     def air_pressure(self) -> Any:
-        """The driver's answer, if a peer would ask for it."""
+        """Return the driver's air pressure, if a peer would ask for it."""
         return self._ask("air_pressure", None) if self._device.has_pressure else None
 
     def trouble(self) -> str:
-        """What is wrong with the last ranges; empty if nothing is."""
+        """Return the problem with the last ranges; empty if there is none."""
         return self._trouble
 
     def _locate(self) -> str:

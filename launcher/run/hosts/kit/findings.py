@@ -1,4 +1,4 @@
-"""Judges the surveys of all hosts together. Pure."""
+"""Judges the surveys of all hosts together. It does no I/O."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ from launcher.run.hosts.kit.survey import DRIVER, DeviceSurvey, HostSurvey
 from launcher.run.hosts.places import hosts_of
 
 LASTING: Final = 0.5
-"""Share of the time from which a trouble counts as a fault, even if some readings come."""
+"""Least share of the time with a problem that counts as a fault, even if some readings come."""
 
 IGNORED: Final = "; that answer is ignored"
-"""Ends the trouble of an impossible value, which spoils only itself."""
+"""Suffix of the message about an impossible value. Such a value does not invalidate the other readings."""
 
 
 def judge_kit(starts: Starts, surveys: Mapping[str, HostSurvey]) -> Iterator[Finding]:
@@ -39,10 +39,12 @@ def judge_kit(starts: Starts, surveys: Mapping[str, HostSurvey]) -> Iterator[Fin
         for device in devices_of(mission, peer)
         if device.name in survey.devices.get(peer, {})
     }
+
     if any(played_kits(mission, peer) for peer in surveys):
         who = f"all {mission.naming.noun}s"
         text = f"no ranging kit is opened while {who} are simulated; to check the kits, set simulated = false"
         yield Finding("ranges", text, careful=True)
+
     for peer, survey in surveys.items():
         devices = devices_of(mission, peer)
         if peer in survey.failures:
@@ -53,6 +55,7 @@ def judge_kit(starts: Starts, surveys: Mapping[str, HostSurvey]) -> Iterator[Fin
         has_storeys = starts.environment.building is not None
         if has_storeys and needs_pressure(mission, peer) and not any(device.has_pressure for device in devices):
             yield lacking_barometer(starts, peer)
+
     yield from lacking_signals(mission, surveys.keys(), heard)
     hosts = hosts_of(mission) or {"this machine": [entry.name for entry in mission.processes]}
     for host, peers in hosts.items():
@@ -67,7 +70,7 @@ def _judge_device(starts: Starts, device: Device, heard: Mapping[Device, DeviceS
     elif survey.trouble:
         yield (trouble := _explain_trouble(device, survey))
         if trouble.remedy and not (survey.ranges_m or survey.signals_dbm):
-            return  # what else could be said follows from that
+            return  # all further findings would follow from this one
     yield from judge_ranges(starts, device, survey)
     yield from judge_signals(starts, device, heard)
     if device.has_pressure:

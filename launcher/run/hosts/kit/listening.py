@@ -39,21 +39,22 @@ CLOSES_S: Final = 1.0
 
 
 class Errand(msgspec.Struct, frozen=True, kw_only=True):
-    """What the process is to do."""
+    """The task of the listening process."""
 
     launcher: int
-    """The id of the process that has started it."""
+    """Process id of the launcher that has started this process."""
     mission: Mission
     peer: str
     start: Point
-    """Of the peer, in the frame of its driver; metres."""
+    """Start position of the peer, in the frame of its driver; metres."""
     settles_s: float
+    """Time that the devices get to settle. The first survey comes one window later."""
     window_s: float
-    """The first survey comes after both times, and each one covers the second."""
+    """Length of the period that each survey covers."""
 
 
 class _Ear:
-    """Looks at one device. A tag that ranges only some radios at a time gets each group in turn."""
+    """Polls one device. A tag that ranges only some radios at a time gets each group in turn."""
 
     def __init__(self, errand: Errand, device: Device) -> None:
         mission = errand.mission
@@ -91,11 +92,12 @@ def _open(errand: Errand, device: Device) -> _Ear | PoseEar:
 
 
 def listen(errand: Errand, surveys: BinaryIO) -> None:
-    """Look at the devices as often as their peer would, until the input ends. Then release them."""
+    """Poll the devices as often as their peer would, until the input ends. Then release them."""
     ears = {device.name: _open(errand, device) for device in devices_of(errand.mission, errand.peer)}
     period_s = 1.0 / errand.mission.control_hz
     due_s = monotonic()
     writes_s = monotonic() + errand.settles_s + errand.window_s
+
     while not select.select([sys.stdin], [], [], max(due_s - monotonic(), 0.0))[0]:
         due_s = max(due_s + period_s, monotonic())
         for ear in ears.values():
@@ -104,6 +106,7 @@ def listen(errand: Errand, surveys: BinaryIO) -> None:
             writes_s = monotonic() + WRITES_EVERY_S
             surveys.write(msgspec.json.encode({name: ear.survey() for name, ear in ears.items()}) + b"\n")
             surveys.flush()
+
     closing = [threading.Thread(target=ear.close, args=(CLOSES_S,)) for ear in ears.values()]
     for thread in closing:
         thread.start()
@@ -112,11 +115,11 @@ def listen(errand: Errand, surveys: BinaryIO) -> None:
 
 
 def main() -> None:
-    """Carry out the errand, and end without waiting for a driver's threads."""
+    """Read the task, carry it out, and end without waiting for a driver's threads."""
     errand = msgspec.json.decode(sys.stdin.buffer.readline(), type=Errand)
     tie_to(errand.launcher)
     surveys = os.fdopen(os.dup(1), "wb")
-    os.dup2(2, 1)  # what a driver prints must not get among the surveys
+    os.dup2(2, 1)  # a driver's output must not mix with the surveys
     listen(errand, surveys)
     os._exit(0)
 

@@ -1,4 +1,4 @@
-"""Judges the IMU that counts a person's steps. The person stands, so it feels only gravity."""
+"""Judges the IMU that counts a person's steps. The person stands still, so the IMU measures only gravity."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from launcher.run.hosts.kit.survey import DeviceSurvey
 WHAT: Final = "steps"
 
 LEAST_HZ: Final = 14.5
-"""The step detector needs 15 readings a second. A survey may miss a few at its ends."""
+"""Least rate of readings. The step detector needs 15 a second, and a survey may miss a few at its ends."""
 
 GRAVITY_M_S2: Final = 9.81
 
-OFF_M_S2: Final = 2.0
-"""A force that is farther from gravity has a wrong scale. An accelerometer's offset is smaller."""
+GRAVITY_TOLERANCE_M_S2: Final = 2.0
+"""Greatest deviation from gravity. A larger one means a wrong scale, since an accelerometer's offset is smaller."""
 
 
 def judge_motion(device: Device, survey: DeviceSurvey) -> Finding:
@@ -26,7 +26,7 @@ def judge_motion(device: Device, survey: DeviceSurvey) -> Finding:
     text = f"{device} reads {series.median:.1f} m/s² at {series.rate_hz:.1f} Hz"
     if series.rate_hz < LEAST_HZ:
         return Finding(WHAT, f"{text}, which is too seldom", "have motion() return 15 readings a second or more")
-    if abs(series.median - GRAVITY_M_S2) > OFF_M_S2:
+    if abs(series.median - GRAVITY_M_S2) > GRAVITY_TOLERANCE_M_S2:
         return Finding(WHAT, f"{text}, and gravity is {GRAVITY_M_S2:g}", "give forces in m/s², with gravity")
     if series.distinct == 1:
         return Finding(WHAT, f"{text}, and repeats itself", "check the IMU's wiring, and reload its driver")

@@ -21,13 +21,13 @@ from protocol.messages import Intent, Point
 
 
 class PoseEar:
-    """Looks at one pose driver, with the checks of a run.
+    """Polls one pose driver, with the checks of a run.
 
     Args:
         mission: names the driver.
-        name: of the agent.
-        start: of the agent, in the driver's frame; metres.
-        window_s: for how long a look counts.
+        name: the agent's name.
+        start: the agent's start position, in the driver's frame; metres.
+        window_s: length of the period that a survey covers.
     """
 
     def __init__(self, mission: Mission, name: str, start: Point, window_s: float) -> None:
@@ -41,18 +41,18 @@ class PoseEar:
         self._intents: deque[Intent | None] = deque(maxlen=math.ceil(window_s * mission.control_hz))
 
     def look(self, _waits_s: float) -> None:
-        """Ask the driver once. The peer's own patience applies."""
+        """Poll the driver once. The timeouts of a peer apply."""
         agent = self._agent
         agent.advance(monotonic() - self._began_s)
-        for mishap in agent.mishaps():
-            if isinstance(mishap, Mishap):
-                self._trouble = "" if mishap.over else mishap.text.removeprefix(f"driver of {self._name}: ")
+        for error in agent.mishaps():
+            if isinstance(error, Mishap):
+                self._trouble = "" if error.over else error.text.removeprefix(f"driver of {self._name}: ")
         self._intents.append(agent.intent())
         trouble = agent.failed_sensors().get("pose", self._trouble)  # the cause, and not that the robot is lost
         self._tally.add(Readings(monotonic(), signals_dbm=agent.signal_strengths, trouble=trouble))
 
     def survey(self) -> DeviceSurvey:
-        """What the recent looks show."""
+        """Return the summary of the recent polls."""
         survey = self._tally.survey()
         trusted = [one for one in self._intents if one is not None]
         if not trusted:

@@ -1,4 +1,4 @@
-"""Judges the pose driver of an agent that is a robot: does it give poses, and are they in the map's frame?"""
+"""Judges the pose driver of an agent that is a robot. It must give poses, and they must be in the map's frame."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from protocol.messages import Point
 WHAT: Final = "pose"
 
 TRUSTED: Final = 0.9
-"""Least share of the looks at which a driver has to give a usable pose."""
+"""Least share of the polls in which a driver has to give a usable pose."""
 
 _REMEDY: Final = (
     "start the robot, localise it, and check its driver (docs/reference/drivers.md#your-robot-as-the-agent)"

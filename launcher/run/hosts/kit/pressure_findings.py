@@ -16,13 +16,13 @@ from launcher.wording import in_prose, table_of
 WHAT: Final = "pressure"
 
 NOISY_PA: Final = 12.0
-"""The greatest spread: a standard deviation of 0.4 m of height, of which the team allows for three."""
+"""Greatest allowed spread. It is a standard deviation of 0.4 m of height, and the team allows for three of those."""
 
 APART_PA: Final = 300.0
-"""Two sound barometers differ by less. A BMP280 is good to ±100 Pa (its datasheet)."""
+"""Greatest difference between two working barometers. A BMP280 is accurate to ±100 Pa (its datasheet)."""
 
 FROZEN: Final = 8
-"""A working barometer does not give one value this many times, even with a last digit that flickers."""
+"""Number of equal readings that marks a barometer as frozen, even if the last digit flickers."""
 
 
 def judge_pressure(starts: Starts, device: Device, surveys: Mapping[Device, DeviceSurvey]) -> Finding:
@@ -31,14 +31,17 @@ def judge_pressure(starts: Starts, device: Device, surveys: Mapping[Device, Devi
     series = surveys[device].pressure_pa
     if series is None:
         return Finding(WHAT, f"{device} gives no pressure", "connect its barometer, or set barometer = false")
+
     text = f"{device} reads {series.median / 100.0:.1f} hPa at {series.rate_hz:.1f} Hz"
     if series.count >= FROZEN and series.distinct <= 2:
         return Finding(WHAT, f"{text}, and repeats itself", "check the barometer's wiring, and reload its driver")
     if series.rate_hz < 0.5 / PERIOD_S:
         return Finding(WHAT, f"{text}, which is too seldom", f"have it measure at {1.0 / PERIOD_S:g} Hz or more")
+
     text += f", and scatters by {series.spread:.1f} Pa, or {series.spread / PA_PER_M:.1f} m of height"
     if series.spread > NOISY_PA:
         return Finding(WHAT, text, "shield it from draughts and light, and raise its oversampling")
+
     base = mission.base_station.name
     others = (one.pressure_pa for other, one in surveys.items() if other.peer == base != device.peer)
     if (at_base := next(filter(None, others), None)) is not None:
@@ -46,6 +49,7 @@ def judge_pressure(starts: Starts, device: Device, surveys: Mapping[Device, Devi
         if abs(off_pa) > APART_PA:
             text += f"; it is {off_pa:+.0f} Pa off that of {base}, so compare both with a weather station"
             return Finding(WHAT, text, careful=True)
+
     if not needs_pressure(mission, device.peer) or starts.environment.building is None:
         text += "; the team reads it only at the base station and a real person with a barometer, in a building"
         return Finding(WHAT, text, careful=True)

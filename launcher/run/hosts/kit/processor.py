@@ -13,17 +13,17 @@ from typing import Final
 from launcher.run.hosts.kit.survey import ProcessorSurvey
 
 REFERENCE_S: Final = 0.00106
-"""What :func:`_time_work` takes with Python 3.11 on the reference: a Xeon of 2 GHz."""
+"""Time that :func:`_time_work` takes with Python 3.11 on the reference processor, a Xeon of 2 GHz."""
 
 PEER_CORES: Final = 0.25
-"""What a peer of a steering team takes of the reference's core while a person walks. The leader takes twice as much."""
+"""Reference cores that a peer of a steering team needs while a person walks. The leader needs twice as much."""
 
 FULL: Final = 0.7
-"""A host that is busier than this makes its peers late at times."""
+"""Share of the cores in use above which a host's peers are sometimes late."""
 
 WATCHES_S: Final = 1.0
 TRIALS: Final = 100
-"""The quickest counts. Each is short, so that some are disturbed by no other thread."""
+"""Number of timings, of which the quickest counts. Each is short, so that some are disturbed by no other thread."""
 
 PROC: Final = Path("/proc")
 CGROUPS: Final = Path("/sys/fs/cgroup")
@@ -47,12 +47,12 @@ def usable_cores() -> float:
 
 
 def measure_speed() -> float:
-    """A core's speed as a multiple of the reference's. It goes by processor time, which a load hardly changes."""
+    """Return a core's speed relative to the reference. It is measured in processor time, which load hardly changes."""
     return REFERENCE_S / max(min(_time_work() for _ in range(TRIALS)), 1e-5)
 
 
 def quota() -> float:
-    """How many cores the control groups of a container or a service allow this process; inf without a limit."""
+    """Return the number of cores that the control groups allow this process; inf without a limit."""
     least = math.inf
     with suppress(OSError):
         for line in (PROC / "self/cgroup").read_text(errors="replace").splitlines():
@@ -66,7 +66,7 @@ def quota() -> float:
 
 
 def _busy_s(cores: Collection[int]) -> float:
-    """For how long these cores have been at work, or taken by a hypervisor. Programs with a niceness give way."""
+    """Return the time for which these cores were busy, or taken by a hypervisor. Niced programs do not count."""
     names = {f"cpu{core}".encode() for core in cores}
     ticks = 0
     for name, *times in map(bytes.split, (PROC / "stat").read_bytes().strip().splitlines()):

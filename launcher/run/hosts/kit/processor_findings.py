@@ -14,19 +14,23 @@ from launcher.wording import counted
 WHAT: Final = "processor"
 
 OVERLOADED: Final = 1.5
-"""The need is an estimate, so only this multiple of the cores is surely too much."""
+"""Ratio of needed to available cores above which a host is overloaded. It exceeds 1 as the need is an estimate."""
 
 
 def judge_processor(mission: Mission, host: str, peers: Sequence[str], survey: ProcessorSurvey) -> Finding:
-    """The headroom of one host, if one of its peers leads. Any voter may have to."""
+    """Judge the headroom of one host. If it has a voter, assume that this peer leads."""
     may_lead = any(peer in mission.voters.voters for peer in peers)
     each = PEER_CORES / survey.speed
     needs = each * (len(peers) + may_lead)
     free = survey.cores - survey.busy
+
     who = mission.naming.call(peers[0]) if len(peers) == 1 else f"its {counted(len(peers), 'peer')}"
-    cores = f"{survey.cores:.3g} core{'s' * (survey.cores != 1)}"
+    plural = "s" if survey.cores != 1 else ""
+    cores = f"{survey.cores:.3g} core{plural}"
     text = f"{host} has {cores} like a Xeon of {2.0 * survey.speed:.1f} GHz, and needs about {needs:.1f} for {who}"
-    remedy = "use a faster computer" + ", or give robots their own hosts" * (len(peers) > 1)
+    alternative = ", or give robots their own hosts" if len(peers) > 1 else ""
+    remedy = f"use a faster computer{alternative}"
+
     greatest = each * (1 + may_lead)  # the interpreter gives one peer little more than one core
     if needs > OVERLOADED * survey.cores:
         return Finding(WHAT, text, remedy)

@@ -1,4 +1,4 @@
-"""Judges a radio's ranges: do they come, how often, and how far are they from the distances between the starts?"""
+"""Judges a radio's ranges: their presence, their rate, and their offset from the distances between the starts."""
 
 from __future__ import annotations
 
@@ -17,14 +17,16 @@ from launcher.wording import counted, in_prose
 WHAT: Final = "ranges"
 
 SLOW = 0.8
+"""Share of ``ranging.rate_hz`` below which a rate gets a note."""
+
 TOO_SLOW = 0.5
-"""Shares of ``ranging.rate_hz`` below which a rate is worth a note, and is wrong."""
+"""Share of ``ranging.rate_hz`` below which a rate is a fault."""
 
 FEWEST: Final = 6
-"""Fewer ranges do not bound their median with a confidence of 95 %."""
+"""Least number of ranges that bound their median with a confidence of 95 %."""
 
 STUCK: Final = 20
-"""A radio that measures does not give the same value this many times."""
+"""Number of equal ranges that marks a radio as stuck."""
 
 
 def judge_ranges(starts: Starts, device: Device, survey: DeviceSurvey) -> Iterator[Finding]:
@@ -69,6 +71,7 @@ def _judge_series(starts: Starts, device: Device, to: str, series: Series) -> It
     apart = starts.apart(device.peer, to)
     radio, person = (to, device.peer) if ranging.at_tag else (device.peer, to)
     bound_m = brief(starts.mission).team.traits_of(radio).range_bound_m
+
     pair = f"{device} ranges {in_prose(to)}"
     said = f"{pair} at {series.rate_hz:.1f} Hz and reads {series.median:.2f} m"
     if apart.unknown or series.count < FEWEST:
@@ -88,6 +91,7 @@ def _judge_series(starts: Starts, device: Device, to: str, series: Series) -> It
         else:
             allowed = f"the team allows for {-bound_m:+.2f} to {bound_m + ranging.longer_m:+.2f} m"
             yield Finding(WHAT, f"{said}, and {allowed}", _calibration(starts, device, radio, offset_m))
+
     if series.rate_hz < SLOW * ranging.rate_hz:
         text = f"{pair} at only {series.rate_hz:.1f} Hz, and ranging.rate_hz is {ranging.rate_hz:g}"
         remedy = "raise the radio's rate, clear the path between the antennas, or lower ranging.rate_hz"
@@ -102,7 +106,7 @@ def _judge_series(starts: Starts, device: Device, to: str, series: Series) -> It
 
 
 def _expected_m(starts: Starts, device: Device, radio: str, person: str, apart: Apart) -> float:
-    """What the device would read if the scenario's corrections were all that it needs."""
+    """Return the range that the device would read if the scenario's corrections were exact."""
     mission = starts.mission
     bias_m = mission.ranging.bias_m.get(radio, 0.0) + brief(mission).team.persons[person].range_bias_m
     level_m = apart.level_m * mission.ranging.scale.get(radio, 1.0) + bias_m

@@ -19,18 +19,19 @@ from planning.radio.path_loss import path_loss_db
 WHAT: Final = "signals"
 
 WEAKER_DB: Final = 25.0
-"""A signal in sight that is this much weaker than the model's has another cause than furniture or the card's make."""
+"""Greatest shortfall of a signal in sight, against the model, that furniture or the card's make can explain."""
 
 MARGIN_DB: Final = 10.0
-"""A link with less to spare at the start breaks after a few steps."""
+"""Least margin of a link at the start. A weaker link breaks after a few steps."""
 
 
 def judge_signals(starts: Starts, device: Device, surveys: Mapping[Device, DeviceSurvey]) -> Iterator[Finding]:
-    """Whom one device hears, and how well. ``surveys`` has the devices of all hosts, which tell their addresses."""
+    """Report which peers one device hears, and how well. ``surveys`` gives the addresses of all hosts' devices."""
     mission = starts.mission
     survey = surveys[device]
     alike = {other.peer: one for other, one in surveys.items() if other.name == device.name}
     beside = next((names for names in hosts_of(mission).values() if device.peer in names), [device.peer])
+
     claims = defaultdict[str, list[str]](list)
     for peer, one in alike.items():
         for address in one.addresses:
@@ -39,6 +40,7 @@ def judge_signals(starts: Starts, device: Device, surveys: Mapping[Device, Devic
         if hosts_of(mission) and (twins := [peer for peer in claims[address] if peer not in beside]):
             text = f"{device} has the same address as that of {_listed(twins, starts.mission)}, {address}"
             yield Finding(WHAT, text, "give each card its own address")
+
     owners = {**{address: peers[0] for address, peers in claims.items()}, **stated_owners(mission, device.name)}
     signals_dbm = {owners[other]: one.median for other, one in survey.signals_dbm.items() if other in owners}
     neighbours = {owners[other] for other in survey.neighbours or () if other in owners}
@@ -50,6 +52,7 @@ def judge_signals(starts: Starts, device: Device, surveys: Mapping[Device, Devic
         yield from _judge_strengths(starts, device, signals_dbm)
     if neighbours:
         yield Finding(WHAT, f"{device} reaches {_listed(neighbours, starts.mission)} directly")
+
     if device.has_signals:
         # Peers of one host do not reach each other by radio, unless their drivers speak for other machines.
         is_own_host = device.name != DRIVER and bool(survey.addresses)
@@ -62,7 +65,7 @@ def judge_signals(starts: Starts, device: Device, surveys: Mapping[Device, Devic
 def lacking_signals(
     mission: Mission, peers: Collection[str], surveys: Mapping[Device, DeviceSurvey]
 ) -> Iterator[Finding]:
-    """Which of these peers have nothing that tells their links, if links on real radios may pass walls."""
+    """Report the peers that have no device to measure their links, if links on real radios may pass walls."""
     able = {device.peer for device, one in surveys.items() if device.has_signals or one.signals_dbm}
     if mission.meeting and mission.radio.links == "radio" and (lacking := {*peers} - able):
         text = f"no signal strengths come from {_listed(lacking, mission)}, so the team learns the loss of walls poorly"

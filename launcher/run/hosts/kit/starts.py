@@ -1,4 +1,4 @@
-"""How two members of the team stand to each other before the mission, by the scenario."""
+"""The relative positions of the team's members before the mission, as the scenario states them."""
 
 from __future__ import annotations
 
@@ -20,17 +20,17 @@ UNSTATED: Final = "robots.starts is not given"
 
 @dataclass(frozen=True, kw_only=True)
 class Apart:
-    """The way from one start to another, in metres."""
+    """The separation of two start positions, in metres."""
 
     level_m: float
     rise_m: float
-    """Of the floor."""
+    """Difference in height between the two floors."""
     error_m: float
-    """By how much the distance between the two antennas may differ from the stated one."""
+    """Greatest difference between the true and the stated distance of the two antennas."""
     is_hidden: bool
     """Whether the plan shows no line of sight."""
     unknown: str
-    """Why the scenario does not say where both are now; empty if it does."""
+    """The reason why the present positions are not known from the scenario; empty if they are."""
 
 
 @dataclass(frozen=True)
@@ -47,7 +47,7 @@ class Starts:
         return name not in self.mission.person_traits or not self.mission.person_traits[name].enters_s
 
     def apart(self, one: str, other: str) -> Apart:
-        """The way from one member to another."""
+        """Return the separation of two members' start positions."""
         mission = self.mission
         space = self.environment.space
         ends = (one, other)

@@ -24,13 +24,13 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 SETTLES_S: Final = 5.0
-"""A kit is set up within this time, and DDS has found its robot."""
+"""Time allowed for a kit to be set up, and for DDS to find its robot."""
 
 WINDOW_S: Final = 6.0
 """Length of the period whose readings are judged."""
 
 ANSWERS_S: Final = 90.0
-"""A peer's process that has written no survey by then hangs. Its imports take long on a small computer."""
+"""Time without a survey after which a listening process counts as hung. Its imports are slow on a small computer."""
 
 _SURVEYS: Final = msgspec.json.Decoder(dict[str, DeviceSurvey])
 
@@ -39,9 +39,9 @@ class Surveyor:
     """Measures the processor, and then listens to the devices of some peers.
 
     Args:
-        mission: names their sensors and drivers.
-        environment: its map; None on a router's host.
-        names: of the peers of this launcher.
+        mission: names the peers' sensors and drivers.
+        environment: the map; None on a router's host.
+        names: the peers of this launcher.
     """
 
     def __init__(self, mission: Mission, environment: Environment | None, names: Sequence[str]) -> None:
@@ -73,7 +73,7 @@ class Surveyor:
         return HostSurvey(processor=processor, devices=devices, failures=failures) if all(devices.values()) else None
 
     def _work(self) -> None:
-        """The processes are tied to this thread, so it lives as long as they do."""
+        """Run the survey. The listening processes are tied to this thread, so it must live as long as they do."""
         processor = survey_processor()
         listeners = dict[str, _Listener]()
         try:
@@ -120,13 +120,13 @@ class _Listener:
         self._reader.start()
 
     def failure(self) -> str:
-        """Why the process gives no survey; empty if it does, or still may."""
+        """Return the reason why the process gives no survey; empty if it gives one, or still may."""
         if not self._reader.is_alive():
             return "has crashed"
         return "hangs" if monotonic() > self._due_s else ""
 
     def dismiss(self) -> None:
-        """Ask the process to release the devices. One that has not read its errand yet has opened none."""
+        """Ask the process to release the devices. A process that has not read its task yet has opened none."""
         assert self._process.stdin is not None
         if self._is_told.is_set():
             with suppress(OSError):
@@ -143,15 +143,16 @@ class _Listener:
         self.dismiss()
 
     def _converse(self) -> None:
-        asks = self._process.stdin
+        requests = self._process.stdin
         answers = self._process.stdout
-        assert asks is not None
+        assert requests is not None
         assert answers is not None
         with suppress(OSError):
-            asks.write(self._errand + b"\n")
-            asks.flush()
+            requests.write(self._errand + b"\n")
+            requests.flush()
         self._is_told.set()
         with answers:
             for line in answers:
                 with suppress(msgspec.DecodeError):  # a module may print while it is imported
-                    self.surveys, self._due_s = _SURVEYS.decode(line), monotonic() + ANSWERS_S
+                    self.surveys = _SURVEYS.decode(line)
+                    self._due_s = monotonic() + ANSWERS_S

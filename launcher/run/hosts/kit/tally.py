@@ -1,4 +1,4 @@
-"""Sums up the last seconds of a device's readings. Pure: readings go in, a survey comes out."""
+"""Summarises the last seconds of a device's readings as a survey. It does no I/O."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ MOST_ENDS: Final = 64
 
 
 class Tally:
-    """The recent looks at one device.
+    """The recent polls of one device.
 
     Args:
-        window_s: for how long a look counts.
+        window_s: length of the period that a survey covers.
         began_s: when the device was opened, by the clock of the readings.
     """
 
@@ -28,11 +28,11 @@ class Tally:
         self._window_s = window_s
         self._looked_s = began_s
         self._looks: deque[tuple[Readings, float, Sequence[str]]] = deque()
-        """Each with the time since the look before it, and the radios that the device was not to range."""
+        """For each poll: its readings, the time since the poll before, and the radios that were not to be ranged."""
         self._ranged_s: dict[str, float] = {}
 
     def add(self, readings: Readings, left_out: Sequence[str] = ()) -> None:
-        """Take a look, during which a tag was told to leave out the radios of these names and addresses."""
+        """Add one poll. ``left_out`` has the names and addresses of the radios that a tag was told not to range."""
         self._looks.append((readings, readings.at_s - self._looked_s, left_out))
         self._looked_s = readings.at_s
         for one in readings.ranges:
@@ -41,7 +41,7 @@ class Tally:
             self._looks.popleft()
 
     def survey(self) -> DeviceSurvey:
-        """What the looks show. The rate of ranges counts from the first one, because a kit needs time to start."""
+        """Summarise the polls. The rate of ranges counts from the first range, because a kit needs time to start."""
         looks = [look for look, _, _ in self._looks]
         ranges_m = defaultdict[str, list[float]](list)
         signals_dbm = defaultdict[str, list[float]](list)
@@ -51,12 +51,14 @@ class Tally:
                     ranges_m[one.to.lower()].append(one.range_m)
             for other, signal_dbm in look.signals_dbm.items():
                 signals_dbm[other.lower()].append(signal_dbm)
+
         pressures_pa = [look.pressure_pa for look in looks if look.pressure_pa is not None]
         forces_m_s2 = [math.hypot(*one.force_m_s2) for look in looks for one in look.motion]
         told = [look.neighbours for look in looks if look.neighbours is not None]
         neighbours = Counter(other.lower() for near in told for other in near)
         span_s = sum(for_s for _, for_s, _ in self._looks)
         trouble = next((look.trouble for look in reversed(looks) if look.trouble), "")
+
         return DeviceSurvey(
             ranges_m={_plain(to): series(ranges_m[to], self._ranging_s(to)) for to in _commonest(ranges_m)},
             stale=sum(one.age_s > STALE_S for look in looks for one in look.ranges),
@@ -70,7 +72,7 @@ class Tally:
         )
 
     def _ranging_s(self, to: str) -> float:
-        """For how long the device was to range one far end. A last-minute start counts as half of that time."""
+        """Return the time for which the device was to range one far end. A late first range at most halves it."""
         asked = [(look.at_s, for_s) for look, for_s, left_out in self._looks if to not in left_out]
         since_first_s = sum(for_s for at_s, for_s in asked if at_s >= self._ranged_s[to])
         return max(since_first_s, 0.5 * sum(for_s for _, for_s in asked))
@@ -98,5 +100,5 @@ def _commonest(values: Mapping[str, Sequence[float]]) -> list[str]:
 
 
 def _plain(text: str, longest: int = 64) -> str:
-    """A device's text as JSON can hold it."""
+    """Return a device's text, shortened and without characters that JSON cannot hold."""
     return text[:longest].encode(errors="replace").decode()

@@ -1,1 +1,4 @@
-"""Is a ROS 2 robot fit for a mission? ``listening`` gathers a survey, and pure functions turn it into findings."""
+"""Checks that a ROS 2 robot is fit for a mission.
+
+``listening`` gathers a survey, and pure functions turn it into findings.
+"""

@@ -1,4 +1,4 @@
-"""Judges the topics by which a robot that is the agent tells its plan, and takes advice."""
+"""Judges the topics on which a robot that is the agent publishes its plan, and receives advice."""
 
 from __future__ import annotations
 
@@ -14,11 +14,12 @@ from launcher.run.hosts.ros2.topic_findings import offer_topics
 
 
 def judge_plan(options: Ros2PoseOptions, survey: RobotSurvey) -> Iterator[Finding]:
-    """Whether a planner publishes plans that the driver can use. A robot that is driven by hand has none."""
+    """Check that a planner publishes plans that the driver can use. A robot that is driven by hand has none."""
     name = options.name
     topic = options.locating.resolve(options.plan)
     if not topic:
         return
+
     kinds = {one.kind for one in survey.publishers(topic)}
     heard = survey.heard.get(topic, Traffic())
     if not kinds:
@@ -37,17 +38,21 @@ def judge_plan(options: Ros2PoseOptions, survey: RobotSurvey) -> Iterator[Findin
 
 
 def judge_advice(options: Ros2PoseOptions, survey: RobotSurvey) -> Iterator[Finding]:
-    """Whether nodes take the speed limit and the lock, and whether other nodes publish on those topics."""
-    name, limits, locks = options.name, *map(options.locating.resolve, (options.speed_limit, options.lock))
+    """Check that nodes subscribe to the speed limit and the lock, and report other publishers on those topics."""
+    name = options.name
+    limits = options.locating.resolve(options.speed_limit)
+    locks = options.locating.resolve(options.lock)
     if not (limits or locks):
         text = "nothing slows or holds it, so it can drive out of contact; the options speed_limit and lock change that"
         yield Finding(name, text, careful=True)
+
     if limits:
         offer = offer_topics(survey, "speed_limit", {SPEED_LIMIT}, publishes=False)
         yield _judge_subscription(name, survey, limits, SPEED_LIMIT, offer or "start Nav2's controller server")
         if survey.publishers(limits) and options.own_limit_m_s is None:
             text = f"{_name_publishers(survey, limits)} can also publish on {limits}, and Sightline sets no limit until"
             yield Finding(name, f"{text} it knows that one; state it as own_limit_m_s, with 0 for none", careful=True)
+
     if locks:
         yield (found := _judge_subscription(name, survey, locks, LOCK, "add that topic to the locks of twist_mux"))
         if survey.publishers(locks):

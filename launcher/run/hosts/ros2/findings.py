@@ -17,10 +17,11 @@ from launcher.run.hosts.ros2.topic_findings import judge_commands, judge_inputs
 
 
 def judge(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
-    """What was found and what is missing, each fault with its remedy."""
+    """Yield the findings of one robot, each fault with its remedy."""
     if fault := _find_twin(setup) or _find_silence(setup, survey) or _find_namespace(setup, survey):
         yield fault
         return
+
     topics = {one.topic for one in survey.endpoints}
     yield Finding(setup.options.name, f"{_describe_graph(setup, survey)} has {len(topics)} topics")
     for check in (judge_inputs, judge_clock, judge_pose, judge_grid):
@@ -56,12 +57,14 @@ def _find_silence(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
     options = setup.options
     if any(one.publishes for one in survey.endpoints):
         return None
+
     fault = f"no node publishes in {_describe_graph(setup, survey)}"
     if survey.other_domains:
         domains = " or ".join(map(str, sorted(survey.other_domains)))
         return Finding(
             options.name, f"{fault}, but nodes do in domain {domains}", f"set the option domain to {domains}"
         )
+
     remedy = "start the robot, and set the option domain to its ROS_DOMAIN_ID"
     if options.zenoh_router:
         remedy += "; its nodes need RMW_IMPLEMENTATION=rmw_zenoh_cpp and this router"
@@ -77,7 +80,7 @@ def _find_silence(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
 
 
 def _find_namespace(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
-    """The odometry is missing in the robot's namespace, and is in one that no teammate has."""
+    """Report a wrong namespace: the odometry is not in the robot's namespace, but in one that no teammate has."""
     options = setup.options
     if setup.as_agent is not None and not options.odometry and not isinstance(survey.pose, Pose):
         options = replace(options, odometry="odom")  # its driver needs none, but that topic shows the namespace
@@ -85,6 +88,7 @@ def _find_namespace(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
     ending = f"/{options.odometry}"
     if not wanted or survey.publishers(wanted):
         return None
+
     taken = {other.resolve(other.odometry) for other in setup.teammates}
     odometries = {one.topic for one in survey.endpoints if one.publishes and one.kind == ODOMETRY} - taken
     found = {topic for topic in odometries if topic.endswith(ending)}

@@ -1,4 +1,4 @@
-"""Listens to ROS 2 robots for a few seconds, all at once, with the parts of their driver. It publishes nothing."""
+"""Listens to all ROS 2 robots for a few seconds, with the components of their driver. It publishes nothing."""
 
 from __future__ import annotations
 
@@ -28,25 +28,26 @@ from agents.ros2.twists import TWIST, TWIST_STAMPED
 from launcher.run.hosts.ros2.survey import BATTERY, GRID, ODOMETRY, SCAN, RobotSurvey, Traffic
 
 LISTENS_S: Final = 6.0
-"""Latched messages of Fast DDS take up to 3.5 s to arrive, and the pace of a simulator is measured over 5 s."""
+"""Duration of the listening. Latched messages of Fast DDS take up to 3.5 s, and a simulator's pace is measured over 5
+s."""
 
 SETTLES_S: Final = 1.0
-"""After a robot has appeared, the rest of its nodes get this time to be discovered."""
+"""Time allowed for the discovery of a robot's other nodes after the first one has appeared."""
 
 LOOKS_S: Final = 0.25
-"""Time between two looks at the graph."""
+"""Time between two polls of the ROS graph."""
 
 KEPT: Final = 200
-"""Messages of a topic between two looks, so that a slow machine does not make a robot seem slow."""
+"""Queue depth of each subscription. It is large, so that a slow machine does not make a robot seem slow."""
 
 
 def survey_robots(
     robots: Sequence[Ros2Options | Ros2PoseOptions], wait_s: float, follows_clock: bool = False
 ) -> list[RobotSurvey | str]:
-    """The survey of each robot, or why its domain cannot be joined.
+    """Return the survey of each robot, or the reason why its domain cannot be joined.
 
     Args:
-        robots: how each one is reached.
+        robots: the options of each robot's driver.
         wait_s: longest wait for the robots to appear, before the listening begins.
         follows_clock: whether the team will follow a simulator's ``/clock``, so that any pace is right.
     """
@@ -58,18 +59,20 @@ def survey_robots(
                 nodes.append(cast("GraphNode", stack.enter_context(closing(node))))
             except NoRosDomain as problem:
                 nodes.append(str(problem))
+
         _await_robots([node for node in nodes if not isinstance(node, str)], wait_s)
-        ears = [
+        results = [
             node if isinstance(node, str) else _Listener(node, one, follows_clock)
             for node, one in zip(nodes, robots, strict=True)
         ]
-        listeners = [one for one in ears if not isinstance(one, str)]
+        listeners = [one for one in results if not isinstance(one, str)]
+
         until_s = time.monotonic() + LISTENS_S
         while listeners and time.monotonic() < until_s:
             time.sleep(TICK_S)
             for listener in listeners:
                 listener.listen()
-        return [one if isinstance(one, str) else one.survey() for one in ears]
+        return [one if isinstance(one, str) else one.survey() for one in results]
 
 
 def _await_robots(nodes: list[GraphNode], wait_s: float) -> None:
@@ -110,7 +113,7 @@ class _Topic:
 
 
 class _Listener:
-    """Of one robot."""
+    """Subscribes to the topics of one robot, and builds its survey."""
 
     def __init__(self, node: GraphNode, given: Ros2Options | Ros2PoseOptions, follows_clock: bool) -> None:
         options = given.locating if isinstance(given, Ros2PoseOptions) else given
@@ -120,6 +123,7 @@ class _Listener:
         self._follows_clock = follows_clock
         if follows_clock:
             self._locator.clock.trust_pace()
+
         self._topics: list[tuple[str, _Topic]] = []
         self._pose: Pose | str = ""
         self._scan: Scan | None = None
@@ -127,10 +131,11 @@ class _Listener:
         self._ranges_m: dict[str, dict[str, float]] = {}
         self._commanded = False
         self._robot_s = self._before_s = 0.0
-        """The robot's time at this look and at the one before; zero while it is unknown."""
+        """The robot's time at this poll and at the one before; zero while it is unknown."""
         self._ahead_s: float | None = None
         self._caveat = ""
         self._timing = PoseTiming()
+
         resolve = options.resolve
         published = {(one.topic, one.kind) for one in node.endpoints() if one.publishes}
         self._subscribe(resolve(options.odometry), ODOMETRY, lambda _: None)
@@ -144,6 +149,7 @@ class _Listener:
         if isinstance(given, Ros2PoseOptions):
             plan = resolve(given.plan)
             self._subscribe(plan, PATH, lambda message: read_plan(message, plan, options.frame))
+
         for kind in (TWIST, TWIST_STAMPED):  # other types would make a running driver publish them
             if (options.commands_to, kind) in published:
                 self._subscribe(options.commands_to, kind, self._use_command)
@@ -151,7 +157,7 @@ class _Listener:
         self._grids = node.subscription(self._grid_topic, GRID, latched=True) if self._grid_topic else None
 
     def listen(self) -> None:
-        """Take in what has arrived."""
+        """Process the messages that have arrived."""
         now_s = time.monotonic()
         self._locator.listen(now_s)
         try:
@@ -159,24 +165,27 @@ class _Listener:
         except (LookupError, ValueError) as problem:
             self._pose = str(problem)
         self._caveat = self._locator.caveat(now_s)
+
         stamp = self._locator.header.at(now_s)["stamp"]
         self._before_s = self._robot_s
         self._robot_s = stamp["sec"] + 1e-9 * stamp["nanosec"]
         self._ahead_s = self._robot_s - time.time() if self._robot_s else None
         if (place := self._locator.place).has_pose:
             self._timing.note(place.newest_stamp_s, self._robot_s if self._options.use_sim_time else time.time())
+
         team_s = self._locator.clock.now_s(now_s) if self._follows_clock else now_s  # rates count in the team's time
         for name, topic in self._topics:
             self._drain(name, topic, team_s)
 
     def survey(self) -> RobotSurvey:
-        """All that has been heard. The map is read only now, since a large one takes seconds."""
+        """Return the survey of all messages so far. The map is read only now, since a large one takes seconds."""
         locator = self._locator
         heard = {name: topic.heard() for name, topic in sorted(self._topics, key=lambda one: len(one[1].arrivals_s))}
         if self._grids is not None:
             grid = _Topic(self._grids, lambda _: None)
             self._drain(self._grid_topic, grid, time.monotonic())
             heard[self._grid_topic] = grid.heard()
+
         tree = locator.trees.get(locator.source)
         return RobotSurvey(
             domain=domain_number(self._options.domain),

@@ -1,4 +1,4 @@
-"""Judges whether robot and team mean the same map: by the robot's own grid, and by what its scanner sees."""
+"""Judges whether a robot and the team use the same map, by the robot's own grid and by its scans."""
 
 from __future__ import annotations
 
@@ -22,33 +22,35 @@ from planning.mapping.scan_fit import ECHOES
 from planning.mapping.scan_grid import REACH_M
 
 NEAR_M: Final = 0.15
-"""Walls of two maps that are this near are the same wall. An outline is within two cells of its grid, 0.1 m."""
+"""Greatest distance between the same wall in two maps. An outline is within two cells of its grid, or 0.1 m."""
 
 SAME: Final = 0.8
 """Least share of the scenario's walls that the robot's map has, too."""
 
 ON_WALLS: Final = 0.5
-"""A scan with a smaller share of its hits on walls is suspect. Furniture and people take the rest."""
+"""Least share of a scan's hits that should lie on walls. Furniture and people account for the rest."""
 
 LEG_M: Final = 0.12
-"""A blind zone that reaches this far beyond the robot can hide a leg."""
+"""Least depth of a blind zone beyond the robot's body that can hide a leg."""
 
 SCAN_M: Final = 4.0
-"""Farther hits say more about the error of the heading than about the map."""
+"""Greatest range of the hits that are compared. Farther hits show the error of the heading more than the map."""
 
 TURNED_RAD: Final = 1e-3
+"""Least yaw of a grid's origin that is reported."""
 
 FREE_BELOW: Final = 25
-"""A cell with a smaller occupancy is free, as with Nav2's default ``free_thresh``."""
+"""Occupancy below which a cell is free, as with Nav2's default ``free_thresh``."""
 
 
 def judge_grid(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
-    """Whether the robot's map has the walls of the scenario's map at the same positions."""
+    """Check that the robot's map has the walls of the scenario's map at the same positions."""
     name = setup.options.name
     topic = survey.grid_topic
     floor = setup.floor
     if floor is None:
         return
+
     heard = survey.heard.get(topic, Traffic())
     if heard.fault:
         yield wrong(name, heard.fault)
@@ -64,11 +66,12 @@ def judge_grid(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
 
 
 def judge_scan_fit(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
-    """Whether the scan lies on the walls. That shows a wrong initial pose, of which the covariance knows nothing."""
+    """Check that the scan lies on the walls. That reveals a wrong initial pose, which the covariance does not show."""
     scan = survey.scanned
     floor = setup.floor
     if scan is None or floor is None or not isinstance(survey.pose, Pose):
         return
+
     name = setup.options.name
     hits = scan.hits[np.hypot(*(scan.hits - scan.origin).T) <= SCAN_M] @ np.array([1.0, 1.0j])
     if not len(hits):
@@ -76,6 +79,7 @@ def judge_scan_fit(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     if own := int((np.abs(hits - complex(survey.pose.x_m, survey.pose.y_m)) < setup.radius_m).sum()):
         fault = f"{own} rays of its scanner end within its own radius, so it would stop for itself"
         yield Finding(name, fault, "take these rays out with laser_filters, and name the filtered topic as scan")
+
     off_m = shapely.distance(floor.polygon.boundary, shapely.points(hits.real, hits.imag))
     share = float(np.mean(off_m <= max(NEAR_M, setup.pose_error_m)))
     text = f"{100.0 * share:.0f} % of its scan within {SCAN_M:g} m lies on the scenario's walls"
@@ -85,7 +89,7 @@ def judge_scan_fit(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
 
 
 def judge_scan_limits(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
-    """Whether the scanner sees wide enough, and near enough."""
+    """Check the scanner's field of view and its least range."""
     if (scan := survey.scanned) is None:
         return
     if fault := judge_field(scan):
@@ -96,12 +100,13 @@ def judge_scan_limits(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Findin
 
 
 def judge_scan_reach(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
-    """Whether the robot can cross all of the floor before the drift of its odometry exceeds ``pose_error_m``."""
+    """Check that the robot can cross all of the floor before the drift of its odometry exceeds ``pose_error_m``."""
     floor = setup.floor
-    said = survey.heard.get(setup.options.resolve(setup.options.scan), Traffic()).last
+    last_scan = survey.heard.get(setup.options.resolve(setup.options.scan), Traffic()).last
     if floor is None or survey.scan is None or not isinstance(survey.pose, Pose) or survey.pose.odometry is None:
         return
-    reach_m = min(getattr(said, "range_max", REACH_M), REACH_M)
+
+    reach_m = min(getattr(last_scan, "range_max", REACH_M), REACH_M)
     xs, ys = np.meshgrid(*(np.linspace(floor.bounds[axis], floor.bounds[axis + 2], 100) for axis in (0, 1)))
     places = np.column_stack([xs.ravel(), ys.ravel()])
     places = places[floor.contains(places)]
@@ -130,6 +135,7 @@ def _compare(name: str, topic: str, grid: Any, floor: Environment) -> Iterator[F
         fault = f"the origin of {topic} has a yaw of {yaw_rad:.3f} rad, which Sightline applies and Nav2 ignores"
         yield Finding(name, fault, "write 0 as the yaw in the map's .yaml, for both")
         return
+
     cells = np.asarray(grid.data).reshape(info.height, info.width)
     free = np.pad((cells >= 0) & (cells < FREE_BELOW), 1)
     corner = np.array([info.origin.position.x, info.origin.position.y]) - info.resolution
@@ -145,6 +151,7 @@ def _compare(name: str, topic: str, grid: Any, floor: Environment) -> Iterator[F
     if share >= SAME:
         yield Finding(name, text)
         return
+
     bounds = shapely.total_bounds(outline.geometries) - floor.bounds
     shift = 0.5 * (bounds[:2] + bounds[2:])
     if share_at(shift) >= SAME:

@@ -1,4 +1,4 @@
-"""Judges a robot's clock and pose: are they there, good enough for the margins, and where the scenario says?"""
+"""Judges a robot's clock and pose. The pose must be accurate enough for the margins, and at the robot's start."""
 
 from __future__ import annotations
 
@@ -16,13 +16,14 @@ from launcher.run.hosts.ros2.survey import RobotSetup, RobotSurvey, wrong
 from protocol.messages import Point
 
 SAME_CLOCK_S: Final = 1.0
+"""Greatest offset at which a robot's clock counts as this machine's."""
 
 AMCL_SPREAD_M: Final = 2.0
 """Three standard deviations of AMCL with Nav2's parameters reach 1.94 m in MichaelGrupp/evo, nav2_turtlebot.mcap."""
 
 
 def judge_clock(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
-    """Whether the robot's time is that of a simulator, of this machine, or another; and if an agent's poses keep up."""
+    """Report which clock the robot uses (a simulator's, this machine's or another), and an agent's late poses."""
     name = setup.options.name
     ahead_s = survey.clock_ahead_s
     if survey.caveat:
@@ -43,7 +44,7 @@ def judge_clock(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
 
 
 def judge_pose(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
-    """The source of the pose, its error beside the scenario's bound, and its position."""
+    """Report the source of the pose, its error against the scenario's bound, and its position."""
     name = setup.options.name
     pose = survey.pose
     yield from _judge_latching(setup, survey)
@@ -57,7 +58,7 @@ def judge_pose(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
 
 
 def _judge_latching(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
-    """Messages that are published once reach a peer that starts later only if they are latched."""
+    """Check that one-time messages are latched. Otherwise a peer that starts later misses them."""
     options = setup.options
     for topic in (f"{survey.pose_topic}_static", options.resolve(options.localisation or ESTIMATES[0])):
         unlatched = [one for one in survey.publishers(topic) if not (one.reliable and one.latched)]
@@ -69,9 +70,10 @@ def _judge_latching(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]
 
 
 def _judge_error(setup: RobotSetup, survey: RobotSurvey, pose: Pose) -> Finding:
-    """The error as the robot's peer will judge it."""
+    """Judge the error of the pose as the robot's peer will."""
     name = setup.options.name
     bound = f"pose_error_m = {setup.pose_error_m:g}"
+
     judge = PoseJudge(setup.floor, setup.pose_error_m)
     judged = pose
     scan = survey.scanned
@@ -79,6 +81,7 @@ def _judge_error(setup: RobotSetup, survey: RobotSurvey, pose: Pose) -> Finding:
         judged = judge.judge(pose, scan, 0.0)[0]
     if judge.doubt:
         return wrong(name, f"would be lost, because {judge.doubt}")
+
     source = survey.covariance_topic or survey.pose_topic
     within = f"within {bound}"
     doors = "" if setup.as_agent else f"; its margins need doors wider than {setup.door_width_m:.2f} m"
@@ -86,6 +89,7 @@ def _judge_error(setup: RobotSetup, survey: RobotSurvey, pose: Pose) -> Finding:
         off_m = math.dist((pose.x_m, pose.y_m), (judged.x_m, judged.y_m))
         localiser = f"{source} reports {pose.error_m:.2f} m, and is {off_m:.2f} m off"
         return Finding(name, f"its pose is good to {judged.error_m:.2f} m by its scan, {within} ({localiser}){doors}")
+
     if round(pose.error_m, 2) == 0.0:  # to a covariance of zero, only the drift since is added
         return Finding(name, f"reports no covariance, so Sightline assumes {bound}", careful=True)
     error = f"its pose is good to {pose.error_m:.2f} m by {source}"
@@ -97,7 +101,7 @@ def _judge_error(setup: RobotSetup, survey: RobotSurvey, pose: Pose) -> Finding:
 
 
 def _judge_spread(setup: RobotSetup, survey: RobotSurvey, error: str, *, is_within: bool) -> Finding:
-    """What follows if only a particle filter's covariance tells the error."""
+    """Judge a pose whose error is known only from a particle filter's covariance."""
     name = setup.options.name
     bound = f"pose_error_m = {setup.pose_error_m:g}"
     why = "the scenario has no map"
@@ -108,9 +112,11 @@ def _judge_spread(setup: RobotSetup, survey: RobotSurvey, error: str, *, is_with
     elif setup.floor is not None:
         why = "no scan has arrived" if survey.scan is None else "its scan hits too little"
         remedy = "start it with its scanner running, near walls"
+
     grows = f"{why}, so only that covariance counts, and AMCL's grows to {AMCL_SPREAD_M:g} m while a robot drives"
     if setup.pose_error_m >= AMCL_SPREAD_M:
         return Finding(name, f"{error}; {grows}, and does not show a robot that was carried away", careful=True)
+
     remedy = f"{remedy}, or raise pose_error_m to {AMCL_SPREAD_M:g}"
     if is_within:
         suffers = "is lost" if setup.as_agent else "stops"

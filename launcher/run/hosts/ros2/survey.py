@@ -1,4 +1,4 @@
-"""What the scenario expects of a ROS 2 robot, and what a few seconds of listening have shown."""
+"""The scenario's description of a ROS 2 robot, and the result of listening to that robot for a few seconds."""
 
 from __future__ import annotations
 
@@ -28,26 +28,26 @@ MOST_NAMED: Final = 4
 
 @dataclass(frozen=True, kw_only=True)
 class RobotSetup:
-    """What the scenario says of one robot. Lengths are in metres, and positions in the frame of the map."""
+    """The scenario's description of one robot. Lengths are in metres, and positions in the frame of the map."""
 
     options: Ros2Options
     start: Point
     radius_m: float
     margin_m: float
     door_width_m: float
-    """It passes doors that are wider."""
+    """Width that a door must exceed for the robot to pass."""
     pose_error_m: float
     floor: Environment | None
-    """In a building, that of the storey on which the robot starts. None: the team has no plan."""
+    """The floor plan; in a building, of the storey on which the robot starts. None: the team has no plan."""
     storey: str = ""
     """The name of that storey; empty on a single floor."""
     scanner: bool = False
     must_range: bool = False
-    """Whether a topic has to give its ranges: a real person announces nothing, and no sensor of the robot ranges."""
+    """Whether a topic must give the robot's ranges, because a real person announces nothing and no sensor ranges."""
     teammates: Sequence[Ros2Options] = ()
-    """The other robots in its ROS domain."""
+    """The other robots in this robot's ROS domain."""
     as_agent: Ros2PoseOptions | None = None
-    """The options of its pose driver if it is the tracked agent, which Sightline only reads."""
+    """The options of the pose driver if this robot is the tracked agent, which Sightline only reads."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -55,45 +55,45 @@ class Traffic:
     """The messages of one topic."""
 
     rate_hz: float | None = None
-    """None: at most one has arrived."""
+    """Rate of the messages; None if at most one has arrived."""
     last: Any = None
-    """None: none has arrived, or none could be read."""
+    """The last message; None if none has arrived, or none could be read."""
     lag_s: float | None = None
-    """Median of the robot's time at arrival minus the stamp; None without one of the two."""
+    """Median of the robot's time at arrival minus the stamp; None if either is unknown."""
     stamps_advance: bool = True
     fault: str = ""
-    """Why the driver cannot use them, and after a semicolon what to do."""
+    """The reason why the driver cannot use the messages. A remedy follows after a semicolon."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class RobotSurvey:
-    """What one robot has published."""
+    """The topics and messages that were found for one robot."""
 
     domain: int
     interface: str = LOOPBACK
-    """For DDS: what :func:`agents.ros2.dds_settings.choose_interface` has chosen."""
+    """The network interface for DDS, as :func:`agents.ros2.dds_settings.choose_interface` has chosen it."""
     endpoints: Sequence[Endpoint] = ()
     other_domains: Set[int] = frozenset()
     heard: Mapping[str, Traffic] = field(default_factory=dict)
     pose: Pose | str = ""
-    """As the driver would report it; or why there is none, and after a semicolon what to do."""
+    """The pose as the driver would report it. Without one: the reason, and a remedy after a semicolon."""
     pose_topic: str = ""
     frames: Sequence[str] = ()
     """The frames of tf from the map down to the robot's base; empty if the pose is not from tf."""
     covariance_topic: str = ""
     clock_ahead_s: float | None = None
-    """The robot's time minus that of this machine."""
+    """The robot's time minus this machine's time."""
     pose_timing: str = ""
-    """Whether poses come too late or too seldom for a robot that is the agent, and after a semicolon what to do."""
+    """The problem if an agent's poses come too late or too seldom. A remedy follows after a semicolon."""
     caveat: str = ""
-    """What is wrong with the pace of a simulator or a topic of the pose, and after a semicolon what to do."""
+    """The problem with a simulator's pace or with a topic of the pose. A remedy follows after a semicolon."""
     scan: Scan | None = None
     ranges_m: Mapping[str, Mapping[str, float]] = field(default_factory=dict)
     """Topic → target → the last range that the driver would use."""
     commanded: bool = False
     """Whether another node has commanded a motion."""
     grid_topic: str = ""
-    """Where the robot's own map is published; empty: nowhere."""
+    """The topic of the robot's own map; empty if there is none."""
 
     @property
     def scanned(self) -> Scanned | None:
@@ -102,11 +102,11 @@ class RobotSurvey:
         return scan if isinstance(scan, Scanned) else None
 
     def publishers(self, topic: str) -> list[Endpoint]:
-        """Those of a topic."""
+        """Return the endpoints that publish on a topic."""
         return [one for one in self.endpoints if one.publishes and one.topic == topic]
 
     def subscriptions(self, topic: str) -> list[Endpoint]:
-        """Those of a topic."""
+        """Return the endpoints that subscribe to a topic."""
         return [one for one in self.endpoints if not one.publishes and one.topic == topic]
 
 

@@ -1,4 +1,4 @@
-"""Judges a robot's topics: are they there, with the right types, QoS and rates?"""
+"""Judges a robot's topics: their presence, types, QoS and rates."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ from launcher.run.hosts.finding import Finding
 from launcher.run.hosts.ros2.survey import BATTERY, ODOMETRY, SCAN, RobotSetup, RobotSurvey, Traffic, listed, wrong
 
 ODOMETRY_HZ: Final = 8.0
-"""The driver steers by the odometry 20 times a second. This lets a nominal 10 Hz pass."""
+"""Least rate of the odometry, by which the driver steers 20 times a second. A nominal 10 Hz passes."""
 
 SCAN_HZ: Final = 3.0
-"""A robot stops after 0.6 s without a scan. At this rate, one lost scan is about too many."""
+"""Least rate of the scans. A robot stops after 0.6 s without one, so at this rate a single lost scan can stop it."""
 
 
 class _Input(NamedTuple):
@@ -29,9 +29,9 @@ class _Input(NamedTuple):
     topic: str
     kind: str
     least_hz: float = 0.0
-    """Zero: the topic may be silent for some seconds."""
+    """Least rate of the messages. Zero: the topic may be silent for some seconds."""
     targets: Set[str] = frozenset()
-    """To whom it gives ranges."""
+    """The targets to which the topic gives ranges."""
 
 
 def judge_inputs(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
@@ -48,12 +48,14 @@ def judge_inputs(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     ):
         if one.topic:
             yield _find_publisher(setup, one, survey) or _judge_messages(setup, one, survey)
+
     if (hazards := options.resolve(options.hazards)) and HAZARDS not in {
         one.kind for one in survey.publishers(hazards)
     }:
         text = f"no node publishes {hazards}, so the team does not map what bumper and cliff sensors find"
         remedy = "on a TurtleBot 4, add that topic to config/republisher.yaml of turtlebot4_bringup"
         yield Finding(name, f"{text}; {remedy}", careful=True)
+
     if setup.scanner and not options.scan:
         remedy = (
             f"{offer_topics(survey, 'scan', {SCAN}) or 'name the topic of its scans as scan'}, or set scanner = false"
@@ -68,7 +70,7 @@ def judge_inputs(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
 
 
 def judge_commands(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
-    """Whether a node takes the commands, and whether another node gives some."""
+    """Check that a node subscribes to the commands, and report other nodes that publish commands."""
     options = setup.options
     name = setup.options.name
     topic = setup.options.commands_to
@@ -76,6 +78,7 @@ def judge_commands(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     kinds = {PATH} if options.command == "path" else by_type[options.stamped]
     subscriptions = survey.subscriptions(topic)
     fitting = [one for one in subscriptions if one.kind in kinds]
+
     if not subscriptions:
         start = "start examples/ros2_follow_path.py beside Nav2" if PATH in kinds else "start the robot's base"
         offer = offer_topics(survey, "command_topic", kinds, publishes=False)
@@ -89,11 +92,13 @@ def judge_commands(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
         yield Finding(name, fault, "make that subscription volatile")
     else:
         yield Finding(name, f"{topic} is subscribed as {listed({one.kind for one in fitting})}")
+
     is_monitored = bool(survey.subscriptions(options.monitored_at))
     if is_monitored:
         yield Finding(
             name, f"velocities will pass the collision monitor on {options.monitored_at}, which must be active"
         )
+
     others = listed({one.node for one in survey.publishers(topic) if one.node}) or "another node"
     if survey.commanded:
         remedy = "end that teleoperation, Nav2 goal or mission, because Sightline gives way to it"
@@ -108,7 +113,8 @@ def judge_commands(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
 def offer_topics(survey: RobotSurvey, option: str, kinds: Set[str], *, publishes: bool = True) -> str:
     """A remedy that names the topics of these types; empty if there are none."""
     topics = {one.topic for one in survey.endpoints if one.publishes == publishes and one.kind in kinds}
-    return f"set the option {option} to {'one of ' * (len(topics) > 1)}{listed(topics)}" if topics else ""
+    one_of = "one of " if len(topics) > 1 else ""
+    return f"set the option {option} to {one_of}{listed(topics)}" if topics else ""
 
 
 def _find_publisher(setup: RobotSetup, wanted: _Input, survey: RobotSurvey) -> Finding | None:
@@ -136,6 +142,7 @@ def _judge_messages(setup: RobotSetup, wanted: _Input, survey: RobotSurvey) -> F
     topic = wanted.topic
     heard = survey.heard.get(wanted.topic, Traffic())
     text = f"{topic}: {wanted.kind}, {_describe_qos(survey.publishers(topic))}"
+
     if wanted.option == "scan" and heard.lag_s is not None and heard.fault and abs(heard.lag_s) > FITS_S:
         side = "behind" if heard.lag_s > 0.0 else "ahead of"
         remedy = "give scanner and base the same clock, by chrony or by use_sim_time for all nodes"
@@ -144,6 +151,7 @@ def _judge_messages(setup: RobotSetup, wanted: _Input, survey: RobotSurvey) -> F
         return wrong(name, heard.fault)
     if wanted.option == "localisation":
         return Finding(name, text)
+
     if heard.last is None:
         if not wanted.least_hz:
             return Finding(name, f"{text}, but silent during these seconds", careful=True)
@@ -159,6 +167,7 @@ def _judge_messages(setup: RobotSetup, wanted: _Input, survey: RobotSurvey) -> F
     if wanted.option == "scan" and getattr(heard.last, "range_max", None) == math.inf:
         fault = f"the scans on {topic} have an infinite range_max, so they do not say how far the scanner sees"
         return Finding(name, fault, "set range_max to that distance in the node that publishes them")
+
     text += f", {heard.rate_hz:.0f} Hz" if heard.rate_hz and heard.rate_hz >= 1.0 else ""
     if wanted.option == "battery":
         battery = battery_of(heard.last, topic, setup.options.battery_full, setup.options.battery_empty)
@@ -173,5 +182,7 @@ def _judge_messages(setup: RobotSetup, wanted: _Input, survey: RobotSurvey) -> F
 
 
 def _describe_qos(publishers: list[Endpoint]) -> str:
-    kinds = {("reliable" if one.reliable else "best effort") + " and latched" * one.latched for one in publishers}
+    kinds = {
+        ("reliable" if one.reliable else "best effort") + (" and latched" if one.latched else "") for one in publishers
+    }
     return listed(kinds) or "unknown QoS"

@@ -1,1 +1,1 @@
-"""What does a host start when it is switched on?"""
+"""Writes the scripts and systemd services that start Sightline on a host."""

@@ -1,4 +1,4 @@
-"""Writes what starts Nav2's AMCL for one robot: its map, and a launch file.
+"""Writes the map and the launch file with which Nav2's AMCL starts for one robot.
 
 The nodes are those of ``nav2_bringup/launch/localization_launch.py`` in ros-navigation/navigation2.
 """
@@ -30,7 +30,8 @@ LAUNCH_FILE: Final = "localiser.launch.xml"
 def write_localiser_map(folder: Path, map_file: Path, plan: Environment) -> None:
     """Write the user's own grid, or else the plan as a grid.
 
-    The plan of a grid has walls where the exploring ended, and lacks those that robots can see but not reach.
+    The grid is preferred. A plan made from it has walls where the exploration ended, and lacks the walls that robots
+    can see but not reach.
 
     Raises:
         OSError: a file cannot be written.
@@ -43,7 +44,7 @@ def write_localiser_map(folder: Path, map_file: Path, plan: Environment) -> None
 
 
 def locate_frames(options: Ros2Options, profile: RobotProfile | None) -> tuple[str, str]:
-    """What stands before the names of a robot's frames, and the topic of its transforms."""
+    """Return the prefix of the names of a robot's frames, and the topic of its transforms."""
     prefix = f"{options.prefix[1:]}/" if options.prefix and profile and profile.prefixes_frames else ""
     usual_tf = "/tf" if prefix else options.resolve("tf")
     return prefix, usual_tf if options.tf in ("auto", "") else options.resolve(options.tf)

@@ -71,8 +71,8 @@ def write_scripts(home: Path, mission: Mission, peers: Sequence[str]) -> str:
 
     Args:
         home: the host's folder, which has its services already.
-        mission: with endpoints on several hosts.
-        peers: that run there.
+        mission: the mission, with endpoints on several hosts.
+        peers: the peers that run on that host.
 
     Raises:
         OSError: the folder cannot be written.
@@ -89,6 +89,7 @@ def write_scripts(home: Path, mission: Mission, peers: Sequence[str]) -> str:
     if are_routers(mission, peers):
         for name in ("software.sh", "router.lock"):
             copy_packaged(name, home / SERVICES / name)
+
     join = f'exec sightline join "$here" {shlex.join(peers)}\n'
     (home / START).write_text(_HEAD + "".join(steps.values()) + _STAY_AWAKE + join, encoding="utf-8")
     return ", ".join([*steps, "and calls"]) if steps else "calls"
@@ -98,9 +99,9 @@ def write_main_scripts(folder: Path, mission: Mission, scenario: Path) -> Path |
     """Write a folder for the machine that calls ``sightline run``, if that is in a mesh. Returns its ``start.sh``.
 
     Args:
-        folder: holds the folders of all hosts.
-        mission: with endpoints on several hosts.
-        scenario: its file.
+        folder: the parent of the hosts' folders.
+        mission: the mission, with endpoints on several hosts.
+        scenario: the scenario file.
 
     Raises:
         OSError: the folder cannot be written.
@@ -108,6 +109,7 @@ def write_main_scripts(folder: Path, mission: Mission, scenario: Path) -> Path |
     address, peers = next(iter(hosts_of(mission).items()))
     if not _is_in_mesh(mission, address):
         return None
+
     home = folder / (peers[0] if peers else LAUNCHER)
     (home / SERVICES).mkdir(parents=True, exist_ok=True)
     copy_packaged("mesh.sh", home / SERVICES / "mesh.sh")

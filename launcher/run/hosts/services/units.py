@@ -24,18 +24,19 @@ if TYPE_CHECKING:
     from launcher.describe.scenario_file.preparation import Preparation
 
 _LOCALISER: Final = "sightline-localiser"
-"""It is never restarted by itself, because it begins with the robot at its start."""
+"""Name of the localiser's service. It never restarts by itself, because it assumes that the robot is at its start."""
 
 _THERE: Final = f"${{SIGHTLINE_FOLDER}}/{SERVICES}"
 
 _FRAME: Final = re.compile(r"([\w/][\w/.:-]*)?")
-"""Nothing in such a name means anything to systemd, or starts a substitution in a launch file."""
+"""Allowed names of frames. They contain nothing special to systemd, and start no substitution in a launch file."""
 
 _AFTER_MESH: Final = "After=sightline-mesh.service"
-"""For ``sightline join``, which starts again if it was too early. An unplugged port delays network-online by 2 min."""
+"""Start order of ``sightline join``, which restarts if it was too early. It does not wait for network-online, which an
+unplugged port delays by 2 min."""
 
 _AFTER_NETWORK: Final = "Wants=network-online.target\nAfter=network-online.target"
-"""For ROS nodes: Fast DDS announces only the addresses that the machine has at a node's start."""
+"""Start order of ROS nodes. Fast DDS announces only the addresses that the machine has when a node starts."""
 
 _UNIT: Final = """\
 [Unit]
@@ -69,7 +70,8 @@ ExecStart={INHIBIT_SLEEP} sleep infinity
 [Install]
 WantedBy=multi-user.target
 """
-"""It runs as root, because systemd gives that lock to no other user outside a login. So it gets no user's settings."""
+"""The unit that keeps a host awake. It runs as root, because systemd gives that lock to no other user outside a login.
+So it gets no user's settings."""
 
 
 def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -> list[str]:
@@ -79,8 +81,8 @@ def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -
 
     Args:
         home: the host's folder.
-        preparation: of the scenario.
-        peers: that run there.
+        preparation: the prepared scenario.
+        peers: the peers that run on that host.
 
     Raises:
         ScenarioFault: the files cannot be written, or a frame has a name that they cannot hold.
@@ -91,6 +93,7 @@ def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -
     in_ros = [Ros2Options(name, **drivers[name].options) for name in robots if drivers[name].driver in ROS_2]
     commands = {"sightline": f"${{SIGHTLINE}} join ${{SIGHTLINE_FOLDER}} {' '.join(peers)}"}
     rights = {"sightline": _rights(preparation, peers)}
+
     try:
         shutil.rmtree(folder, ignore_errors=True)
         folder.mkdir()
@@ -129,19 +132,23 @@ def _equip_robot(folder: Path, preparation: Preparation, options: Ros2Options) -
         (folder / "domain").write_text(f"{options.domain}\n", encoding="utf-8")
     if options.use_sim_time:  # a simulator brings its own nodes
         return {}
+
     if profile is not None and profile.bringup:
         namespace = f" namespace:={options.prefix[1:]}" if options.prefix else ""
         commands["sightline-base"] = f"ros2 launch {profile.bringup}{namespace}"
         if options.zenoh_router:
             commands["sightline-router"] = "ros2 run rmw_zenoh_cpp rmw_zenohd"
+
     if profile is None or profile.timeout_s is None:
         copy_packaged("watchdog.rclpy", folder / "ros2_watchdog.py")
         arguments = f"-p timeout_s:={options.command_timeout_s:.2f} -r __ns:={options.prefix or '/'}"
         commands["sightline-watchdog"] = f"/usr/bin/python3 {_THERE}/ros2_watchdog.py --ros-args {arguments}"
+
     if options.cloud:
         _check_frames(preparation, options, "base_frame")
         scanner = preparation.mission.build_of(options.name).scanner_limits or BUILT_IN_SCANNER
         commands["sightline-scan"] = _flatten_cloud(options, profile, scanner)
+
     needs_amcl = options.scan and not options.localisation
     if profile is not None and needs_amcl and scenario.map is not None and plan.building is None:
         _check_frames(preparation, options, "base_frame", "frame")
