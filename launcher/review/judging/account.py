@@ -1,7 +1,7 @@
 """Finishes a recording with the review's account of the mission, so that the recording can be reviewed alone.
 
-The account has what no peer can know: the true links, who was down or cut off, the events, and the verdict. It also has
-what the team published and measured, because only the review has the messages of all peers in one place.
+The account contains what no peer can know: the true links, the peers that were down or cut off, the events, and the
+verdict. It also contains what the team published and measured, because only the review has the messages of all peers.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ from planning.environment import Environment
 from planning.environment.named_rooms import room_at
 from protocol.messages import ChainReport, EstimateReport, Point
 
-AT_ONCE: Final = 600
+BATCH_PERIODS: Final = 600
 """Number of control periods that are judged together."""
 
 
@@ -78,7 +78,7 @@ def record_account(
 
 
 def _record_measured(drawing: MeasuredDrawing, trace: MissionTrace, metrics: Metrics) -> None:
-    """Each link's curves, and each person's margin, believed path and measured breaks."""
+    """Draw the curves of each link, and the margin, the believed path and the measured breaks of each person."""
     links = MeasuredLinks.of(trace)
     for link in links.links:
         drawing.link(link.ends, links.times_s, link.signals_dbm, link.deliveries)
@@ -106,25 +106,28 @@ def follow_team(
     persons = {index: members_with(trace, one.peer) for index, one in enumerate(trails) if one.peer in trace.persons}
     team = [index for index in range(len(trails) + len(trace.routers)) if index not in persons]
     middles_s = np.arange(0.5 / trace.control_hz, trace.duration_s, 1.0 / trace.control_hz)
+
     before: dict[str, Condition] = {}
-    for first in range(0, len(middles_s), AT_ONCE):
-        times_s = middles_s[first : first + AT_ONCE]
-        there, places = add_routers(trace, *sample(trace, times_s), times_s)
+    for first in range(0, len(middles_s), BATCH_PERIODS):
+        times_s = middles_s[first : first + BATCH_PERIODS]
+        present, positions = add_routers(trace, *sample(trace, times_s), times_s)
         inside = {index: trace.persons[trails[index].peer].is_inside(times_s) for index in persons}
-        for row, linked in enumerate(links.over_time(places, there, times_s)):
+        for row, linked in enumerate(links.over_time(positions, present, times_s)):
             time_s = float(times_s[row])
             chains = []
+
             joined = {team[one] for one in ways_from(team.index(base), linked[np.ix_(team, team)])}
-            for person, members in persons.items():  # a person passes nothing on
-                way = ways_from(members.index(base), linked[np.ix_(members, members)]).get(members.index(person))
-                if way is not None and inside[person][row]:
+            for person, members in persons.items():  # a person does not relay
+                path = ways_from(members.index(base), linked[np.ix_(members, members)]).get(members.index(person))
+                if path is not None and inside[person][row]:
                     joined.add(person)
-                    chains.append(tuple((x, y) for x, y in places[row, [members[one] for one in way]].tolist()))
+                    chains.append(tuple((x, y) for x, y in positions[row, [members[one] for one in path]].tolist()))
+
             conditions: dict[str, Condition] = {
-                trail.peer: "down" if not there[row, index] else "linked" if index in joined else "cut off"
+                trail.peer: "down" if not present[row, index] else "linked" if index in joined else "cut off"
                 for index, trail in enumerate((*trails, *trace.routers))
                 if trail.is_peer
-                and (there[row, index] or trail.peer in before)
+                and (present[row, index] or trail.peer in before)
                 and (index not in persons or inside[index][row])
             }
             before = conditions

@@ -1,4 +1,7 @@
-"""What the team believed at a moment, and how far it had carried out its plan: did it lack knowledge, or time?"""
+"""Looks up what the team believed at a moment, and how far it had carried out its plan.
+
+Together they show whether the team lacked knowledge or time.
+"""
 
 from __future__ import annotations
 
@@ -16,32 +19,33 @@ if TYPE_CHECKING:
     from launcher.review.trace.mission_trace import MissionTrace
 
 AT_POST_M: Final = 0.3
-"""A relay that is no farther from its place has arrived."""
+"""A relay within this distance of its post has arrived."""
 
 
 class TeamBelief(msgspec.Struct, frozen=True, kw_only=True):
-    """What the team went by at a moment."""
+    """The team's estimate and the state of its plan at one moment."""
 
     region_m2: float | None = None
-    """Area in which it knew the agent to be; None: the agent announced its place, or was never ranged."""
+    """Area of the agent's feasible set. None if the agent announced its position, or was never ranged."""
     off_m: float | None = None
-    """Distance from the middle of that area to the agent; it can be large for a ring, or pieces, that contain it."""
+    """Distance from the centre of the feasible set to the agent. It can be large even if the set contains the agent,
+    because the set may be a ring or have several pieces."""
     inside: bool | None = None
-    """Whether that area contained the agent; None: unknown."""
+    """Whether the feasible set contained the agent; None if that is unknown."""
     planned_s: float | None = None
-    """For how long relays and links had been as they were; plans that confirm them do not count. None: no plan yet."""
+    """Time since a plan last changed the relays or the links; None before the first plan."""
     relays: int = 0
-    """How many robots it had in the chain."""
+    """Number of robots that the plan had in the chain."""
     missing: dict[str, float] = {}
-    """Those of them that had not arrived → metres to their places, as the crow flies. An escort has no place."""
+    """Each relay that had not arrived → its straight-line distance from its post, in metres. An escort has no post."""
     escort: str | None = None
-    """The nearest robot whose task was to stay with the person; empty: there was none. None: robots drove in stages."""
+    """Name of the escort nearest to the person. Empty if there was no escort; None if the robots drove in stages."""
     escort_m: float | None = None
-    """Its true distance from the person, as the crow flies."""
+    """True straight-line distance between the nearest escort and the person."""
 
 
 def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
-    """Look up what the team went by; None if it had neither ranged the agent nor planned.
+    """Return the team's belief at a mission time; None if the team had neither ranged the agent nor planned.
 
     Complexity: O(log n) for n records, and O(n) for each relay's track.
     """
@@ -50,6 +54,7 @@ def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
     believed = trace.estimates[estimates - 1][2] if estimates else None
     if believed is None and not decisions:
         return None
+
     planned_s = None
     relays = 0
     steered = {robot: track for robot in trace.steered if (track := track_at(trace, robot, at_s)) is not None}
@@ -65,17 +70,20 @@ def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
                 goal = steered[relay.robot].target if relay.robot in steered else None
                 short_m = trace.space.distance_m(trails[relay.robot].position_at(at_s), goal or relay.position)
                 missing |= {relay.robot: short_m} if short_m > AT_POST_M else {}
+
     agent = trails.get(trace.first_person)
     inside = off_m = None
     if believed is not None and agent is not None:
         inside = held_agent(believed, trace.estimates[estimates - 1][0], agent, trace.control_hz)
         off_m = trace.space.distance_m(believed.center, agent.position_at(at_s))
+
     away_m = {
         robot: trace.space.distance_m(steered[robot].position, agent.position_at(at_s))
         for robot, person in escorts.items()
         if person == trace.first_person and agent is not None
     }
     escort = min(away_m, key=away_m.__getitem__, default="")
+
     return TeamBelief(
         inside=inside,
         region_m2=None if believed is None else believed.area_m2,
@@ -89,19 +97,20 @@ def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
 
 
 def track_at(trace: MissionTrace, robot: str, at_s: float) -> Track | None:
-    """The last record of a robot that steers itself; None if it was not there."""
+    """Return the latest record of a robot that steers itself; None if the robot was absent at that time."""
     tracks = trace.steered[robot]
     count = bisect_right(tracks, at_s, key=lambda one: one[0])
     return tracks[count - 1][1] if count and at_s <= tracks[count - 1][0] + silence_s(trace.control_hz) else None
 
 
 def describe_belief(one: TeamBelief, naming: Naming = PERSONS) -> str:
-    """Half a sentence about what the team went by."""
+    """Return a part of a sentence that describes the team's belief."""
     parts = []
     if one.region_m2 is not None:
         held = {True: f" and contained {naming.the}", False: f" and missed {naming.the}", None: ""}[one.inside]
         off = "" if one.off_m is None else f" (its centre was {one.off_m:.1f} m off)"
         parts.append(f"the estimate covered {one.region_m2:.1f} m²{held}{off}")
+
     late = ", ".join(f"{robot} ({short_m:.1f} m)" for robot, short_m in one.missing.items())
     if one.planned_s is None:
         parts.append("no leader had planned yet")

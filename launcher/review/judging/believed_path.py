@@ -21,29 +21,32 @@ from planning.arrays import Bools, Floats
 from protocol.messages import Point
 
 JUMP_M: Final = 3.0
-"""An estimate that moves this far at once has been corrected, and nobody has walked there."""
+"""An estimate that moves this far in one step has been corrected. The person has not walked that step."""
 
 _Value = TypeVar("_Value")
 
 
 @dataclass(frozen=True, eq=False)
 class BelievedPath:
-    """The n ≥ 1 positions at which the team took a person to be."""
+    """The n ≥ 1 positions at which the team believed a person to be."""
 
     times_s: Floats
     """(n,) float, mission time, ascending."""
     positions: Floats
     """(n, 2) float, metres: positions of the trace's space."""
     radii_m: Floats
-    """(n,) float: the radius that holds a person with steps 95 times in 100; NaN for any other."""
+    """(n,) float: radius that contains the person with a probability of 95 %. NaN for a person without steps."""
     is_lost: Bools
     """(n,) bool: whether the team called its track too uncertain to be of use."""
     is_walked: Bools
-    """(n - 1,) bool: whether the line from a position to the next rests on fresh measurements, and is no jump."""
+    """(n - 1,) bool: whether the line from a position to the next is based on fresh measurements, and is no jump."""
 
     @classmethod
     def of(cls, trace: MissionTrace) -> BelievedPath | None:
-        """By the only person's steps, else by ranges, else as announced; None if the team never had a position."""
+        """Return the path of a trace's only person; None if the team never had a position for them.
+
+        The path comes from the person's steps if possible, otherwise from ranges, otherwise from announced positions.
+        """
         name = trace.first_person
         told = (one for one in trace.told_estimates if one[1].agent == name)
         oldest_s = math.inf if trace.persons[name].is_ranged else LASTS_S  # ranges carry a track without steps
@@ -57,6 +60,7 @@ class BelievedPath:
         )
         if not rows:
             return None
+
         table = np.array(rows, dtype=np.float64)
         positions = table[:, 1:3]
         is_fresh = np.asarray(~table[:, 4:].any(axis=1))
@@ -64,7 +68,7 @@ class BelievedPath:
         return cls(table[:, 0], positions, table[:, 3], table[:, 4] > 0.0, is_walked)
 
     def position_at(self, time_s: float) -> Point | None:
-        """The latest position by a mission time; None before the first, and while the track is lost."""
+        """Return the latest position at a mission time; None before the first one, and while the track is lost."""
         if (row := self._row_at(time_s)) < 0 or self.is_lost[row]:
             return None
         x, y = self.positions[row].tolist()
@@ -76,12 +80,12 @@ class BelievedPath:
         return None if math.isnan(radius_m) else radius_m
 
     def list_pieces(self) -> Iterator[Floats]:
-        """The positions (k ≥ 2, 2) of each stretch that the person has walked."""
+        """Yield the positions (k ≥ 2, 2) of each stretch that the person has walked."""
         runs = _list_runs(self.is_walked.tolist())
         return (self.positions[first : after + 1] for is_walked, first, after in runs if is_walked)
 
     def list_graded(self, trace: MissionTrace, links: MeasuredLinks) -> Iterator[tuple[MarginGrade, Floats]]:
-        """The stretches (k ≥ 2, 2) that the only person of a trace walked in contact, each with its margin's grade."""
+        """Yield each stretch (k ≥ 2, 2) that a trace's only person walked in contact, after the grade of its margin."""
         margins_db = np.append(np.nan, links.margins_of(trace.first_person))
         margins_db = margins_db[np.searchsorted(links.times_s, self.times_s[1:], side="right")]
         if trace.radio.links != "radio":  # a link by sight breaks at a corner, whatever its margin
@@ -96,17 +100,20 @@ class BelievedPath:
 
 
 def estimates_of_one(trace: MissionTrace) -> list[tuple[float, Estimate]]:
-    """The estimates of one person who is inside, by the peer that recorded the most; all peers have equal sets."""
+    """Return the estimates of a trace's only person while that person was inside.
+
+    All peers compute equal sets, so the estimates are taken from the peer that recorded the most.
+    """
     number = Counter(peer for _, peer, _ in trace.estimates)
     if not number:
         return []
-    ((who, _),) = number.most_common(1)
+    ((recorder, _),) = number.most_common(1)
     inside = trace.persons[trace.first_person].is_inside(np.array([at_s for at_s, _, _ in trace.estimates]))
-    return [(at_s, one) for at_s, peer, one in compress(trace.estimates, inside) if peer == who]
+    return [(at_s, one) for at_s, peer, one in compress(trace.estimates, inside) if peer == recorder]
 
 
 def _list_runs(values: Iterable[_Value]) -> Iterator[tuple[_Value, int, int]]:
-    """Each run of equal values, with its first row and the row after its last."""
+    """Yield each run of equal values: the value, its first row, and the row after its last."""
     first = 0
     for value, same in groupby(values):
         after = first + sum(1 for _ in same)

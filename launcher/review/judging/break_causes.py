@@ -1,4 +1,4 @@
-"""The causes that a break of contact can be given, and the few words that name each."""
+"""The possible causes of a break of contact, and a short clause for each."""
 
 from __future__ import annotations
 

@@ -1,6 +1,6 @@
 """Explains a break of contact: its cause, the link's measured margin, the robots' tasks, the advice, and a remedy.
 
-All of it comes from the peers' own records, so a real run has it too.
+The diagnosis uses only the peers' own records, so it also works for a real run.
 """
 
 from __future__ import annotations
@@ -22,23 +22,23 @@ class BreakDiagnosis(msgspec.Struct, frozen=True, kw_only=True):
     """What the team had measured and decided when contact broke."""
 
     margin_db: float | None = None
-    """The last margin that an end measured while the link carried; None if neither end could measure one."""
+    """The last margin that either end measured while the link worked; None if neither end could measure one."""
     margin_age_s: float | None = None
-    """How long before the break that was."""
+    """Age of ``margin_db`` at the break."""
     robots: tuple[RobotAtBreak, ...] = ()
-    """The robots at the link's ends, and then those nearest to the person."""
+    """The robots at the link's ends, followed by the robots nearest to the person."""
     advice: Advised | None = None
-    """What the person's device showed, before it reacted to the break by itself."""
+    """The advice that the person's device showed before the device reacted to the break by itself."""
     advised_s: float | None = None
-    """For how long it had told the person to do that."""
+    """Time for which the device had shown that advice."""
     cause: Cause = "unknown"
-    """Why contact broke, by the peers' own records. ``CAUSE_CLAUSES`` has a few words for each cause."""
+    """The cause of the break according to the peers' own records. ``CAUSE_CLAUSES`` has a clause for each cause."""
     who: str = ""
     """The peer that fell silent, was stuck, was called away or came too late; empty for the other causes."""
     evidence: str = ""
-    """What shows the cause, in whole sentences."""
+    """The evidence for the cause, in whole sentences."""
     remedy: str = ""
-    """What the user could change. It is a rule of thumb, which the review has not tried."""
+    """A change that the user could make. It is a rule of thumb, which the review has not tried."""
 
 
 def diagnose(seen: BreakEvidence, failed: Sequence[str] = ()) -> BreakDiagnosis | None:

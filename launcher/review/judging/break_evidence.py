@@ -1,6 +1,7 @@
-"""What the peers' own records say about the seconds around a break of contact.
+"""Queries the peers' own records for the seconds around a break of contact.
 
-Nothing here looks up what only a simulation knows: faults, the true floor, or the person's true position and conduct.
+This module uses nothing that only a simulation knows: faults, the true floor, or the person's true position and
+behaviour.
 """
 
 from __future__ import annotations
@@ -23,26 +24,26 @@ from launcher.review.trace.mission_trace import MissionTrace, Trail
 from protocol.messages import MeasuredLink, NamedEdge, Point
 
 FRESH_S: Final = 5.0
-"""An older measurement says nothing of a break."""
+"""Greatest age of a measurement that still counts as evidence about a break."""
 
-FADES_S: Final = 1.0
-"""For this time after a link has failed, its measured delivery still counts packets from before."""
+DELIVERY_LAG_S: Final = 1.0
+"""For this time after a link has failed, its measured delivery still includes earlier packets."""
 
-NOTICES_S: Final = 1.5
-"""Longest time by which the ends of a link may report its failure after the team has missed the person."""
+REPORT_DELAY_S: Final = 1.5
+"""Longest delay between the team's loss of the person and the report of the failed link by its ends."""
 
 PAUSE_S: Final = 2.0
-"""A peer that runs records something at least once a second. After this time without a record it is down."""
+"""A peer that records nothing for this long is down. A running peer records something at least once a second."""
 
 STILL_M: Final = 0.5
-"""A peer that has moved less in :data:`FRESH_S` stands."""
+"""A peer that has moved less than this distance in :data:`FRESH_S` counts as standing."""
 
-VAGUE_M: Final = 8.0
-"""A track with a greater radius does not tell where the person is."""
+MAX_TRACK_RADIUS_M: Final = 8.0
+"""Greatest radius of a track that still locates the person."""
 
 LIMIT_S: Final = 20.0
 LIMIT_M: Final = 3.0
-"""An alarm ``at_limit`` is about a break within this time and distance. The team raises it only after some waiting."""
+"""An ``at_limit`` alarm belongs to a break within this time and distance. The team raises the alarm with a delay."""
 
 _Entry = TypeVar("_Entry", bound=tuple[Any, ...])
 
@@ -52,14 +53,14 @@ class RobotAtBreak(msgspec.Struct, frozen=True, kw_only=True):
 
     robot: str
     from_person_m: float | None
-    """As the crow flies; None if the person's position is unknown."""
+    """Straight-line distance to the person; None if the person's position is unknown."""
     from_goal_m: float | None = None
-    """As the crow flies; None for an escort, and without a task."""
+    """Straight-line distance to the robot's goal; None for an escort, and for a robot without a task."""
     activity: str
-    """As in :class:`protocol.messages.DrivingReport`."""
+    """The robot's activity, as in :class:`protocol.messages.DrivingReport`."""
     source: str = ""
     reason: str = ""
-    """Source and reason are those of the task that the robot obeyed; empty without a task."""
+    """``source`` and ``reason`` describe the task that the robot obeyed. Both are empty without a task."""
     leader: str | None = None
     """The elected or acting leader that gave the task."""
     is_relay: bool = False
@@ -67,13 +68,13 @@ class RobotAtBreak(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def records_between(records: Sequence[_Entry], from_s: float, until_s: float) -> list[_Entry]:
-    """The entries, which begin with a mission time and are sorted by it, after one time and up to another."""
+    """Return the entries in ``(from_s, until_s]``. Each entry begins with a mission time, by which they are sorted."""
     first, last = (bisect_right(records, time_s, key=lambda one: one[0]) for time_s in (from_s, until_s))
     return [records[row] for row in range(first, last)]
 
 
 def _shown_s(advised: Sequence[tuple[float, Advised]], until_s: float, what: Sequence[str]) -> float:
-    """For how long the last of some advice, which ends at a mission time, was of these kinds."""
+    """Return for how long the advice had been of the kinds ``what``, without interruption, at ``until_s``."""
     since_s = until_s
     for time_s, one in reversed(advised):
         if one.what not in what:
@@ -84,16 +85,17 @@ def _shown_s(advised: Sequence[tuple[float, Advised]], until_s: float, what: Seq
 
 @dataclass(frozen=True, eq=False)
 class BreakEvidence:
-    """The records around one break. Each question costs O(log n) for n records, besides those of some seconds."""
+    """The records around one break. A query costs O(log n) for n records, plus a scan of a few seconds of them."""
 
     trace: MissionTrace
-    """Of one person."""
+    """A trace with only one person."""
     at_s: float
     lasted_s: float
     link: NamedEdge | None
     """The link that failed, from the base station outward; None if it is unknown."""
     true_position: Point | None = None
-    """The person's, for a true break of a simulation; metres, map frame. The robots' distances are taken from it."""
+    """The person's true position, given for a true break of a simulation; metres, map frame. The robots' distances are
+    measured from it."""
 
     @property
     def ends(self) -> tuple[str, ...]:
@@ -103,7 +105,7 @@ class BreakEvidence:
     @property
     def is_cut_short(self) -> bool:
         """Whether the mission ended before the peers could report which links had outlasted the break."""
-        return self.at_s + FADES_S + NOTICES_S > self.trace.duration_s
+        return self.at_s + DELIVERY_LAG_S + REPORT_DELAY_S > self.trace.duration_s
 
     @property
     def is_open(self) -> bool:
@@ -124,12 +126,12 @@ class BreakEvidence:
         return dict(found)
 
     def readings(self, link: Sequence[str], from_s: float, until_s: float) -> list[tuple[float, MeasuredLink]]:
-        """What both ends have measured of a link between two mission times within :data:`FRESH_S` of the break."""
+        """Return both ends' measurements of a link between two mission times within :data:`FRESH_S` of the break."""
         return [one for one in self._readings.get(frozenset(link), ()) if from_s <= one[0] <= until_s]
 
     @cached_property
     def last_margin(self) -> tuple[float, float] | None:
-        """The link's last margin in dB, and its age in seconds. A link by sight breaks whatever its margin."""
+        """The link's last margin in dB, and its age in seconds. None by sight, where the margin does not matter."""
         for time_s, reading in reversed(self._before):
             if math.isfinite(found_db := margin_db(reading, self.trace.radio.sensitivity_dbm)):
                 return round(found_db, 1), round(self.at_s - time_s, 2)
@@ -153,7 +155,7 @@ class BreakEvidence:
     @cached_property
     def links_after(self) -> set[frozenset[str]]:
         """The links that still delivered anything when the break had been noticed. See :attr:`is_cut_short`."""
-        return self._list_links(self.at_s + FADES_S, self.at_s + FADES_S + NOTICES_S, 0.0)
+        return self._list_links(self.at_s + DELIVERY_LAG_S, self.at_s + DELIVERY_LAG_S + REPORT_DELAY_S, 0.0)
 
     def _list_links(self, from_s: float, until_s: float, share: float) -> set[frozenset[str]]:
         return {
@@ -168,7 +170,7 @@ class BreakEvidence:
         return is_measured and not any(peer in link for link in self.links_after)
 
     def has_recording(self, peer: str) -> bool:
-        """Whether any record of a peer has reached the review. A host that is off hands over none."""
+        """Whether any record of a peer has reached the review. A host that is off delivers no records."""
         return bool(len(self.peers[peer].times_s)) or any(one[1] == peer for one in self.trace.lateness)
 
     def is_down(self, peer: str) -> bool:
@@ -179,20 +181,21 @@ class BreakEvidence:
         return any(end_s > max(begin_s + PAUSE_S, self.at_s) for begin_s, end_s in gaps) and self.has_recording(peer)
 
     def _list_record_times_s(self, peer: str, from_s: float, until_s: float) -> list[float]:
-        """When a peer made its regular records between two mission times; unsorted."""
+        """Return the times of a peer's regular records between two mission times, unsorted."""
         tracked_s = self.peers[peer].times_s  # only the times: a simulated person's positions are the truth
         times_s: list[float] = tracked_s[slice(*tracked_s.searchsorted([from_s, until_s]))].tolist()
         return times_s + [one[0] for one in records_between(self.trace.lateness, from_s, until_s) if one[1] == peer]
 
     def find_stopping_call(self, peer: str) -> JobFailure | None:
-        """The call of a user's code that had frozen or ended a silent peer; None if the launcher has blamed none.
+        """Return the call of a user's code that froze or ended a silent peer; None if the launcher has blamed no call.
 
-        The launcher blames a frozen call only after some seconds. So it counts if the peer was silent in between.
+        The launcher blames a frozen call only after some seconds. So a call counts if the peer was silent between the
+        break and the launcher's report.
         """
         for time_s, who, failure in self.trace.failed_jobs:
             if who == peer and failure.by_launcher:
                 from_s, until_s = sorted((time_s, self.at_s))
-                if not self._list_record_times_s(peer, from_s + NOTICES_S, until_s - NOTICES_S):
+                if not self._list_record_times_s(peer, from_s + REPORT_DELAY_S, until_s - REPORT_DELAY_S):
                     return failure
         return None
 
@@ -202,12 +205,12 @@ class BreakEvidence:
         The text is empty if the sensor found none.
         """
         subject = f"sensor wifi of {peer}: "
-        mishaps = records_between(self.trace.leader_terms.mishaps, self.at_s - FRESH_S, self.at_s + NOTICES_S)
-        own = [mishap for _, mishap in mishaps if mishap.text.startswith(subject)]
+        faults = records_between(self.trace.leader_terms.mishaps, self.at_s - FRESH_S, self.at_s + REPORT_DELAY_S)
+        own = [fault for _, fault in faults if fault.text.startswith(subject)]
         return own[-1].text.removeprefix(subject) if own and not own[-1].over else ""
 
     def position(self, peer: str, before_s: float = 0.0) -> Point | None:
-        """Where the team took a peer to be, some seconds before the break; metres, map frame. None: it did not know."""
+        """Return a peer's believed position ``before_s`` before the break, in metres in the map frame, or None."""
         at_s = self.at_s - before_s
         if peer == self.trace.first_person:
             return next(self._locate_person(at_s), None)
@@ -222,7 +225,7 @@ class BreakEvidence:
             if chain.last_place is not None and (chain.last_place_s or 0.0) < FRESH_S:
                 yield chain.last_place
         for _, told in reversed(records_between(self.trace.told_estimates, at_s - PAUSE_S, at_s)):
-            if told.agent == self.trace.first_person and told.track and told.track.radius_m < VAGUE_M:
+            if told.agent == self.trace.first_person and told.track and told.track.radius_m < MAX_TRACK_RADIUS_M:
                 yield told.track.position
 
     def stands(self, peer: str) -> bool:
@@ -255,25 +258,27 @@ class BreakEvidence:
 
     @property
     def advice(self) -> tuple[Advised, float] | None:
-        """What the person's device showed, and for how many seconds.
+        """The advice that the person's device showed, and for how many seconds it had shown it.
 
-        The device may notice a break before the team does. What it then advises by itself is left out.
+        The device may notice a break before the team does. The advice that it then gives by itself is left out.
         """
         shown = [*self._advised]
         until_s = self.at_s
-        while self.true_position is None and shown and shown[-1][1].is_own and shown[-1][0] > self.at_s - NOTICES_S:
+        while (
+            self.true_position is None and shown and shown[-1][1].is_own and shown[-1][0] > self.at_s - REPORT_DELAY_S
+        ):
             until_s, _ = shown.pop()
         return (shown[-1][1], _shown_s(shown, until_s, [shown[-1][1].what])) if shown else None
 
     def advised_s(self, *what: str) -> float:
-        """For how long the device had shown nothing but these kinds of advice; 0 if they only followed the break."""
+        """Return for how long the device had shown only these kinds of advice; 0 if they came only after the break."""
         if (advice := self.advice) is None or advice[0].what not in what:
             return 0.0
         return _shown_s(self._advised, self.at_s, what)
 
     @cached_property
     def robots(self) -> list[RobotAtBreak]:
-        """The robots that ran: those at the link's ends, and then those nearest to the person."""
+        """The running robots: first those at the link's ends, then the others by their distance from the person."""
         return sorted(self._list_robots(), key=lambda one: (one.robot not in self.ends, one.from_person_m or 0.0))
 
     def _list_robots(self) -> Iterator[RobotAtBreak]:
@@ -299,7 +304,7 @@ class BreakEvidence:
             )
 
     def is_stuck(self, robot: str) -> bool:
-        """Whether a robot has lately reported that its wheels do not move it, and has not got away since."""
+        """Whether a robot has recently reported that its wheels do not move it, and has not moved away since."""
         tracks = records_between(self.trace.steered[robot], self.at_s - 3.0 * FRESH_S, self.at_s)
         stuck_at = (one.position for _, one in tracks if one.driving and one.driving.activity == "stuck")
         return any(self.trace.space.distance_m(one, tracks[-1][1].position) < STILL_M for one in stuck_at)

@@ -1,4 +1,4 @@
-"""What the team did about a break that split it: whom it missed, whom it sent, and who acted as a leader."""
+"""Finds the team's response to a break that split it: the missed robot, the robots sent, and the acting leaders."""
 
 from __future__ import annotations
 
@@ -10,38 +10,41 @@ from agents.wording import list_robots
 from launcher.review.trace.mission_trace import MissionTrace
 
 LEAST_ACTING_S: Final = 1.0
-"""A voter that acted for less during a break has only bridged an election."""
+"""A voter that acted as a leader for less than this time during a break has only bridged an election."""
 
 RECENT_S: Final = 3.0
-"""A robot that the team had missed this long before a break is no news of that break."""
+"""A robot that the team had already missed this long before a break is not reported for that break."""
 
 
 class BreakResponse(msgspec.Struct, frozen=True, kw_only=True):
     """What leaders and acting leaders recorded during a break."""
 
     missed: str = ""
-    """The robot that they first took for silent; empty: none."""
+    """The first robot that a leader took for silent; empty if there was none."""
     missed_after_s: float | None = None
-    """How long after the break began."""
+    """Time from the start of the break until that robot was missed."""
     sent: tuple[str, ...] = ()
-    """The robots that they sent to close the gap."""
+    """The robots that the leaders sent to close the gap."""
     seemed_too_few: bool = False
-    """Whether one of them found the robots too few for that."""
+    """Whether a leader found that it had too few robots to close the gap."""
     acting: tuple[str, ...] = ()
     """The voters that acted as leaders."""
 
 
 def find_response(trace: MissionTrace, from_s: float, until_s: float) -> BreakResponse | None:
-    """The response to a break of the trace's first person; None if nobody recorded anything of that kind."""
+    """Return the response to a break of the trace's first person; None if no peer recorded a response."""
     terms = trace.leader_terms
     during = [one for one in terms.gaps if from_s <= one.at_s < until_s and trace.first_person in one.gap.agents]
+
     known = {silent.robot for one in terms.gaps if one.at_s < from_s - RECENT_S for silent in one.gap.silent}
     killed = {one.who[0]: not one.over for at_s, one in terms.mishaps if one.kind == "kill" and at_s < from_s}
     known |= {name for name, is_down in killed.items() if is_down}
-    known -= {name for at_s, mishap in terms.mishaps if from_s - RECENT_S <= at_s < until_s for name in mishap.who}
+    known -= {name for at_s, fault in terms.mishaps if from_s - RECENT_S <= at_s < until_s for name in fault.who}
+
     silences = ((one.at_s - from_s, silent.robot) for one in during for silent in one.gap.silent)
     after_s, missed = next((one for one in silences if one[1] not in known), (None, ""))
     acting = (one for one in terms.acted if min(one.until_s, until_s) - max(one.from_s, from_s) >= LEAST_ACTING_S)
+
     response = BreakResponse(
         missed=missed,
         missed_after_s=after_s,
@@ -53,7 +56,7 @@ def find_response(trace: MissionTrace, from_s: float, until_s: float) -> BreakRe
 
 
 def describe_response(response: BreakResponse) -> str:
-    """Half a sentence, such as "the team missed robot2 after 0.7 s, and sent robot3; base acted as a leader"."""
+    """Return a clause such as "the team missed robot2 after 0.7 s, and sent robot3; base acted as a leader"."""
     did = [f"missed {response.missed} after {response.missed_after_s:.1f} s"] if response.missed else []
     if response.sent:
         did.append(f"sent {list_robots(response.sent)}")

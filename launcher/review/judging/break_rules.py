@@ -17,22 +17,22 @@ from launcher.review.judging.break_evidence import BreakEvidence, RobotAtBreak
 from launcher.review.judging.injected_faults import find_silencing, list_injected_faults
 from launcher.review.trace.shown_positions import tell_position
 
-REACTS_S: Final = 2.0
+REACTION_TIME_S: Final = 2.0
 """A person who was warned less than this time before a break could hardly have prevented it."""
 
-RETURNS_S: Final = 5.0
+RETURN_TIME_S: Final = 5.0
 """A person who turns back when told to is in contact again within this time."""
 
 UNDER_WAY_M: Final = 2.0
-"""A robot that is farther from its goal has not arrived."""
+"""A robot that is farther than this from its goal has not arrived."""
 
 SOON_S: Final = 10.0
-"""A slower walk makes up for a robot that arrives within this time."""
+"""If a robot arrives within this time, a slower walk of the person makes up for its delay."""
 
-STROLL_M_S: Final = 0.5
-"""Nobody is asked to keep pace with a slower robot."""
+SLOWEST_PACE_M_S: Final = 0.5
+"""The person is never asked to keep pace with a robot that is slower than this."""
 
-PLUNGE_DB: Final = 15.0
+STEEP_DROP_DB: Final = 15.0
 """Drop of the signal between two readings that neither distance nor fading explains."""
 
 BESIDE_M: Final = 3.0
@@ -47,7 +47,7 @@ _SILENT: Final[dict[str, Cause]] = {
 
 
 class Finding(NamedTuple):
-    """The fields of the same names in a diagnosis."""
+    """The result of one rule. Its fields mean the same as in a ``BreakDiagnosis``."""
 
     cause: Cause
     evidence: str
@@ -61,7 +61,7 @@ _CUT_SHORT: Final = Finding(
 
 
 def find_cause(seen: BreakEvidence, failed: Sequence[str] = ()) -> Finding:
-    """The cause of a break. ``failed`` has the peers that are known to have failed, whatever their records say."""
+    """Return the cause of a break. ``failed`` lists the peers known to have failed, whatever their records say."""
     for peer in failed:
         if peer in seen.peers:
             return _silent(seen, peer, f"No message of {_device(seen, peer)} arrived any more.")
@@ -77,7 +77,7 @@ def find_cause(seen: BreakEvidence, failed: Sequence[str] = ()) -> Finding:
 
 
 def _list_repairs(seen: BreakEvidence, dead: Sequence[str], named: str) -> Iterator[str]:
-    """The remedies for the relays that were silent by accident, except for the peer that the cause has named."""
+    """Yield the remedies for relays that were silent by accident, except for the peer that the cause names."""
     calls = {one: seen.find_stopping_call(one) for one in dead if one != named}
     yield from (_mend_code(call, one) for one, call in calls.items() if call is not None)
     if unexplained := [one for one, call in calls.items() if call is None]:
@@ -102,7 +102,7 @@ def _lost_adapter(seen: BreakEvidence) -> Iterator[Finding]:
 
 
 def _all_links_failed(seen: BreakEvidence) -> Iterator[Finding]:
-    """Interference leaves the same records as a radio of the team's only relay that fails unnoticed by its host."""
+    """All links failed at once. The cause is interference, or an unnoticed radio fault of the team's only relay."""
     has_all_failed = len(seen.links_before) > 1 and not seen.links_after
     if has_all_failed and not _has_faded(seen) and all(map(seen.has_recording, _list_suspects(seen))):
         suspects = " and ".join(_device(seen, one) for one in seen.ends) or "the hosts"
@@ -111,7 +111,7 @@ def _all_links_failed(seen: BreakEvidence) -> Iterator[Finding]:
 
 
 def _lost_own_links(seen: BreakEvidence) -> Iterator[Finding]:
-    """One peer lost all its links at once. No door does that to a relay with links on both sides."""
+    """One peer lost all its links at once. A door cannot do that to a relay with links on both sides."""
     for peer in filter(seen.is_isolated, _list_suspects(seen)):
         device = _device(seen, peer)
         role = seen.peers[peer].role
@@ -134,7 +134,7 @@ def _blocked_standing(seen: BreakEvidence) -> Iterator[Finding]:
 
 
 def _robot_held(seen: BreakEvidence) -> Iterator[Finding]:
-    """A robot could not drive, or had other things to do."""
+    """A robot could not drive, or an operator or its battery had called it away."""
     for one in seen.robots:
         if seen.is_stuck(one.robot):
             evidence = f"The wheels of {one.robot} were told to drive, and did not move it."
@@ -171,9 +171,9 @@ def _router_missing(seen: BreakEvidence) -> Iterator[Finding]:
 
 
 def _far_behind(seen: BreakEvidence) -> Iterator[Finding]:
-    """No pace of the person would have let the robots keep up."""
+    """A robot was too far behind, or too slow, to keep up at any pace of the person."""
     for robot, left_m, speed_m_s in _list_under_way(seen):
-        if left_m / speed_m_s > SOON_S or speed_m_s < STROLL_M_S:
+        if left_m / speed_m_s > SOON_S or speed_m_s < SLOWEST_PACE_M_S:
             evidence = f"At its top speed, {robot} needed at least {left_m / speed_m_s:.0f} s more to arrive."
             yield Finding("robots_behind", evidence, f"{_add_router(seen)}, or use faster robots", robot)
 
@@ -188,13 +188,17 @@ def _blocked_moving(seen: BreakEvidence) -> Iterator[Finding]:
 
 
 def _walked_on(seen: BreakEvidence) -> Iterator[Finding]:
-    """The person was told to stop in time. After a late warning, it shows in their not coming back."""
+    """The person ignored the advice to stop: they were warned in time, or were warned late and did not come back."""
     person = seen.trace.naming.call(seen.trace.first_person)
     warned_s = seen.advised_s("wait", "back")
-    if seen.trace.first_person not in seen.ends or warned_s < 0.5 * REACTS_S or seen.stands(seen.trace.first_person):
+    if (
+        seen.trace.first_person not in seen.ends
+        or warned_s < 0.5 * REACTION_TIME_S
+        or seen.stands(seen.trace.first_person)
+    ):
         return
 
-    if warned_s >= REACTS_S or seen.lasted_s > RETURNS_S:
+    if warned_s >= REACTION_TIME_S or seen.lasted_s > RETURN_TIME_S:
         evidence = f"The advice to wait or go back came {warned_s:.1f} s before the break, and the link still faded."
         yield Finding(
             "advice_ignored", evidence, f"have {person} follow the advice; to reach farther, {_add_radio(seen)}"
@@ -222,7 +226,7 @@ def _out_of_reach(seen: BreakEvidence) -> Iterator[Finding]:
         evidence = "The team reported the limit of its reach at this place, by the alarm at_limit."
         yield Finding("out_of_reach", evidence, _add_radio(seen))
     signals_db = seen.signals_db
-    if any(before - after >= PLUNGE_DB for before, after in pairwise(signals_db[-3:])):
+    if any(before - after >= STEEP_DROP_DB for before, after in pairwise(signals_db[-3:])):
         evidence = (
             "The signal fell steeply. The records do not tell whether the plan has the wall or door that took it."
         )
@@ -252,13 +256,13 @@ _RULES: Final[tuple[Callable[[BreakEvidence], Iterator[Finding]], ...]] = (
 
 
 def _is_cut_off(seen: BreakEvidence) -> bool:
-    """Whether the link's signal was ample to the last, and the link stayed dead."""
+    """Whether the link's signal was ample until the break, and the link stayed dead."""
     is_dead = frozenset(seen.ends) not in seen.links_after
     return is_dead and bool(seen.signals_db) and seen.signals_db[-1] >= AMPLE_DB
 
 
 def _had_one_wall_left(seen: BreakEvidence) -> bool:
-    """Whether the link of a person who moved was losing packets, and its signal could not spare an ordinary wall."""
+    """Whether a moving person's link was losing packets, and its signal was too weak for one more ordinary wall."""
     is_moving = seen.trace.first_person in seen.ends and not seen.stands(seen.trace.first_person)
     was_weak = seen.last_margin is not None and seen.last_margin[0] < GOOD_DB
     return is_moving and was_weak and bool(seen.signals_db) and seen.signals_db[-1] - seen.trace.radio.wall_db < GOOD_DB
@@ -277,25 +281,25 @@ def _has_faded(seen: BreakEvidence) -> bool:
 
 
 def _list_suspects(seen: BreakEvidence) -> list[str]:
-    """The link's ends from the outside in, and then the peers that had just had a good link to one of them."""
+    """Return the link's ends, the outer one first, and then the peers that had just had a good link to either end."""
     near = sorted(one for link in seen.links_before if link & {*seen.ends} for one in link)
     return [one for one in dict.fromkeys((*reversed(seen.ends), *near)) if one in seen.peers]
 
 
 def _list_needed(seen: BreakEvidence) -> list[str]:
-    """The base station and the persons' devices, and then the suspects."""
+    """Return the base station and the persons' devices, followed by the peers of :func:`_list_suspects`."""
     ends = (name for name, trail in seen.peers.items() if trail.role in ("base_station", "tracked_agent"))
     return [*ends, *_list_suspects(seen)]
 
 
 def _list_dead_relays(seen: BreakEvidence) -> list[str]:
-    """The robots and routers that were down at the break, or that nobody heard and that have left no recording."""
+    """Return the robots and routers that were down at the break, or that nobody heard and that left no recording."""
     relays = (name for name, trail in seen.peers.items() if trail.role in ("robot", "router"))
     return [one for one in relays if seen.is_down(one) or (seen.is_isolated(one) and not seen.has_recording(one))]
 
 
 def _list_under_way(seen: BreakEvidence) -> Iterator[tuple[str, float, float]]:
-    """Each robot that drove to its post or after the person: its name, the metres left, and its top speed in m/s."""
+    """Yield each robot that drove to its post or after the person: name, metres left, and top speed in m/s."""
     for one in seen.robots:
         if one.activity == "driving" and one.source not in ("leash", "door") and (left_m := _left_m(one)) > UNDER_WAY_M:
             yield one.robot, left_m, seen.peers[one.robot].speed_m_s
@@ -310,9 +314,10 @@ def _silent(seen: BreakEvidence, peer: str, evidence: str) -> Finding:
     if (call := seen.find_stopping_call(peer)) is not None:
         return Finding(_SILENT[role], f"In {peer}, {call.job} failed: {call.why}.", _mend_code(call, peer), peer)
 
-    backup = ", or add a spare robot and redundancy = 2"
+    lacks_backup = role == "robot" and seen.trace.redundancy < 2
+    backup = ", or add a spare robot and redundancy = 2" if lacks_backup else ""
     remedy = f"check the power and the radio of {_device(seen, peer)}"
-    return Finding(_SILENT[role], evidence, remedy + backup * (role == "robot" and seen.trace.redundancy < 2), peer)
+    return Finding(_SILENT[role], evidence, remedy + backup, peer)
 
 
 def _mend_code(call: JobFailure, peer: str) -> str:
@@ -320,9 +325,10 @@ def _mend_code(call: JobFailure, peer: str) -> str:
 
 
 def _device(seen: BreakEvidence, peer: str) -> str:
-    """What sentences call the computer of a peer."""
+    """Return the words for a peer's computer in a sentence."""
     person = seen.trace.persons.get(peer)
-    return seen.trace.naming.call(peer) + "'s device" * (person is not None and not person.is_robot)
+    suffix = "'s device" if person is not None and not person.is_robot else ""
+    return seen.trace.naming.call(peer) + suffix
 
 
 def _at(seen: BreakEvidence, peer: str) -> str:
@@ -331,14 +337,16 @@ def _at(seen: BreakEvidence, peer: str) -> str:
 
 
 def _add_router(seen: BreakEvidence) -> str:
-    """The remedy of a router at the break. The break itself says where the person was."""
+    """Return the remedy of placing a router at the break. It omits the person's position, which the break states."""
     ends = []
     for end in seen.ends:
         position = None if end == seen.trace.first_person else seen.position(end)
         coordinates = "" if position is None else f" at {tell_position(position, seen.trace.space)}"
         ends.append(seen.trace.naming.call(end) + coordinates)
-    return "put a router there" + f", between {' and '.join(ends)}" * bool(ends)
+    between = f", between {' and '.join(ends)}" if ends else ""
+    return "put a router there" + between
 
 
 def _add_radio(seen: BreakEvidence) -> str:
-    return _add_router(seen) + ", or add a robot" * any(one.role == "robot" for one in seen.trace.trails)
+    has_robots = any(one.role == "robot" for one in seen.trace.trails)
+    return _add_router(seen) + (", or add a robot" if has_robots else "")

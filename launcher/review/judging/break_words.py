@@ -1,7 +1,7 @@
 """The words for a break of contact. The verdict, the report and the recording all take them from here.
 
 A measured break gets its time, place and cause from the team's own records, as it would in a real run. What truly
-happened stands apart, in the last of the details.
+happened is told separately, in the last of the details.
 """
 
 from __future__ import annotations
@@ -42,26 +42,26 @@ _INJECTIONS: Final = {
 
 @dataclass(frozen=True)
 class BreakWords:
-    """One break in words. All but ``details`` are parts of a sentence."""
+    """One break in words. All fields except ``details`` are parts of a sentence."""
 
     time: str
-    """Such as "20.6 s, for 9.0 s"."""
+    """Start and duration of the break, such as "20.6 s, for 9.0 s"."""
     place: str
-    """Of the person, such as "probably in Kitchen". In a crew it begins with their name."""
+    """The person's position, such as "probably in Kitchen". In a crew it begins with the person's name."""
     cause: str
     remedy: str
-    """Its first clause can stand alone."""
+    """The suggested change. Its first clause can stand alone."""
     details: tuple[str, ...]
     """Whole sentences: the link, the evidence, the robots, the advice and the truth."""
 
     @property
     def headline(self) -> str:
-        """Time, place and cause."""
+        """The break's time, place and cause in one line."""
         return f"{self.time}, {self.place}: {self.cause}"
 
 
 def word_break(one: Break, naming: Naming = PERSONS) -> BreakWords:
-    """All that is said of a break."""
+    """Return the time, place, cause, remedy and details of a break in words."""
     shown = one.shown
     whose = f"{shown.agent} " if is_named(shown.agent) else ""
     unmeasured = " (unmeasured)" if one.is_missed else ""
@@ -81,7 +81,7 @@ def word_break(one: Break, naming: Naming = PERSONS) -> BreakWords:
 
 
 def name_cause(shown: MeasuredBreak | ChainBreak, naming: Naming = PERSONS) -> str:
-    """Why contact broke, in a few words."""
+    """Return the cause of a break in a few words."""
     if shown.fault is not None:
         return _name_injection(shown.fault, naming)
 
@@ -94,7 +94,7 @@ def name_cause(shown: MeasuredBreak | ChainBreak, naming: Naming = PERSONS) -> s
 
 
 def name_closers(true: ChainBreak, naming: Naming = PERSONS) -> str:
-    """Who ended a true break to which the team responded; empty for any other break."""
+    """Return a clause on who ended a true break to which the team responded; empty for any other break."""
     if true.response is None or not true.closed_by:
         return ""
     if robots := [name for name in true.closed_by if name != true.agent]:
@@ -108,7 +108,7 @@ def name_closers(true: ChainBreak, naming: Naming = PERSONS) -> str:
 def _name_place(shown: MeasuredBreak | ChainBreak) -> str:
     is_belief = isinstance(shown, MeasuredBreak)
     if shown.room:
-        place = f"{'probably ' * is_belief}in {shown.room}"
+        place = f"probably in {shown.room}" if is_belief else f"in {shown.room}"
     elif shown.position is not None:
         x, y = shown.position
         place = f"{'near' if is_belief else 'at'} ({x:.1f}, {y:.1f}) m"
@@ -123,7 +123,7 @@ def _name_injection(fault: InjectedFault, naming: Naming) -> str:
 
 
 def name_true_failure(true: ChainBreak, naming: Naming = PERSONS) -> str:
-    """What happened to the link that truly failed."""
+    """Return a clause on what happened to the link that truly failed."""
     a, b = map(naming.call, true.link)
     if true.lacks_pose:
         return "the pose was missing"
@@ -148,7 +148,8 @@ def name_true_failure(true: ChainBreak, naming: Naming = PERSONS) -> str:
 def _name_remedy(shown: MeasuredBreak | ChainBreak, naming: Naming) -> str:
     if (fault := shown.fault) is not None:
         is_relay = fault.kind in SILENCING and fault.who[0] not in (shown.agent, BASE)
-        return "nothing needs repair" + "; to outlast such a loss, add a spare relay and redundancy = 2" * is_relay
+        spare = "; to outlast such a loss, add a spare relay and redundancy = 2" if is_relay else ""
+        return "nothing needs repair" + spare
     if shown.diagnosis is not None:
         return shown.diagnosis.remedy
     if shown.gone:
@@ -214,13 +215,13 @@ def _tell_truth(one: Break, naming: Naming) -> Iterator[str]:
         return
 
     lasted_s = sum(piece.lasted_s for piece in one.true)
-    pieces = f" in {len(one.true)} breaks" * (len(one.true) > 1)
+    pieces = f" in {len(one.true)} breaks" if len(one.true) > 1 else ""
     time = f"{first.at_s:.1f} s, for {lasted_s:.1f} s{pieces}"
     yield f"{basis}, contact broke at {time}, {_name_place(first)}: {clauses}."
 
 
 def _list_true_clauses(first: ChainBreak, last: ChainBreak, naming: Naming) -> Iterator[str]:
-    """What failed, what the team did and believed, and what held its robots up. A clause may be empty."""
+    """Yield clauses on what failed, what the team did and believed, and what held robots up. Some may be empty."""
     yield name_true_failure(first, naming)
     if first.response is not None:
         yield describe_response(first.response)
@@ -237,7 +238,7 @@ def _list_true_clauses(first: ChainBreak, last: ChainBreak, naming: Naming) -> I
 
 
 def _name_shortfall(true: ChainBreak) -> str:
-    """How far the team was from keeping the chain."""
+    """Return a clause on how far the team was from keeping the chain."""
     if true.by_radio:
         return "no other link made up for it"
     if true.short_m is None:

@@ -1,4 +1,4 @@
-"""Where everybody was at the moment at which a chain broke."""
+"""Looks up the positions and links of all members at the moment at which a chain broke."""
 
 from __future__ import annotations
 
@@ -25,35 +25,37 @@ SHOWN_S: Final = 6.0
 
 
 class BrokenMoment(msgspec.Struct, frozen=True, kw_only=True):
-    """Where everybody was when the chain broke."""
+    """The positions and links of all members when the chain broke."""
 
     at_s: float
     places: dict[str, Point]
-    """By peer or router."""
+    """Position of each peer and router, by name."""
     way: tuple[Point, ...]
     """The path of the person in the seconds before and after."""
     gone: tuple[str, ...] = ()
-    """Who was not there any more; their places are the last that they recorded."""
+    """The members that were no longer present. ``places`` has their last recorded positions."""
     links: tuple[tuple[str, str], ...] | None = None
-    """The pairs that were linked; None: those that saw each other on the map."""
+    """The pairs that were linked. None stands for the pairs that saw each other on the map."""
     persons: tuple[str, ...] = (AGENT,)
     """The names of the persons; first the person whose chain broke."""
 
 
 def moment_at(trace: MissionTrace, at_s: float, environment: Environment, person: str = "") -> BrokenMoment:
-    """Look up where everybody was in the control period that began then, to a centimetre.
+    """Return the true positions, to a centimetre, and the links in the control period that began at ``at_s``.
 
-    Who had not come yet, or had left, is left out. ``environment`` is the team's map. ``person`` names the person
-    whose chain broke; the links of the others are left out, because they pass nothing on.
+    Members that had not yet come, and persons who had left, are omitted. ``environment`` is the team's map. ``person``
+    names the person whose chain broke. The links of the other persons are omitted, because persons do not relay.
     """
     person = person if person in trace.persons else trace.first_person
     others = [name for name in trace.persons if name != person]
-    now_s = at_s + 0.5 / trace.control_hz  # its middle, at which sight is judged, too
+
+    now_s = at_s + 0.5 / trace.control_hz  # the middle of the period, at which links are judged too
     times_s = np.arange(max(0.0, at_s - SHOWN_S), min(trace.duration_s, at_s + SHOWN_S), 0.5)
     there, places = sample(trace, np.array([now_s, *times_s]))
     moment_s = np.array([now_s])
     members = (*trace.trails, *trace.routers)
     standing, everywhere = add_routers(trace, there[:1], places[:1], moment_s)
+
     known: dict[str, Point] = {}
     gone = []
     for trail, present, place in zip(members, standing[0], everywhere[0], strict=True):
@@ -63,8 +65,10 @@ def moment_at(trace: MissionTrace, at_s: float, environment: Environment, person
         elif before and (trail.peer not in others or trace.persons[trail.peer].is_inside(np.array([now_s]))[0]):
             known[trail.peer] = rounded(trail.positions[before - 1])
             gone.append(trail.peer)
+
     column = [trail.peer for trail in trace.trails].index(person)
     way = places[1:, column][there[1:, column]]
+
     names = [trail.peer for trail in members]
     linked = TrueLinks(trace, environment).over_time(everywhere, standing, moment_s)[0]
     pairs = ((names[one], names[other]) for one, other in np.argwhere(np.triu(linked, 1)).tolist())
@@ -77,16 +81,18 @@ def moment_at(trace: MissionTrace, at_s: float, environment: Environment, person
 def measured_moment(
     trace: MissionTrace, one: MeasuredBreak, links: MeasuredLinks, path: BelievedPath | None
 ) -> BrokenMoment:
-    """The moment as the team knew it: the links that delivered, and the person on their believed path, if on any."""
+    """Return the moment as the team knew it: the links that delivered, and the person's believed path, if any."""
     places = {
         trail.peer: rounded(np.array(trail.position_at(one.at_s)))
         for trail in (*trace.trails, *trace.routers)
         if trail.role != "tracked_agent" and (trail.times_s <= one.at_s).any()
     }
+
     way: tuple[Point, ...] = ()
     if path is not None and (position := path.position_at(one.at_s)) is not None:
         places[one.agent] = position
         way = tuple(map(rounded, path.positions[_walked_around(path, one.at_s)]))
+
     row = int(np.searchsorted(links.times_s, one.at_s, side="right")) - 1
     pairs = tuple(
         link.ends for link in links.links if link.deliveries[row] > 0.0 and {*link.ends} != {*(one.link or ())}
@@ -95,12 +101,12 @@ def measured_moment(
 
 
 def _walked_around(path: BelievedPath, at_s: float) -> slice:
-    """The rows of a path that lead to a moment and away from it without a gap, for :data:`SHOWN_S` at most."""
+    """Return the rows of a path around a moment, up to the nearest gap and at most :data:`SHOWN_S` each way."""
     first, row, after = np.searchsorted(path.times_s, (at_s - SHOWN_S, at_s, at_s + SHOWN_S), side="right")
     starts = np.flatnonzero(~path.is_walked) + 1
     return slice(max([first, *starts[starts < row]]), min([after, *starts[starts >= row]]))
 
 
 def rounded(place: Floats) -> Point:
-    """A place to a centimetre."""
+    """Return a position rounded to a centimetre."""
     return round(float(place[0]), 2), round(float(place[1]), 2)

@@ -28,11 +28,11 @@ class BystanderContact(msgspec.Struct, frozen=True, kw_only=True):
 
     robot: str
     bystander: int
-    """Counted from 1."""
+    """The bystander's number, counted from 1."""
     at_s: float
     """Mission time of the robot's first record with the overlap."""
     position: tuple[float, float]
-    """Of the robot's centre then; metres, map frame."""
+    """Position of the robot's centre at ``at_s``; metres, map frame."""
     robot_drove: bool
     """Whether the robot moved towards the bystander in the control period before that record."""
     bystander_stood: bool
@@ -41,10 +41,11 @@ class BystanderContact(msgspec.Struct, frozen=True, kw_only=True):
     kind: TouchKind = "uncertain"
     """Whether the robot broke the bystander's right of way, or why not (:mod:`.right_of_way`)."""
     touched_s: float | None = None
-    """Mission time at which the discs met, between that record and the one before. None, like the next, only in stored
+    """Mission time at which the discs met, between the record of ``at_s`` and the one before. None only in stored
     figures that lack it."""
     approach_m_s: float | None = None
-    """The robot's speed towards the bystander then; negative if it moved away."""
+    """The robot's speed towards the bystander at ``touched_s``; negative if it moved away. None only in stored figures
+    that lack it."""
 
     @property
     def hit_standing(self) -> bool:
@@ -58,10 +59,10 @@ class BystanderContact(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def find_bystander_contacts(trace: MissionTrace) -> tuple[BystanderContact, ...] | None:
-    """All contacts by time, judged at the robots' recorded positions; None if the world has no bystanders."""
+    """Return all contacts by time, judged at the robots' recorded positions; None if the world has no bystanders."""
     if trace.true_floor is None or not trace.scenery.bystanders:
         return None
-    from agents.simulated.bystanders import bystanders_of  # loads compiled code, which other reviews do without
+    from agents.simulated.bystanders import bystanders_of  # imported late, because it loads compiled code
     from agents.simulated.changing_floor import ChangingFloor
 
     floor = ChangingFloor(trace.true_floor, trace.scenery.things)
@@ -74,7 +75,7 @@ def find_contacts_with(
     bystanders: Sequence[Callable[[float], Point]],
     walls: Callable[[float], Floats],
 ) -> tuple[BystanderContact, ...]:
-    """The contacts of a trace's robots with some bystanders, by time.
+    """Return the contacts of a trace's robots with some bystanders, by time.
 
     Args:
         trace: has the true tracks of the robots and the persons.
@@ -97,9 +98,11 @@ def find_contacts_with(
                 trail.scanner.field_deg,
                 trail.heading_at,
             )
+
             track = np.array([place(time_s) for time_s in times_s])
             arms = arms_between(trail.positions, track, trace.space.building, touch_m)
             touches = trail.beyond_m(arms, times_s, BYSTANDER_RADIUS_M) < BYSTANDER_RADIUS_M - TOUCHING_M
+
             for row in (np.flatnonzero(touches[1:] & ~touches[:-1]) + 1).tolist():
                 at_s = times_s[row]
                 towards = trace.space.offsets(trail.positions[row - 1], track[row - 1])
@@ -117,11 +120,12 @@ def find_contacts_with(
                     approach_m_s=touch.approach_m_s,
                 )
                 found.append(contact)
+
     return tuple(sorted(found, key=lambda contact: contact.at_s))
 
 
 def bystander_failures(contacts: tuple[BystanderContact, ...] | None) -> list[str]:
-    """A sentence for each time that a robot drove into a bystander who stood."""
+    """Return a sentence for each time that a robot drove into a bystander who stood."""
     return [
         f"{one.robot} drove into a bystander who stood still, at {one.at_s:.1f} s, at {_tell_place(one)}"
         for one in contacts or ()
@@ -130,7 +134,7 @@ def bystander_failures(contacts: tuple[BystanderContact, ...] | None) -> list[st
 
 
 def passer_by_failures(contacts: tuple[BystanderContact, ...] | None) -> list[str]:
-    """A sentence for each time that a robot drove into a walking bystander for whom it had to stop."""
+    """Return a sentence for each time that a robot drove into a walking bystander for whom it had to stop."""
     return [
         f"{one.robot} drove with {one.approach_m_s:.2f} m/s into a passer-by whom its scanner showed in time, "
         f"at {one.touched_s:.1f} s, at {_tell_place(one)}"
@@ -144,6 +148,6 @@ def _tell_place(contact: BystanderContact) -> str:
 
 
 def _place_of(trace: MissionTrace, trail: Trail, time_s: float) -> Point | None:
-    """Where a robot or a person is. The body of a peer that records nothing stays where it was."""
+    """Return the position of a robot or a person. A peer that records nothing stays where it was."""
     person = trace.persons.get(trail.peer)
     return trail.position_at(time_s) if person is None or person.is_inside(np.array([time_s]))[0] else None

@@ -1,11 +1,11 @@
-"""Tells why the chain between base station and agent broke, each time: which link, whose motion, and what was missing.
+"""Explains each true break of the chain: which link failed, whose motion broke it, and how far a robot fell short.
 
-What the team believed is looked up by :mod:`launcher.review.judging.beliefs`.
+:mod:`launcher.review.judging.beliefs` looks up what the team believed.
 
-What was missing is the shortest way that a single robot would have had to be farther on, to see both the agent and
-somebody who was still joined to the base station, at the worst moment of the break: at the first, next to nothing is
-missing. It is measured as the crow flies, so the true way may be longer. In a building, only positions on the storey
-or the flight of the agent are tried.
+The shortfall is the least distance that a single robot would have had to move, to see both the agent and a member that
+was still joined to the base station. It is taken at the worst moment of the break, because it is almost zero at the
+first moment. It is a straight-line distance, so the true path may be longer. In a building, only positions on the
+agent's storey or flight are tried.
 """
 
 from __future__ import annotations
@@ -43,37 +43,38 @@ MOMENTS: Final = 6
 """Greatest number of moments of a break that are judged."""
 
 LEAST_S: Final = 0.15
-"""Shorter breaks are left out: sight that grazes a corner comes and goes."""
+"""Shortest break that is reported. A line of sight that grazes a corner comes and goes in less time."""
 
 NOTICED_S: Final = 1.0
 """A fault of a driver is recorded within this time of its last pose."""
 
 
 class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
-    """A time in which no links joined the agent to the base station, over any robots."""
+    """An interval in which no chain of links joined the agent to the base station."""
 
     at_s: float
     lasted_s: float
     link: tuple[str, str]
-    """The two that lost sight of each other, from the base station outward."""
+    """The two ends of the link that failed, from the base station outward."""
     moved: tuple[str, ...]
-    """Who of them went out of sight; both if neither alone would have. Empty: one of them was not there any more."""
+    """The end of the link whose motion broke it, or both ends if neither motion alone decides. Empty if an end was no
+    longer present."""
     late: str = ""
-    """The robot that was nearest to a place from where it would have kept the chain; empty if one would not do."""
+    """The robot nearest to a position from which it would have kept the chain; empty if no single robot could have."""
     short_m: float | None = None
-    """How far it was from there at the worst moment, at least."""
+    """Lower bound on the distance of the robot ``late`` from that position, at the worst moment of the break."""
     stood_s: float | None = None
-    """How long it had stood in the 3 s before the break."""
+    """Time for which the robot ``late`` had stood in the 3 s before the break."""
     believed: TeamBelief | None = None
-    """What the team went by; None if it knew nothing."""
+    """The team's belief at the break; None if the team knew nothing."""
     in_sight: bool = False
-    """Whether the two still saw each other, and their link carried nothing."""
+    """Whether the link's ends still saw each other, although the link carried nothing."""
     gone: tuple[str, ...] = ()
     """The ends of the link whose processes were down, or that reported no position."""
     by_radio: bool = False
     """Whether the mission's links are by radio, so that the link grew too weak. Then no robot is named as late."""
     shut: bool = False
-    """Whether an obstacle appeared between the two, which would have stayed linked without it."""
+    """Whether an obstacle appeared between the link's ends, which would have stayed linked without it."""
     agent: str = AGENT
     """The person who lost contact."""
     room: str = ""
@@ -81,20 +82,20 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     storey: str = ""
     """In a building, the name of the storey or the flight on which that person was."""
     held_up: tuple[RobotWait, ...] = ()
-    """What held up ``late`` and the robots of ``link`` most, from 3 s before the break until its end; the longest
-    first. Only robots that steer themselves record that."""
+    """The longest hold-up of the robot ``late`` and of each robot of ``link``, from 3 s before the break until its end;
+    the longest first. Only robots that steer themselves record hold-ups."""
     closed_by: tuple[str, ...] = ()
-    """Who moved so that contact came back; empty if it never did, or if no motion brought it back."""
+    """The members whose motion restored contact; empty if contact never came back, or came back without motion."""
     response: BreakResponse | None = None
-    """What the team did about the gap; None if it recorded nothing of that."""
+    """The team's response to the gap; None if the team recorded none."""
     dead_radio: str = ""
-    """The end of the link whose radio a fault had made deaf and mute."""
+    """The end of the link whose radio could neither send nor receive, because of a fault."""
     lacks_pose: bool = False
     """Whether the agent is a robot whose driver gave no trusted pose. Its links may then have held."""
     diagnosis: BreakDiagnosis | None = None
     """The measured margin, the robots' tasks, and a remedy; None if the team recorded neither margins nor tasks."""
     position: Point | None = None
-    """Where the person was; metres, map frame. None in outcomes that lack it."""
+    """The person's position; metres, map frame. None in stored outcomes that lack it."""
     fault: InjectedFault | None = None
     """The injected fault that caused the break."""
 
@@ -109,19 +110,19 @@ def find_breaks(
     links: TrueLinks,
     rooms: Sequence[Room] = (),
 ) -> Iterator[ChainBreak]:
-    """Find the breaks after the chain was made first.
+    """Find the breaks after the chain was first made.
 
     Args:
-        trails: of n peers, one of whom is a person.
-        there: (t, n) bool: who was present.
-        places: (t, n, 2) float, metres: where.
-        sights: (t, n, n) bool: who saw whom.
+        trails: the trails of n peers, one of whom is a person.
+        there: (t, n) bool: whether each peer was present.
+        places: (t, n, 2) float, metres: the peers' positions.
+        sights: (t, n, n) bool: whether each pair of peers was linked.
         times_s: (t,) float, mission time of each row.
         lengths_s: (t,) float: seconds that each row stands for.
         links: which links truly held.
         rooms: the named rooms of the map.
 
-    Complexity: O(t n²), and a polygon of what is seen for each peer and some moments of each break.
+    Complexity: O(t n²), plus one visibility polygon for each peer at a few moments of each break.
     """
     roles = [trail.role for trail in trails]
     base = roles.index("base_station")
@@ -129,18 +130,23 @@ def find_breaks(
     joined = np.array([agent in ways_from(base, row) for row in sights], dtype=np.bool_)
     edges = np.flatnonzero(np.diff(joined, append=True))
     breaks = edges[joined[edges]] if len(edges) else edges
+
     for last in breaks.tolist():
         after = next((row for row in range(last + 1, len(joined)) if joined[row]), len(joined))
         lasted_s = float(lengths_s[last + 1 : after].sum())
         if lasted_s < LEAST_S:
             continue
+
+        # Find the link that failed, and the end that moved.
         now = last + 1
-        way = ways_from(base, sights[last])[agent]
-        a, b = next((a, b) for a, b in pairwise(way) if not sights[now, a, b])
+        path = ways_from(base, sights[last])[agent]
+        a, b = next((a, b) for a, b in pairwise(path) if not sights[now, a, b])
         before = links.at(times_s[last])
         then = links.at(times_s[now])
         moved = _who_moved(places[last], places[now], a, b, then) if there[now, [a, b]].all() else ()
         ends = places[now, [a]], places[now, [b]]
+
+        # Find the robot that came nearest to keeping the chain.
         rows = np.unique(np.linspace(now, after - 1, MOMENTS).round().astype(int))
         found = (
             _find_late(trails, there[row], places[row], sights[row], base, agent, links.at(times_s[row]))
@@ -150,14 +156,17 @@ def find_breaks(
         stood_s = None
         if late is not None:
             stood_s = _stood_s(places[:now, late[0]], times_s[:now], lengths_s[:now], links.floor.space)
-        x, y = places[last, agent].tolist()
-        room = room_at(rooms, (x, y))
+
+        # Find the members whose motion ended the break.
         closers: tuple[int, ...] = ()
         if after < len(joined):
-            way = ways_from(base, sights[after])[agent]
-            c, d = next((c, d) for c, d in pairwise(way) if not sights[after - 1, c, d])
+            path = ways_from(base, sights[after])[agent]
+            c, d = next((c, d) for c, d in pairwise(path) if not sights[after - 1, c, d])
             if there[after - 1, [c, d]].all():
                 closers = _who_linked(places[after - 1], places[after], c, d, links.at(times_s[after]))
+
+        x, y = places[last, agent].tolist()
+        room = room_at(rooms, (x, y))
         yield ChainBreak(
             at_s=float(times_s[now] - 0.5 * lengths_s[now]),
             lasted_s=lasted_s,
@@ -179,34 +188,34 @@ def find_breaks(
 
 
 def find_held_up(trace: MissionTrace, one: ChainBreak, rooms: Sequence[Room] = ()) -> tuple[RobotWait, ...]:
-    """The field ``held_up`` of a break."""
+    """Return the longest hold-up of each robot involved in a break, for :attr:`ChainBreak.held_up`."""
     robots = (name for name in dict.fromkeys((one.late, *one.link)) if name in trace.steered and name not in one.gone)
     waits = (main_hold_up(trace, name, one.at_s - BEFORE_S, one.at_s + one.lasted_s, rooms) for name in robots)
     return tuple(sorted(filter(None, waits), key=lambda wait: -wait.lasted_s))
 
 
 def find_dead_radio(trace: MissionTrace, one: ChainBreak) -> str:
-    """The field ``dead_radio`` of a break."""
+    """Return the end of a break's link whose radio a fault had killed; empty if there is none."""
     begun_s = one.at_s + 1.0 / trace.control_hz
-    mishaps = trace.leader_terms.mishaps
-    is_over = {mishap.who[0]: mishap.over for at_s, mishap in mishaps if mishap.kind == "radio" and at_s <= begun_s}
+    faults = trace.leader_terms.mishaps
+    is_over = {fault.who[0]: fault.over for at_s, fault in faults if fault.kind == "radio" and at_s <= begun_s}
     return next((name for name in one.link if not is_over.get(name, True)), "")
 
 
 def lacks_pose(trace: MissionTrace, one: ChainBreak) -> bool:
-    """The field ``lacks_pose`` of a break."""
+    """Whether a break's agent is a robot whose driver stopped giving a trusted pose at the break."""
     if one.agent not in one.gone or not trace.persons[one.agent].is_robot:
         return False
-    faults = (at_s for at_s, mishap in trace.leader_terms.mishaps if _has_begun(mishap, one.agent))
+    faults = (at_s for at_s, fault in trace.leader_terms.mishaps if _has_begun(fault, one.agent))
     return any(abs(at_s - one.at_s) <= NOTICED_S for at_s in faults)
 
 
-def _has_begun(mishap: Mishap, agent: str) -> bool:
-    return mishap.kind == "driver" and agent in mishap.who and not mishap.over
+def _has_begun(fault: Mishap, agent: str) -> bool:
+    return fault.kind == "driver" and agent in fault.who and not fault.over
 
 
 def explain_break(trace: MissionTrace, one: ChainBreak, rooms: Sequence[Room] = ()) -> ChainBreak:
-    """A break of :func:`find_breaks`, with all that the records of its person's trace add."""
+    """Return a break of :func:`find_breaks`, completed from the records in its person's trace."""
     diagnosis = _find_diagnosis(trace, one)
     return msgspec.structs.replace(
         one,
@@ -231,28 +240,28 @@ def _find_diagnosis(trace: MissionTrace, one: ChainBreak) -> BreakDiagnosis | No
 
 
 def ways_from(member: int, sees: Bools) -> dict[int, tuple[int, ...]]:
-    """Who is joined to a member along lines of sight (n, n), each with the way over the fewest others.
+    """Return the path with the fewest hops from a member to each member that the links ``sees`` (n, n) join to it.
 
-    A breadth-first search: networkx takes longer to load than a review to compute.
+    This is a breadth-first search. Loading networkx would take longer than computing the whole review.
     """
-    ways: dict[int, tuple[int, ...]] = {member: (member,)}
+    paths: dict[int, tuple[int, ...]] = {member: (member,)}
     reached = [member]
     for one in reached:
         for other in np.flatnonzero(sees[one]).tolist():
-            if other not in ways:
-                ways[other] = (*ways[one], other)
+            if other not in paths:
+                paths[other] = (*paths[one], other)
                 reached.append(other)
-    return ways
+    return paths
 
 
 def _who_moved(before: Floats, now: Floats, a: int, b: int, links: TrueLinks) -> tuple[int, ...]:
-    """Who of two went out of the other's sight."""
+    """Return the end of a link whose motion alone broke it, or else both ends."""
     alone = [one for one, other in ((a, b), (b, a)) if not links.direct(now[[one]], before[[other]])[0]]
     return (alone[0],) if len(alone) == 1 else (a, b)
 
 
 def _who_linked(before: Floats, now: Floats, a: int, b: int, links: TrueLinks) -> tuple[int, ...]:
-    """Who of two moved into a link with the other; nobody if a fault has ended, or a thing has gone."""
+    """Return the ends whose motion made a link; none if the link came because a fault ended or an obstacle went."""
     return () if links.direct(before[[a]], before[[b]])[0] else _who_moved(now, before, a, b, links)
 
 
@@ -265,17 +274,17 @@ def _find_late(
     agent: int,
     links: TrueLinks,
 ) -> tuple[int, float] | None:
-    """The robot nearest to a place where it would have joined the agent, and its distance; None if one would not do."""
+    """Return the robot nearest to a position that closes the gap, and its distance; None if no single robot can."""
     if not there[[base, agent]].all():
         return None
     from_agent = _linked_region(links, places[agent])
     best: tuple[int, float] | None = None
-    for member, way in ways_from(base, sees).items():
+    for member, path in ways_from(base, sees).items():
         if not there[member]:
             continue
         both = shapely.intersection(from_agent, _linked_region(links, places[member]))
         for robot, trail in enumerate(trails):
-            if trail.role != "robot" or not there[robot] or robot in way or both.is_empty:
+            if trail.role != "robot" or not there[robot] or robot in path or both.is_empty:
                 continue
             short_m = _short_m(trail, places[robot], both, links.floor.space)
             if short_m is not None and (best is None or short_m < best[1]):
@@ -284,7 +293,7 @@ def _find_late(
 
 
 def _short_m(robot: Trail, place: Floats, region: shapely.Geometry, space: Space) -> float | None:
-    """The distance in space from a robot's place to a region on one level; None if it cannot get to that level."""
+    """Return the distance in space from a robot to a region on one level; None if it cannot get to that level."""
     if space.building is None:
         return float(shapely.distance(shapely.points(place), region))
     position = place.tolist()
@@ -296,7 +305,7 @@ def _short_m(robot: Trail, place: Floats, region: shapely.Geometry, space: Space
 
 
 def _linked_region(links: TrueLinks, place: Floats) -> shapely.Geometry:
-    """All that is in sight of a place and within reach."""
+    """Return the region that is in sight of a position and within the reach of a link."""
     from planning.environment.visible_region import visible_region
 
     seen = visible_region(links.floor, (float(place[0]), float(place[1])))
@@ -304,7 +313,7 @@ def _linked_region(links: TrueLinks, place: Floats) -> shapely.Geometry:
 
 
 def _stood_s(places: Floats, times_s: Floats, lengths_s: Floats, space: Space) -> float:
-    """How long a robot stood in its last :data:`BEFORE_S`."""
+    """Return the time for which a robot stood in the last :data:`BEFORE_S` of its positions."""
     speeds_m_s = space.step_lengths_m(places) / np.diff(times_s)
     recent = times_s[1:] > times_s[-1] - BEFORE_S
     return float(lengths_s[1:][recent & (speeds_m_s < STANDING_M_S)].sum())

@@ -1,4 +1,4 @@
-"""Ends a run: merges its recordings, and writes its figures. Or measures one, and leaves it as it is."""
+"""Concludes a run by merging its recordings and writing its figures, or measures a run without changing it."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 
 STOPPING_S: Final = 2.0
-"""Time that the peers of a run have to end."""
+"""Time within which all peers of a run end."""
 
 _ACCOUNT: Final = f"{REFEREE}.rrd"
 
 
 @dataclass(frozen=True, eq=False)
 class MeasuredRun:
-    """The figures of a run, and what they were measured on."""
+    """The figures of a run, with the mission, the map and the trace from which they were measured."""
 
     mission: Mission
     environment: Environment
@@ -78,10 +78,10 @@ def review_run(folder: RunFolder) -> MeasuredRun:
 
 
 def file_to_view(folder: RunFolder, run: MeasuredRun) -> Path:
-    """The one file that shows a run with its account. Given several files, the viewer would drop the layout.
+    """Return one file that shows a run with its account. Given several files, the viewer would drop the layout.
 
-    A run that still goes on, or was killed, has no merged recording. What it has so far is merged in a temporary
-    folder, which stays because the viewer outlives the command.
+    A run that still goes on, or was killed, has no merged recording. Its records so far are merged in a temporary
+    folder. That folder is kept, because the viewer outlives the command.
 
     Raises:
         RecordingFault: merging failed.
@@ -99,7 +99,7 @@ def file_to_view(folder: RunFolder, run: MeasuredRun) -> Path:
 
 @contextmanager
 def recorded(folder: RunFolder) -> Iterator[Path]:
-    """The recording of a run, merged elsewhere for as long as the block lasts if the folder has none yet.
+    """Provide the recording of a run. If the folder has none yet, merge a temporary one for the ``with`` block.
 
     Raises:
         RecordingFault: there is nothing to merge, or merging failed.
@@ -122,7 +122,7 @@ def _read(folder: RunFolder, recording: Path) -> tuple[Mission, Environment, Mis
 
 
 def _until_stopped(trace: MissionTrace) -> MissionTrace:
-    """The trace until its peers began to stop. They end one after the other, and that is no break of the chain."""
+    """Cut a trace where its peers began to stop. They end one after the other, which is no break of the chain."""
     ends_s = [float(trail.times_s[-1]) for trail in trace.trails if len(trail.times_s)]
     first_s = min((end_s for end_s in ends_s if end_s > trace.duration_s - STOPPING_S), default=trace.duration_s)
     return replace(trace, duration_s=min(first_s + 1.0 / trace.control_hz, trace.duration_s))

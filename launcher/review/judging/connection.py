@@ -1,7 +1,7 @@
 """When persons were truly seen and joined to the base station, and the shares of time that follow from it.
 
-A person passes nothing on, so each person is judged without the others. A crew is in contact while all persons who are
-inside are. Time in which nobody is inside counts for nothing.
+A person does not relay, so each person is judged without the others. A crew is in contact while all persons who are
+inside are in contact. Time in which nobody is inside does not count.
 """
 
 from __future__ import annotations
@@ -23,23 +23,25 @@ if TYPE_CHECKING:
 class Shares(msgspec.Struct, frozen=True, kw_only=True):
     """Shares of ``seconds``, from 0 to 1, by the links that truly held (:mod:`launcher.review.judging.true_links`).
 
-    None: unknown, as the agent is a person without a program. Of a crew, "the agent" is all persons who are inside.
+    A share is None if it is unknown, because the agent is a person who runs no program. For a crew, "the agent" means
+    all persons who are inside.
     """
 
     seconds: float
     agent_visible: float | None
-    """A robot or the base station sees the agent."""
+    """Share in which a robot or the base station sees the agent."""
     chain_connected: float | None
-    """Links of the mission's kind, between peers and routers, join the agent to the base station."""
+    """Share in which links of the mission's kind, between peers and routers, join the agent to the base station."""
     team_connected: float | None
-    """They join the agent and every robot to the base station."""
+    """Share in which such links join the agent and every robot to the base station."""
     chain_in_sight: float | None = None
-    """Links that have a line of sight join the agent to the base station. None if all links of the mission need one."""
+    """Share in which links with a line of sight join the agent to the base station. None if all links of the mission
+    need a line of sight."""
 
 
 @dataclass(frozen=True, eq=False)
 class ContactSeries:
-    """What held for one person, or for all, in each of t periods. The flags are (t,) bool, and false while outside."""
+    """The contact of one person, or of all, in t periods. The flags are (t,) bool, and false while outside."""
 
     edges_s: Floats
     """(t + 1,) float: mission times at which the periods begin and end."""
@@ -52,25 +54,28 @@ class ContactSeries:
     found: Bools
     """Whether the person has been seen or joined by then."""
     two_ways: Bools | None
-    """Whether the chain would have outlived the loss of any one relay; None if the mission did not ask for it."""
+    """Whether the chain would have survived the loss of any one relay; None if the mission did not ask for that."""
     chain_in_sight: Bools | None = None
-    """None if all links of the mission need a line of sight."""
+    """Whether links with a line of sight formed a chain; None if all links of the mission need a line of sight."""
 
     @classmethod
     def of(cls, trace: MissionTrace, sights: Bools, edges_s: Floats, in_sight: Bools | None = None) -> ContactSeries:
-        """Judge the trace of one person, given who was linked with whom: (t, n, n), its trails and then its routers.
+        """Judge the trace of one person.
 
-        With links by radio, ``in_sight`` has those of them that had a line of sight.
+        ``sights`` (t, n, n) says which members were linked: the trace's trails first, then its routers. With links by
+        radio, ``in_sight`` marks the links that also had a line of sight.
         """
         roles = [trail.role for trail in trace.trails]
         base = roles.index("base_station")
         agent = roles.index("tracked_agent")
         peers = len(roles)
+
         inside = trace.persons[trace.first_person].is_inside(0.5 * (edges_s[1:] + edges_s[:-1]))
         reached = _reached(sights, base) & inside[:, None]
         seen = sights if in_sight is None else in_sight
         visible = np.delete(seen[:, agent, :peers], agent, axis=1).any(axis=1) & inside
         chain = reached[:, agent]
+
         return cls(
             edges_s=edges_s,
             is_known=trace.are_persons_known,
@@ -85,7 +90,7 @@ class ContactSeries:
 
     @classmethod
     def of_all(cls, persons: Sequence[ContactSeries]) -> ContactSeries:
-        """What held for all of some persons who were inside."""
+        """Combine the series of several persons. A flag is true if it is true for all persons who are inside."""
         inside = np.array([one.inside for one in persons])
 
         def everybody(flags: Sequence[Bools]) -> Bools:
@@ -107,24 +112,24 @@ class ContactSeries:
 
     @property
     def found_s(self) -> float | None:
-        """When the person was found. None: never, or unknown."""
+        """Mission time at which the person was found; None if that never happened, or is unknown."""
         return self._first_s(self.found)
 
     @property
     def chain_made_s(self) -> float | None:
-        """When the chain was made. None: never, or unknown."""
+        """Mission time at which the chain was first made; None if that never happened, or is unknown."""
         return self._first_s(self.chain)
 
     @property
     def two_ways_share(self) -> float | None:
-        """The share of the time inside with two ways. None: unknown, or not asked for."""
+        """Share of the time inside with two independent chains; None if it is unknown, or was not asked for."""
         if self.two_ways is None or not self.is_known or not self.inside.any():
             return None
         lengths_s = np.diff(self.edges_s) * self.inside
         return float(self.two_ways @ lengths_s / lengths_s.sum())
 
     def shares(self, since_s: float = -math.inf) -> Shares:
-        """The shares of the time inside since a moment."""
+        """Return the shares of the time inside since a mission time."""
         lengths_s = np.diff(np.maximum(self.edges_s, since_s)) * self.inside
         seconds = float(lengths_s.sum())
         if not self.is_known:
@@ -141,7 +146,7 @@ class ContactSeries:
         )
 
     def since_found(self, deployed_s: float | None) -> Shares | None:
-        """The shares since the person was found; None unless that was after both entering and the first deployment."""
+        """Return the shares since the person was found; None unless that came after entering and after deployment."""
         found_s = self.found_s
         entered_s = self._first_s(self.inside)
         if found_s is None or deployed_s is None or found_s <= deployed_s or found_s == entered_s:
@@ -153,13 +158,13 @@ class ContactSeries:
 
 
 def members_with(trace: MissionTrace, person: str) -> list[int]:
-    """The indices, among the trails and then the routers of a trace, of all but the other persons."""
+    """Return the indices of all members except the other persons, among a trace's trails and then its routers."""
     trails = (*trace.trails, *trace.routers)
     return [index for index, trail in enumerate(trails) if trail.role != "tracked_agent" or trail.peer == person]
 
 
 def _reached(sights: Bools, member: int) -> Bools:
-    """Who is joined to a member: (t, n) bool."""
+    """Return (t, n) bool: whether links join each member to ``member``."""
     reached = sights[:, member]
     for _ in range(sights.shape[1] - 2):
         reached = np.any(sights & reached[:, :, None], axis=1)
@@ -167,7 +172,7 @@ def _reached(sights: Bools, member: int) -> Bools:
 
 
 def _outlives(sights: Bools, base: int, agent: int) -> Bools:
-    """When base station and agent stay joined without any one other member: (t,) bool."""
+    """Return (t,) bool: whether base station and agent stay joined after the loss of any one other member."""
     joined = np.ones(len(sights), dtype=np.bool_)
     for member in set(range(sights.shape[1])) - {base, agent}:
         others = sights.copy()

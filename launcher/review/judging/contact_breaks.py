@@ -1,4 +1,4 @@
-"""The breaks of contact in a mission, each once: what the team measured of it, and what truly happened."""
+"""Lists each break of contact once, by pairing the breaks that the team measured with the true ones."""
 
 from __future__ import annotations
 
@@ -18,11 +18,12 @@ class Break:
     """One loss of contact with one person. At least one of ``measured`` and ``true`` is given."""
 
     measured: MeasuredBreak | None = None
-    """None if the team has missed the break, or measures no contact."""
+    """The break as the team measured it; None if the team has missed it, or does not measure contact."""
     true: tuple[ChainBreak, ...] = ()
-    """The true breaks of that time, in their order. The team may take several for one."""
+    """The true breaks during the measured one, in order. The team may take several breaks for one."""
     basis: str = ""
-    """The words that set the truth beside the measurement, such as "in truth". Empty unless the mission has both."""
+    """The words that introduce the truth, such as "in truth". Empty unless the mission has both measurement and
+    truth."""
 
     @property
     def shown(self) -> MeasuredBreak | ChainBreak:
@@ -36,7 +37,7 @@ class Break:
 
 
 def list_breaks(metrics: Metrics) -> list[Break]:
-    """The breaks of all persons, by time. Verdict and report number them in this order, from 1."""
+    """Return the breaks of all persons, by time. Verdict and report number them in this order, from 1."""
     measured = metrics.measured.breaks if metrics.measured else ()
     true = metrics.chain_breaks or [one for person in metrics.persons.values() for one in person.chain_breaks or ()]
 
@@ -63,7 +64,7 @@ def _basis(metrics: Metrics, agent: str) -> str:
 
 
 def _overlap_s(true: ChainBreak, measured: MeasuredBreak) -> float:
-    """The team notices a break only when its last probe has ceased to count."""
+    """Return the time that two breaks share. The team notices a break only when its last probe has expired."""
     if true.agent != measured.agent:
         return 0.0
     return min(true.at_s + true.lasted_s, measured.at_s + measured.lasted_s) - max(true.at_s, measured.at_s - COUNTS_S)

@@ -20,11 +20,12 @@ from planning.building import Building
 from planning.space import Space
 
 TOUCHING_M: Final = 1e-5
-"""Smaller overlaps do not count: certificates are no more exact than this."""
+"""Smallest overlap that counts. Certificates are no more exact than this."""
 
 
 STANDING_M_S: Final = 0.05
-"""A robot that nears the agent more slowly stands: localisation and control never let it rest completely."""
+"""A robot that approaches more slowly than this counts as standing. Localisation and control never let it rest
+completely."""
 
 
 class Overlap(msgspec.Struct, frozen=True, kw_only=True):
@@ -39,9 +40,9 @@ class AgentContacts(msgspec.Struct, frozen=True, kw_only=True):
     """Overlaps of robots and agent, told apart by who moved towards whom when the bodies began to overlap."""
 
     robot_drove: tuple[Overlap, ...] = ()
-    """The robot moved towards the agent, whatever the agent did."""
+    """Overlaps at whose start the robot moved towards the agent, whatever the agent did."""
     agent_walked: tuple[Overlap, ...] = ()
-    """The robot stood, or moved away."""
+    """Overlaps at whose start the robot stood, or moved away."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -55,7 +56,7 @@ class _Contact:
     """(t,) bool: whether they overlap if both keep to the straight line between two records."""
 
     def episodes(self) -> list[tuple[int, int]]:
-        """First row, and row after the last, of each certain overlap."""
+        """Return the first row, and the row after the last, of each certain overlap."""
         edges = np.flatnonzero(np.diff(self.sure, prepend=False, append=False))
         return list(zip(edges[::2].tolist(), edges[1::2].tolist(), strict=True))
 
@@ -70,13 +71,14 @@ def find_overlaps(
 ) -> Iterator[Overlap]:
     """Find pairs of robots and agent whose bodies certainly overlapped. The base station takes no room.
 
-    Two persons who touch are none of the team's doing, and are left out.
+    An overlap of two persons is left out, because the team does not cause it.
 
-    Between two records a body may have left the straight line between them, as far as its greatest speed allows: half
-    the short axis of an ellipse about the two places. An overlap counts only if no such detour avoids it.
+    Between two records a body may have left the straight line between them, as far as its top speed allows. That is
+    half the minor axis of an ellipse whose foci are the two positions. An overlap counts only if no such detour avoids
+    it.
 
     Args:
-        trails: of n peers.
+        trails: the trails of n peers.
         places: (t, n, 2) float, metres: interpolated positions.
         there: (t, n) bool: whether each position is known.
         times_s: (t,) float, mission time of each row.
@@ -99,7 +101,7 @@ def find_agent_contacts(
     lengths_s: Floats,
     building: Building | None = None,
 ) -> AgentContacts:
-    """Tell apart the overlaps with persons among those of :func:`find_overlaps`, with the same arguments."""
+    """Sort the overlaps with persons by who moved. The arguments are those of :func:`find_overlaps`."""
     persons = [index for index, trail in enumerate(trails) if trail.role == "tracked_agent"]
     robots = [index for index, trail in enumerate(trails) if trail.role == "robot"]
     drove: list[Overlap] = []
@@ -122,7 +124,7 @@ def find_agent_contacts(
 
 
 def _approach(robot: Trail, steps: Floats, target: Floats, times_s: Floats) -> float:
-    """Speed, m/s, at which a body that goes from one place to another, (2, 2), nears a target (2,); 0 for one place."""
+    """Return the speed in m/s at which a robot approaches a target (2,) in a step (2, 2); 0 for a single position."""
     if len(steps) < 2:
         return 0.0
     if robot.footprint:
@@ -139,7 +141,7 @@ def _find_contacts(
     pairs: Iterable[tuple[int, int]],
     building: Building | None,
 ) -> Iterator[_Contact]:
-    doubts_m = np.column_stack([_doubt(trail, times_s) for trail in trails])
+    detours_m = np.column_stack([_max_detour_m(trail, times_s) for trail in trails])
     for i, j in pairs:
         touch_m = trails[i].radius_m + trails[j].radius_m - TOUCHING_M
         arms = arms_between(places[:, i], places[:, j], building, touch_m)
@@ -149,7 +151,7 @@ def _find_contacts(
             if robot.footprint and (near := both & (gaps_m < 0.0)).any():
                 beyond_m = robot.beyond_m(sign * arms[near], times_s[near])
                 gaps_m[near] = np.maximum(gaps_m[near], beyond_m - other.radius_m + TOUCHING_M)
-        sure = (gaps_m < -doubts_m[:, i] - doubts_m[:, j]) & both
+        sure = (gaps_m < -detours_m[:, i] - detours_m[:, j]) & both
         if sure.any():
             yield _Contact((i, j), sure, (gaps_m < 0.0) & both)
 
@@ -162,13 +164,13 @@ def _sum_up(
     return Overlap(peers=(one, other), episodes=len(episodes), seconds=seconds)
 
 
-def _doubt(trail: Trail, times_s: Floats) -> Floats:
-    """How far a peer may have been from the straight line between two records: (t,) float, metres."""
+def _max_detour_m(trail: Trail, times_s: Floats) -> Floats:
+    """Return how far a peer may have been from the straight line between two records: (t,) float, metres."""
     if len(trail.times_s) < 2:
         return np.zeros(len(times_s))
     straight_m = trail.space.step_lengths_m(trail.positions)
     farthest_m = np.maximum(trail.speed_m_s * np.diff(trail.times_s), straight_m)
-    # A body that is where it was has not moved: a control period is too short to go and come back.
+    # A body whose position is unchanged has not moved: a control period is too short to leave and come back.
     beside_m = np.where(straight_m > 0.0, 0.5 * np.sqrt(farthest_m**2 - straight_m**2), 0.0)
     between = np.clip(np.searchsorted(trail.times_s, times_s, side="right") - 1, 0, len(beside_m) - 1)
     return np.asarray(beside_m[between])

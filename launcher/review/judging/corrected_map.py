@@ -25,7 +25,7 @@ from planning.world.corrected_floor import SEAM_M
 from protocol.messages import MapArea, MapCorrections, Point
 
 ROOM_M2: Final = 2.0
-"""Floor that obstacles cut off is a room if it is larger than this, and otherwise the inside of a thing."""
+"""Floor that obstacles cut off is a room if it is larger than this area, and otherwise the inside of a thing."""
 
 
 def save_corrected_map(plan: Environment, corrections: MapCorrections, path: Path, anchor: Point | None = None) -> None:
@@ -89,7 +89,7 @@ def _save_building(plan: BuildingFloor, corrections: MapCorrections, path: Path)
 def _correct(
     plan: Environment, corrections: MapCorrections, path: Path, anchor: Point | None
 ) -> tuple[ShownFloor, shapely.Geometry, shapely.Polygon]:
-    """A single floor with its corrections, where a person may be on it, and the part of it that is saved."""
+    """Return a single floor with its corrections, the area in which a person may be, and the part that is saved."""
     shown = ShownFloor(plan, corrections.areas)
     drivable = shown.corrected.drivable
     permitted = shown.corrected.permitted
@@ -103,7 +103,7 @@ def _correct(
 
 
 def _corrected(plan: Environment, corrections: MapCorrections, path: Path, anchor: Point | None) -> Environment:
-    """A single floor with its corrections, as the project's own format holds it."""
+    """Return a single floor with its corrections, as the project's own format stores it."""
     shown, permitted, saved = _correct(plan, corrections, path, anchor)
     origin = f"corrected by a team, revision {'.'.join(map(str, corrections.revision))}"
     return Environment(
@@ -116,10 +116,10 @@ def _corrected(plan: Environment, corrections: MapCorrections, path: Path, ancho
 
 
 def _unwalled(shown: ShownFloor, saved: shapely.Polygon, permitted: shapely.Geometry) -> Environment | None:
-    """The saved floor with all where a person may be besides; None if there is nothing besides.
+    """Return the saved floor together with the other areas in which a person may be; None if there are none.
 
-    That is unexplored space, what stops only wheels, and the rooms behind shut doors together with these doors, as
-    far as they are ``permitted``.
+    These areas are unexplored space, obstacles that stop only wheels, and the rooms behind shut doors together with
+    these doors. They count only as far as they are ``permitted``.
     """
     floor = shown.corrected.floor
     rooms = [part for part in shapely.get_parts(floor) if part.area > ROOM_M2 and not part.intersects(saved)]
@@ -134,6 +134,6 @@ def _unwalled(shown: ShownFloor, saved: shapely.Polygon, permitted: shapely.Geom
 
 
 def _within(shape: shapely.Geometry, bounds: shapely.Geometry) -> shapely.Geometry:
-    """The intersection of two shapes, without the lines along which they only touch."""
+    """Return the intersection of two shapes, without the lines along which they only touch."""
     parts = shapely.get_parts(shapely.intersection(shape, bounds))
     return shapely.union_all(parts[shapely.area(parts) > 0.0])

@@ -42,7 +42,7 @@ COLUMNS: Final = {
 DECIMALS: Final = 4
 
 FORMULA_SIGNS: Final = ("=", "+", "-", "@")
-"""A spreadsheet computes a text that begins with one of these."""
+"""A spreadsheet evaluates a text as a formula if it begins with one of these characters."""
 
 Cell: TypeAlias = float | str | None
 Entry: TypeAlias = tuple[float, str, AnyRecord]
@@ -89,7 +89,7 @@ def _write(records: Iterable[Entry], mission: Mission, space: Space, folder: Pat
 
 
 def _list_rows(records: Iterable[Entry], mission: Mission, space: Space) -> Iterator[tuple[str, float, Sequence[Cell]]]:
-    """The table, the mission time and the other cells of each row."""
+    """Yield the table, the mission time and the other cells of each row."""
     chain: ChainReport | None = None
     told_s = -math.inf
     for time_s, peer, record in records:
@@ -119,7 +119,7 @@ def _estimate_cells(sender: str, estimate: EstimateReport, space: Space) -> Sequ
 
 
 def _answer_cells(answer: EstimatorReport | None, space: Space) -> Sequence[Cell]:
-    """The answer of the scenario's estimator."""
+    """Return the cells for the result of the scenario's estimator."""
     if answer is None:
         return (None,) * sum(column.startswith("estimator") for column in COLUMNS["estimates"])
 
@@ -129,7 +129,7 @@ def _answer_cells(answer: EstimatorReport | None, space: Space) -> Sequence[Cell
 
 
 def _locate(position: Point | None, space: Space) -> Sequence[Cell]:
-    """The coordinates in the map frame, and the storey."""
+    """Return the coordinates of a position in the map frame, and its storey."""
     if position is None:
         return None, None, None
     where = space.locate(position)
@@ -141,7 +141,7 @@ def _likeliest(rooms: Sequence[LikelyRoom]) -> Sequence[Cell]:
 
 
 def _wall_time(mission: Mission, time_s: float) -> str | None:
-    """In ISO 8601. A simulation has none."""
+    """Return the wall-clock time of a mission time in ISO 8601; None for a simulation."""
     if not mission.epoch_unix_s:
         return None
     unix_s = mission.epoch_unix_s + time_s / mission.real_time_factor

@@ -1,4 +1,4 @@
-"""The figures of a mission in words: what a terminal and a page show alike."""
+"""Words the figures of a mission, so that the terminal and the report page show the same text."""
 
 from __future__ import annotations
 
@@ -30,23 +30,23 @@ from launcher.review.trace.shown_positions import on_storey
 from launcher.wording import counted
 
 MOST_ALARMS: Final = 10
-"""Alarms that are told one by one; the report and ``--json`` have all."""
+"""Greatest number of alarms that are listed one by one. The report and ``--json`` have all alarms."""
 
 UNKNOWN: Final = "unknown"
-"""What is said of an agent that is a person without a program."""
+"""The text for a figure that is unknown, because the agent is a person who runs no program."""
 
 SHARES: Final = ("share of time", "whole run", "since first deployment")
-"""Heads of the columns of :func:`tell_shares`."""
+"""Column headings for :func:`tell_shares`."""
 
 CHANGES: Final = ("time", "decision", "reason", "cost", "lower bound")
-"""Heads of the columns of :func:`tell_changes`."""
+"""Column headings for :func:`tell_changes`."""
 
 CHANGES_NOTE: Final = (
     "The tracked position here is the leader's guess, which can be many metres off if the estimate is large."
 )
 
 OF_ROBOTS: Final = ("first deployment", "distance driven", "planning", "decisions", "tree", "motion")
-"""Rows that say nothing about a team without robots, besides those that name robots."""
+"""Titles of the rows that are omitted for a team without robots, in addition to titles with the word "robots"."""
 
 LIVE_LOGS: Final = "the recording and logs/ have all lines"
 SIMULATED_LOGS: Final = "a recording (--record FILE) has all lines"
@@ -60,13 +60,13 @@ OVERLOADED = (
 
 
 def tell_basis(metrics: Metrics) -> str:
-    """That contact is judged by the poses of real robots, as the end of a sentence; empty if no agent is one."""
+    """Return the end of a sentence that says that contact is judged by reported poses; empty without real robots."""
     names = " and ".join(map(metrics.naming.call, metrics.real_robot_agents))
     return names and f", by the poses that {names} reported"
 
 
 def tell_measured(metrics: Metrics) -> list[tuple[str, str]]:
-    """The contact that the team has measured, and the first alarms, each with what it is."""
+    """Return rows of title and text for the contact that the team has measured, and for the first alarms."""
     rows = []
     if (measured := metrics.measured) is not None:
         rows.append(("contact", describe_contact([measured])))
@@ -77,13 +77,14 @@ def tell_measured(metrics: Metrics) -> list[tuple[str, str]]:
 
 
 def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:
-    """How long who was connected by links that truly held; nothing if only the measured contact is known."""
+    """Return rows with the shares of time in true contact; no rows if only the measured contact is known."""
     if metrics.measured is not None and metrics.chain_breaks is None:
         return []
     noun = metrics.naming.noun
     who, everybody = (f"all {noun}s", f"all {noun}s ") if metrics.persons else (noun, "")
+    observers = "a robot or the base" if metrics.robots else "the base"
     rows: list[tuple[str, Metrics | PersonFigures, str]] = [
-        (f"{who} visible to {'a robot or ' * bool(metrics.robots)}the base", metrics, "agent_visible"),
+        (f"{who} visible to {observers}", metrics, "agent_visible"),
         (f"{everybody}in contact (chain connected)", metrics, "chain_connected"),
         *((f"{name} in contact", one, "chain_connected") for name, one in metrics.persons.items()),
         ("whole team connected", metrics, "team_connected"),
@@ -94,15 +95,19 @@ def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:
 
 
 def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]]:
-    """All other figures, each with what it is. Maydays, incidents and breaks stand in the verdict and the report.
+    """Return rows of title and text for all other figures.
+
+    Maydays, incidents and breaks are not among them. The verdict and the report show those.
 
     Args:
-        metrics: of one mission.
-        log: says where its warnings and errors can be read.
+        metrics: the figures of one mission.
+        log: says where the mission's warnings and errors can be read.
     """
     naming = metrics.naming
     who = naming.a if metrics.persons else naming.the
-    distance = f"distance of the {naming.noun}{'s' * bool(metrics.persons)}" if naming.robots else "distance walked"
+    plural = "s" if metrics.persons else ""
+    distance = f"distance of the {naming.noun}{plural}" if naming.robots else "distance walked"
+
     rows = [
         ("duration", f"{metrics.duration_s:.1f} s"),
         (
@@ -165,11 +170,12 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         *(("error", text) for text in metrics.first_errors),
         *(("warning", describe_kind(kind)) for kind in metrics.warning_kinds),
     ]
+
     return [(title, text) for title, text in rows if metrics.robots or not ("robots" in title or title in OF_ROBOTS)]
 
 
 def tell_changes(metrics: Metrics) -> list[tuple[str, str, str, str, str]]:
-    """The decisions that changed the links of the deployment."""
+    """Return a row for each decision that changed the links of the deployment."""
     return [
         (
             f"{change.time_s:.2f} s",
@@ -183,7 +189,7 @@ def tell_changes(metrics: Metrics) -> list[tuple[str, str, str, str, str]]:
 
 
 def tell_succession(takeover: Takeover) -> str:
-    """Who led after a leader's mishap, and how soon."""
+    """Return a clause on which peer led after a leader was lost, and how soon."""
     back = "" if takeover.back_after_s is None else f"; {takeover.before} was back after {takeover.back_after_s:.1f} s"
     first = f"{tell_stand_in(takeover)}; " if takeover.acting else ""
     if takeover.took_s is None:
@@ -192,12 +198,12 @@ def tell_succession(takeover: Takeover) -> str:
 
 
 def tell_stand_in(takeover: Takeover) -> str:
-    """Who acted as a leader after a leader's mishap, and how soon. Some voter must have."""
+    """Return a clause on which voter acted as a leader after a leader was lost, and how soon. There must be one."""
     return f"{takeover.acting} acted as a leader after {takeover.acting_after_s:.1f} s"
 
 
 def _describe_search(metrics: Metrics) -> list[tuple[str, str]]:
-    """When the agent was found, if it was out of sight when the team set out, and how well it was held then."""
+    """Return a row on when the agent was found, and on the contact since; no row if no search was needed."""
     if metrics.since_found is None:
         return []
     held = _percent(metrics.since_found, "chain_connected")
@@ -207,7 +213,8 @@ def _describe_search(metrics: Metrics) -> list[tuple[str, str]]:
 
 def _describe_effort(metrics: Metrics) -> str:
     effort = metrics.driven_per_agent_metre
-    who = f"the {metrics.naming.noun}{'s' * bool(metrics.persons)}"
+    plural = "s" if metrics.persons else ""
+    who = f"the {metrics.naming.noun}{plural}"
     return "" if effort is None else f", {effort:.1f} m per metre that {who} {metrics.naming.walked}"
 
 
@@ -238,7 +245,7 @@ def _describe_lateness(figures: LatenessFigures | None) -> list[tuple[str, str]]
 
 
 def _describe_driving(metrics: Metrics) -> list[tuple[str, str]]:
-    """How robots that steer themselves spent their time, or what was certified of a motion in stages."""
+    """Return rows on how self-steering robots spent their time, or on what was certified of a motion in stages."""
     if (driving := metrics.driving) is None:
         return [("motion", _describe_motion(metrics))]
     free = 100.0 * driving.free
@@ -256,7 +263,7 @@ def _describe_driving(metrics: Metrics) -> list[tuple[str, str]]:
 
 
 def _describe_planners_off(metrics: Metrics) -> list[tuple[str, str]]:
-    """The planners that were switched off, and the stalls, which then are no incidents. Empty if all were on."""
+    """Return rows on the planners that were off, and on the stalls, which then are no incidents; none if all ran."""
     if not metrics.without:
         return []
 
@@ -270,13 +277,13 @@ def _describe_motion(metrics: Metrics) -> str:
     certified = metrics.certified
     plans = f"{counted(metrics.plans, 'plan')}, {counted(metrics.motions - metrics.plans, 'revision')}"
     text = f"{plans}; base station and robots certified to stay connected {100 * certified.team:.1f} % of the time"
-    if metrics.estimate is not None:  # nobody knows the agent's next moments
+    if metrics.estimate is not None:  # an agent who is only estimated has no predicted trajectory
         return text
     return f"{text}, together with {metrics.naming.the}'s predicted trajectory {100 * certified.agent:.1f} %"
 
 
 def _describe_estimate(metrics: Metrics) -> list[tuple[str, str]]:
-    """Rows about the peers' built-in estimates; none if the agent announces its place."""
+    """Return rows on the peers' built-in estimates; none if the agent announces its position."""
     if (figures := metrics.estimate) is None:
         return []
 
@@ -340,7 +347,7 @@ def _describe_contacts(contacts: tuple[Overlap, ...] | None) -> str:
 
 
 def _describe_hold_ups(metrics: Metrics) -> list[tuple[str, str]]:
-    """Rows if robots kept a person from walking on."""
+    """Return rows on the longest hold-ups; none if robots never kept a person from walking on."""
     longest = {"longest hold-up": metrics.longest_hold_up}
     if metrics.longest_hold_up_in_door != metrics.longest_hold_up:
         longest["longest hold-up in a door"] = metrics.longest_hold_up_in_door
@@ -348,7 +355,7 @@ def _describe_hold_ups(metrics: Metrics) -> list[tuple[str, str]]:
 
 
 def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None, what: str) -> list[tuple[str, str]]:
-    """A row if the mission had anything of this kind to hit."""
+    """Return a row on the robots that hit ``what``; no row if the mission had nothing of that kind."""
     if contacts is None:
         return []
     text = "never"
@@ -363,7 +370,7 @@ def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None, what: str)
 
 
 def _describe_bystander_contacts(contacts: tuple[BystanderContact, ...] | None) -> list[tuple[str, str]]:
-    """Rows if the world had bystanders."""
+    """Return a row for each kind of contact with a bystander; none if the world had no bystanders."""
     if contacts is None:
         return []
     blameless = [c for c in contacts if not (c.hit_standing or c.hit_passing)]

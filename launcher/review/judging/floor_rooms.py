@@ -1,7 +1,7 @@
 """Decides whether a stated position lies in a person's room, as an operator who is told that room would judge it.
 
 A named room is one room, whatever doors it has, and two names are two rooms, with or without a door between them.
-Doors divide the floor that has no name, and they part rooms of the same name. A flight of stairs is a room.
+Doors divide the floor that has no name, and they separate rooms of the same name. A flight of stairs is a room.
 """
 
 from __future__ import annotations
@@ -27,12 +27,12 @@ WALL_M: Final = 0.3
 """The thickness of a wall. A position that is farther off the floor is in no room."""
 
 LEAST_ROOM_M2: Final = 1.5
-"""A smaller piece of floor without a name, such as a doorway, does not make a floor one of several rooms."""
+"""Least area of unnamed floor that counts as a room when rooms are counted. A doorway, for example, is smaller."""
 
 
 class _Place(NamedTuple):
     position: Point
-    """On the true floor."""
+    """The nearest position on the true floor."""
     room: Room | None
 
 
@@ -40,8 +40,9 @@ class FloorRooms:
     """The rooms of one floor or building.
 
     Args:
-        plan: the team's map. It has the names that an operator is told; if it has none, those of the true floor count.
-        true_floor: has the walls and doors; None if it is the plan.
+        plan: the team's map, with the names of rooms that an operator is told. If it has no names, those of the true
+            floor count.
+        true_floor: the map with the true walls and doors; None if that is ``plan``.
     """
 
     def __init__(self, plan: Environment, true_floor: Environment | None = None) -> None:
@@ -51,9 +52,9 @@ class FloorRooms:
         self.space = self._floor.space
 
     def share_right(self, pairs: Sequence[tuple[Point, Point]]) -> float | None:
-        """The share, 0 to 1, of the pairs of a stated and a true position (metres) that lie in one room.
+        """Return the share, from 0 to 1, of the pairs of a stated and a true position (metres) that lie in one room.
 
-        None without pairs, and on a floor of one room, where no answer can name another.
+        The result is None without pairs, and on a floor of one room, where no other room can be named.
         """
         if not pairs or self._is_one_room():
             return None
@@ -71,7 +72,10 @@ class FloorRooms:
         return self._share_room(told, true)
 
     def _locate(self, position: Point) -> _Place | None:
-        """None off the floor. Furniture that the plan lacks counts as floor, because the team names a room there."""
+        """Return the nearest position on the floor, with its room; None for a position off the floor.
+
+        Furniture that the plan lacks counts as floor, because the team names a room there.
+        """
         on_floor = _nearest_on(self._floor, position)
         nearest = min(on_floor, _nearest_on(self._plan, position), key=lambda one: math.dist(one, position))
         if math.dist(nearest, position) > WALL_M:
@@ -93,7 +97,7 @@ class FloorRooms:
         return first is None or all(self._share_room(first, place) for place in places)
 
     def _list_places(self) -> Iterator[_Place]:
-        """At least one place in each room."""
+        """Yield at least one position in each room."""
         for room in self._named:
             if not (free := room.floor_in(self._floor.polygon)).is_empty:
                 yield _Place(_point_in(free), room)

@@ -1,7 +1,7 @@
-"""The failure of a robot that hits a wall, an obstacle or a router while it moves.
+"""Finds the robots that hit a wall, an obstacle or a router while they moved, which fails a mission.
 
-There are two witnesses. A track shows a contact that lasts until a record, but only in a simulated world. A bump is
-what the body itself has felt, however short, and on a real robot too.
+There are two kinds of evidence. A track shows a contact that lasts until a record, but only in a simulated world. A
+bump is a contact that the robot itself has sensed, however short. Real robots report bumps too.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from planning.world.router_spots import ROUTER_RADIUS_M
 def describe_hits(
     trace: MissionTrace, walls: Sequence[WallContact] | None, things: Sequence[WallContact] | None
 ) -> list[str]:
-    """Sentences on the robots that hit something, given the contacts that their tracks show."""
+    """Return sentences on the robots that hit something, given the contacts that their tracks show."""
     sentences = []
     for trail in trace.trails:
         shown = [
@@ -36,7 +36,7 @@ def describe_hits(
 
 
 def _describe_run_over(trace: MissionTrace, trail: Trail, router: Trail) -> str:
-    """A sentence if a robot drove onto a router on the floor. Driving off one that it has dropped is no hit."""
+    """Return a sentence if a robot drove onto a router on the floor. Driving off a dropped router is no hit."""
     if trail.role != "robot" or not router.lies_on_floor or not len(router.times_s):
         return ""
     is_later = trail.times_s >= router.times_s[0]
@@ -50,7 +50,7 @@ def _describe_run_over(trace: MissionTrace, trail: Trail, router: Trail) -> str:
 
 
 def _was_moving(trail: Trail, at_s: float, control_hz: float) -> bool:
-    """A robot that starts against a wall has not hit it."""
+    """Whether a robot moved or turned just before a contact. A robot that starts against a wall has not hit it."""
     if not len(trail.times_s):
         return False
     before_s = at_s - 1.0 / control_hz

@@ -1,9 +1,9 @@
-"""How long the advice held an agent, how often it changed, and where the team stalled.
+"""Measures how long the advice held an agent, how often the advice changed, and when the team stalled.
 
-An agent is *held* from a "wait" or a "go back" until the advice has let them walk for 5 s. A *stall* is a part of that
-time, of 30 s or more, in which the team neither gets nearer to helping nor says that it is at its limit. The team gets
-nearer to helping while a robot drives where it has not been since the hold began. So robots that go to and fro stall.
-An agent who walks on against the advice is not stalled.
+An agent is *held* from a "wait" or a "go back" until the advice has let them walk for 5 s. A part of a hold counts as a
+stall if it lasts 30 s or more, and the team neither makes progress nor says that it is at its limit. The team makes
+progress while a robot drives where it has not been since the hold began. So robots that only drive back and forth
+stall. An agent who walks on against the advice is not stalled.
 """
 
 from __future__ import annotations
@@ -28,25 +28,25 @@ WALKS_S: Final = 5.0
 STALL_S: Final = 30.0
 
 STEP_S: Final = 0.5
-"""The tracks are sampled at this spacing."""
+"""Time between two samples of the tracks."""
 
 NEW_GROUND_M: Final = 1.0
-"""A body is on new ground if it is this far from where it has been."""
+"""A body makes progress when it is this far from all positions at which it has been."""
 
 MINUTE_S: Final = 60.0
 
 LIMITS: Final = (AT_THE_END, OUT_OF_REACH, NEEDED_ELSEWHERE, GIVEN_UP, TOO_FEW)
-"""The words with which the team says that it can do no more for an agent."""
+"""The phrases with which the team says that it is at its limit."""
 
 
 class Stall(msgspec.Struct, frozen=True, kw_only=True):
-    """A time in which the advice held an agent, and the team neither got on nor said that it was at its limit."""
+    """An interval in which the advice held an agent, and the team neither made progress nor reported its limit."""
 
     at_s: float
-    """Mission time at which it began."""
+    """Mission time at which the stall began."""
     lasted_s: float
     reason: str
-    """That of the advice which stood at its end."""
+    """The reason of the advice that applied at the end of the stall."""
 
 
 class HoldingFigures(msgspec.Struct, frozen=True, kw_only=True):
@@ -54,14 +54,14 @@ class HoldingFigures(msgspec.Struct, frozen=True, kw_only=True):
 
     held_s: float
     at_limit_s: float
-    """The time for which they were told that the team was at its limit."""
+    """Time for which the agent was told that the team was at its limit."""
     most_changes: int
     """How often the advice changed between go, slow, wait and back in the worst minute."""
     stalls: tuple[Stall, ...]
 
 
 class _Span(NamedTuple):
-    """The time for which one advice stood."""
+    """The interval in which one advice applied."""
 
     from_s: float
     until_s: float
@@ -69,7 +69,7 @@ class _Span(NamedTuple):
 
 
 def measure_holding(trace: MissionTrace) -> dict[str, HoldingFigures]:
-    """The figures of each agent whose device has given advice. The leader's advice and the device's own both count."""
+    """Return the figures of each agent who got advice. The leader's advice and the device's own both count."""
     found = {}
     for name in trace.persons:
         if spans := _list_spans(trace, name):
@@ -84,7 +84,7 @@ def measure_holding(trace: MissionTrace) -> dict[str, HoldingFigures]:
 
 
 def describe_stall(name: str, stall: Stall, naming: Naming = PERSONS) -> str:
-    """A sentence on a stall of the agent with some name."""
+    """Return a sentence on a stall of the agent ``name``."""
     text = (
         f"the team stalled for {stall.lasted_s:.0f} s, from {stall.at_s:.1f} s on: it held {naming.call(name)}, "
         "got no nearer to helping, and did not say that it was at its limit"
@@ -106,7 +106,7 @@ def _list_spans(trace: MissionTrace, name: str) -> list[_Span]:
 
 
 def _list_holds(spans: list[_Span]) -> list[tuple[float, float]]:
-    """When each hold began and ended."""
+    """Return the mission times at which each hold began and ended."""
     holds: list[tuple[float, float]] = []
     for span in (one for one in spans if not PACES[one.advice.what]):
         if holds and span.from_s < holds[-1][1] + WALKS_S:
@@ -123,7 +123,7 @@ def _count_most_changes(spans: list[_Span]) -> int:
 
 
 def _find_stalls(trace: MissionTrace, name: str, spans: list[_Span], from_s: float, until_s: float) -> Iterator[Stall]:
-    """The stalls within one hold."""
+    """Yield the stalls within one hold."""
     if until_s - from_s < STALL_S:
         return
 
@@ -133,15 +133,15 @@ def _find_stalls(trace: MissionTrace, name: str, spans: list[_Span], from_s: flo
     is_excused = np.array([one.text.endswith(LIMITS) for one in advice])
     for trail in trace.trails:
         if (trail.role == "robot" or trail.peer == name) and len(trail.times_s):
-            is_excused |= _find_new_ground(trail, times_s)
+            is_excused |= _find_progress(trail, times_s)
 
     for first, last in pairwise([0, *np.flatnonzero(is_excused).tolist(), len(times_s)]):
         if (lasted_s := (last - first) * STEP_S) >= STALL_S:
             yield Stall(at_s=float(times_s[first]), lasted_s=lasted_s, reason=advice[last - 1].reason)
 
 
-def _find_new_ground(trail: Trail, times_s: Floats) -> Bools:
-    """At which of some times (t,) a body has reached ground on which it has not been since the first."""
+def _find_progress(trail: Trail, times_s: Floats) -> Bools:
+    """Return for each of some times (t,) whether a body has reached a position that is new since the first time."""
     places = trail.positions_at(times_s)
     visited = [places[0]]
     is_new = np.zeros(len(times_s), dtype=np.bool_)

@@ -1,6 +1,7 @@
 """The faults that were caused on purpose, by the scenario's timetable or by ``sightline fault``.
 
-No peer knows of them, so they are no part of a diagnosis. The review names them, because nothing needs repair.
+No peer knows of these faults, so they are no part of a diagnosis. The review names them to show that nothing needs
+repair.
 """
 
 from __future__ import annotations
@@ -35,18 +36,19 @@ class InjectedFault(msgspec.Struct, frozen=True, kw_only=True):
 
     at_s: float
     until_s: float | None = None
-    """None: the fault lasted until the end."""
+    """End of the fault; None if it lasted until the end of the mission."""
     kind: str
-    """As in a timetable of faults."""
+    """The kind of fault, as in a timetable of faults."""
     who: tuple[str, ...]
-    """The peers whose process, radio, wheels or links it concerns."""
+    """The peers whose process, radio, wheels or links the fault affects."""
     cut: tuple[NamedEdge, ...] = ()
-    """The links over which it lets nothing pass."""
+    """The links that the fault blocks completely."""
     text: str
     lost_share: float = 0.0
-    """The share of the messages that it drops or corrupts on the links of ``who``, or on all links if that is empty."""
+    """Share of the messages that the fault drops or corrupts on the links of ``who``, or on all links if ``who`` is
+    empty."""
     is_planned: bool = False
-    """Whether the scenario's timetable ordered it. False also if the recording does not tell."""
+    """Whether the scenario's timetable ordered the fault. False also if the recording does not tell."""
 
     def lasts_at(self, time_s: float) -> bool:
         """Whether the fault can explain what was noticed at a mission time."""
@@ -55,7 +57,7 @@ class InjectedFault(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def list_injected_faults(trace: MissionTrace) -> tuple[InjectedFault, ...]:
-    """The injected faults of a mission, by time."""
+    """Return the injected faults of a mission, by time."""
     mishaps = trace.leader_terms.mishaps
     faults = []
     for row, (at_s, mishap) in enumerate(mishaps):
@@ -80,7 +82,7 @@ def list_injected_faults(trace: MissionTrace) -> tuple[InjectedFault, ...]:
 
 
 def find_silencing(faults: Iterable[InjectedFault], peer: str, time_s: float) -> InjectedFault | None:
-    """The fault that kept a peer silent at a mission time; None if there was none."""
+    """Return the fault that kept a peer silent at a mission time; None if there was none."""
     silencing = (one for one in faults if one.kind in SILENCING and one.who[0] == peer)
     return next((one for one in silencing if one.lasts_at(time_s)), None)
 
@@ -88,12 +90,12 @@ def find_silencing(faults: Iterable[InjectedFault], peer: str, time_s: float) ->
 def find_breaking_fault(
     trace: MissionTrace, at_s: float, links: Collection[NamedEdge], blamed: str = ""
 ) -> InjectedFault | None:
-    """The injected fault that caused a break; None if there was none.
+    """Return the injected fault that caused a break; None if there was none.
 
     Args:
-        trace: of the mission.
+        trace: the mission's trace.
         at_s: mission time at which the break began.
-        links: those that had carried the contact, and may have failed.
+        links: the links that had carried the contact, and may have failed.
         blamed: the peer that the diagnosis names; empty if it names none.
     """
     needed = {blamed, *(end for link in links for end in link)}

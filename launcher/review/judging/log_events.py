@@ -13,7 +13,7 @@ import msgspec
 from agents.records import LogLine
 
 SAME_EVENT_S: Final = 3.0
-"""Peers notice an event at different times, because each of them waits for a timeout of its own."""
+"""Longest time between the log lines of one event. Each peer notices an event after a timeout of its own."""
 
 _NUMBER: Final = re.compile(r"(?<![\w.-])-?\d+(\.\d+)?")
 """A measured value. The digits of a name, such as ``robot3``, do not match."""
@@ -21,8 +21,8 @@ _NUMBER: Final = re.compile(r"(?<![\w.-])-?\d+(\.\d+)?")
 _DETAILS: Final = re.compile(r"[:;,(]| (?:in|at|on|for|from|to) ")
 """The subject of a line ends before its first place, cause or remedy."""
 
-_OF_A_SPLIT: Final = re.compile("leader lease|lost contact with")
-"""What peers log on both sides of a relay that has gone."""
+_SPLIT_LINE: Final = re.compile("leader lease|lost contact with")
+"""Matches the lines that peers log on both sides of a lost relay."""
 
 
 class WarningKind(msgspec.Struct, frozen=True, kw_only=True):
@@ -30,11 +30,11 @@ class WarningKind(msgspec.Struct, frozen=True, kw_only=True):
 
     count: int
     first_s: float
-    """Mission time of the first."""
+    """Mission time of the first event."""
     first: str
-    """Its text."""
+    """Text of the first event."""
     last_s: float | None = None
-    """Mission time of the last; None if that was not stored."""
+    """Mission time of the last event; None if that was not stored."""
 
 
 @dataclass
@@ -47,14 +47,14 @@ class LogEvent:
 
 
 def find_events(logs: Iterable[tuple[float, str, LogLine]], level: str) -> list[LogEvent]:
-    """The events of one log level, by time.
+    """Return the events of one log level, by time.
 
     Lines are one event if different peers wrote them within :data:`SAME_EVENT_S`, and their texts differ at most in
     measured values. A peer that repeats its own line reports a new event.
 
     Args:
-        logs: mission time in seconds, peer and line; by time.
-        level: such as ``warning``.
+        logs: mission time in seconds, peer and line, sorted by time.
+        level: a log level, such as ``warning``.
     """
     events: list[LogEvent] = []
     latest: dict[str, LogEvent] = {}
@@ -71,7 +71,7 @@ def find_events(logs: Iterable[tuple[float, str, LogLine]], level: str) -> list[
 
 
 def describe_first(events: Iterable[LogEvent], most: int) -> tuple[str, ...]:
-    """A line for each of the first events. An event that recurs is listed once, so that it leaves room for others."""
+    """Return a line for each of the first ``most`` events. An event that recurs is listed only once."""
     lines: dict[str, str] = {}
     for event in events:
         who = event.peers[0] if len(event.peers) == 1 else f"{len(event.peers)} peers"
@@ -80,7 +80,7 @@ def describe_first(events: Iterable[LogEvent], most: int) -> tuple[str, ...]:
 
 
 def group_by_kind(events: Iterable[LogEvent], names: Collection[str]) -> tuple[WarningKind, ...]:
-    """The kinds of some events, by the time of the first. Kinds differ in more than numbers, places and ``names``."""
+    """Group events into kinds, ordered by first event. Events of a kind differ in numbers, places and ``names``."""
     kinds: dict[tuple[str, ...], list[LogEvent]] = {}
     for event in events:
         subject = _DETAILS.split(_NUMBER.sub("", event.text.removeprefix("alarm: ")), maxsplit=1)[0]
@@ -92,12 +92,12 @@ def group_by_kind(events: Iterable[LogEvent], names: Collection[str]) -> tuple[W
 
 
 def follows_a_loss(kind: WarningKind, losses_s: Iterable[float]) -> bool:
-    """Whether all warnings of a kind tell of the split after one loss of a peer, given the mission times of these."""
-    if kind.last_s is None or not _OF_A_SPLIT.search(kind.first):
+    """Whether all warnings of a kind report the split after one loss of a peer. ``losses_s`` are mission times."""
+    if kind.last_s is None or not _SPLIT_LINE.search(kind.first):
         return False
     return any(at_s <= kind.first_s and kind.last_s <= at_s + SAME_EVENT_S for at_s in losses_s)
 
 
 def describe_kind(kind: WarningKind) -> str:
-    """How often, and the first."""
+    """Return how often a kind of warning occurred, with the time and the text of the first warning."""
     return f"{f'{kind.count} times, first' if kind.count > 1 else 'once,'} at {kind.first_s:.1f} s: {kind.first}"

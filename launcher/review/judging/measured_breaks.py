@@ -1,4 +1,4 @@
-"""The breaks of contact that a team has measured itself. A real run has no truth from which to find others."""
+"""Finds the breaks of contact that a team has measured itself. A real run has no ground truth for any others."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ import msgspec
 
 from launcher.review.judging.believed_path import BelievedPath
 from launcher.review.judging.break_diagnosis import BreakDiagnosis, diagnose
-from launcher.review.judging.break_evidence import NOTICES_S, BreakEvidence, records_between
+from launcher.review.judging.break_evidence import REPORT_DELAY_S, BreakEvidence, records_between
 from launcher.review.judging.chain_breaks import LEAST_S
 from launcher.review.judging.injected_faults import InjectedFault, find_breaking_fault
 from launcher.review.trace.contact_spells import LASTS_S
@@ -22,7 +22,7 @@ from protocol.messages import ChainReport, NamedEdge, Point
 
 
 class MeasuredBreak(msgspec.Struct, frozen=True, kw_only=True):
-    """A time in which the team reported no contact with a person, after it had reported contact."""
+    """An interval in which the team reported no contact with a person, after it had reported contact."""
 
     at_s: float
     lasted_s: float
@@ -33,9 +33,10 @@ class MeasuredBreak(msgspec.Struct, frozen=True, kw_only=True):
     """The ends of that link whose records stop at the break."""
     diagnosis: BreakDiagnosis | None = None
     position: Point | None = None
-    """Where the team took the person to be; metres, map frame. None if it had no position, or had lost its track."""
+    """The person's believed position; metres, map frame. None if the team had no position, or had lost its track."""
     radius_m: float | None = None
-    """Radius around that position which holds a person with steps 95 times in 100; None for any other person."""
+    """Radius around ``position`` that contains the person with a probability of 95 %; None for a person without
+    steps."""
     room: str = ""
     storey: str = ""
     fault: InjectedFault | None = None
@@ -43,7 +44,7 @@ class MeasuredBreak(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def find_measured_breaks(trace: MissionTrace, rooms: Sequence[Room] = ()) -> tuple[MeasuredBreak, ...]:
-    """The breaks of the only person of a trace, by time."""
+    """Return the breaks of a trace's only person, by time."""
     lapses = [
         (held, from_s, until_s)
         for held, from_s, until_s in _list_lapses(trace)
@@ -54,7 +55,7 @@ def find_measured_breaks(trace: MissionTrace, rooms: Sequence[Room] = ()) -> tup
 
 
 def _list_lapses(trace: MissionTrace) -> Iterator[tuple[ChainReport, float, float]]:
-    """Each report of contact with the only person, when it ceased to count, and when the next one came."""
+    """Yield each report of contact with the only person, the time at which it expired, and the time of the next."""
     held = None
     lost_s = 0.0
     for time_s, chain in trace.chains:
@@ -89,7 +90,7 @@ def _explain(trace: MissionTrace, held: ChainReport, from_s: float, until_s: flo
 def _locate(
     found: MeasuredBreak, trace: MissionTrace, path: BelievedPath | None, rooms: Sequence[Room]
 ) -> MeasuredBreak:
-    """The break with the place at which the team took the person to be, if it had one."""
+    """Return the break with the person's believed position added, if the team had one."""
     if path is None or (position := path.position_at(found.at_s)) is None:
         return found
 
@@ -104,17 +105,17 @@ def _locate(
 
 
 def _list_carrying(held: ChainReport) -> list[NamedEdge]:
-    """The links that carried the contact by a report. An old report has no route."""
+    """Return the links that carried the contact according to a report. A report in an old format has no route."""
     return [*pairwise(held.route)] or [link.ends for link in held.links if link.holds]
 
 
 def _list_broken(seen: BreakEvidence, held: ChainReport) -> Iterator[NamedEdge]:
-    """The links that had carried the contact, and then failed: first by their ends' records, then by the reports."""
+    """Yield the links that had carried the contact and then failed: first by their ends' records, then by reports."""
     carried = _list_carrying(held)
     from_s = seen.at_s
-    until_s = seen.at_s + min(NOTICES_S, seen.lasted_s)
+    until_s = seen.at_s + min(REPORT_DELAY_S, seen.lasted_s)
     for link in carried:
-        if any(one.delivery < LIVE_SHARE for _, one in seen.readings(link, from_s - NOTICES_S, until_s)):
+        if any(one.delivery < LIVE_SHARE for _, one in seen.readings(link, from_s - REPORT_DELAY_S, until_s)):
             yield link
     for _, chain in records_between(seen.trace.chains, math.nextafter(from_s, -math.inf), until_s):
         yield from (one.ends for one in chain.links if one.holds is False and one.ends in carried)

@@ -1,4 +1,4 @@
-"""The contact that a team has measured itself. A real run has no other, and a simulation has the truth beside it."""
+"""The contact that a team has measured itself. A real run has only this, while a simulation also has the truth."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ class ReportedContact(msgspec.Struct, frozen=True, kw_only=True):
     """What the team itself has reported, from its first report of contact on."""
 
     share: float
-    """Of the time in contact."""
+    """Share of the time in contact, from 0 to 1."""
     by_map: float
-    """Share of the time in which it reported contact by the map alone."""
+    """Share of the time in which the team reported contact by the map alone."""
     longest_break_s: float
 
 
@@ -27,16 +27,16 @@ class MeasuredContact(ReportedContact, frozen=True, kw_only=True):
     """The reported contact, with its evidence and its breaks."""
 
     began_s: float | None
-    """The mission time of the first report of contact; None: there was none."""
+    """Mission time of the first report of contact; None if there was none."""
     seconds: float
-    """The time since then in which somebody was inside."""
+    """Time since ``began_s`` in which somebody was inside."""
     by_probes: bool
     """Whether the team reported contact only while its probes came back from each person's device."""
     breaks: tuple[MeasuredBreak, ...]
 
 
 def measure_contact(trace: MissionTrace, breaks: Sequence[MeasuredBreak]) -> MeasuredContact | None:
-    """The contact with all persons of a trace, given their breaks; None unless :func:`rests_on_reports`."""
+    """Return the contact with all persons of a trace, given their breaks; None unless :func:`rests_on_reports`."""
     if not rests_on_reports(trace):
         return None
     spells = [one for one in list_spells(trace) if one.state != "outside"]
@@ -60,7 +60,7 @@ def rests_on_reports(trace: MissionTrace) -> bool:
 
 
 def as_reported(trace: MissionTrace, measured: MeasuredContact | None) -> ReportedContact | None:
-    """The key ``reported`` of ``--json``, which is None where the true links are known."""
+    """Return the value for the key ``reported`` of ``--json``. It is None where the true links are known."""
     if trace.are_links_known:
         return None
     if measured is None:
@@ -69,17 +69,17 @@ def as_reported(trace: MissionTrace, measured: MeasuredContact | None) -> Report
 
 
 def name_truth(reported: ReportedContact | None) -> str:
-    """The words that set a figure from positions and walls beside a measured one, given :func:`as_reported`."""
+    """Return the words that introduce a figure from positions and walls, given the result of :func:`as_reported`."""
     return "in truth" if reported is None else "by positions and walls"
 
 
 def describe_evidence(one: MeasuredContact) -> str:
-    """How the team knew of its contact."""
+    """Return a phrase that says how the team knew of its contact."""
     return "measured by probes" if one.by_probes else "as the team reported it"
 
 
 def describe_contact(missions: Sequence[MeasuredContact]) -> str:
-    """The share of contact in some missions, on average, with its evidence."""
+    """Return the mean share of contact in some missions in words, with its evidence."""
     first = missions[0]
     by_map = fmean(one.by_map for one in missions)
     if all(one.began_s is None for one in missions):

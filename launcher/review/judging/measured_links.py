@@ -29,7 +29,7 @@ class LinkSeries:
     """One link at t times. Each value is the worse of its two ends, and NaN while neither end measures it."""
 
     ends: NamedEdge
-    """In the order of the base station, the routers, the robots and the persons."""
+    """The link's ends, in this order of roles: base station, router, robot, person."""
     signals_dbm: Floats
     """(t,) float; also NaN while the link delivers nothing."""
     deliveries: Floats
@@ -42,7 +42,7 @@ class LinkSeries:
 
 @dataclass(frozen=True, eq=False)
 class MeasuredLinks:
-    """The links that have ever delivered anything, first those that were on a route for the longest time."""
+    """The links that have ever delivered anything, ordered by their time on a route, the longest first."""
 
     times_s: Floats
     """(t,) float, mission time."""
@@ -52,15 +52,17 @@ class MeasuredLinks:
 
     @classmethod
     def of(cls, trace: MissionTrace) -> MeasuredLinks:
-        """Sample the peers' readings. An older recording has none, and so no links."""
+        """Sample the peers' readings. A recording in an older format has no readings, and so no links."""
         times_s = np.arange(0.0, trace.duration_s, STEP_S)
         roles = ("base_station", "router", "robot", "tracked_agent")
         members = sorted((*trace.trails, *trace.routers), key=lambda one: roles.index(one.role))
         ranks = {one.peer: rank for rank, one in enumerate(members)}
+
         sampled = defaultdict[NamedEdge, list[Floats]](list)
         for (peer, other), rows in _collect_readings(trace).items():
             if peer in ranks and other in ranks:
                 sampled[(peer, other) if ranks[peer] < ranks[other] else (other, peer)].append(_sample(rows, times_s))
+
         routes = _sample_routes(trace, times_s)
         links = []
         for ends in sorted(sampled, key=lambda ends: (ranks[ends[0]], ranks[ends[1]])):
@@ -72,19 +74,21 @@ class MeasuredLinks:
         return cls(times_s, tuple(links), members[0].peer, frozenset(trace.persons))
 
     def margins_of(self, person: str) -> Floats:
-        """The margin (t,), dB, of a person's best link to a member that measured links join to the base station.
+        """Return the margin (t,), in dB, of a person's best link to a member that is joined to the base station.
 
-        It is -inf while none of these links delivers, and NaN while none is measured. It is inf if a link delivers all
-        without a measured signal, and no other has an ample margin.
+        Only measured links count. The margin is -inf while none of these links delivers, and NaN while none is
+        measured. It is inf if a link delivers all packets without a measured signal, and no other link has an ample
+        margin.
         """
         joined = defaultdict[str, Bools](lambda: np.zeros(len(self.times_s), dtype=np.bool_))
         joined[self.base] = ~joined[self.base]
-        relays = [one for one in self.links if self.persons.isdisjoint(one.ends)]  # a person passes nothing on
+        relays = [one for one in self.links if self.persons.isdisjoint(one.ends)]  # a person does not relay
         for _ in {end for one in relays for end in one.ends}:
             for one in relays:
                 passes = (one.deliveries > 0.0) & (joined[one.ends[0]] | joined[one.ends[1]])
                 for end in one.ends:
                     joined[end] |= passes
+
         own = (np.where(joined[one.ends[0]], one.margins_db, np.nan) for one in self.links if one.ends[1] == person)
         margins_db = np.array([np.full(len(self.times_s), np.nan), *own])
         by_signal_db = np.fmax.reduce(np.where(margins_db < np.inf, margins_db, np.nan))
@@ -92,7 +96,7 @@ class MeasuredLinks:
 
 
 def _collect_readings(trace: MissionTrace) -> dict[NamedEdge, list[tuple[float, ...]]]:
-    """The measuring end and the other → rows of mission time, signal, delivery and margin."""
+    """Return rows of mission time, signal, delivery and margin for each pair (measuring end, other end)."""
     readings = defaultdict[NamedEdge, list[tuple[float, ...]]](list)
     has_routers = any(not one.is_peer for one in trace.routers)
     for time_s, peer, record in trace.measured:
@@ -103,7 +107,7 @@ def _collect_readings(trace: MissionTrace) -> dict[NamedEdge, list[tuple[float, 
 
 
 def _sample(rows: list[tuple[float, ...]], times_s: Floats) -> Floats:
-    """The values (t, 3) of the latest row at each time. A row that is not repeated counts for one sample only."""
+    """Return the values (t, 3) of the latest row at each time. A row that is not repeated counts for one sample."""
     table = np.array([(-math.inf, math.nan, math.nan, math.nan), *rows])
     is_repeated = np.diff(table[:, 0], append=times_s.max(initial=0.0)) <= FRESH_S
     latest = np.searchsorted(table[:, 0], times_s, side="right") - 1
@@ -112,7 +116,7 @@ def _sample(rows: list[tuple[float, ...]], times_s: Floats) -> Floats:
 
 
 def _sample_routes(trace: MissionTrace, times_s: Floats) -> dict[frozenset[str], Bools]:
-    """The ends of any link → when it was on a reported route, (t,) bool."""
+    """Return a mapping from the ends of any link to the times at which it was on a reported route, (t,) bool."""
     routes = defaultdict[frozenset[str], Bools](lambda: np.zeros(len(times_s), dtype=np.bool_))
     nexts_s = [*(at_s for at_s, _ in trace.chains[1:]), trace.duration_s]
     for (from_s, chain), next_s in zip(trace.chains, nexts_s, strict=False):

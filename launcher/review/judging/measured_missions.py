@@ -1,4 +1,4 @@
-"""What all parts of a verdict need to know of its missions, which differ only in their seeds."""
+"""Helpers that all parts of a verdict share. A verdict covers missions that differ only in their seeds."""
 
 from __future__ import annotations
 
@@ -9,29 +9,29 @@ from agents.naming import Naming
 from launcher.review.judging.report import Metrics, Shares
 
 MeasuredMissions: TypeAlias = Mapping[int, Metrics]
-"""Seed → the figures of that mission. It is not empty."""
+"""Seed → the figures of that mission. The mapping is never empty."""
 
 Entry: TypeAlias = tuple[str, str]
 """A heading and its text. A terminal wraps the text if it is too long for a line."""
 
 
 def first_of(missions: MeasuredMissions) -> Metrics:
-    """The first mission, which stands for all in what the scenario decides."""
+    """Return the first mission, which represents all missions in everything that the scenario decides."""
     return next(iter(missions.values()))
 
 
 def naming_of(missions: MeasuredMissions) -> Naming:
-    """What sentences call the agents."""
+    """Return the words by which sentences name the agents."""
     return first_of(missions).naming
 
 
 def with_seed(missions: MeasuredMissions, seed: int) -> str:
-    """The beginning of a text about one mission: its seed if there are several, and else nothing."""
+    """Return the prefix of a text about one mission. It names the seed if there are several, and else is empty."""
     return f"with seed {seed}, " if len(missions) > 1 else ""
 
 
 def counted_shares(metrics: Metrics) -> tuple[Shares, str]:
-    """The shares of time by which a mission is judged, and the words for that time. The search is not part of it."""
+    """Return the shares of time by which a mission is judged, and the words for that time. It excludes the search."""
     if metrics.since_found is not None:
         return metrics.since_found, f"the time since {'everybody' if metrics.persons else metrics.naming.the} was found"
     if metrics.since_first_deployment is not None:

@@ -1,7 +1,7 @@
 """The times in which messages failed although the simulated links allowed contact.
 
 The shares of contact come from positions and walls. A deaf peer, a full channel or a stalled host does not change them,
-so the peers' own records are held against them here.
+so this module compares them with the peers' own records.
 """
 
 from __future__ import annotations
@@ -21,9 +21,9 @@ from launcher.wording import counted
 from planning.arrays import Bools, Floats
 
 LEAST_S: Final = 1.0
-"""A shorter outage is a few lost messages."""
+"""Shortest outage that is reported. A shorter one is only a few lost messages."""
 
-JOINS_S: Final = 4.0
+JOINING_TIME_S: Final = 4.0
 """Time that the peers have to hear each other once the links allow that, as at the start or after a break."""
 
 
@@ -31,7 +31,7 @@ class MessageOutage(msgspec.Struct, frozen=True, kw_only=True):
     """A time in which the simulated links joined a person to the base station, but messages did not get through."""
 
     at_s: float
-    """Mission time at which a peer noticed it, which is about a second after the last message."""
+    """Mission time at which a peer noticed the outage, which is about a second after the last message."""
     lasted_s: float
     agent: str
     cause: str
@@ -39,9 +39,10 @@ class MessageOutage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def find_outages(trace: MissionTrace, contact: ContactSeries) -> Iterator[MessageOutage]:
-    """The outages in the trace of one person, by time. There are none where the links are not simulated."""
+    """Yield the outages in the trace of one person, by time. There are none where the links are not simulated."""
     if not contact.is_known or trace.has_hosts:
         return
+
     edges_s = contact.edges_s
     signs = dict(_list_signs(trace, contact, 0.5 * (edges_s[1:] + edges_s[:-1])))
     first = 0
@@ -49,7 +50,7 @@ def find_outages(trace: MissionTrace, contact: ContactSeries) -> Iterator[Messag
         end = first + sum(1 for _ in periods)
         at_s = float(edges_s[first])
         lasted_s = float(edges_s[end] - edges_s[first])
-        if has_failed and lasted_s >= (LEAST_S if first and contact.chain[first - 1] else JOINS_S):
+        if has_failed and lasted_s >= (LEAST_S if first and contact.chain[first - 1] else JOINING_TIME_S):
             counts = {cause: int(flags[first:end].sum()) for cause, flags in signs.items()}
             cause = max(counts, key=counts.__getitem__)
             yield MessageOutage(at_s=at_s, lasted_s=lasted_s, agent=trace.first_person, cause=cause)
@@ -57,16 +58,16 @@ def find_outages(trace: MissionTrace, contact: ContactSeries) -> Iterator[Messag
 
 
 def describe_outages(outages: Sequence[MessageOutage]) -> str:
-    """How long the messages of one person failed, and the longest of these outages. There is at least one."""
+    """Return a sentence on the total and the longest of one person's outages. There must be at least one."""
     longest = max(outages, key=lambda one: one.lasted_s)
     total_s = sum(one.lasted_s for one in outages)
     text = f"messages failed for {total_s:.1f} s although the simulated links allowed contact"
-    which = f"{counted(len(outages), 'time')}, longest for {longest.lasted_s:.1f} s " * (len(outages) > 1)
+    which = f"{counted(len(outages), 'time')}, longest for {longest.lasted_s:.1f} s " if len(outages) > 1 else ""
     return f"{text}, {which}from {longest.at_s:.1f} s on: {longest.cause}"
 
 
 def _list_signs(trace: MissionTrace, contact: ContactSeries, times_s: Floats) -> Iterator[tuple[str, Bools]]:
-    """Each sign of failed messages in words, and at which mission times (t,) it stood: (t,) bool."""
+    """Yield each sign of failed messages in words, with (t,) bool: whether it was present at each mission time."""
     name = trace.first_person
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     person = trace.naming.call(name)
@@ -76,19 +77,20 @@ def _list_signs(trace: MissionTrace, contact: ContactSeries, times_s: Floats) ->
             (name, base, f"{person} did not hear the base station"),
         ):
             lacks = [(at_s, other not in one.last_hops) for at_s, peer, one in trace.hearings if peer == end]
-            # A peer records no routes before it has one. A trace without any routes says nothing.
-            yield words, _standing(lacks, times_s, at_first=bool(trace.hearings))
+            # A peer records nothing before it has a route. A trace without any routes is no evidence.
+            yield words, _flag_at(lacks, times_s, at_first=bool(trace.hearings))
         return
+
     # With an ideal radio, peers record no routes.
     alone = [(at_s, one.is_own and one.text in WITHOUT_CONTACT) for at_s, one in trace.persons[name].advised]
-    yield f"{person} did not hear the base station", _standing(alone, times_s, at_first=False)
+    yield f"{person} did not hear the base station", _flag_at(alone, times_s, at_first=False)
     others_lead = _during((one for one in trace.leader_terms.led if one.peer != base), times_s)
     base_obeys = _during((one for one in trace.leader_terms.obeyed if one.peer == base), times_s)
     yield "the base station did not hear the leader", contact.team & others_lead & ~base_obeys
 
 
-def _standing(changes: Sequence[tuple[float, bool]], times_s: Floats, *, at_first: bool) -> Bools:
-    """The value of a flag at some times (t,), given each of its changes with its time: (t,) bool."""
+def _flag_at(changes: Sequence[tuple[float, bool]], times_s: Floats, *, at_first: bool) -> Bools:
+    """Return the value (t,) of a flag at some times (t,), given each of its changes with its time."""
     values = np.array([at_first, *(value for _, value in changes)])
     return np.asarray(values[np.searchsorted([at_s for at_s, _ in changes], times_s, side="right")])
 

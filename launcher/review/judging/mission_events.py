@@ -24,7 +24,7 @@ from protocol.messages import Point
 
 
 def list_events(trace: MissionTrace, environment: Environment, metrics: Metrics) -> list[MissionEvent]:
-    """Breaks of contact and their ends, alarms, faults, changes of leader, maydays and incidents, by time."""
+    """Return the breaks of contact and their ends, alarms, faults, leader changes, maydays and incidents, by time."""
     events = [*_summary(trace, environment, metrics), *_faults(trace), *_contact(trace, metrics), *_leaders(metrics)]
     events += (MissionEvent(one.at_s, "alarm", "warning", f"Alarm at {describe_alarm(one)}") for one in metrics.alarms)
     events += (event for call in metrics.maydays for event in _mayday(trace, environment, call))
@@ -33,13 +33,13 @@ def list_events(trace: MissionTrace, environment: Environment, metrics: Metrics)
 
 
 def true_position(trace: MissionTrace, call: MaydayCall) -> Point | None:
-    """Where the caller of a mayday was, in the plane; None for a real person, and for a program."""
+    """Return the true position of a mayday's caller, in the plane; None for a real person, and for a program."""
     trail = next((one for one in trace.trails if one.peer == call.caller and len(one.times_s)), None)
     return None if trail is None else trail.position_at(call.at_s)
 
 
 def _summary(trace: MissionTrace, environment: Environment, metrics: Metrics) -> Iterator[MissionEvent]:
-    """The last mayday, at both ends of the list. Other events would scroll it out of view."""
+    """Yield the last mayday at both ends of the list, because other events would scroll it out of view."""
     if metrics.maydays:
         call = metrics.maydays[-1]
         believed = f"The team believed: {call.where_later or call.where}"
@@ -48,13 +48,13 @@ def _summary(trace: MissionTrace, environment: Environment, metrics: Metrics) ->
 
 
 def _faults(trace: MissionTrace) -> Iterator[MissionEvent]:
-    for at_s, mishap in trace.leader_terms.mishaps:
-        yield MissionEvent(at_s, "fault", "info" if mishap.over else "warning", f"Fault: {mishap.text}.")
+    for at_s, fault in trace.leader_terms.mishaps:
+        yield MissionEvent(at_s, "fault", "info" if fault.over else "warning", f"Fault: {fault.text}.")
 
 
 def _contact(trace: MissionTrace, metrics: Metrics) -> Iterator[MissionEvent]:
     if metrics.contact_began_s is not None:
-        whom = f" with all {metrics.naming.noun}s" * bool(metrics.persons)
+        whom = f" with all {metrics.naming.noun}s" if metrics.persons else ""
         yield MissionEvent(metrics.contact_began_s, "contact", "info", f"Contact{whom} began.")
     elif metrics.measured is None and metrics.chain_breaks is None:
         yield MissionEvent(0.0, "contact", "info", "The team has recorded no report of contact.")
@@ -64,7 +64,7 @@ def _contact(trace: MissionTrace, metrics: Metrics) -> Iterator[MissionEvent]:
 
 
 def _break(trace: MissionTrace, number: int, contact_break: Break) -> Iterator[MissionEvent]:
-    """The beginning of a break, and its end unless it was brief."""
+    """Yield the beginning of a break, and its end unless the break was brief."""
     shown = contact_break.shown
     words = word_break(contact_break, trace.naming)
     half_s = 0.5 / trace.control_hz
@@ -83,7 +83,7 @@ def _break(trace: MissionTrace, number: int, contact_break: Break) -> Iterator[M
 
 
 def _tell_ending(true: ChainBreak, naming: Naming) -> str:
-    """Whose motion ended a true break, as the end of a sentence; empty if a fault ended, or an obstacle went away."""
+    """Return the end of a sentence on whose motion ended a true break; empty if it ended without motion."""
     if not true.closed_by:
         return ""
     return ": " + (name_closers(true, naming) or f"{' and '.join(map(naming.call, true.closed_by))} moved")

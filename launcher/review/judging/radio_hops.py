@@ -1,4 +1,4 @@
-"""Shows in a recording which way words travelled: each peer knows only over whom it hears the others itself."""
+"""Shows in a recording which hops the messages took. Each peer knows only the last hop of what it receives."""
 
 from __future__ import annotations
 
@@ -14,33 +14,37 @@ from protocol.messages import Point
 
 
 def find_hops(trace: MissionTrace) -> Iterator[tuple[float, Hops]]:
-    """Yield the hops of words once per control period, with its mission time in seconds; nothing with ideal radio.
+    """Yield the hops of messages once per control period, with its mission time in seconds; none with ideal radio.
 
     Complexity: O(periods · peers²).
     """
     if not trace.hearings:
         return
+
     times_s = np.arange(0.0, trace.duration_s, 1.0 / trace.control_hz)
     there, places = add_routers(trace, *sample(trace, times_s), times_s)
     names = [trail.peer for trail in (*trace.trails, *trace.routers)]
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
+
     heard: dict[str, dict[str, str]] = {}
-    """Who hears → whom → over which neighbour."""
+    """Receiver → sender → the neighbour from which the receiver gets that sender's messages."""
     changes = trace.hearings
     taken = 0
     led = trace.leader_terms.led
     for time_s, present, at in zip(times_s.tolist(), there, map(np.ndarray.tolist, places), strict=True):
         while taken < len(changes) and changes[taken][0] <= time_s:
-            _, hearer, hearing = changes[taken]
+            _, receiver, hearing = changes[taken]
             taken += 1
-            heard[hearer] = hearing.last_hops
+            heard[receiver] = hearing.last_hops
+
         known: dict[str, Point] = {name: (x, y) for name, here, (x, y) in zip(names, present, at, strict=True) if here}
         links = {
-            tuple(sorted((hearer, peer)))
-            for hearer in known
-            for peer, neighbour in heard.get(hearer, {}).items()
+            tuple(sorted((receiver, peer)))
+            for receiver in known
+            for peer, neighbour in heard.get(receiver, {}).items()
             if peer == neighbour and peer in known
         }
+
         leader = next((term.peer for term in reversed(led) if term.from_s <= time_s < term.until_s), base)
         yield (
             time_s,
@@ -59,8 +63,8 @@ def record_hops(trace: MissionTrace, recorder: RerunRecorder) -> None:
 
 
 def _hops_from(
-    speaker: str, heard: dict[str, dict[str, str]], known: dict[str, Point]
+    sender: str, heard: dict[str, dict[str, str]], known: dict[str, Point]
 ) -> tuple[tuple[Point, Point], ...]:
-    """The last hop to each who hears the speaker. Together they are all hops of its words."""
-    last_hops = ((heard.get(hearer, {}).get(speaker), hearer) for hearer in known)
-    return tuple((known[neighbour], known[hearer]) for neighbour, hearer in last_hops if neighbour in known)
+    """Return the last hop to each receiver of a sender. Together these are all hops of the sender's messages."""
+    last_hops = ((heard.get(receiver, {}).get(sender), receiver) for receiver in known)
+    return tuple((known[neighbour], known[receiver]) for neighbour, receiver in last_hops if neighbour in known)

@@ -38,17 +38,17 @@ class Setting(msgspec.Struct, frozen=True, kw_only=True):
 
     @classmethod
     def of(cls, mission: Mission, floor: Environment) -> Setting:
-        """The setting of a mission on the team's map."""
+        """Return the setting of a mission on the team's map."""
         return cls(mission=mission, map=describe_map(floor), pictures=pictures_of(plans_of(floor)))
 
 
 def plans_of(floor: Environment) -> list[OriginalPlan | None]:
-    """The original plan of a map, or those of a building's storeys."""
+    """Return the original plan of a map, or the plans of a building's storeys."""
     return [one.plan for one in (floor.drawn if isinstance(floor, BuildingFloor) else (floor,))]
 
 
 def pictures_of(plans: Iterable[OriginalPlan | None]) -> tuple[PlanPicture, ...]:
-    """The pictures of the plans of all storeys, in their order. A picture that cannot be read is left out."""
+    """Return the pictures of all storeys' plans, in order. A picture that cannot be read is left out."""
     pictures = []
     for storey, plan in enumerate(plans):
         if plan is not None:

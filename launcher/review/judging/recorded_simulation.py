@@ -22,12 +22,12 @@ def record_simulation(
     name: str,
     live: Callable[[Recorder | None], MissionTrace],
 ) -> tuple[MissionTrace, Metrics]:
-    """Live through a mission, measure it, and record it if there is a file.
+    """Simulate a mission, measure it, and record it if a file is given.
 
     Args:
-        file: the ``.rrd`` to write; None: nothing is recorded.
-        preparation: of the mission.
-        name: the id of the recording, which tells it from those of other missions.
+        file: the ``.rrd`` to write. If it is None, nothing is recorded.
+        preparation: the prepared mission.
+        name: the id of the recording, which distinguishes it from those of other missions.
         live: simulates the mission with the recorder that it is given.
 
     Raises:
@@ -36,6 +36,7 @@ def record_simulation(
     if file is None:
         trace = live(None)
         return trace, measure(trace, preparation.environment)
+
     from agents.peer.recording.recorder import RerunRecorder
     from launcher.review.judging.account import record_account
 

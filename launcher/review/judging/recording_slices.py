@@ -1,7 +1,8 @@
 """Cuts a rerun file into shorter ones without decoding it, because rerun loads all that it compacts.
 
 A file has a header and then messages, each of which begins with its kind and its length (rerun's ``re_log_encoding``).
-The messages before the first chunk name the recording. A layout lasts from a later such message to its activation.
+The messages before the first chunk name the recording. A later message of that kind begins a layout, which lasts until
+its activation message.
 """
 
 from __future__ import annotations
@@ -45,7 +46,7 @@ def slice_recording(rrd: Path, slice_bytes: int) -> Iterator[bytearray]:
 
 
 def is_cut_off(rrd: Path) -> bool:
-    """Whether a rerun file ends within a message. Rerun reads such a file as far as it goes, and raises nothing."""
+    """Whether a rerun file ends within a message. Rerun reads such a file as far as it goes, without an error."""
     size_bytes = rrd.stat().st_size
     with rrd.open("rb") as file:
         if not file.read(_HEADER_BYTES).startswith(_MAGIC):
@@ -61,7 +62,7 @@ def is_cut_off(rrd: Path) -> bool:
 
 
 def _read_messages(file: BinaryIO, size_bytes: int) -> Iterator[tuple[int, bytes]]:
-    """The kind and the bytes of each message, up to the index or to where the writer was killed."""
+    """Yield the kind and the bytes of each message, up to the index or to where the writer was killed."""
     while len(head := file.read(_MESSAGE_HEAD.size)) == _MESSAGE_HEAD.size:
         kind, length_bytes = _MESSAGE_HEAD.unpack(head)
         if kind not in (_STORE, _CHUNK, _ACTIVATION) or file.tell() + length_bytes > size_bytes:

@@ -36,7 +36,7 @@ _AT_ONCE_BYTES = 16_000_000
 """Size of the data that Rerun compacts in one go. It needs a few times as much memory."""
 _MERGING_S = 600.0
 _LOOPBACK = "127.0.0.1"
-"""A viewer listens only here, because whoever reaches its port can read the recording and control the viewer."""
+"""The only address on which a viewer listens. Anybody who reaches its port can read the recording and control it."""
 _VIEWER_HUNG_S = 300.0
 """Wall time after which a viewer counts as hung. Without a graphics card, a busy host needs a minute for a picture."""
 _VIEWER_NOTICES_S = 6.0
@@ -59,8 +59,8 @@ def merge(run_folder: Path, merged: Path | None = None) -> Path:
     """Merge the files of a run's processes, and repair those of killed processes.
 
     Args:
-        run_folder: of the run.
-        merged: the file to write; None: ``run.rrd`` in the run's folder.
+        run_folder: the folder of the run.
+        merged: the file to write. The default is ``run.rrd`` in the run's folder.
 
     Returns:
         The written file.
@@ -73,6 +73,7 @@ def merge(run_folder: Path, merged: Path | None = None) -> Path:
     pieces = sorted((run_folder / RECORDINGS).glob("*.rrd"))
     if not pieces:
         raise RecordingFault(f"{run_folder}: no recording in it ({RECORDINGS}/*.rrd); did its processes ever start?")
+
     merged = merged or RunFolder(run_folder).recording
     try:
         with TemporaryDirectory(prefix=".merging-", dir=merged.parent) as place:
@@ -92,7 +93,7 @@ def merge(run_folder: Path, merged: Path | None = None) -> Path:
 
 
 def _compact(pieces: Sequence[Path], whole: Path) -> None:
-    """Write one compact file. Long recordings are compacted in slices, which are left in its folder."""
+    """Write one compact file. A long recording is compacted in slices, which are left beside that file."""
     if sum(piece.stat().st_size for piece in pieces) <= _AT_ONCE_BYTES:
         _rewrite("optimize", pieces, whole)
         return
@@ -135,7 +136,7 @@ def read_records(
 
 
 def stream_records(rrd: Path) -> Iterator[tuple[float, str, AnyRecord]]:
-    """Yield what :func:`read_records` returns, and raise what it raises. The records to come stay compressed."""
+    """Yield the records of :func:`read_records`, with the same errors. Later records stay compressed until needed."""
     if not rrd.is_file():
         raise RecordingFault(f"{rrd}: there is no such recording; name a run's run.rrd, or the file of `--record`")
     try:
@@ -155,7 +156,7 @@ def stream_records(rrd: Path) -> Iterator[tuple[float, str, AnyRecord]]:
 
 
 def _read_spans(rrd: Path) -> dict[int, list[bytes]]:
-    """The journal, which a file has in any order: number of a span of time → packed rows (nanoseconds, peer, JSON)."""
+    """Read the journal, which a file has in any order, as: number of a time span → packed rows (ns, peer, JSON)."""
     if is_cut_off(rrd):
         raise ValueError("its end is missing")
     spans = defaultdict(list)
@@ -174,7 +175,7 @@ def _read_spans(rrd: Path) -> dict[int, list[bytes]]:
 
 
 def read_setting(rrd: Path) -> Setting:
-    """The setting in a recording.
+    """Return the setting that a recording contains.
 
     Raises:
         RecordingFault: the file is damaged or of another version, or has no setting.
@@ -272,7 +273,7 @@ class _HeadlessViewer:
         self._process.wait()
 
     def draw(self, time_s: float) -> bytes:
-        """The PNG of a mission time. Views load in the background, so it is taken when two pictures in a row agree."""
+        """Return the PNG of a mission time. Views load in the background, so wait until two pictures in a row agree."""
         while not ((state := self.ask(Viewer.get_state)).recordings and state.views and not state.loading):
             time.sleep(_VIEWER_POLL_S)
         self.ask(lambda viewer: viewer.set_time(TIMELINE, duration=time_s, play_state="paused"))
@@ -285,7 +286,7 @@ class _HeadlessViewer:
         return bytes(png)
 
     def ask(self, request: Callable[[Viewer], _Answer]) -> _Answer:
-        """Repeat a request until it is answered. It fails while the viewer starts, and after 15 s on a busy host."""
+        """Repeat a request until it is answered. A request fails at start-up, and after 15 s on a busy host."""
         cause = ""
         while self._process.poll() is None:
             if time.monotonic() > self._deadline_s:
@@ -302,5 +303,5 @@ class _HeadlessViewer:
 
 
 def _rerun() -> str:
-    """Path of the program itself. Its console script, when stopped, would leave it running."""
+    """Return the path of rerun's binary. Stopping its console script instead would leave the binary running."""
     return str(resources.files("rerun_cli") / "rerun")

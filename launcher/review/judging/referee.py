@@ -1,7 +1,7 @@
-"""Records who was truly linked with whom.
+"""Records which members were truly linked.
 
-No peer knows that if the person announces nothing, the floor or the radio differs from what the team expects, or a
-fault splits the team. So it is computed after the mission, from the true tracks of all.
+No peer knows the true links if the person announces nothing, if the floor or the radio differs from what the team
+expects, or if a fault splits the team. So they are computed after the mission, from the true tracks of all members.
 """
 
 from __future__ import annotations
@@ -23,11 +23,11 @@ from planning.environment import Environment
 from protocol.messages import Point
 
 NOBODY = Connectivity(links=(), agent_visible=False, chain_connected=False, team_connected=False, lambda2=0.0)
-"""Stands for a moment without a base station."""
+"""The connectivity at a moment without a base station."""
 
 
 def judge(trace: MissionTrace, environment: Environment) -> Iterator[tuple[float, Connectivity]]:
-    """Yield who saw whom, at the middle of each control period, with that mission time in seconds.
+    """Yield the mission time in seconds of the middle of each control period, and the true connectivity then.
 
     Complexity: O(periods · (peers² · walls + persons · peers³)).
     """
@@ -37,24 +37,29 @@ def judge(trace: MissionTrace, environment: Environment) -> Iterator[tuple[float
     seen = linked = links.over_time(places, there, times_s)
     if not links.needs_sight:  # a link by radio does not make the person visible
         seen = TrueLinks(trace, environment, in_sight=True).over_time(places, there, times_s)
+
     names = [trail.peer for trail in (*trace.trails, *trace.routers)]
     routers = {router.peer for router in trace.routers}
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     decided_s = np.array([time_s for time_s, _ in trace.decisions])
     inside = {name: person.is_inside(times_s) for name, person in trace.persons.items()}
+
     for row, time_s in enumerate(times_s.tolist()):
         known: dict[str, Point] = {
             name: (x, y) for name, here, (x, y) in zip(names, there[row], places[row].tolist(), strict=True) if here
         }
         persons = [name for name in trace.persons if inside[name][row]]
         if base not in known:
-            cut_off = {name: NOBODY if trace.persons[name].is_known else _untold(NOBODY) for name in trace.persons}
+            cut_off = {
+                name: NOBODY if trace.persons[name].is_known else _without_person(NOBODY) for name in trace.persons
+            }
             yield time_s, _of_all({name: cut_off[name] for name in persons or [trace.first_person]}, persons)
             continue
+
         latest = int(np.searchsorted(decided_s, time_s, side="right")) - 1
         edges = trace.decisions[latest][1].deployment.edges if latest >= 0 else ()
         verdicts = {}
-        for person in persons or [trace.first_person]:  # persons pass nothing on, so each is judged without the others
+        for person in persons or [trace.first_person]:  # persons do not relay, so each is judged without the others
             members = members_with(trace, person)
             present = [member for member in members if there[row, member]]
             own = {names[member]: known[names[member]] for member in present}
@@ -62,21 +67,21 @@ def judge(trace: MissionTrace, environment: Environment) -> Iterator[tuple[float
             verdict = describe_network(
                 linked[row][np.ix_(present, present)], base, person, own, edges, complete, routers
             )
-            eyes = [member for member in present if names[member] not in (person, *routers)]
-            verdict = replace(verdict, agent_visible=bool(seen[row, names.index(person), eyes].any()))
+            observers = [member for member in present if names[member] not in (person, *routers)]
+            verdict = replace(verdict, agent_visible=bool(seen[row, names.index(person), observers].any()))
             if person not in persons or not trace.persons[person].is_known:
-                verdict = _untold(verdict)
+                verdict = _without_person(verdict)
             verdicts[person] = verdict
         yield time_s, _of_all(verdicts, persons)
 
 
-def _untold(verdict: Connectivity) -> Connectivity:
-    """The verdict without all that needs the person's true position."""
+def _without_person(verdict: Connectivity) -> Connectivity:
+    """Return the verdict without the fields that need the person's true position."""
     return replace(verdict, agent_visible=None, chain_connected=None, team_connected=None)
 
 
 def _of_all(verdicts: Mapping[str, Connectivity], inside: Sequence[str]) -> Connectivity:
-    """One verdict from those of all persons."""
+    """Combine the verdicts of all persons into one."""
     each = verdicts.values()
 
     def everybody(flags: Collection[bool | None]) -> bool | None:

@@ -14,7 +14,7 @@ from planning.world.corrected_world import corrected_world
 
 
 def refuted_motions(mission: Mission, plan: Environment, trace: MissionTrace) -> Iterator[str]:
-    """A sentence for each ordered motion that is not certified. A revision that was not recorded cannot be judged."""
+    """Yield a sentence for each ordered motion that is not certified. Motions on unrecorded revisions are skipped."""
     if not trace.motions:
         return
     from agents.thesis.stages.certificate_judge import certificate_judge  # only a motion in stages needs the thesis

@@ -77,7 +77,7 @@ from planning.arrays import Bools, Floats
 from planning.environment import Environment
 
 MOST_ERRORS: Final = 5
-"""The recording and the logs have all."""
+"""Greatest number of errors, and of warnings, that the figures quote. The recording and the logs have all."""
 
 
 class PlanningTimes(msgspec.Struct, frozen=True, kw_only=True):
@@ -98,20 +98,20 @@ class ChangedLinks(msgspec.Struct, frozen=True, kw_only=True):
     total_cost_m: float | None = None
     """Cost of the chain in metres, as the leader computed it."""
     lower_bound_m: float | None = None
-    """No chain that sees as much of the person's way costs less."""
+    """Lower bound on the cost of any chain that sees as much of the person's path."""
 
 
 class CertifiedShares(msgspec.Struct, frozen=True, kw_only=True):
-    """Shares of ``seconds``, from 0 to 1, in which the motion was certified to keep a network, whoever is late."""
+    """Shares of ``seconds``, from 0 to 1, in which the motion was certified to keep a network despite delays."""
 
     seconds: float
-    """From the first motion on."""
+    """Time from the first motion to the end of the mission."""
     agent: float
-    """The network holds the whole team and the person's next moments."""
+    """Share in which the network connects the whole team and the person's predicted trajectory."""
     team: float
-    """It holds base station and robots."""
+    """Share in which the network connects the base station and the robots."""
     chain: float
-    """It joins at least base station and last relays."""
+    """Share in which the network connects at least the base station and the last relays."""
 
 
 class Metrics(msgspec.Struct, frozen=True, kw_only=True):
@@ -125,99 +125,102 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     since_first_deployment: Shares | None
     """The shares of time as in ``whole_run``, counted from when the robots got their first goals."""
     found_s: float | None = None
-    """When somebody of the team saw the person first, or a router that was joined to it. None: never, or unknown."""
+    """Time at which a member of the team first saw the person, or the chain first reached them. None: never, or
+    unknown."""
     since_found: Shares | None = None
-    """None unless the person had to be found after the first deployment."""
+    """The shares of time since ``found_s``. None unless the person had to be found after the first deployment."""
     chain_made_s: float | None = None
-    """When the chain joined person and base station first. None: never, or unknown."""
+    """Time at which a chain first joined the person to the base station. None: never, or unknown."""
     chain_breaks: tuple[ChainBreak, ...] | None = ()
-    """Why the chain broke, each time after it had been made; in a crew, once for each person who lost contact. None:
-    unknown, because the person is real."""
+    """Each break of the chain after it was first made, with its cause. In a crew, each person has their own breaks.
+    None: unknown, because the person is real."""
     message_outages: tuple[MessageOutage, ...] = ()
-    """Each time in which messages failed although the simulated links allowed contact. The shares count it as contact.
-    Empty with a real person, and on several hosts."""
+    """The intervals in which messages failed although the simulated links allowed contact. The shares count them as
+    contact. Empty with a real person, and on several hosts."""
     two_ways: float | None = None
-    """Share of the time in which the chain would have outlived the loss of any one relay. None: unknown, or the mission
+    """Share of the time in which the chain would have survived the loss of any one relay. None: unknown, or the mission
     did not ask for it."""
     robots: int
     robots_used: int
-    """Robots that were relays at some time."""
+    """Number of robots that were relays at some time."""
     relays_at_most: int
-    """Most relays in one deployment."""
+    """Greatest number of relays in one deployment."""
     distance_m: dict[str, float]
     """Metres driven by each robot."""
     total_distance_m: float
     """Metres driven by all robots together."""
     agent_distance_m: float | None
-    """None: unknown, because the person is real."""
+    """Metres walked by the person. None: unknown, because the person is real."""
     driven_per_agent_metre: float | None
     """Metres driven by all robots for each metre of the person's path; None if the person stood, or is real."""
     planning: PlanningTimes | None
     lateness: LatenessFigures | None = None
-    """None in virtual time."""
+    """How late the peers' control loops woke. None in virtual time."""
     real_time_factor: float = 1.0
     """Seconds of mission time in each second of a live run. All other figures are in mission time."""
     decisions: int
     relay_exchanges: int
-    """Relays that left the chain while other robots joined it, over all decisions."""
+    """Number of relays that left the chain while other robots joined it, over all decisions."""
     topology_changes: tuple[ChangedLinks, ...]
     trees: tuple[SettledProposal, ...]
     """Negotiated trees, as the leaders recorded them."""
     plans: int
-    """Plans of a motion in stages; 0 if robots steer themselves. A new one begins if a robot is lost, is heard again,
-    or does not follow."""
+    """Number of plans of a motion in stages; 0 if robots steer themselves. A new plan begins if a robot is lost, is
+    heard again, or does not follow its plan."""
     motions: int
-    """Plans and their revisions."""
+    """Number of plans and their revisions."""
     certified: CertifiedShares | None
-    """None if robots steer themselves, because nothing is certified then. The same holds for the next."""
+    """Shares of the time in which the motion was certified. None if robots steer themselves."""
     agent_certain: float | None
-    """Share of plans after which the last relay sees the person until the next plan is due, wherever they go."""
+    """Share of plans after which the last relay sees the person until the next plan is due, wherever they go. None if
+    robots steer themselves."""
     overlaps: tuple[Overlap, ...]
     """Overlaps of robots. There should be none."""
     agent_contacts: tuple[Overlap, ...] | None
-    """Overlaps of robots and the person, who walks freely. None, like the next two, if the person is real."""
+    """Overlaps of robots and the person, who walks freely. None if the person is real."""
     robot_drove: tuple[Overlap, ...] | None
-    """Those that began while the robot moved towards the person. There should be none."""
+    """The ``agent_contacts`` that began while the robot moved towards the person. There should be none. None if the
+    person is real."""
     agent_walked: tuple[Overlap, ...] | None
-    """The others."""
+    """The other ``agent_contacts``. None if the person is real."""
     longest_hold_up: PersonHoldUp | None = None
     """The longest time for which robots kept a person from walking on. None: they never did, or the person is real."""
     longest_hold_up_in_door: PersonHoldUp | None = None
-    """The same among the hold-ups in doors."""
+    """The longest hold-up in a door. None: there was none, or the person is real."""
     wall_contacts: tuple[WallContact, ...] | None = None
     """Robots that walls stopped. None: the scenario names no true floor, and the robots have drivers, drive in stages,
     or were recorded under the first rules."""
     thing_contacts: tuple[WallContact, ...] | None = None
-    """Robots that things stopped. None: the world has no things."""
+    """Robots that obstacles stopped. None: the world has no things."""
     bystander_contacts: tuple[BystanderContact, ...] | None = None
-    """None: the world has no bystanders."""
+    """Contacts of robots with bystanders. None: the world has no bystanders."""
     deadlocks: tuple[Deadlock, ...] | None = None
-    """Rings of robots that waited for each other. There should be none. None: the robots drove in stages."""
+    """Cycles of robots that waited for each other. There should be none. None: the robots drove in stages."""
     falls: int | None = None
-    """How often a robot that does not climb came over the first step of a flight. None on a single floor, like the next
-    two."""
+    """How often a robot that does not climb came over the first step of a flight. None on a single floor."""
     shared_flights: int | None = None
-    """How often a robot entered a flight on which a person truly was. None also if a person is real."""
+    """How often a robot entered a flight on which a person truly was. None on a single floor, or if a person is
+    real."""
     lift_entries: int | None = None
-    """How often a robot came into a lift."""
+    """How often a robot came into a lift. None on a single floor."""
     reported: ReportedContact | None = None
     """Three figures of ``measured``. None where the true links are known: with a simulated person on one machine."""
     reported_breaks: tuple[MeasuredBreak, ...] = ()
     """The breaks of ``measured``; empty where the true links are known."""
     waiting: WaitingFigures | None = None
-    """None unless the person is simulated, and heeds."""
+    """What following the advice cost the person. None unless the person is simulated, and heeds."""
     holding: dict[str, HoldingFigures] = {}
     """Agent → how long the advice held them, and where the team stalled."""
     messages: tuple[ArrivedMessage, ...] = ()
     maydays: tuple[MaydayCall, ...] = ()
     estimate: EstimateFigures | None
-    """None if the person announces their position."""
+    """Figures of the person's feasible set. None if the person announces their position."""
     track: TrackFigures | None = None
-    """None unless a person has ``steps``."""
+    """Figures of the track by steps. None unless a person has ``steps``."""
     locating: LocatingFigures | None = None
-    """Of the estimator by which the team planned. None unless a simulated person is located."""
+    """Figures of the estimator by which the team planned. None unless a simulated person is located."""
     built_in_locating: LocatingFigures | None = None
-    """The same for the built-in track, if the team planned by another estimator."""
+    """The figures of ``locating`` for the built-in track, if the team planned by another estimator."""
     reigns: tuple[TermInterval, ...]
     """Intervals in which peers led, by time."""
     takeovers: tuple[Takeover, ...]
@@ -225,27 +228,29 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     driver_troubles: tuple[str, ...]
     """What went wrong with robots' drivers, and when."""
     clock_steps: tuple[str, ...]
-    """When the launcher's wall clock was set, and how far. That changes nothing in a run."""
+    """When the launcher's wall clock was set, and by how much. That changes nothing in a run."""
     leading_faults: tuple[str, ...] | None
     """Violated rules of leading; None for a simulation, which is checked while it runs."""
     failures: tuple[str, ...]
     """One sentence for each violation that fails the mission, such as a collision of two robots."""
     noted_failures: tuple[str, ...] = ()
-    """The same for rules that did not hold yet when the run was recorded. They do not fail it."""
+    """One sentence for each violation of a rule that is newer than the recording. These do not fail the mission."""
     setbacks: tuple[Setback, ...] = ()
     """The serious incidents that do not fail the mission, the worst first."""
     warning_kinds: tuple[WarningKind, ...] = ()
     warnings: int
-    """Events that peers logged as warnings. An event that several peers logged counts once, also among the errors."""
+    """Number of events that peers logged as warnings. An event that several peers logged counts once, as in
+    ``errors``."""
     errors: int
     first_errors: tuple[str, ...]
     """The first errors of the log, at most :data:`MOST_ERRORS`."""
     first_warnings: tuple[str, ...]
-    """The same of the warnings: what the team found out about its radios, for example."""
+    """The first warnings of the log, at most :data:`MOST_ERRORS`: what the team found out about its radios, for
+    example."""
     persons: dict[str, PersonFigures] = {}
     """The figures of each person who has a name."""
     batteries: dict[str, BatteryFigures] = {}
-    """Those of each robot that has said its charge."""
+    """The battery figures of each robot that has reported its charge."""
     driving: DrivingFigures | None = None
     """What robots that steer themselves waited for; None if they drove in stages, or never had a task."""
     without: tuple[str, ...] = ()
@@ -259,21 +264,22 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     role_faults: tuple[RoleFault, ...] = ()
     """Which robots the faults of the relay or the escort have hit, and when."""
     acting: tuple[ActingInterval, ...] = ()
-    """Intervals in which voters acted as the leaders of parts that had no elected one, by time."""
+    """Intervals in which voters acted as the leaders of partitions that had no elected leader, by time."""
     channel: ChannelFigures | None = None
-    """None unless real peers relayed, or a simulation had ``path-loss`` or a voice."""
+    """The load on the radio channel. None unless real peers relayed, or a simulation had ``path-loss`` or a voice."""
     quick: bool = False
     """Always false. Programs read this key."""
     robot_agents: tuple[str, ...] = ()
     """The names of the tracked agents that are robots."""
     real_robot_agents: tuple[str, ...] = ()
-    """Those of them that are real. All figures take the poses that they have reported for the truth."""
+    """The ``robot_agents`` that are real. All figures take their reported poses for the truth."""
     measured: MeasuredContact | None = None
     """The contact that the team itself has measured. None if it has reported nothing, and in a simulation with an ideal
     radio, in which it sends no probes."""
     alarms: tuple[RaisedAlarm, ...] = ()
     contact_began_s: float | None = None
-    """When contact began, as all views say it: by the team's reports, and without any by the truth. None: never."""
+    """Time at which contact began, as all views show it: by the team's reports, or without reports by the truth. None:
+    never."""
     injected_faults: tuple[InjectedFault, ...] = ()
     """The faults that were caused on purpose, by time."""
     announces: bool = False
@@ -286,7 +292,7 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def naming(self) -> Naming:
-        """What sentences call the agents."""
+        """The words by which sentences name the agents."""
         return Naming(self.robot_agents, len(self.robot_agents) < max(len(self.persons), 1))
 
 
@@ -295,14 +301,15 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
 
     Each control period is judged at its middle, at interpolated positions. A peer is present between two of its
     samples, unless they are farther apart than the silence after which a leader gives a peer up, and for one control
-    period after its last sample. An absent peer sees nobody and is not seen.
+    period after its last sample. An absent peer has no links.
 
     Args:
-        trace: with one base station.
-        environment: the team's map. A trace that has a true floor is judged on that.
+        trace: a trace with one base station.
+        environment: the team's map. A trace that has a true floor is judged on that floor.
 
     Complexity: O(periods · peers² · (walls + peers)).
     """
+    # Sample the positions and the true links.
     edges_s = np.append(np.arange(0.0, trace.duration_s, 1.0 / trace.control_hz), trace.duration_s)
     middles_s = 0.5 * (edges_s[1:] + edges_s[:-1])
     lengths_s = np.diff(edges_s)
@@ -314,6 +321,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     seen = None
     if not links.needs_sight:
         seen = TrueLinks(trace, environment, in_sight=True).over_time(everywhere, standing, middles_s)
+
+    # Judge the contact of each person.
     views = {name: trace.for_person(name) for name in trace.persons}
     connections: dict[str, ContactSeries] = {}
     breaks: dict[str, list[ChainBreak]] = {}
@@ -324,29 +333,35 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         connections[name] = ContactSeries.of(view, own, edges_s, in_sight)
         rows = connections[name].inside & view.are_persons_known
         found = find_breaks(
-            (*view.trails, *view.routers),
-            standing[rows][:, members],
-            everywhere[rows][:, members],
-            own[rows],
-            middles_s[rows],
-            lengths_s[rows],
-            links,
-            environment.rooms,
+            trails=(*view.trails, *view.routers),
+            there=standing[rows][:, members],
+            places=everywhere[rows][:, members],
+            sights=own[rows],
+            times_s=middles_s[rows],
+            lengths_s=lengths_s[rows],
+            links=links,
+            rooms=environment.rooms,
         )
         breaks[name] = [explain_break(view, one, environment.rooms) for one in found]
     connection = ContactSeries.of_all([*connections.values()])
     outages = [one for name, view in views.items() for one in find_outages(view, connections[name])]
+
+    # Collect the deployments and the distances.
     first_s = trace.decisions[0][0] if trace.decisions else None
     deployments = [decision.deployment for _, decision in trace.decisions]
     relays = [[place.robot for place in deployment.placements if not place.spare] for deployment in deployments]
     distance_m = {trail.peer: _distance_m(trail, trace.control_hz) for trail in trace.trails}
     robots = [trail.peer for trail in trace.trails if trail.role == "robot"]
     driven_m = sum(distance_m[peer] for peer in robots)
+
+    # Find the bodies that overlapped.
     contacts = tuple(find_overlaps(trace.trails, places, there, middles_s, lengths_s, building))
     told_apart = find_agent_contacts(trace.trails, places, there, middles_s, lengths_s, building)
     trampled = find_trampling(trace.trails, places, there, middles_s, trace.persons)
     told_apart = msgspec.structs.replace(told_apart, robot_drove=(*told_apart.robot_drove, *trampled))
     overlaps = tuple(contact for contact in contacts if set(contact.peers) <= set(robots))
+
+    # Compute the figures of each person.
     known = trace.are_persons_known
     walked_m = sum(distance_m[name] for name in views) if known else None
     persons = {
@@ -355,6 +370,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     }
     measured_breaks = [one for own in persons.values() if own.measured for one in own.measured.breaks]
     measured = measure_contact(trace, measured_breaks)
+
+    # Collect the log's events and the robots' conduct.
     warnings = find_events(trace.logs, "warning")
     errors = find_events(trace.logs, "error")
     bystanders = find_bystander_contacts(trace)
@@ -363,6 +380,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     deadlocks = find_deadlocks(trace, environment.rooms)
     walls = find_wall_contacts(trace, environment)
     things = find_thing_contacts(trace)
+
+    # A violation fails the mission only if its rule existed when the mission was recorded.
     failing_deadlocks = () if trace.without else deadlocks or ()  # a planner that is off may have resolved them
     allowed_until = {
         FIRST_RULES: [*map(describe_deadlock, failing_deadlocks), *passer_by_failures(bystanders)],
@@ -370,6 +389,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     }
     failed = [text for rules, texts in allowed_until.items() if trace.rules > rules for text in texts]
     noted = tuple(text for rules, texts in allowed_until.items() if trace.rules <= rules for text in texts)
+
     stairs = building and judge_stairs(trace, building)
     return Metrics(
         duration_s=trace.duration_s,
@@ -447,8 +467,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         orders=list_orders(trace),
         faults=list_faults(trace),
         role_faults=list_role_faults(trace),
-        driver_troubles=_mishaps(trace, "driver"),
-        clock_steps=_mishaps(trace, "clock"),
+        driver_troubles=_describe_faults(trace, "driver"),
+        clock_steps=_describe_faults(trace, "clock"),
         leading_faults=None,
         failures=(
             *(
@@ -494,13 +514,13 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     )
 
 
-def _mishaps(trace: MissionTrace, kind: str) -> tuple[str, ...]:
-    mishaps = trace.leader_terms.mishaps
-    return tuple(f"{at_s:.1f} s: {mishap.text}" for at_s, mishap in mishaps if mishap.kind == kind and not mishap.over)
+def _describe_faults(trace: MissionTrace, kind: str) -> tuple[str, ...]:
+    faults = trace.leader_terms.mishaps
+    return tuple(f"{at_s:.1f} s: {fault.text}" for at_s, fault in faults if fault.kind == kind and not fault.over)
 
 
 def _failed_jobs(trace: MissionTrace) -> Iterator[str]:
-    """A sentence for each kind of computation that has failed."""
+    """Yield a sentence for each kind of computation that has failed."""
     for job in sorted({failure.job for _, _, failure in trace.failed_jobs}):
         failures = [(at_s, peer, failure) for at_s, peer, failure in trace.failed_jobs if failure.job == job]
         at_s, peer, first = failures[0]
@@ -508,13 +528,13 @@ def _failed_jobs(trace: MissionTrace) -> Iterator[str]:
 
 
 def sample(trace: MissionTrace, times_s: Floats) -> tuple[Bools, Floats]:
-    """Which peers were present, (t, n) bool, and where, (t, n, 2) metres; absent peers' positions mean nothing."""
+    """Return each peer's presence, (t, n) bool, and position, (t, n, 2) metres, which is meaningless while absent."""
     there = np.column_stack([_presence(trail, times_s, trace.control_hz) for trail in trace.trails])
     return there, np.stack([_places(trail, times_s) for trail in trace.trails], axis=1)
 
 
 def add_routers(trace: MissionTrace, there: Bools, places: Floats, times_s: Floats) -> tuple[Bools, Floats]:
-    """The results of :func:`sample` with a further column for each router, present while it stands and runs."""
+    """Extend the results of :func:`sample` by a column for each router, which is present while it stands and runs."""
     if not trace.routers:
         return there, places
     works = (
@@ -527,7 +547,7 @@ def add_routers(trace: MissionTrace, there: Bools, places: Floats, times_s: Floa
 
 
 def _presence(trail: Trail, times_s: Floats, control_hz: float) -> Bools:
-    """When the peer was present: (t,) bool."""
+    """Return (t,) bool: whether the peer was present at each time."""
     if len(trail.times_s) == 0:
         return np.zeros(len(times_s), dtype=np.bool_)
     before = np.searchsorted(trail.times_s, times_s, side="right") - 1
@@ -539,7 +559,7 @@ def _presence(trail: Trail, times_s: Floats, control_hz: float) -> Bools:
 
 
 def _places(trail: Trail, times_s: Floats) -> Floats:
-    """Positions of the peer: (t, 2) metres; meaningless while it was absent."""
+    """Return the peer's positions, (t, 2) metres. They are meaningless while the peer was absent."""
     if len(trail.times_s) == 0:
         return np.zeros((len(times_s), 2))
     return trail.positions_at(times_s)
@@ -551,7 +571,7 @@ def _distance_m(trail: Trail, control_hz: float) -> float:
 
 
 def _certified(trace: MissionTrace) -> CertifiedShares | None:
-    """Each motion counts until the next."""
+    """Return the certified shares of time. Each motion counts until the next one begins."""
     if not trace.motions:
         return None
     begins_s = np.array([time_s for time_s, _ in trace.motions] + [trace.duration_s])

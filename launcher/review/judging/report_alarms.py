@@ -19,33 +19,35 @@ MOST_NAMED: Final = 3
 
 
 class RaisedAlarm(msgspec.Struct, frozen=True, kw_only=True):
-    """One alarm. ``cause``, ``who`` and ``text`` are those of its first message ``alarm``."""
+    """One alarm. ``cause``, ``who`` and ``text`` come from its first ``alarm`` message."""
 
     at_s: float
     lasted_s: float
-    """Until the last message in which the problem was present."""
+    """Time until the last message in which the problem was present."""
     cause: str
     who: str | None
     text: str
 
 
 def list_alarms(trace: MissionTrace) -> tuple[RaisedAlarm, ...]:
-    """The alarms by time.
+    """Return the alarms by time.
 
-    As on the console, one that only follows from a silent peer's alarm is left out. It counts only if it outlasts that
-    silence for some seconds, because a chain needs a moment to carry again.
+    As on the console, an alarm that only follows from a silent peer's alarm is left out. It counts only if it outlasts
+    that silence by some seconds, because a chain needs a moment to recover.
     """
     raised: list[RaisedAlarm] = []
     latest: dict[tuple[str, str | None], tuple[int, float]] = {}
     """Cause and subject → the row of the latest such alarm, and when a message last had it."""
     followed_s: dict[tuple[str, str | None], float] = {}
     """Cause and subject → when such an alarm last followed from a silence."""
+
     for time_s, report in trace.alarms:
         for alarm in report.alarms if time_s <= trace.duration_s else ():
             if alarm.follows_from is not None:
                 followed_s[alarm.cause, alarm.who] = time_s
             if time_s <= followed_s.get((alarm.cause, alarm.who), -math.inf) + TOGETHER_S:
                 continue
+
             row, told_s = latest.get((alarm.cause, alarm.who), (None, time_s))
             if row is None or time_s > told_s + LASTS_S:
                 if alarm.abated and (alarm.cause, alarm.who) in followed_s:
@@ -55,20 +57,22 @@ def list_alarms(trace: MissionTrace) -> tuple[RaisedAlarm, ...]:
             elif not alarm.abated:
                 raised[row] = structs.replace(raised[row], lasted_s=time_s - raised[row].at_s)
             latest[alarm.cause, alarm.who] = row, time_s
+
     return tuple(raised)
 
 
 def describe_alarm(one: RaisedAlarm) -> str:
-    """When the alarm was raised, for how long, and its text."""
+    """Return a line with an alarm's time, duration and text."""
     return f"{one.at_s:.1f} s, for {describe_length(one)}: {printable(one.text)}"
 
 
 def describe_length(one: RaisedAlarm) -> str:
-    """How long an alarm lasted. One that only a single message had has no measured length."""
+    """Return the duration of an alarm in words. An alarm that appeared in a single message lasted "a moment"."""
     return f"{one.lasted_s:.1f} s" if round(one.lasted_s, 1) else "a moment"
 
 
 def describe_alarms(alarms: Sequence[RaisedAlarm]) -> str:
-    """The number of some alarms, and the first ones by their causes."""
+    """Return the number of some alarms, and the causes of the first ones, in words."""
     first = (f"{one.cause}{f' ({one.who})' if one.who else ''} at {one.at_s:.1f} s" for one in alarms[:MOST_NAMED])
-    return f"{len(alarms)}{', first' * (len(alarms) > MOST_NAMED)}: {', '.join(first)}"
+    suffix = ", first" if len(alarms) > MOST_NAMED else ""
+    return f"{len(alarms)}{suffix}: {', '.join(first)}"

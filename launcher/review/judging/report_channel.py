@@ -11,21 +11,21 @@ from launcher.review.trace.mission_trace import MissionTrace
 
 
 class ChannelFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """The frames of all peers together. A figure is None if it is not known."""
+    """The traffic of all peers together. A figure is None if it is not known."""
 
     frames_per_s: float | None
     bit_s: float | None
-    """With the heads of zenoh, UDP and IP."""
+    """Bit rate, including the headers of zenoh, UDP and IP."""
     load: float | None
     """The share of the time in which the channel was busy; only a simulation with ``path-loss`` knows it."""
     peak_load: float | None
-    """The same in the busiest second."""
+    """The share of the busiest second in which the channel was busy."""
     voice_arrived: float | None
     """The share of a simulated person's voice that reached the base station within 0.4 s."""
 
 
 def measure_channel(trace: MissionTrace) -> ChannelFigures | None:
-    """The figures of a mission; None if it has recorded nothing of the kind."""
+    """Return the channel's figures for a mission; None if it has recorded no use of the channel."""
     uses = [use for _, use in trace.channel_uses]
     if not uses:
         return None
@@ -43,7 +43,7 @@ def measure_channel(trace: MissionTrace) -> ChannelFigures | None:
 
 
 def describe_channel(missions: Sequence[ChannelFigures]) -> str:
-    """The means of some missions of one scenario, and the busiest second of all."""
+    """Return in words the means over some missions of one scenario, and the busiest second of all."""
     parts = []
     if rates := [one.bit_s for one in missions if one.bit_s is not None]:
         frames = fmean(one.frames_per_s or 0.0 for one in missions)

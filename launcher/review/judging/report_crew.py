@@ -1,4 +1,4 @@
-"""The figures of each person, and their words."""
+"""Measures the figures of each person, and puts them into words."""
 
 from __future__ import annotations
 
@@ -32,13 +32,13 @@ from planning.environment import Environment
 class PersonFigures(msgspec.Struct, frozen=True, kw_only=True):
     """The figures of one person, over the time in which that person was inside.
 
-    Fields without a meaning here are those of :class:`~launcher.review.judging.report.Metrics`.
+    A field without a description means the same as in :class:`~launcher.review.judging.report.Metrics`.
     """
 
     entered_s: float | None
     """Mission time at which the person came in; None: never."""
     left_s: float | None
-    """None: the person did not leave."""
+    """Mission time at which the person left; None if they did not leave."""
     whole_run: Shares
     since_first_deployment: Shares | None
     found_s: float | None
@@ -50,7 +50,7 @@ class PersonFigures(msgspec.Struct, frozen=True, kw_only=True):
     robot_drove: tuple[Overlap, ...] | None
     agent_walked: tuple[Overlap, ...] | None
     hold_ups: int | None
-    """How often robots kept the person from walking on. None, like the next: the person is real."""
+    """How often robots kept the person from walking on. This and ``longest_hold_up_s`` are None for a real person."""
     longest_hold_up_s: float | None
     reported: ReportedContact | None
     waiting: WaitingFigures | None
@@ -60,7 +60,7 @@ class PersonFigures(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def counted(self) -> Shares:
-        """The shares of time by which the person's contact is judged. The search is not part of it."""
+        """The shares of time by which the person's contact is judged. They exclude the search for the person."""
         return self.since_found or self.since_first_deployment or self.whole_run
 
 
@@ -72,14 +72,16 @@ def measure_person(
     walked_m: float,
     environment: Environment,
 ) -> PersonFigures:
-    """The figures of the person of a trace (:meth:`MissionTrace.for_person`). ``touches`` may be those of all."""
+    """Return the figures of a trace's person (:meth:`MissionTrace.for_person`). ``touches`` may cover all persons."""
     name = trace.first_person
     known = trace.are_persons_known
     deployed_s = trace.decisions[0][0] if trace.decisions else None
     entered_s, left_s = (time_s if time_s < trace.duration_s else None for time_s in trace.persons[name].inside_s)
     held_s = [hold_up.lasted_s for hold_up in find_hold_ups(trace)]
+
     measured_breaks = find_measured_breaks(trace, environment.rooms) if rests_on_reports(trace) else ()
     measured = measure_contact(trace, measured_breaks)
+
     return PersonFigures(
         entered_s=entered_s,
         left_s=left_s,
@@ -103,19 +105,21 @@ def measure_person(
 
 
 def describe_person(missions: Sequence[PersonFigures]) -> str:
-    """How one person fared in some missions, on average: contact, breaks, and what advice cost."""
+    """Return in words one person's mean contact over some missions, their breaks, and what the advice cost them."""
     missions = [one for one in missions if one.entered_s is not None]
     if not missions:
         return "never came in"
+
     parts = []
     if measured := [one.measured for one in missions if one.measured is not None]:
         breaks = count_breaks([each.lasted_s for one in measured for each in one.breaks])
         is_made = any(one.began_s is not None for one in measured)
-        parts.append(f"in contact {describe_contact(measured)}{f', {breaks}' * is_made}")
+        suffix = f", {breaks}" if is_made else ""
+        parts.append(f"in contact {describe_contact(measured)}{suffix}")
     if held := [one.counted.chain_connected for one in missions if one.counted.chain_connected is not None]:
         breaks = count_breaks([each.lasted_s for one in missions for each in one.chain_breaks or ()])
         never = all(one.chain_made_s is None for one in missions)
-        basis = f"{name_truth(missions[0].reported)} " * bool(measured)
+        basis = f"{name_truth(missions[0].reported)} " if measured else ""
         parts.append(basis + ("never in contact" if never else f"in contact {100.0 * fmean(held):.1f} %, {breaks}"))
     if waiting := [one.waiting for one in missions if one.waiting is not None]:
         parts.append(describe_waiting(waiting).removeprefix("the person "))
@@ -123,15 +127,16 @@ def describe_person(missions: Sequence[PersonFigures]) -> str:
 
 
 def count_breaks(breaks_s: Sequence[float]) -> str:
-    """The number of breaks with some lengths, and the longest, in words."""
+    """Return in words the number of breaks and the longest duration, given the durations of all."""
     return f"{counted(len(breaks_s), 'break')} of up to {max(breaks_s):.1f} s" if breaks_s else "no break"
 
 
 def tell_person(name: str, one: PersonFigures, *, is_robot: bool = False) -> list[tuple[str, str]]:
-    """Rows with the figures of one person, each with what it is."""
+    """Return rows of title and text with the figures of one person."""
     rows = [(name, describe_person([one]))]
     if one.entered_s is None:
         return rows
+
     stay = f"inside from {one.entered_s:.1f} s to {'the end' if one.left_s is None else f'{one.left_s:.1f} s'}"
     if one.since_found is not None:
         stay += f"; found at {one.found_s:.1f} s"
@@ -140,6 +145,7 @@ def tell_person(name: str, one: PersonFigures, *, is_robot: bool = False) -> lis
     if one.hold_ups:
         stay += f"; held up by robots {counted(one.hold_ups, 'time')}, for up to {one.longest_hold_up_s:.1f} s"
     rows.append(("", stay))
+
     if (estimate := one.estimate) is not None:
         text = f"estimate: median area {estimate.area_median_m2:.1f} m²"
         if estimate.contained is not None:

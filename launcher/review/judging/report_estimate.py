@@ -25,7 +25,8 @@ AT_THE_END_S: Final = 1.5
 """A peer without records for this long at the end is gone, and is not expected to have the latest ranges."""
 
 WRONG_S: Final = 1.0
-"""Time for which the team may be sure of a wrong storey: a barometer is read at 2 Hz, and its reading travels."""
+"""Longest time for which the team may be sure of a wrong storey. A barometer is read at 2 Hz, and its reading takes
+time to arrive."""
 
 
 class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
@@ -33,41 +34,44 @@ class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
 
     records: int
     error_median_m: float | None
-    """Distance in space from the likeliest position in a set to the person. None, like the next one and ``contained``:
-    the person is real, so the true position is unknown."""
+    """Median distance in space from the likeliest position in a set to the person. This, ``error_p95_m`` and
+    ``contained`` are None for a real person, whose true position is unknown."""
     error_p95_m: float | None
     area_median_m2: float
     area_p95_m2: float
     age_p95_s: float
-    """Age of the newest range."""
+    """95th percentile of the age of the newest range."""
     contained: float | None
     """Share of sets that contained the person, from 0 to 1."""
     equal: float | None
     """Share of moments for which all peers had the same ranges two seconds later; None without comparable records."""
     ranges: int
-    """Ranges measured by all peers, up to the last estimate that each has recorded."""
+    """Number of ranges measured by all peers, up to the last estimate that each has recorded."""
     unshared: float
     """Mean share of ranges that a peer lacked at the end, including those under way."""
     late: int
-    """Ranges that arrived after their place had been given up, over all peers."""
+    """Number of ranges, over all peers, that arrived too late to be put in their place."""
     refused: int
-    """Impossible measurements that peers reported, over all peers that heard them."""
+    """Number of impossible measurements, summed over all peers that received them."""
     outside_until_s: float | None = None
     """Time of the last set that did not contain the person; None if all did."""
     longest_miss_s: float | None = None
     """The longest time for which one peer's sets did not contain the person. None unless the person is simulated and
     wears a tag."""
     right_room: float | None = None
-    """See :mod:`launcher.review.judging.right_room`. None for a real person, and on a floor of one room."""
+    """Share of the time in the right room (:mod:`launcher.review.judging.right_room`). None for a real person, and on a
+    floor of one room."""
     right_storey: float | None = None
     """Share of sets that named the person's storey first, from 0 to 1, while the person was not on stairs. None on a
-    single floor, like the next three, and for a real person, like the last two."""
+    single floor, and for a real person."""
     sure_storey: float | None = None
-    """Share of the same sets that named one storey only; for a real person, of all sets."""
+    """Share of sets that named only one storey while the person was not on stairs. For a real person, all sets count.
+    None on a single floor."""
     sure_and_wrong: int | None = None
-    """Sets that named one storey only, and not the person's. On stairs, the storeys at both their ends are right."""
+    """Number of sets that named only one storey, and a wrong one. On stairs, the storeys at both ends are right. None
+    on a single floor, and for a real person."""
     longest_wrong_s: float | None = None
-    """The longest time for which one peer's sets did so."""
+    """The longest time for which one peer's sets were sure and wrong. None on a single floor, and for a real person."""
 
 
 def measure_estimates(
@@ -80,6 +84,7 @@ def measure_estimates(
     """
     building = building if floor is None else floor.building
     trails = {trail.peer: trail for trail in trace.trails if trail.role == "tracked_agent"}
+
     counts = []
     judged = []
     held = []
@@ -93,17 +98,20 @@ def measure_estimates(
             judged.append((time_s, peer, estimate, truths))
     if not judged:
         return None
+
     placed = [(estimate.center, truths[0]) for *_, estimate, truths in judged if truths]
     errors_m = [trace.space.distance_m(*pair) for pair in placed]
     outside_s = [at_s for at_s, _, inside in held if not inside]
     is_tagged = trace.has_tags and bool(placed)
     error_m, worst_error_m = np.percentile(errors_m, (50, 95)).tolist() if errors_m else (None, None)
     area_m2, worst_area_m2 = np.percentile([estimate.area_m2 for *_, estimate, _ in judged], (50, 95)).tolist()
+
     last = {(peer, estimate.agent): (time_s, estimate) for time_s, peer, estimate in counts}
     ends_s = max(time_s for time_s, _ in last.values())
     made = _made(counts)
     at_end = [estimate for time_s, estimate in last.values() if time_s > ends_s - AT_THE_END_S]
     lacking = [max(made[estimate.agent] - estimate.heard, 0) / max(made[estimate.agent], 1) for estimate in at_end]
+
     figures = EstimateFigures(
         records=len(judged),
         error_median_m=error_m,
@@ -142,6 +150,7 @@ def _with_storeys(
             right += [is_right] if truths else []
         if truths:
             held.append((time_s, (peer, estimate.agent), is_right or not is_sure))
+
     return msgspec.structs.replace(
         figures,
         right_storey=fmean(right) if right else None,
@@ -152,7 +161,7 @@ def _with_storeys(
 
 
 def describe_storeys(missions: Sequence[EstimateFigures]) -> str:
-    """How well the team knew the storey in some missions, on average; empty on a single floor."""
+    """Return in words how well the team knew the storey in some missions, on average; empty on a single floor."""
     if not (sure := [one.sure_storey for one in missions if one.sure_storey is not None]):
         return ""
     if not (right := [one.right_storey for one in missions if one.right_storey is not None]):
@@ -166,7 +175,7 @@ def describe_storeys(missions: Sequence[EstimateFigures]) -> str:
 
 
 def _longest_miss_s(held: Sequence[tuple[float, tuple[str, str], bool]]) -> float:
-    """The longest run of misses among (time, peer and person, inside), sorted by time. Each set stands for a period."""
+    """Return the longest run of misses in (time, peer and person, inside), sorted by time. A set lasts one period."""
     since_s: dict[tuple[str, str], float] = {}
     longest_s = 0.0
     for time_s, whose, inside in held:
@@ -188,12 +197,12 @@ def _holds_any(estimate: Estimate, truths: Sequence[Point], agent: Trail, contro
 
 
 def _tolerance_m(agent: Trail, control_hz: float) -> float:
-    """The person may have turned between two samples, and outlines of sets are simplified."""
+    """Return a tolerance in metres: the person may have turned between two samples, and outlines are simplified."""
     return SIMPLER_M + 0.5 * agent.speed_m_s / control_hz
 
 
 def _holds(rings: Sequence[Sequence[Point]], place: Point, tolerance_m: float) -> bool:
-    """Whether a place is inside rings, or within the tolerance of one. A ring within another is a hole."""
+    """Whether a position is inside some rings, or within the tolerance of one. A ring within another is a hole."""
     if not rings:
         return False
     begins = np.concatenate([np.asarray(ring) for ring in rings]) - place
@@ -203,6 +212,7 @@ def _holds(rings: Sequence[Sequence[Point]], place: Point, tolerance_m: float) -
     nearest = begins + share[:, None] * along
     if float(np.hypot(*nearest.T).min()) <= tolerance_m:
         return True
+
     x0, y0 = begins.T
     x1, y1 = ends.T
     crossing = (y0 <= 0.0) != (y1 <= 0.0)
@@ -230,7 +240,7 @@ def _made(estimates: Sequence[tuple[float, str, Estimate]]) -> Counter[str]:
 
 
 def failures_of(figures: EstimateFigures | None, person: str = AGENT, naming: Naming = PERSONS) -> tuple[str, ...]:
-    """What must not happen to the estimate of a person and did, a sentence each."""
+    """Return a sentence for each rule that the estimate of a person has violated."""
     if figures is None:
         return ()
     wrong_s = figures.longest_wrong_s or 0.0

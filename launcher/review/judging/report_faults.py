@@ -28,15 +28,15 @@ class TimedFault(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def list_faults(trace: MissionTrace) -> tuple[TimedFault, ...]:
-    """The faults that can split a team, by time."""
+    """Return the faults that can split a team, by time."""
     begun = ((at_s, one) for at_s, one in trace.leader_terms.mishaps if not one.over)
     return tuple(TimedFault(at_s=at_s, text=one.text) for at_s, one in begun if one.cut or one.kind in PARTING)
 
 
 def list_role_faults(trace: MissionTrace) -> tuple[RoleFault, ...]:
-    """The faults by role of a mission, by time."""
+    """Return the faults that named a role, such as the relay or the escort, by time."""
     return tuple(
-        RoleFault(at_s=at_s, kind=mishap.kind, role=mishap.role, robot=mishap.who[0], text=mishap.text)
-        for at_s, mishap in trace.leader_terms.mishaps
-        if mishap.role
+        RoleFault(at_s=at_s, kind=fault.kind, role=fault.role, robot=fault.who[0], text=fault.text)
+        for at_s, fault in trace.leader_terms.mishaps
+        if fault.role
     )

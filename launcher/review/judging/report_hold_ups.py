@@ -1,4 +1,4 @@
-"""The longest times for which robots kept a person from walking on, with their places, and their words."""
+"""Finds the hold-ups of each person with their positions, and puts the longest into words."""
 
 from __future__ import annotations
 
@@ -18,29 +18,29 @@ from planning.world.doorways import is_in_door
 from protocol.messages import Point
 
 IN_THE_WAY_M: Final = 1.0
-"""The nearest robot bars a waiting person's way if there is no more room between their discs."""
+"""Greatest gap between the discs of a waiting person and the nearest robot at which that robot is in the way."""
 
 
 class PersonHoldUp(msgspec.Struct, frozen=True, kw_only=True):
-    """A time in which robots barred a simulated person's way (:mod:`launcher.review.trace.hold_ups`)."""
+    """An interval in which robots blocked a simulated person's path (:mod:`launcher.review.trace.hold_ups`)."""
 
     agent: str
     """The person's name."""
     at_s: float
-    """Mission time at which it began."""
+    """Mission time at which the hold-up began."""
     lasted_s: float
     position: Point
-    """Of the person at its beginning; metres, in the frame of the map or the building."""
+    """The person's position at ``at_s``; metres, in the frame of the map or the building."""
     room: str = ""
-    """The name of the room there; empty if it has none."""
+    """The name of the room at ``position``; empty if it has none."""
     storey: str = ""
-    """In a building, the name of the storey or the flight there."""
+    """In a building, the name of the storey or the flight at ``position``."""
     in_door: bool
-    """Whether the person, or the robot in their way, was in a door of the true floor at its beginning."""
+    """Whether the person, or the robot in their way, was in a door of the true floor at ``at_s``."""
 
 
 def list_hold_ups(trace: MissionTrace, plan: Environment) -> list[PersonHoldUp]:
-    """The hold-ups of all persons, by time. Doors are those of the true floor, or else of the team's map ``plan``."""
+    """Return all persons' hold-ups by time. Doors come from the true floor, or else from the team's map ``plan``."""
     floor = trace.true_floor or plan
     found = []
     for name in trace.persons:
@@ -61,12 +61,12 @@ def list_hold_ups(trace: MissionTrace, plan: Environment) -> list[PersonHoldUp]:
 
 
 def longest_of(hold_ups: Iterable[PersonHoldUp]) -> PersonHoldUp | None:
-    """The first of the longest; None if there are none."""
+    """Return the longest hold-up, the earliest one in a tie; None if there are none."""
     return max(hold_ups, key=lambda one: one.lasted_s, default=None)
 
 
 def describe_person_hold_up(one: PersonHoldUp, naming: Naming = PERSONS) -> str:
-    """Such as "the person waited 4.2 s from 31.0 s on, in a door at (5.0, 2.6) m"."""
+    """Return a clause such as "the person waited 4.2 s from 31.0 s on, in a door at (5.0, 2.6) m"."""
     x, y = one.position
     where = "a door" if one.in_door else one.room
     return (
@@ -76,7 +76,7 @@ def describe_person_hold_up(one: PersonHoldUp, naming: Naming = PERSONS) -> str:
 
 
 def _robot_in_the_way(trace: MissionTrace, person: str, hold_up: HoldUp) -> list[Point]:
-    """The position of the robot that bars the person's way; empty if none is near."""
+    """Return a list with the position of the robot that blocks the person; empty if no robot is near."""
     radius_m = next(trail.radius_m for trail in trace.trails if trail.peer == person)
     near = []
     for trail in (trail for trail in trace.trails if trail.role == "robot" and len(trail.times_s)):

@@ -1,4 +1,4 @@
-"""How late the peers' processes woke for their work: whether the hosts kept up."""
+"""Measures how late the peers' processes woke for their work, which shows whether the hosts kept up."""
 
 from __future__ import annotations
 
@@ -9,20 +9,20 @@ from launcher.review.trace.mission_trace import MissionTrace
 
 
 class LatenessFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """Of the wake-ups of all peers, by how much they came after they were due."""
+    """Statistics of the delays with which all peers woke after they were due."""
 
     count: int
     median_s: float
     p99_s: float
     max_s: float
     latest: str
-    """The peer that woke latest."""
+    """The peer with the greatest delay."""
     latest_at_s: float
-    """When, to a second of mission time."""
+    """Mission time of the greatest delay, to a second."""
 
 
 def measure_lateness(trace: MissionTrace) -> LatenessFigures | None:
-    """Sum up what all processes recorded; none in virtual time, and of runs that were recorded before this was."""
+    """Summarise the delays that all processes recorded; None in virtual time, or if the recording has no delays."""
     if not trace.lateness:
         return None
     late_s = np.concatenate([record.late_s for _, _, record in trace.lateness])

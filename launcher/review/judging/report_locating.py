@@ -24,32 +24,33 @@ from planning.environment import Environment
 from protocol.messages import EstimateReport, EstimatorReport, Point
 
 SAMPLED_M: Final = 0.05
-"""A region holds a person who is this near to it. True positions are interpolated, and outlines are simplified."""
+"""A region counts as containing a person within this distance of it. True positions are interpolated, and outlines are
+simplified."""
 
 
 class LocatingFigures(msgspec.Struct, frozen=True, kw_only=True):
     """How well an estimator has located the persons. Shares are from 0 to 1."""
 
     estimator: str
-    """As the scenario names it."""
+    """The estimator's name in the scenario."""
     answered: float
-    """The share of the time with an answer. All other figures are of that time, and None if there was none."""
+    """The share of the time with an answer. All other figures cover only that time, and are None without an answer."""
     error_median_m: float | None = None
-    """The distance in space from the answer's position to the person."""
+    """Median distance in space from the answer's position to the person."""
     error_p95_m: float | None = None
     right_room: float | None = None
     """The share of the answers whose position lay in the person's room. None on a floor of one room."""
     contained: float | None = None
-    """The share of the stated regions and radii that held the person. None, like the next: none was stated."""
+    """The share of the stated regions and radii that contained the person; None if the estimator stated none."""
     area_median_m2: float | None = None
-    """The area of those regions and discs."""
+    """Median area of the stated regions and discs; None if the estimator stated none."""
 
 
 def measure_locating(trace: MissionTrace, floor: Environment, estimator: str) -> LocatingFigures | None:
-    """The figures of the published answers; None unless the team has ranged a person whose true position is known.
+    """Judge the published answers; None unless the team has ranged a person whose true position is known.
 
     Args:
-        trace: of the mission.
+        trace: the mission's trace.
         floor: the team's map.
         estimator: the name of the mission's estimator, or that of the built-in track, which always runs.
     """
@@ -58,7 +59,7 @@ def measure_locating(trace: MissionTrace, floor: Environment, estimator: str) ->
 
 
 def list_moments(trace: MissionTrace) -> Iterator[tuple[float, EstimateReport, Point]]:
-    """The moments at which estimators are judged: mission time, published estimate and true position."""
+    """Yield the moments at which estimators are judged: mission time, published estimate and true position."""
     for time_s, report, truth in list_published(trace):
         if report.outline or report.track:
             yield time_s, report, truth
@@ -76,7 +77,7 @@ def _list_answers(trace: MissionTrace, estimator: str) -> Iterator[tuple[Estimat
 
 
 def answer_of(report: EstimateReport) -> EstimatorReport | None:
-    """The built-in estimator's answer in a published estimate; None if that has no position."""
+    """Return the built-in estimator's answer in a published estimate; None if the estimate has no position."""
     if report.track:
         return EstimatorReport(name=TRACK, position=report.track.position, radius_m=report.track.radius_m)
     return (
@@ -87,12 +88,12 @@ def answer_of(report: EstimateReport) -> EstimatorReport | None:
 def judge_answers(
     estimator: str, answers: Sequence[tuple[EstimatorReport | None, Point]], rooms: FloorRooms
 ) -> LocatingFigures:
-    """The figures of at least one moment.
+    """Return the figures of an estimator's answers at one or more moments.
 
     Args:
-        estimator: its name.
+        estimator: the estimator's name.
         answers: for each moment, the answer or None, and the person's true position in metres in the map frame.
-        rooms: of the mission's floor.
+        rooms: the rooms of the mission's floor.
     """
     given = [(answer, truth) for answer, truth in answers if answer is not None]
     if not given:
@@ -116,7 +117,7 @@ def judge_answers(
 
 
 def describe_locating(figures: LocatingFigures) -> str:
-    """The figures in words, with the estimator's name."""
+    """Return the figures in words, with the estimator's name."""
     name = printable(figures.estimator)
     if not figures.answered:
         return f"{name} never answered, so the built-in track stood in"

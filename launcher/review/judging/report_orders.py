@@ -19,7 +19,7 @@ class GivenOrder(msgspec.Struct, frozen=True, kw_only=True):
     """An order that has reached the team."""
 
     at_s: float
-    """Mission time at which the first voter received it."""
+    """Mission time at which the first voter received the order."""
     operator: str
     text: str
     """The order in the words of ``sightline order``."""
@@ -28,7 +28,7 @@ class GivenOrder(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def list_orders(trace: MissionTrace) -> tuple[GivenOrder, ...]:
-    """Each order once, by time."""
+    """Return each order once, by time."""
     replies = defaultdict[str, list[OrderReply]](list)
     orders = dict[str, GivenOrder]()
     for reply in trace.order_replies:
@@ -43,14 +43,13 @@ def list_orders(trace: MissionTrace) -> tuple[GivenOrder, ...]:
 
 def _tell_order(order: OperatorOrder, space: Space) -> str:
     points = order.area or (() if order.place is None else (order.place,))
-    places = ", ".join(
-        tell_position(point, space, unit="") for point in points[:4]
-    ) + f" and {len(points) - 4} more" * (len(points) > 4)
+    more = f" and {len(points) - 4} more" if len(points) > 4 else ""
+    places = ", ".join(tell_position(point, space, unit="") for point in points[:4]) + more
     return " ".join(filter(None, (order.what, order.robot, order.agent, places)))
 
 
 def _tell_outcome(replies: Sequence[OrderReply]) -> str:
-    """Each partition of a split team replies for itself, so the confirmations of all replies count."""
+    """Return the replies in words. Each partition replies for itself, so the confirmations of all replies count."""
     confirmed = {voter for reply in replies for voter in reply.confirmed}
     if not confirmed:
         return next((f"refused: {printable(reply.reason)}" for reply in replies if reply.reason), "no reply")

@@ -15,22 +15,22 @@ from launcher.review.trace.mission_trace import MissionTrace, Trail
 from launcher.wording import counted
 
 WALKS_M_S: Final = 0.05
-"""A person who is slower stands."""
+"""A person who is slower than this counts as standing."""
 
 
 class WaitingFigures(msgspec.Struct, frozen=True, kw_only=True):
     """What following the advice cost a simulated person. Only the time in which they had a goal counts."""
 
     waits: int
-    """How often they stopped."""
+    """How often the person stopped."""
     waited_s: float
     slowed_s: float
     went_back_s: float
-    """For how long they followed the advice to go back, also where they could go back no farther."""
+    """Time for which the person followed the advice to go back, even where they could go back no farther."""
     lost_s: float
-    """How much later they are than without advice. Walking back costs its time twice."""
+    """The person's delay, compared with a walk without advice. Time spent walking back counts twice."""
     pace: float
-    """The share of their speed at which they got on."""
+    """The person's rate of progress, as a share of their walking speed."""
 
 
 class ArrivedMessage(msgspec.Struct, frozen=True, kw_only=True):
@@ -48,10 +48,11 @@ class ArrivedMessage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def measure_waiting(trace: MissionTrace) -> WaitingFigures | None:
-    """None unless a person is simulated, and heeds. The times of a crew are added up."""
+    """Return what the advice cost; None unless a person is simulated, and heeds. The times of a crew are added up."""
     persons = {name: person for name, person in trace.persons.items() if person.heeded}
     if not persons:
         return None
+
     seconds: dict[str | None, float] = defaultdict(float)
     trails = {trail.peer: trail for trail in trace.trails}
     retraced_s = 0.0
@@ -60,6 +61,7 @@ def measure_waiting(trace: MissionTrace) -> WaitingFigures | None:
         for (from_s, heeded), until_s in zip(person.heeded, ends_s, strict=True):
             seconds[heeded.what] += max(until_s - from_s, 0.0)
             retraced_s += _walked_s(trails[name], from_s, until_s) if heeded.what == "back" else 0.0
+
     walking_s = sum(seconds[what] for what in PACES)
     lost_s = sum((1.0 - pace) * seconds[what] for what, pace in PACES.items()) + retraced_s
     return WaitingFigures(
@@ -73,7 +75,7 @@ def measure_waiting(trace: MissionTrace) -> WaitingFigures | None:
 
 
 def _walked_s(trail: Trail, from_s: float, until_s: float) -> float:
-    """For how long a person did not stand between two mission times."""
+    """Return the time for which a person walked between two mission times."""
     rows = (from_s <= trail.times_s) & (trail.times_s <= until_s)
     if rows.sum() < 2:
         return 0.0
@@ -82,7 +84,7 @@ def _walked_s(trail: Trail, from_s: float, until_s: float) -> float:
 
 
 def list_messages(trace: MissionTrace) -> tuple[ArrivedMessage, ...]:
-    """The messages in the order in which they arrived."""
+    """Return the messages in the order in which they arrived."""
     return tuple(
         ArrivedMessage(at_s=time_s, to=peer, **msgspec.structs.asdict(carried))
         for time_s, peer, carried in trace.carried
@@ -90,7 +92,7 @@ def list_messages(trace: MissionTrace) -> tuple[ArrivedMessage, ...]:
 
 
 def describe_waiting(missions: list[WaitingFigures], naming: Naming = PERSONS) -> str:
-    """What the advice cost in some missions, on average."""
+    """Return in words what the advice cost in some missions, on average."""
     waits = fmean(one.waits for one in missions)
     lost_s = fmean(one.lost_s for one in missions)
     stops = counted(missions[0].waits, "time") if len(missions) == 1 else f"{waits:.1f} times a mission"
@@ -101,7 +103,7 @@ def describe_waiting(missions: list[WaitingFigures], naming: Naming = PERSONS) -
 
 
 def describe_messages(messages: list[ArrivedMessage]) -> str:
-    """How many messages arrived, and how the slowest did."""
+    """Return in words how many messages arrived, and how long the slowest took."""
     slowest = max(messages, key=lambda one: one.took_s)
     which = "it" if len(messages) == 1 else "the slowest"
     return f"{len(messages)} arrived; {which} took {slowest.took_s:.2f} s over {counted(slowest.links, 'link')}"

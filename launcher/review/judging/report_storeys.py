@@ -10,7 +10,7 @@ from launcher.wording import counted
 
 
 def tell_storeys(missions: Collection[Metrics]) -> Iterator[tuple[str, str]]:
-    """Lines on some missions, each a heading and a text; none on a single floor."""
+    """Yield headings and texts on the storeys and the stairs in some missions; nothing on a single floor."""
     if text := describe_storeys([metrics.estimate for metrics in missions if metrics.estimate is not None]):
         yield "Storey", text
     if any(metrics.falls is not None for metrics in missions):

@@ -25,8 +25,8 @@ def render(metrics: Metrics, log: str = LIVE_LOGS) -> Group:
     """Make tables of the figures.
 
     Args:
-        metrics: of one mission.
-        log: says where its warnings and errors can be read.
+        metrics: the figures of one mission.
+        log: says where the mission's warnings and errors can be read.
     """
     parts = [_grid(measured)] if (measured := tell_measured(metrics)) else []
     if rows := tell_shares(metrics):

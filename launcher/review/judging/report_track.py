@@ -1,4 +1,4 @@
-"""Compares the track that the team has published of each person with steps with where the person truly was."""
+"""Compares the published track of each person who has steps with that person's true position."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from planning.environment.named_rooms import room_at
 from protocol.messages import LikelyRoom, Point, TrackReport
 
 RIVALS_S: Final = 1.0
-"""Two peers that publish a track within this time do so at once. The one with the higher epoch counts."""
+"""Tracks that two peers publish within this time count as simultaneous. The track with the higher epoch counts."""
 
 
 class LastTrack(msgspec.Struct, frozen=True, kw_only=True):
@@ -25,14 +25,14 @@ class LastTrack(msgspec.Struct, frozen=True, kw_only=True):
 
     at_s: float
     room: LikelyRoom | None
-    """The likeliest room; None: the track names none."""
+    """The likeliest room; None if the track names no room."""
     radius_m: float
     is_lost: bool
     true_room: str | None
-    """The name of the room or the stairs where the person truly was; empty outside the named rooms. None, like the next
-    two: unknown, because the person is real."""
+    """The name of the room or the stairs where the person truly was; empty outside the named rooms. This, ``is_right``
+    and ``error_m`` are None for a real person."""
     is_right: bool | None
-    """Whether ``room`` has that name, and is on the person's storey."""
+    """Whether ``room`` has the name ``true_room``, and is on the person's storey."""
     error_m: float | None
 
 
@@ -42,22 +42,22 @@ class TrackFigures(msgspec.Struct, frozen=True, kw_only=True):
     records: int
     radius_median_m: float
     lost: float
-    """Share of tracks that said that they were lost."""
+    """Share of tracks that were marked as lost."""
     right_room: float | None
-    """See :mod:`launcher.review.judging.right_room`. None on a floor of one room. None, like the next four: the person
-    is real, so the true position is unknown."""
+    """Share of the time in the right room (:mod:`launcher.review.judging.right_room`); None on a floor of one room.
+    This and the figures down to ``right_storey`` are None for a real person, whose true position is unknown."""
     error_median_m: float | None
-    """Distance in space from the track's position to the person."""
+    """Median distance in space from the track's position to the person."""
     error_p95_m: float | None
     within_radius: float | None
-    """Share of tracks whose radius held the person, as seen from above."""
+    """Share of tracks whose radius contained the person, as seen from above."""
     right_storey: float | None
     """Share of tracks that named the person's storey, while the person was not on stairs. None on a single floor."""
     last: LastTrack | None
-    """None for several persons together."""
+    """The last published track; None if the figures cover several persons."""
 
 
-class _Told(NamedTuple):
+class _PublishedTrack(NamedTuple):
     time_s: float
     epoch: int
     person: str
@@ -72,14 +72,17 @@ def measure_tracks(trace: MissionTrace, floor: Environment) -> TrackFigures | No
     """
     if not (told := [*_list_tracks(trace)]):
         return None
+
     space = trace.space
     judged = [(one.track, one.truth) for one in told if one.truth is not None]
     pairs = [(track.position, truth) for track, truth in judged]
     errors_m = [space.distance_m(*pair) for pair in pairs]
     median_m, p95_m = np.percentile(errors_m, (50, 95)).tolist() if errors_m else (None, None)
     off_stairs = [(track, truth) for track, truth in judged if space.building and not space.is_on_stairs(truth)]
+
     latest = (one for one in reversed(told) if one.time_s > told[-1].time_s - RIVALS_S)
     is_one_person = len({one.person for one in told}) == 1
+
     return TrackFigures(
         records=len(told),
         radius_median_m=float(np.median([one.track.radius_m for one in told])),
@@ -93,21 +96,22 @@ def measure_tracks(trace: MissionTrace, floor: Environment) -> TrackFigures | No
     )
 
 
-def _list_tracks(trace: MissionTrace) -> Iterable[_Told]:
+def _list_tracks(trace: MissionTrace) -> Iterable[_PublishedTrack]:
     trails = {trail.peer: trail for trail in trace.trails}
     for time_s, estimate in trace.told_estimates:
         if estimate.track and (person := trace.persons.get(estimate.agent)) is not None:
             truths = true_positions(trails[estimate.agent], time_s, trace.control_hz) if person.is_known else ()
             if (truths or not person.is_known) and person.inside_s[0] <= time_s < person.inside_s[1]:
                 track = msgspec.structs.replace(estimate.track, path=())  # paths take much memory
-                yield _Told(time_s, estimate.epoch, estimate.agent, track, truths[0] if truths else None)
+                yield _PublishedTrack(time_s, estimate.epoch, estimate.agent, track, truths[0] if truths else None)
 
 
-def _judge_last(told: _Told, floor: Environment) -> LastTrack:
+def _judge_last(told: _PublishedTrack, floor: Environment) -> LastTrack:
     space = floor.space
     track = told.track
     truth = told.truth
     room = track.likely[0] if track.likely and track.likely[0].name else None
+
     true_room = is_right = None
     if truth is not None:
         if space.is_on_stairs(truth):
@@ -117,6 +121,7 @@ def _judge_last(told: _Told, floor: Environment) -> LastTrack:
             true_room = found.name if (found := room_at(floor.rooms, truth)) else ""
             storey = space.name_storey(truth)
         is_right = room is not None and (room.name, room.storey) == (true_room, storey)
+
     return LastTrack(
         at_s=told.time_s,
         room=room,
@@ -134,7 +139,7 @@ def _mean(values: Iterable[float | None]) -> float | None:
 
 
 def describe_tracks(missions: Sequence[TrackFigures], *, is_brief: bool = False) -> str:
-    """How well the track followed the person in some missions, on average. One mission ends with its last room."""
+    """Return in words how well the track followed the person, on average. For one mission, add the last room."""
 
     def percent(shares: Iterable[float | None], words: str) -> list[str]:
         return [] if (share := _mean(shares)) is None else [words.format(f"{100.0 * share:.0f} %")]

@@ -14,27 +14,27 @@ class SettledProposal(msgspec.Struct, frozen=True, kw_only=True):
     """A proposal for another tree that was accepted or given up."""
 
     time_s: float
-    """When it was settled."""
+    """Mission time at which the proposal was settled."""
     leader: str
     epoch: int
     number: int
-    """Number in this epoch."""
+    """The proposal's number within its epoch."""
     in_force: bool
-    """Whether its tree came into force. If not, the tree before stayed."""
+    """Whether the proposed tree came into force. If not, the previous tree stayed."""
     new: tuple[NamedEdge, ...]
     """Links that their ends had to confirm."""
     released: tuple[NamedEdge, ...]
-    """Links of the tree before that were dropped."""
+    """Links of the previous tree that were dropped."""
     method: TreeMethod
     rounds: int
-    """How often it was sent."""
+    """How often the proposal was sent."""
     duration_s: float
     reason: str
-    """Why it was made, or why it was given up."""
+    """Why the proposal was made, or why it was given up."""
 
 
 def settled_proposals(trace: MissionTrace) -> tuple[SettledProposal, ...]:
-    """All proposals of a mission, by the time when they were settled."""
+    """Return all proposals of a mission, by the time at which they were settled."""
     return tuple(
         SettledProposal(
             time_s=time_s,
@@ -67,7 +67,7 @@ def describe_trees(proposals: tuple[SettledProposal, ...]) -> str:
 
 
 def tabulate_trees(proposals: tuple[SettledProposal, ...]) -> Table:
-    """Make a table of proposals, with the reason if one was given up. The decisions say why one was made."""
+    """Make a table of proposals, with the reason for each aborted one. The decisions give the other reasons."""
     table = Table("time", "tree", title="The team's tree: proposals by epoch and number")
     table.add_column("new links", overflow="fold")
     table.add_column("rounds")

@@ -1,11 +1,11 @@
-"""Judges one touch of a robot and a passer-by: did the robot have to be at rest, and was it?
+"""Judges one touch of a robot and a passer-by: whether the robot had to be at rest, and whether it was.
 
 A robot with a scanner has to be at rest before a passer-by can touch its front, if they walk at most
 :data:`WALKING_M_S` and have been in its scans for its stopping time plus :data:`SWEEPS` sweeps, each of 0.2 s at least.
 Where scans come late, the control periods until they arrive are added.
 
 The passer-by's track is known exactly, and the robot's only at its records. A robot may have stopped or set off between
-two of them, so it is blamed only if it was moving at the touch however it spent that period.
+two records. So it is blamed only if it was moving at the touch in every motion that fits these records.
 """
 
 from __future__ import annotations
@@ -27,17 +27,18 @@ from protocol.messages import Point
 WALKING_M_S: Final = 1.5
 SWEEPS: Final = 2
 
-LOOK_S: Final = 0.02
-"""How often the passer-by has to be found in view."""
+VIEW_CHECK_PERIOD_S: Final = 0.02
+"""Time between the moments at which the passer-by has to be in view."""
 
 LONGEST_GAP: Final = 2.5
-"""Two records that are more control periods apart do not tell where the robot was between them."""
+"""Longest gap between two records, in control periods, over which the robot's position counts as known."""
 
 _HALVINGS: Final = 16
 
 TouchKind: TypeAlias = Literal["driven_into", "walked_into", "no_scanner", "too_fast", "seen_late", "uncertain"]
-"""``driven_into``: the robot broke the rule. ``walked_into``: it stood, or moved away. The next three say why the rule
-does not bind a robot that moved towards the passer-by. ``uncertain``: the records do not tell."""
+"""``driven_into``: the robot broke the rule. ``walked_into``: the robot stood, or moved away. ``no_scanner``,
+``too_fast`` and ``seen_late`` say why the rule does not bind a robot that moved towards the passer-by. ``uncertain``:
+the records do not tell."""
 
 
 class Touch(NamedTuple):
@@ -45,7 +46,7 @@ class Touch(NamedTuple):
 
     kind: TouchKind
     at_s: float
-    """Mission time, if the robot moved evenly between its two records."""
+    """Mission time of the touch, assuming that the robot moved evenly between its two records."""
     approach_m_s: float
     """The robot's mean speed towards the passer-by in that period; negative if it moved away."""
 
@@ -56,11 +57,11 @@ def judge_touch(
     """Judge a touch that began between two records.
 
     Args:
-        robot: its true track.
+        robot: the robot's true track.
         row: the first record at which the bodies overlap. It is not the first of the track.
         place: returns the passer-by's true position at a mission time; metres in the plane.
-        radius_m: of the passer-by.
-        view: what can hide the passer-by from the robot.
+        radius_m: the passer-by's radius.
+        view: the walls and bodies that can hide the passer-by from the robot.
         control_hz: the rate at which the robot should have recorded.
     """
     touch_m = radius_m - TOUCHING_M
@@ -69,6 +70,7 @@ def judge_touch(
         middle_s = 0.5 * (apart_s + at_s)
         touches = _beyond_m(robot, middle_s, place(middle_s)) < touch_m
         apart_s, at_s = (apart_s, middle_s) if touches else (middle_s, at_s)
+
     here = robot.position_at(at_s)
     towards = robot.space.offsets(here, place(at_s))
     approach_m_s = robot.nearing_m_s(row, towards)
@@ -81,13 +83,15 @@ def judge_touch(
             return "walked_into"
         if robot.stopping_s is None:
             return "no_scanner"
+
         notice_s = robot.stopping_s + SWEEPS * max(1.0 / robot.scanner.rate_hz, PERIOD_S)
         if (flaws := FLAWS.get(robot.scanner.model)) is not None:
             notice_s += math.ceil(flaws.late_s * control_hz) / control_hz
-        times_s = (at_s - LOOK_S * np.arange(math.ceil(notice_s / LOOK_S) + 1)).tolist()
+        times_s = (at_s - VIEW_CHECK_PERIOD_S * np.arange(math.ceil(notice_s / VIEW_CHECK_PERIOD_S) + 1)).tolist()
         places = [place(time_s) for time_s in times_s]
-        if np.hypot(*np.diff(places, axis=0).T).max() > WALKING_M_S * LOOK_S + TOUCHING_M:
+        if np.hypot(*np.diff(places, axis=0).T).max() > WALKING_M_S * VIEW_CHECK_PERIOD_S + TOUCHING_M:
             return "too_fast"
+
         if not _is_recorded(robot, times_s[-1], at_s, longest_s):
             return "uncertain"
         for time_s, there in zip(times_s, places, strict=True):
@@ -99,7 +103,7 @@ def judge_touch(
 
 
 def _beyond_m(robot: Trail, time_s: float, point: Point) -> float:
-    """How far a point is outside the robot at a mission time, as seen from above."""
+    """Return how far a point is outside the robot at a mission time, as seen from above."""
     return float(robot.beyond_m([robot.space.offsets(robot.position_at(time_s), point)], [time_s])[0])
 
 
@@ -113,8 +117,8 @@ def _is_recorded(robot: Trail, from_s: float, until_s: float, longest_s: float) 
 def _was_moving(robot: Trail, row: int, towards: Floats, place: Callable[[float], Point], touch_m: float) -> bool:
     """Whether the robot had certainly set off before the touch, and had not yet stopped.
 
-    The periods before and after show that. If the robot stood in one of them, it may have made its step at its greatest
-    speed, and stood for the rest of this period. The passer-by must not have been able to walk into it meanwhile.
+    The periods before and after show that. If the robot stood in one of them, it may have made its step at top speed,
+    and stood for the rest of this period. Then the passer-by must not have been able to walk into the standing robot.
     """
     from_s, until_s = robot.times_s[row - 1 : row + 1].tolist()
     start = robot.position(row - 1)

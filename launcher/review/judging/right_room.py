@@ -1,4 +1,4 @@
-"""The *right room*: the share of the time in which the team's published position lay in the person's room.
+"""Measures the right room: the share of the time in which the team's published position lay in the person's room.
 
 That position is the one that an operator reads first: the ``track`` of an estimate if it has one, and else its
 ``center``. :mod:`launcher.review.judging.floor_rooms` says what a room is.
@@ -17,21 +17,22 @@ from protocol.messages import EstimateReport, Point
 
 
 def measure_right_room(trace: MissionTrace, floor: Environment) -> float | None:
-    """The share from 0 to 1, given the team's map.
+    """Return the share of the time in the right room, from 0 to 1. ``floor`` is the team's map.
 
-    None on a floor of one room, and unless the team has published a position of a person whose true one is known.
+    The result is None on a floor of one room. It is also None unless the team has published a position of a person
+    whose true position is known.
     """
     pairs = [(position, truth) for _, report, truth in list_published(trace) if (position := best_position(report))]
     return FloorRooms(floor, trace.true_floor).share_right(pairs)
 
 
 def best_position(report: EstimateReport) -> Point | None:
-    """The position that the team finds likeliest; None if it knows none."""
+    """Return the position that the team finds likeliest; None if it knows none."""
     return report.track.position if report.track else report.center
 
 
 def list_published(trace: MissionTrace) -> Iterator[tuple[float, EstimateReport, Point]]:
-    """Each estimate that the team has published of a person in the building: mission time, estimate, true position."""
+    """Yield mission time, estimate and true position for each published estimate of a person in the building."""
     trails = {trail.peer: trail for trail in trace.trails}
     for time_s, report in trace.told_estimates:
         person = trace.persons.get(report.agent)
@@ -42,7 +43,7 @@ def list_published(trace: MissionTrace) -> Iterator[tuple[float, EstimateReport,
 
 
 def true_positions(trail: Trail, time_s: float, control_hz: float) -> tuple[Point, ...]:
-    """The person's position, if it was recorded before and after that moment without a gap.
+    """Return the person's position at a moment, if it was recorded before and after that moment without a gap.
 
     If the person changed the level between these records, it is given on both levels, the likelier one first.
     """

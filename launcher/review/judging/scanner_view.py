@@ -1,6 +1,6 @@
 """Tells from the true world whether a walker was in view of a robot's simulated scanner.
 
-It casts its own lines, and reads nothing that the robot has scanned or believed.
+This module casts its own rays, and reads nothing that the robot has scanned or believed.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from planning.environment.floor_cast import cast_on_floor
 from protocol.messages import Point
 
 _BEFORE_STEP_M: Final = 0.3
-"""A scan cannot tell a body from a step that it shows nearer behind the body's centre."""
+"""A scan cannot tell a body from a step that is less than this distance behind the body's centre."""
 
 _ACROSS: Final = np.linspace(-0.9, 0.9, 9)
 """Where lines of sight end on the diameter of a disc, in radii from its centre."""
@@ -30,12 +30,15 @@ class Disc(NamedTuple):
 
     radius_m: float
     place: Callable[[float], Point | None]
-    """Returns its true position at a mission time, metres in the plane; None while it is not in the building."""
+    """Returns the body's true position at a mission time, metres in the plane; None while it is not in the building."""
 
 
 @dataclass(frozen=True, eq=False)
 class ScannerView:
-    """What can hide a walker from one robot. Over a first or last step, a scanner sees whom its robot could meet."""
+    """The walls and bodies that can hide a walker from one robot.
+
+    Across the first or last step of a flight, a scanner sees the bodies that its robot could meet.
+    """
 
     walls: Callable[[float], Floats]
     """Returns all sides (w, 2, 2), metres in the plane, that stop rays at a mission time."""
@@ -45,17 +48,19 @@ class ScannerView:
     reach_m: float = REACH_M
     field_deg: float = 360.0
     heading: Callable[[float], float | None] | None = None
-    """Returns the direction of the field's middle at a mission time, radians. Without one, the field hides nobody."""
+    """Returns the direction of the middle of the field of view at a mission time, in radians. Without it, the field of
+    view hides nobody."""
 
     def shows(self, origin: Point, centre: Point, radius_m: float, time_s: float) -> bool:
         """Whether a scanner at ``origin`` sees more than half the width of a disc; metres in the plane. O(walls)."""
         return self.measure_shown(origin, centre, radius_m, time_s) > 0.5
 
     def measure_shown(self, origin: Point, centre: Point, radius_m: float, time_s: float) -> float:
-        """The share of a disc's width that a scanner at ``origin`` sees, from 0 to 1."""
+        """Return the share of a disc's width that a scanner at ``origin`` sees, from 0 to 1."""
         arm = self._arm(origin, centre)
         if not 0.0 < (away_m := float(np.hypot(*arm))) <= self.reach_m:
             return 0.0
+
         lines = arm + np.outer(_ACROSS * radius_m / away_m, (-arm[1], arm[0]))
         is_hidden = np.zeros(len(lines), np.bool_)
         walls = self.walls(time_s)
@@ -71,11 +76,11 @@ class ScannerView:
         return 1.0 - float(is_hidden.mean())
 
     def _arm(self, origin: Point, place: Point) -> Floats:
-        """The vector (2,) from a scanner to a body. It is hundreds of metres long if the two cannot meet."""
+        """Return the vector (2,) from a scanner to a body. It is hundreds of metres long if the two cannot meet."""
         return np.asarray(arms_between(np.array([origin]), np.array([place]), self.building, self.reach_m)[0])
 
     def _pieces(self, origin: Point, centre: Point) -> list[tuple[float, float, Point]]:
-        """For each layer on the line from a scanner to a body: between which shares, and the scanner's place in it."""
+        """Split the line from a scanner to a body by layer: first share, last share, and the scanner in that layer."""
         if (building := self.building) is None or building.layer_of(origin) == building.layer_of(centre):
             return [(0.0, 1.0, origin)]
         passed = layers_along(origin, centre, building)
@@ -85,7 +90,7 @@ class ScannerView:
 
 
 def _cross_walls(starts: Floats, ends: Floats, walls: Floats) -> Bools:
-    """Which lines between some starts and ends, each (k, 2), meet any of some walls (w, 2, 2): (k,) bool."""
+    """Return (k,) bool: whether each line between ``starts`` and ``ends``, both (k, 2), meets a wall (w, 2, 2)."""
     first = walls[:, 0] - starts[:, None]
     second = walls[:, 1] - starts[:, None]
     ends = (ends - starts)[:, None]
@@ -96,7 +101,7 @@ def _cross_walls(starts: Floats, ends: Floats, walls: Floats) -> Bools:
 
 
 def _pass_within(lines: Floats, centre: Floats, radius_m: float) -> Bools:
-    """Which lines from the origin to some ends (k, 2) meet a disc: (k,) bool."""
+    """Return (k,) bool: whether each line from the origin to one of the ends ``lines`` (k, 2) meets a disc."""
     shares = np.clip(lines @ centre / (lines**2).sum(axis=1), 0.0, 1.0)
     return np.asarray(np.hypot(*(shares[:, None] * lines - centre).T) < radius_m)
 

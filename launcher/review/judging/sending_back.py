@@ -1,4 +1,4 @@
-"""The longest time for which the team sent a person back, and whether only weak signals spoke for that."""
+"""Finds the longest time for which the team sent a person back, and whether weak signals were the only reason."""
 
 from __future__ import annotations
 
@@ -19,11 +19,14 @@ class SentBack(NamedTuple):
     at_s: float
     lasted_s: float
     reason: str
-    """The advice's own reason when it began."""
+    """The reason of the advice at ``at_s``."""
 
 
 def find_sent_back(trace: MissionTrace, name: str) -> SentBack | None:
-    """The longest such time; None if it is short. What a device advises for lack of contact does not count."""
+    """Return the longest time for which a person was sent back; None if it is shorter than :data:`SENT_BACK_S`.
+
+    Advice that a device gives by itself, for lack of contact, does not count.
+    """
     person = trace.persons[name]
     until_s = min(person.inside_s[1], trace.duration_s)
     found = []
@@ -37,14 +40,14 @@ def find_sent_back(trace: MissionTrace, name: str) -> SentBack | None:
 
 
 def describe_sent_back(trace: MissionTrace, name: str, sent: SentBack) -> str:
-    """For how long a person was sent back, and why."""
+    """Return a sentence on how long a person was sent back, and why."""
     text = f"{trace.naming.call(name)} was sent back for {sent.lasted_s:.0f} s, from {sent.at_s:.1f} s on"
     why = _describe_weak_signals(trace, name, sent) or sent.reason
     return f"{text}: {why}" if why else text
 
 
 def _describe_weak_signals(trace: MissionTrace, name: str, sent: SentBack) -> str:
-    """A clause if the person's strongest link read as failing meanwhile, and yet delivered; else empty."""
+    """Return a clause if the person's strongest link had a failing signal meanwhile, yet delivered; else empty."""
     links: dict[str, list[tuple[float, float]]] = {}
     for at_s, peer, record in trace.measured if trace.radio.links == "radio" else ():
         for one in record.links if sent.at_s <= at_s <= sent.at_s + sent.lasted_s else ():

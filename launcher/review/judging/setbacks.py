@@ -1,4 +1,4 @@
-"""What went badly in a mission although no rule was broken, the worst first. The verdict leads with it."""
+"""Finds the setbacks of a mission, the worst first. The verdict begins with them."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ GONE_S: Final = 3.0
 """A peer that has recorded nothing for this long at the end is gone."""
 
 BRIEF_S: Final = 1.0
-"""A shorter break is like any other, even if the mission ends in it."""
+"""A break that is shorter than this is no setback, even if the mission ends during it."""
 
 GIVEN_UP_S: Final = 10.0
 """A robot that is stuck, blocked or retreating for this long at the end has given up."""
@@ -39,13 +39,13 @@ UNRANGED_S: Final = 10.0
 """A person without a range for this long may be several rooms away."""
 
 MISSED_S: Final = 1.0
-"""A shorter miss of the set is one wrong range."""
+"""Longest time for which a person may be outside the feasible set. One wrong range explains such a miss."""
 
 FULL: Final = 0.9
 """A channel that is busy for this share of a second is full."""
 
 FULL_SECONDS: Final = 3
-"""Fewer full seconds are a burst."""
+"""Least number of seconds with a full channel that makes a setback. Fewer are only a burst."""
 
 _NEEDS_ROBOT: Final = "cannot locate them; that takes a robot nearby"
 
@@ -66,20 +66,20 @@ SetbackKind: TypeAlias = Literal[
     "full_channel",
 ]
 SETBACKS: Final[tuple[SetbackKind, ...]] = get_args(SetbackKind)
-"""The kinds, from the worst on."""
+"""The kinds of setback, the worst first."""
 
 NEEDING_ALL_PLANNERS: Final[tuple[SetbackKind, ...]] = ("contact_lost", "stall")
 """The kinds that are setbacks only while all planners are on. Otherwise they are results of the policy under test."""
 
 
 class Setback(msgspec.Struct, frozen=True, kw_only=True):
-    """One thing that a commander has to know of a mission."""
+    """One event of a mission that a commander has to know."""
 
     kind: SetbackKind
     who: str = ""
-    """The person or the peer; empty if it concerns the team."""
+    """The person or the peer concerned; empty if the setback concerns the team."""
     at_s: float | None = None
-    """Mission time at which it began; None: it has no single time."""
+    """Mission time at which the setback began; None if it has no single time."""
     text: str
     is_injected: bool = False
     """Whether a peer was lost to an injected fault. The views then tell of that fault, and not of an incident."""
@@ -93,15 +93,15 @@ def find_setbacks(
     outages: Sequence[MessageOutage],
     holding: dict[str, HoldingFigures],
 ) -> tuple[Setback, ...]:
-    """All setbacks of a mission.
+    """Return all setbacks of a mission.
 
     Args:
-        trace: of the mission.
+        trace: the mission's trace.
         persons: the figures of each person.
-        breaks: those of each person's contact, by time.
-        touches: of robots and bystanders.
-        outages: of all persons' messages.
-        holding: of each person who was given advice.
+        breaks: the breaks of each person's contact, by time.
+        touches: the contacts of robots with bystanders.
+        outages: the message outages of all persons.
+        holding: the holding figures of each person who was given advice.
     """
     inside = {name: one for name, one in persons.items() if trace.persons[name].inside_s[0] < trace.duration_s}
     found = (
@@ -125,7 +125,7 @@ def find_setbacks(
 def _lost_contact(
     trace: MissionTrace, name: str, figures: PersonFigures, breaks: list[ChainBreak]
 ) -> Iterator[Setback]:
-    """By the truth where that is known, and else by the team's reports."""
+    """Yield a setback if contact never began or never came back: by the truth if known, else by the reports."""
     person = trace.naming.call(name)
     until_s = min(trace.persons[name].inside_s[1], trace.duration_s)
     is_made = figures.chain_made_s is not None
@@ -141,7 +141,7 @@ def _lost_contact(
         lost_s = breaks[-1].at_s if breaks[-1].lasted_s >= BRIEF_S else None
 
     if lost_s is not None and figures.measured and figures.measured.breaks:
-        lost_s = max(lost_s, figures.measured.breaks[-1].at_s)  # the time that the list of breaks has
+        lost_s = max(lost_s, figures.measured.breaks[-1].at_s)  # agrees with the list of breaks
 
     if not is_made:
         yield Setback(kind="contact_lost", who=name, text=f"{person} was never in contact{why}")
@@ -160,13 +160,13 @@ def _low_tags(trace: MissionTrace) -> Iterator[Setback]:
 
 
 def _lost_peers(trace: MissionTrace) -> Iterator[Setback]:
-    """The base station, the robots and the routers that are down, deaf or empty at the end."""
-    mishaps = trace.leader_terms.mishaps
+    """Yield a setback for each base station, robot or router that ends down, or with a dead radio or battery."""
+    faults = trace.leader_terms.mishaps
     injected = list_injected_faults(trace)
     for trail in (one for one in (*trace.trails, *trace.routers) if one.is_peer and one.role != "tracked_agent"):
         name = trail.peer
         last_s = float(trail.times_s[-1]) if len(trail.times_s) else None
-        radio = [(at_s, one.over) for at_s, one in mishaps if one.kind == "radio" and one.who[0] == name]
+        radio = [(at_s, one.over) for at_s, one in faults if one.kind == "radio" and one.who[0] == name]
         charges = [(at_s, one.charge) for at_s, peer, one in trace.charges if peer == name]
         is_injected = find_silencing(injected, name, trace.duration_s) is not None
         if last_s is None:
@@ -174,7 +174,7 @@ def _lost_peers(trace: MissionTrace) -> Iterator[Setback]:
             continue
         if last_s < trace.duration_s - GONE_S:
             # A process that is killed loses its last records.
-            kills_s = (at_s for at_s, one in mishaps if one.kind == "kill" and name in one.who and not one.over)
+            kills_s = (at_s for at_s, one in faults if one.kind == "kill" and name in one.who and not one.over)
             at_s = next((at_s for at_s in kills_s if at_s >= last_s), last_s)
             what = f"{name} went down"
         elif radio and not radio[-1][1]:
@@ -196,7 +196,7 @@ def _failed_messages(name: str, outages: Sequence[MessageOutage]) -> Iterator[Se
 
 
 def _narrow_scanners(trace: MissionTrace) -> Iterator[Setback]:
-    """The robots that stood because the team relies on their scanners, and these missed a part of the front."""
+    """Yield a setback for each robot that stood because its scanner, on which the team relies, was too narrow."""
     firsts: dict[str, Setback] = {}
     for at_s, one in trace.leader_terms.mishaps:
         if one.kind == "driver" and not one.over and one.text.endswith(TOO_NARROW):
@@ -216,7 +216,7 @@ def _sent_back(trace: MissionTrace, name: str) -> Iterator[Setback]:
 
 
 def _stuck(trace: MissionTrace, name: str) -> Iterator[Setback]:
-    """The longest hold-up. Contact with a person who cannot walk on says little about the team."""
+    """Yield the longest hold-up if it is long. Contact with a person who cannot walk on says little of the team."""
     longest = max(find_hold_ups(trace.for_person(name)), key=lambda one: one.lasted_s, default=None)
     if longest is not None and longest.lasted_s >= STUCK_S:
         who = trace.naming.call(name)
@@ -242,7 +242,7 @@ def _trouble_of(track: Track) -> str:
 
 
 def _unranged(trace: MissionTrace, name: str) -> Iterator[Setback]:
-    """The longest time between two ranges that the base station knew, or after the last; or that it knew none."""
+    """Yield a setback if the base station never had a range, or had none for long, also after the last one."""
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     ranged_s = sorted({at_s - one.age_s for at_s, peer, one in trace.estimates if (peer, one.agent) == (base, name)})
     until_s = min(trace.persons[name].inside_s[1], trace.duration_s)
@@ -261,7 +261,7 @@ def _unranged(trace: MissionTrace, name: str) -> Iterator[Setback]:
 
 
 def _find_serving_router(trace: MissionTrace, name: str, from_s: float, until_s: float) -> str:
-    """The router that was the last hop to a person in most of the team's reports of a time; empty if none was."""
+    """Return the router that was the last hop to a person in most reports of an interval; empty if none was."""
     routes = [chain.for_person(name).route for at_s, chain in trace.chains if from_s <= at_s <= until_s]
     last_hops = [route[-2] for route in routes if len(route) > 1]
     return next((one.peer for one in trace.routers if 2 * last_hops.count(one.peer) > len(routes)), "")
@@ -288,5 +288,6 @@ def _full_channel(trace: MissionTrace) -> Iterator[Setback]:
     full = sorted({int(at_s) for at_s, use in trace.channel_uses if use.is_full or (use.airtime_s or 0.0) >= FULL})
     if len(full) >= FULL_SECONDS:
         text = f"messages queued for {len(full)} s, first at {full[0]} s: the radio's channel was full"
-        text += ", or a host too slow" * any(use.is_full for _, use in trace.channel_uses)
+        if any(use.is_full for _, use in trace.channel_uses):
+            text += ", or a host too slow"
         yield Setback(kind="full_channel", at_s=float(full[0]), text=text)

@@ -14,10 +14,10 @@ from planning.arrays import Bools
 from planning.building import OVERLAP_M, Building
 
 NOTICE_S: Final = 1.0
-"""A robot has to know of a person who has been on the first steps for longer. Before, it may be too near to stop."""
+"""Time after which a robot has to know of a person on the first steps. Before that, it may be too near to stop."""
 
 STAYS_ON_M: Final = 0.1
-"""A robot whose centre gets no farther off a flight has not left it. Its pose may be no more exact."""
+"""A robot whose centre stays within this distance of a flight has not left it. Its pose may be no more exact."""
 
 
 class StairConduct(NamedTuple):
@@ -40,6 +40,7 @@ def judge_stairs(trace: MissionTrace, building: Building) -> StairConduct:
     falls = [(one, _beginnings(_is_over_steps(one, building))) for one in robots if not one.climbs]
     rides = [(one, _beginnings(np.asarray(shapely.contains_xy(cabins, *one.positions.T)))) for one in robots]
     shared = sorted(entry for robot in robots for entry in _shared_flights(trace, robot, building))
+
     failures = [
         f"{robot.peer} {what}, first at {robot.times_s[rows[0]]:.1f} s, "
         f"at {tell_position(robot.position(rows[0]), robot.space)}"
@@ -53,6 +54,7 @@ def judge_stairs(trace: MissionTrace, building: Building) -> StairConduct:
         for at_s, robot, flight, since_s, person in shared
         if since_s > NOTICE_S
     ]
+
     return StairConduct(
         falls=sum(len(rows) for _, rows in falls),
         shared_flights=len(shared) if trace.are_persons_known else None,
@@ -62,12 +64,12 @@ def judge_stairs(trace: MissionTrace, building: Building) -> StairConduct:
 
 
 def _beginnings(flags: Bools) -> list[int]:
-    """The first row of each run of true flags (n,)."""
+    """Return the first row of each run of true flags (n,)."""
     return [int(row) for row in np.flatnonzero(flags & np.diff(flags, prepend=False))]
 
 
 def _is_over_steps(robot: Trail, building: Building) -> Bools:
-    """At which records a robot was on stairs, or in front of them with its disc over the first step: (n,) bool."""
+    """Return (n,) bool: whether a robot was on stairs, or had its disc over the first step, at each record."""
     is_over = building.has_steps[building.layers_of(robot.positions)]
     for gate in (one for one in building.gates if building.has_steps[one.flight]):
         arms = robot.positions - gate.at(gate.storey)
@@ -80,9 +82,9 @@ def _is_over_steps(robot: Trail, building: Building) -> Bools:
 def _shared_flights(
     trace: MissionTrace, robot: Trail, building: Building
 ) -> Iterator[tuple[float, str, int, float, str]]:
-    """For each time that a robot joined persons on a flight: when, who, which layer, for how long, and the person.
+    """Yield each entry of a robot onto a flight with persons: mission time, robot, layer, duration and person.
 
-    The time is that for which a person had been on the first steps, and the person is the one with the longest.
+    The duration is the longest time for which any person had been on the first steps. The last item names that person.
     """
     layers = building.layers_of(robot.positions)
     persons = [(one, building.layers_of(one.positions)) for one in trace.trails if one.role == "tracked_agent"]

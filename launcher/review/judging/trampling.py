@@ -17,7 +17,7 @@ from planning.arrays import Bools, Floats
 def find_trampling(
     trails: tuple[Trail, ...], places: Floats, there: Bools, times_s: Floats, persons: Mapping[str, PersonTrace]
 ) -> Iterator[Overlap]:
-    """The overlaps of a body that trails behind its tag with a robot that moves towards it.
+    """Yield the overlaps of a body that trails behind its tag with a robot that moves towards that body.
 
     The other arguments are those of :func:`launcher.review.judging.contacts.find_overlaps`. O(t n) for t rows and n
     robots.

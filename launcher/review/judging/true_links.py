@@ -1,4 +1,4 @@
-"""Which links truly held in a mission, on the true floor.
+"""Computes which links truly held in a mission, on the true floor.
 
 A link by sight held if it was in sight, within reach, and carried any messages. A link by radio held if at least half
 of its packets got through.
@@ -30,7 +30,7 @@ class TrueLinks:
     """The link model of the true floor at each time, with the radio's shadows and the links that faults cut.
 
     Args:
-        trace: of the mission.
+        trace: the mission's trace.
         environment: the team's map, which is the true floor unless the trace has one.
         in_sight: whether a link needs a line of sight, although the mission's links are by radio.
     """
@@ -41,9 +41,9 @@ class TrueLinks:
         self._least = LIVE_SHARE if trace.is_live or radio.links == "radio" else LEAST_SHARE
         self._floors = ChangingFloor(trace.true_floor or environment, trace.scenery.things)
         self.floor = self._floors.sight(0.0)
-        """The floor that :meth:`direct` goes by: that of the first moment, or of the time given to :meth:`at`."""
+        """The floor that :meth:`direct` uses: the floor at the start, or at the time given to :meth:`at`."""
         self.reach_m = nominal_reach_m(radio)
-        """How far a link carries where nothing shadows it, metres."""
+        """The range of a link that nothing shadows, in metres."""
         self._trace = trace
         self._model = LinkModel(self.floor, trace.radio.max_link_m or math.inf)
         self._coverage = None
@@ -52,7 +52,7 @@ class TrueLinks:
             self._coverage = self._floors.cover(kind(radio, self._floors.bare, trace.seed), 0.0)
 
     def at(self, time_s: float) -> TrueLinks:
-        """The links on the floor of a mission time."""
+        """Return the links on the floor as it was at a mission time."""
         other = copy(self)
         other.floor = self._floors.sight(time_s)
         if other.floor is not self.floor:
@@ -61,7 +61,7 @@ class TrueLinks:
         return other
 
     def facing(self, headings: Headings) -> TrueLinks:
-        """The links with the bodies of persons at these positions. :meth:`over_time` finds them by itself."""
+        """Return the links with the persons' bodies facing these headings. :meth:`over_time` finds them by itself."""
         other = copy(self)
         other._coverage = self._coverage and self._coverage.facing(headings)
         return other
@@ -72,9 +72,9 @@ class TrueLinks:
         return self._carrying(seen, p, q)
 
     def among(self, places: Floats, sees: Callable[[Point, Point], bool] | None = None) -> Bools:
-        """Which of some places (n, 2), metres, are linked, unless a fault cuts the link: (n, n) bool.
+        """Return (n, n) bool: which pairs of some positions (n, 2), metres, are linked, unless a fault cuts the link.
 
-        ``sees`` is the sight in somebody else's simulator, which goes before the floor.
+        ``sees`` is the line-of-sight test of an external simulator. It takes precedence over the floor.
         """
         places = self.floor.space.settle_all(places)
         i, j = np.triu_indices(len(places), 1)
@@ -90,17 +90,17 @@ class TrueLinks:
         return linked
 
     def _carrying(self, linked: Bools, p: Floats, q: Floats) -> Bools:
-        """Those of some pairs in sight and within reach whose radios carried."""
+        """Clear ``linked`` for the pairs in sight and within reach whose radios did not carry, and return it."""
         if self._coverage is not None and linked.any():
             linked[linked] = self._coverage.direct_shares(p[linked], q[linked]) >= self._least
         return linked
 
     def over_time(self, places: Floats, there: Bools, times_s: Floats) -> Bools:
-        """Who was linked with whom: (t, n, n) bool, True on the diagonal.
+        """Return (t, n, n) bool: whether each pair of members was linked. The diagonal is True.
 
         Args:
-            places: (t, n, 2) float, metres: of the peers in roster order, then of the routers.
-            there: (t, n) bool: who was present.
+            places: (t, n, 2) float, metres: the positions of the peers in roster order, then those of the routers.
+            there: (t, n) bool: whether each member was present.
             times_s: (t,) float, mission time.
         """
         t, n = there.shape
@@ -108,27 +108,30 @@ class TrueLinks:
         places = self.floor.space.settle_all(places.reshape(-1, 2)).reshape(places.shape)
         linked = np.zeros((t, n, n), dtype=np.bool_)
         linked[:, range(n), range(n)] = True
+
         periods = np.searchsorted(self._floors.changes_s, times_s, side="right")
-        worn = self.facing(self._headings(places, times_s)) if self._trace.scenery.traces_radio else self
+        with_bodies = self.facing(self._headings(places, times_s)) if self._trace.scenery.traces_radio else self
         for period, first in zip(*np.unique(periods, return_index=True), strict=True):
-            links = worn.at(float(times_s[first]))
+            links = with_bodies.at(float(times_s[first]))
             present = there & (periods == period)[:, None]
             for i, j in combinations(range(n), 2):
                 both = present[:, i] & present[:, j]
                 linked[both, i, j] = linked[both, j, i] = links.direct(places[both, i], places[both, j])
-        worn._testify(linked, places, there, times_s)
+        with_bodies._testify(linked, places, there, times_s)
+
+        # Remove the links that faults cut.
         peers = len(self._trace.trails)
         column = {trail.peer: index for index, trail in enumerate((*self._trace.trails, *self._trace.routers)[:n])}
-        for mishap, from_s, until_s in self._cuts():
+        for fault, from_s, until_s in self._cuts():
             during = (from_s <= times_s) & (times_s < until_s)
-            for one, other in (pair for pair in mishap.cut if column.keys() >= set(pair)):
+            for one, other in (pair for pair in fault.cut if column.keys() >= set(pair)):
                 linked[during, column[one], column[other]] = linked[during, column[other], column[one]] = False
-            if mishap.kind == "radio" and (deaf := column.get(mishap.who[0])) is not None:  # no router hears it either
+            if fault.kind == "radio" and (deaf := column.get(fault.who[0])) is not None:  # no router hears it either
                 linked[during, deaf, peers:] = linked[during, peers:, deaf] = False
         return linked
 
     def _headings(self, places: Floats, times_s: Floats) -> Headings:
-        """Where the persons faced; the arguments are those of :meth:`over_time`."""
+        """Return the directions in which the persons faced. The arguments are those of :meth:`over_time`."""
         headings: dict[Point, float] = {}
         for column, trail in enumerate(self._trace.trails):
             if trail.role == "tracked_agent" and len(trail.times_s):
@@ -151,12 +154,12 @@ class TrueLinks:
             linked[:, i, j] = linked[:, j, i] = self._carrying(seen, p, q)
 
     def _cuts(self) -> Iterator[tuple[Mishap, float, float]]:
-        """Each fault that cut links, and from when until when."""
-        cutting = [(at_s, mishap) for at_s, mishap in self._trace.leader_terms.mishaps if mishap.cut]
-        ends = [(at_s, mishap.cut) for at_s, mishap in cutting if mishap.over]
-        for from_s, mishap in cutting:
-            if not mishap.over:
-                end = next((end for end in ends if end[0] >= from_s and end[1] == mishap.cut), None)
+        """Yield each fault that cut links, with the mission times of its beginning and its end."""
+        cutting = [(at_s, fault) for at_s, fault in self._trace.leader_terms.mishaps if fault.cut]
+        ends = [(at_s, fault.cut) for at_s, fault in cutting if fault.over]
+        for from_s, fault in cutting:
+            if not fault.over:
+                end = next((end for end in ends if end[0] >= from_s and end[1] == fault.cut), None)
                 if end is not None:
                     ends.remove(end)
-                yield mishap, from_s, math.inf if end is None else end[0]
+                yield fault, from_s, math.inf if end is None else end[0]

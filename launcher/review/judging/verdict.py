@@ -29,18 +29,18 @@ MOST_LINES: Final = 20
 
 
 def tell_verdict(missions: MeasuredMissions, most_lines: int | None = MOST_LINES) -> list[Entry]:
-    """The entries of the verdict, in their order.
+    """Return the entries of the verdict, in their order.
 
     Args:
         missions: seed → figures.
         most_lines: the number of lines of a terminal that the entries may take, besides maydays and incidents. The
-            least important entries are left out. None: all figures, and the details of each break.
+            least important entries are left out. With None, the verdict has all figures, and the details of each break.
     """
     is_whole = most_lines is None
     has_failed = any(metrics.failures for metrics in missions.values())
     failures = [*tell_failures(missions)]
 
-    urgent = [*tell_maydays(missions), *failures * has_failed, *tell_incidents(missions)]
+    urgent = [*tell_maydays(missions), *(failures if has_failed else []), *tell_incidents(missions)]
     contact = [*tell_contact(missions)]
     person = [*tell_progress(missions), *tell_located(missions)]
     no_failures = [] if has_failed else failures
@@ -63,7 +63,7 @@ def tell_verdict(missions: MeasuredMissions, most_lines: int | None = MOST_LINES
 
 
 def _take(entries: list[Entry], room: int) -> tuple[list[Entry], int]:
-    """The entries that fit into a number of lines, the earlier ones first, and the number of lines that remain."""
+    """Return the entries that fit into a number of lines, earlier ones first, and the number of lines left."""
     taken = []
     for entry in entries:
         if (length := len(lay_out([entry]))) <= room:

@@ -28,7 +28,7 @@ MOST_BREAKS: Final = 3
 class _NumberedBreak(NamedTuple):
     seed: int
     number: int
-    """As in the report of its mission."""
+    """The break's number in the report of its mission."""
     contact_break: Break
 
     @property
@@ -37,7 +37,7 @@ class _NumberedBreak(NamedTuple):
 
 
 def tell_contact(missions: MeasuredMissions) -> Iterator[Entry]:
-    """What the team has measured, and beside it the truth, as far as either is known."""
+    """Yield the contact that the team has measured, and beside it the true contact, as far as either is known."""
     first = first_of(missions)
     shares = {seed: counted_shares(metrics)[0] for seed, metrics in missions.items()}
     true = {seed: share.chain_connected for seed, share in shares.items() if share.chain_connected is not None}
@@ -72,7 +72,7 @@ def tell_contact(missions: MeasuredMissions) -> Iterator[Entry]:
 
 
 def _tell_outages(missions: MeasuredMissions) -> str:
-    """What qualifies the true share of contact, as the end of its clause; empty if no messages failed."""
+    """Return the end of a clause that qualifies the true share of contact; empty if no messages failed."""
     failed = [metrics.message_outages for metrics in missions.values() if metrics.message_outages]
     if not failed:
         return ""
@@ -84,15 +84,15 @@ def _tell_outages(missions: MeasuredMissions) -> str:
 
 
 def _tell_start(missions: MeasuredMissions) -> str:
-    """When contact began. The time before that counts as no break."""
+    """Return a clause on when contact began. The time before that counts as no break."""
     began_s = [metrics.contact_began_s for metrics in missions.values() if metrics.contact_began_s is not None]
     if never := len(missions) - len(began_s):
-        return "no contact at all" + f" in {never} of them" * (len(missions) > 1)
+        return f"no contact at all in {never} of them" if len(missions) > 1 else "no contact at all"
     return f"first contact {'by' if len(missions) > 1 else 'at'} {max(began_s):.1f} s"
 
 
 def tell_crew(missions: MeasuredMissions) -> Iterator[Entry]:
-    """An entry for each person of a crew, the one with the least contact first."""
+    """Yield an entry for each person of a crew, the one with the least contact first."""
     crew = {name: [metrics.persons[name] for metrics in missions.values()] for name in first_of(missions).persons}
     inside = {name: [one for one in own if one.entered_s is not None] for name, own in crew.items()}
     shares: Mapping[str, float] = {name: fmean(map(_share_of, own)) for name, own in inside.items() if own}
@@ -109,7 +109,7 @@ def _share_of(person: PersonFigures) -> float:
 
 
 def tell_breaks(missions: MeasuredMissions, *, is_whole: bool = False) -> Iterator[Entry]:
-    """The number of breaks, and two entries for each of the longest; nothing if contact never began.
+    """Yield the number of breaks, and two entries for each of the longest; nothing if contact never began.
 
     With ``is_whole``, a single mission has all its breaks by time, and each break has its details.
     """
@@ -126,8 +126,9 @@ def tell_breaks(missions: MeasuredMissions, *, is_whole: bool = False) -> Iterat
     told = breaks
     if len(breaks) > MOST_BREAKS and not (is_whole and len(missions) == 1):
         told = sorted(breaks, key=lambda one: -one.lasted_s)[:MOST_BREAKS]
-    each = f", counted for each {naming_of(missions).noun}" * (len(first_of(missions).persons) > 1)
-    yield "Breaks", _count(breaks, each) + f"; the longest {len(told)}:" * (len(told) < len(breaks))
+    each = f", counted for each {naming_of(missions).noun}" if len(first_of(missions).persons) > 1 else ""
+    longest = f"; the longest {len(told)}:" if len(told) < len(breaks) else ""
+    yield "Breaks", _count(breaks, each) + longest
 
     for seed, number, contact_break in told:
         words = word_break(contact_break, naming_of(missions))
@@ -146,7 +147,7 @@ def _count(breaks: Sequence[_NumberedBreak], how: str) -> str:
 
 
 def _in_two_lines(heading: str, words: BreakWords) -> list[Entry]:
-    """The remedy has a line of its own, or else what a long headline leaves of its second line."""
+    """Fit a break into two lines. The remedy gets the second line, or the part of it that a long headline leaves."""
     headline = words.headline
     if len(headline) <= TEXT_WIDTH:
         return [(heading, headline), ("  remedy", first_clauses(words.remedy))]

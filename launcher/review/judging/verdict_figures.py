@@ -15,11 +15,11 @@ from launcher.review.trace.charges import describe_batteries
 from launcher.review.trace.robot_waits import describe_shares, describe_wait
 
 MOST_CAUSES: Final = 3
-"""Number of the causes of the robots' waiting that are named."""
+"""Greatest number of causes that the entry on the robots' waiting names."""
 
 
 def tell_further_figures(missions: MeasuredMissions) -> Iterator[Entry]:
-    """Alarms, storeys, the robots' waiting, the cost of advice, messages, the channel, and the kinds of warnings."""
+    """Yield entries on alarms, storeys, the robots' waiting, the advice, messages, the channel, and warnings."""
     every = missions.values()
     seed = max(missions, key=lambda seed: len(missions[seed].alarms))
     if alarms := missions[seed].alarms:
@@ -40,13 +40,13 @@ def tell_further_figures(missions: MeasuredMissions) -> Iterator[Entry]:
 
 
 def tell_batteries(missions: MeasuredMissions) -> Iterator[Entry]:
-    """The reliefs and the least charge, if the robots have batteries. A short verdict has this too, if it fits."""
+    """Yield the reliefs and the least charge, if robots have batteries. A short verdict has this too, if it fits."""
     if batteries := [metrics.batteries for metrics in missions.values() if metrics.batteries]:
         yield "Batteries", describe_batteries(batteries)
 
 
 def _tell_waiting(missions: MeasuredMissions) -> Iterator[Entry]:
-    """What robots that steer themselves stood for, and the longest wait of one for another."""
+    """Yield an entry on why self-steering robots stood, and on the longest wait for a teammate."""
     driving = {seed: metrics.driving for seed, metrics in missions.items() if metrics.driving is not None}
     if not driving:
         return
@@ -59,7 +59,7 @@ def _tell_waiting(missions: MeasuredMissions) -> Iterator[Entry]:
 
 
 def _tell_warnings(missions: MeasuredMissions) -> Iterator[Entry]:
-    """The kinds of warnings in the mission that has most, unless the loss of a peer explains them."""
+    """Yield the kinds of warnings in the mission with the most, except those that the loss of a peer explains."""
     seed = max(missions, key=lambda seed: missions[seed].warnings)
     metrics = missions[seed]
     losses_s = [one.at_s for one in metrics.setbacks if one.kind == "peer_lost" and one.at_s is not None]

@@ -11,7 +11,7 @@ from launcher.review.judging.measured_missions import Entry
 from launcher.wording import printable
 
 WIDTH: Final = 100
-"""Most characters in a line."""
+"""Greatest number of characters in a line."""
 
 INDENT: Final = 11
 """Number of characters before the text of an entry."""
@@ -24,7 +24,7 @@ _GLUE: Final = "\0"
 
 
 def lay_out(entries: Iterable[Entry]) -> list[str]:
-    """The lines of some entries. No line ends between a number and its unit."""
+    """Return the lines of some entries. No line ends between a number and its unit."""
     lines: list[str] = []
     for heading, text in entries:
         glued = _UNIT.sub(_GLUE, printable(text))
@@ -40,6 +40,6 @@ def lay_out(entries: Iterable[Entry]) -> list[str]:
 
 
 def first_clauses(text: str, width: int = TEXT_WIDTH) -> str:
-    """As many of the first clauses of a text as fit a width, and at least one."""
+    """Return as many of the first clauses of a text as fit a width, and at least one."""
     ends = [*(found.start() for found in _CLAUSE_END.finditer(text)), len(text)]
     return text[: max((end for end in ends if end <= width), default=ends[0])]

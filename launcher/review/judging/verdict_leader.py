@@ -16,9 +16,10 @@ SPLITS_S: Final = 10.0
 
 
 def tell_leader(missions: MeasuredMissions) -> Iterator[Entry]:
-    """An entry if a fault took a leader away, or the leader changed for another reason, such as a gap in the chain."""
+    """Yield an entry if a fault took a leader away, or the leader changed for another reason, such as a gap."""
     takeovers = [takeover for metrics in missions.values() for takeover in metrics.takeovers]
     took_s = [takeover.took_s for takeover in takeovers if takeover.took_s is not None]
+
     if len(takeovers) == 1:
         yield "Leader", _takeover(next(metrics for metrics in missions.values() if metrics.takeovers))
     elif takeovers:
@@ -32,17 +33,18 @@ def tell_leader(missions: MeasuredMissions) -> Iterator[Entry]:
         yield "Leader", "; ".join(parts)
     elif changes := [
         f"from {before.peer} to {after.peer} at {after.from_s:.1f} s"
-        + f" with seed {seed}" * (len(missions) > 1)
+        + (f" with seed {seed}" if len(missions) > 1 else "")
         + _tell_circumstances(metrics, after.from_s)
         for seed, metrics in missions.items()
         for before, after in pairwise(metrics.reigns)
         if before.peer != after.peer
     ]:
-        yield "Leader", f"changed {counted(len(changes), 'time')}, {'first ' * (len(changes) > 1)}{changes[0]}"
+        first = "first " if len(changes) > 1 else ""
+        yield "Leader", f"changed {counted(len(changes), 'time')}, {first}{changes[0]}"
 
 
 def _tell_circumstances(metrics: Metrics, at_s: float) -> str:
-    """What may have split the team before a change of leader, as the end of a sentence; empty if nothing is known."""
+    """Return the end of a sentence on what may have split the team before a change of leader; empty if unknown."""
     if faults := [fault for fault in metrics.faults if at_s - SPLITS_S <= fault.at_s <= at_s]:
         return f", {at_s - faults[-1].at_s:.1f} s after a fault: {faults[-1].text}"
     if any(one.at_s <= at_s <= one.at_s + one.lasted_s for one in metrics.chain_breaks or ()):
@@ -51,7 +53,7 @@ def _tell_circumstances(metrics: Metrics, at_s: float) -> str:
 
 
 def _takeover(metrics: Metrics) -> str:
-    """The only takeover of a mission. Peers that are cut off follow the new leader later than it is elected."""
+    """Describe the only takeover of a mission. Peers that are cut off follow the new leader some time later."""
     (one,) = metrics.takeovers
     lost = f"{one.before} was lost at {one.at_s:.1f} s"
     lost += f"; {tell_stand_in(one)}" if one.acting else ""

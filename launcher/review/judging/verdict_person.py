@@ -14,14 +14,14 @@ from launcher.review.judging.report_locating import LocatingFigures, describe_lo
 from launcher.review.judging.report_track import describe_tracks
 
 NOTABLE_S: Final = 0.5
-"""A shorter time of waiting is not mentioned."""
+"""Shortest time of waiting that is mentioned."""
 
 BLOCKED_S: Final = 3.0
-"""A shorter hold-up by a robot is not mentioned."""
+"""Shortest hold-up by a robot that is mentioned."""
 
 
 def tell_progress(missions: MeasuredMissions) -> Iterator[Entry]:
-    """How far the person got, and what the advice has cost them; the mean of the missions, and the sum of a crew."""
+    """Yield how far the person got, and what the advice cost them. Missions are averaged, and a crew is summed."""
     every = missions.values()
     naming = naming_of(missions)
     duration_s = fmean(metrics.duration_s for metrics in every)
@@ -32,7 +32,8 @@ def tell_progress(missions: MeasuredMissions) -> Iterator[Entry]:
 
     is_real = distance_m is None or bool(first_of(missions).real_robot_agents)
     noun = "robot" if not naming.has_persons else naming.noun
-    who = f"the {'' if is_real else 'simulated '}{noun}{'s' * (len(first_of(missions).persons) > 1)}"
+    plural = "s" if len(first_of(missions).persons) > 1 else ""
+    who = f"the {'' if is_real else 'simulated '}{noun}{plural}"
     if distance_m is None:
         clauses = [f"the distance that {who} {naming.walked} in {duration_s:.0f} s is unknown"]
     else:
@@ -41,10 +42,12 @@ def tell_progress(missions: MeasuredMissions) -> Iterator[Entry]:
     if pace is not None:
         clauses[0] += f", at {100.0 * pace:.0f} % of full pace"
     if held_s < NOTABLE_S:
-        clauses += ["no advice to wait"] * any(metrics.holding for metrics in every)
+        if any(metrics.holding for metrics in every):
+            clauses.append("no advice to wait")
     else:
         is_unheeded = pace is None and not is_real
-        clauses.append(f"advised to wait for {held_s:.0f} s" + " (heeds = false)" * is_unheeded)
+        suffix = " (heeds = false)" if is_unheeded else ""
+        clauses.append(f"advised to wait for {held_s:.0f} s{suffix}")
 
     if at_limit_s >= NOTABLE_S:
         clauses.append(f"the team was at the limit of its reach for {at_limit_s:.0f} s")
@@ -55,7 +58,7 @@ def tell_progress(missions: MeasuredMissions) -> Iterator[Entry]:
 
 
 def tell_located(missions: MeasuredMissions) -> Iterator[Entry]:
-    """How near the team's published positions were to the truth; without a truth, how sure the team was."""
+    """Yield how near the team's published positions were to the truth; without a truth, how sure the team was."""
     every = missions.values()
     first = first_of(missions)
     estimates = [metrics.estimate for metrics in every if metrics.estimate is not None]
@@ -81,12 +84,12 @@ def tell_located(missions: MeasuredMissions) -> Iterator[Entry]:
 
 
 def built_in_answers(metrics: Metrics) -> LocatingFigures | EstimateFigures | None:
-    """The figures of the positions that the team published by ranges; without any, those of the peers' estimates."""
+    """Return the figures of the positions published by ranges, or without any, those of the peers' estimates."""
     return metrics.built_in_locating or metrics.locating or metrics.estimate
 
 
 def tell_estimator(missions: MeasuredMissions) -> Iterator[Entry]:
-    """For each mission whose scenario names an estimator of its own, how well that answered."""
+    """Yield how well the estimator answered, for each mission whose scenario names an estimator of its own."""
     for seed, metrics in missions.items():
         if metrics.locating is not None and metrics.locating.estimator != TRACK:
             yield "Estimator", with_seed(missions, seed) + describe_locating(metrics.locating)

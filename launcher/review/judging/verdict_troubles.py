@@ -29,18 +29,18 @@ _REMEDIES: Final[Mapping[SetbackKind, str]] = {
     "outside_set": "raise the scenario's bounds on the errors of ranges and on the walking speed",
     "full_channel": "send fewer pictures and less voice, or lower rate_hz in [ranging]",
 }
-"""For the kinds of incident whose own text has no remedy, and that are no breaks."""
+"""Remedies for the kinds of incident that are not breaks, and whose own text has no remedy."""
 
 
 def tell_maydays(missions: MeasuredMissions) -> Iterator[Entry]:
-    """An entry for each call for help."""
+    """Yield an entry for each call for help."""
     for seed, metrics in missions.items():
         for call in metrics.maydays:
             yield "MAYDAY", f"{with_seed(missions, seed)}{describe_mayday(call).rstrip()} “{call.text}”"
 
 
 def tell_failures(missions: MeasuredMissions) -> Iterator[Entry]:
-    """The number of failures. The commands list them on stderr."""
+    """Yield the number of failures. The commands list the failures themselves on stderr."""
     every = missions.values()
     if failures := sum(len(metrics.failures) for metrics in every):
         yield "Failures", str(failures)
@@ -49,7 +49,7 @@ def tell_failures(missions: MeasuredMissions) -> Iterator[Entry]:
 
 
 def tell_incidents(missions: MeasuredMissions) -> Iterator[Entry]:
-    """All incidents of one mission, the worst first. Of several missions, the first of each kind, and its frequency."""
+    """Yield one mission's incidents, the worst first. For several, yield the first of each kind and its frequency."""
     found = [(seed, incident) for seed, metrics in missions.items() for incident in metrics.incidents]
     found.sort(key=lambda entry: SETBACKS.index(entry[1].kind))
 
@@ -65,7 +65,7 @@ def tell_incidents(missions: MeasuredMissions) -> Iterator[Entry]:
 
 
 def tell_injected_faults(missions: MeasuredMissions, *, is_whole: bool = False) -> Iterator[Entry]:
-    """The faults that were caused on purpose, in the first mission that has any."""
+    """Yield the faults that were caused on purpose, in the first mission that has any."""
     struck = [seed for seed, metrics in missions.items() if metrics.injected_faults]
     if not struck:
         return
@@ -82,18 +82,19 @@ def tell_injected_faults(missions: MeasuredMissions, *, is_whole: bool = False) 
 def _describe_injected(fault: InjectedFault, metrics: Metrics) -> str:
     why = "as the scenario orders" if fault.is_planned else "on purpose"
     is_lost = fault.until_s is None and any(one.is_injected and one.who in fault.who for one in metrics.setbacks)
-    return f"at {fault.at_s:.1f} s, {fault.text}, {why}" + "; it stays out" * is_lost
+    suffix = "; it stays out" if is_lost else ""
+    return f"at {fault.at_s:.1f} s, {fault.text}, {why}{suffix}"
 
 
 def tell_errors(missions: MeasuredMissions) -> Iterator[Entry]:
-    """The number of errors in the logs, and the first."""
+    """Yield the number of errors in the logs, and the first error."""
     if errors := sum(metrics.errors for metrics in missions.values()):
         seed, metrics = next((seed, metrics) for seed, metrics in missions.items() if metrics.errors)
         yield "Log", f"{counted(errors, 'error')}; {with_seed(missions, seed)}first {metrics.first_errors[0]}"
 
 
 def tell_drivers(missions: MeasuredMissions) -> Iterator[Entry]:
-    """The first fault of each robot's driver."""
+    """Yield the first fault of each robot's driver."""
     firsts: dict[str, str] = {}
     for text in (text for metrics in missions.values() for text in metrics.driver_troubles):
         firsts.setdefault(text.split(": ")[1], text)  # as in "3.0 s: driver of robot1: ..."
@@ -101,7 +102,7 @@ def tell_drivers(missions: MeasuredMissions) -> Iterator[Entry]:
 
 
 def tell_notes(missions: MeasuredMissions) -> Iterator[Entry]:
-    """What else bears on the figures: a slow host, and rules that are newer than the run."""
+    """Yield a note on what else affects the figures, such as a slow host, or rules that are newer than the run."""
     every = missions.values()
     notes = []
     if troubles := sum(len(metrics.driver_troubles) for metrics in every):

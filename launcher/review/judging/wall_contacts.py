@@ -1,6 +1,6 @@
 """Counts how often walls and things stopped a robot.
 
-Where somebody else's simulator is the world, the contacts that it reports count instead.
+If an external simulator is the world, the contacts that it reports count instead.
 """
 
 from __future__ import annotations
@@ -23,13 +23,13 @@ from planning.environment import Environment
 from planning.environment.inflation import NothingLeft
 
 AT_WALL_M: Final = 0.5 * CLEARANCE_M
-"""A body is at a wall if it is this near to where it cannot go on. No planned path comes that near."""
+"""A body touches a wall within this distance of the border of its free space. No planned path comes that near."""
 
 CLEAR_M: Final = 0.05
-"""A contact ends when the body is this far from there again: wheels that push against a wall slide and bounce."""
+"""A contact ends when the body is this far from that border again. Wheels that push against a wall slide and bounce."""
 
 APART_S: Final = 0.5
-"""For the same reason, a contact that a simulator reports ends after this time without a touch."""
+"""A contact that a simulator reports ends after this time without a touch, because the robot may bounce."""
 
 
 class WallContact(msgspec.Struct, frozen=True, kw_only=True):
@@ -41,18 +41,18 @@ class WallContact(msgspec.Struct, frozen=True, kw_only=True):
     first_s: float
     """Mission time of the first contact."""
     first_position: tuple[float, float]
-    """Where the robot's centre was then; metres, map frame."""
+    """Position of the robot's centre at the first contact; metres, map frame."""
     storey: str = ""
-    """In a building, the name of the storey or the flight there."""
+    """In a building, the name of the storey or the flight at ``first_position``."""
 
 
 def find_wall_contacts(trace: MissionTrace, plan: Environment) -> tuple[WallContact, ...] | None:
-    """The contacts of each robot that had any, by its true track; None if no robot's walls are known.
+    """Return the wall contacts of each robot that had any, by its true track; None if no robot's walls are known.
 
     Args:
-        trace: of the mission.
-        plan: the team's map. Without a true floor, its walls are those that stop built-in bodies. They count for robots
-            that steer themselves, except by the first rules.
+        trace: the mission's trace.
+        plan: the team's map. Without a true floor, its walls stop the built-in bodies. They count for robots that steer
+            themselves, except in a recording under the first rules.
     """
     if trace.testimony is not None:
         return _reported_contacts(trace.testimony, WALL)
@@ -63,7 +63,7 @@ def find_wall_contacts(trace: MissionTrace, plan: Environment) -> tuple[WallCont
         robots = [trail for trail in robots if not trail.has_driver]
         if not (robots and trace.steered and trace.rules > FIRST_RULES):
             return None
-    from planning.world.world import World  # loads compiled code, which other reviews do without
+    from planning.world.world import World  # imported late, because it loads compiled code
 
     found = []
     world = None
@@ -87,7 +87,7 @@ def find_wall_contacts(trace: MissionTrace, plan: Environment) -> tuple[WallCont
 
 
 def find_thing_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
-    """The same for things; None if the world has none. A thing that appears on top of a robot is no contact."""
+    """Return the contacts with things; None without things. A thing that appears on a robot is no contact."""
     if trace.testimony is not None:
         return _reported_contacts(trace.testimony, THING)
     if not trace.scenery.things:
@@ -101,7 +101,7 @@ def find_thing_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
 
 
 def _gaps_m(thing: Thing, trail: Trail) -> Floats:
-    """How far a robot was from being stopped by a thing, (n,) metres; infinite while the thing could not stop it."""
+    """Return a robot's gaps to a thing, (n,) metres; infinite while the thing could not stop the robot."""
     shape = shapely.Polygon(thing.outline)
     from_s, until_s = thing.span_s
     is_there = (from_s <= trail.times_s) & (trail.times_s < until_s)
@@ -111,7 +111,7 @@ def _gaps_m(thing: Thing, trail: Trail) -> Floats:
 
 
 def _contacts(trail: Trail, gaps_m: Floats, control_hz: float) -> list[WallContact]:
-    """The summary of a robot's contacts, if it had any, from its gap (n,) at each of its records."""
+    """Summarise a robot's contacts, if it had any, from its gap (n,) at each of its records."""
     touching = np.flatnonzero(gaps_m < AT_WALL_M)
     if not len(touching):
         return []
@@ -128,7 +128,7 @@ def _contacts(trail: Trail, gaps_m: Floats, control_hz: float) -> list[WallConta
 
 
 def _reported_contacts(testimony: Testimony, other: str) -> tuple[WallContact, ...]:
-    """The contacts of each robot that touched a ``"wall"``, or a ``"thing"``."""
+    """Return the contacts of each robot that touched ``other``, which is ``"wall"`` or ``"thing"``."""
     found = []
     for robot in sorted({touch.robot for touch in testimony.touches if touch.other == other}):
         touches = [touch for touch in testimony.touches if (touch.robot, touch.other) == (robot, other)]
@@ -144,7 +144,7 @@ def _reported_contacts(testimony: Testimony, other: str) -> tuple[WallContact, .
 
 
 def reported_collisions(testimony: Testimony | None) -> list[str]:
-    """A sentence for each pair of robots that touched."""
+    """Return a sentence for each pair of robots that touched."""
     first_s: dict[str, float] = {}
     for touch in testimony.touches if testimony else ():
         if touch.other not in (WALL, THING):
