@@ -1,4 +1,4 @@
-"""What does a leader do during its term?
+"""What a leader does during its term: it plans, gives orders, and grants reserved areas.
 
 Start with :mod:`agents.leading.steered_term`.
 """

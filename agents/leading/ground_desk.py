@@ -1,4 +1,4 @@
-"""Lets the leader grant *ground*: reserved areas. Only one robot may drive in each area.
+"""Lets the leader grant reserved areas (``ground``).
 
 Every voter runs this component, which is idle while another peer leads.
 """

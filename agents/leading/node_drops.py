@@ -2,8 +2,7 @@
 
 A router can replace a standing relay. This helps when the plan has no robot left to follow the person. Then the relay
 next to the base station, or next to a router, drops a router. The next plan sends that robot on. A relay also drops a
-router if it has a new goal, but would have to wait for another robot to take over its *post* (its position in the
-chain).
+router if it has a new goal, but would have to wait for another robot to take over its post.
 
 Plans count on a router once its carrier has reported the drop. Each order lists all dropped routers, so the next leader
 knows them.

@@ -1,4 +1,4 @@
-"""Grants *ground* (reserved areas) in a team whose partitions may drive without an elected leader.
+"""Grants reserved areas (``ground``) in a team whose partitions may drive without an elected leader.
 
 Every voter runs this component, which is idle unless the voter is the leader or an acting leader.
 """

@@ -31,8 +31,8 @@ CHOICE_PERIOD_S: Final = 0.5
 """Time between two choices. Each choice is valid for three times this period."""
 
 NEAR_M: Final = 2.5
-"""A robot within this distance of the person's *feasible set* (all positions where the person can be) has to slow down
-for the person. So that robot needs ranges."""
+"""A robot within this distance of the person's feasible set has to slow down for the person. So that robot needs
+ranges."""
 
 HIDDEN_WEIGHT = 0.2
 """Weight of a radio behind a wall, relative to a radio in line of sight."""

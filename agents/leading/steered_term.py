@@ -3,8 +3,6 @@
 The tasks of a plan take effect at once, so no robot waits for the leader or for a teammate. The plan's tree of links
 becomes a *decision* only when the peers at both ends of each link have confirmed that link
 (:mod:`agents.team.topology`). Until then, the leader's order names the previous tree.
-
-A *gap* is a break in the chain that cuts some robots off. A *closer* is a robot that drives to close a gap.
 """
 
 from __future__ import annotations

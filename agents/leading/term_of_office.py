@@ -59,7 +59,7 @@ class TermOfOffice(ABC):
     Args:
         briefing: has the team, the rates, and the choices for planning.
         term: epoch and leader.
-        allegiance: gives the *warrant* for each order, which proves that this peer leads.
+        allegiance: gives the warrant for each order, which proves that this peer leads.
         tree: negotiates the team's tree.
         orders: has the last order of any leader, from which the term starts, and is given this leader's orders.
         reports: has the latest reports of the other peers.

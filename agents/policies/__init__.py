@@ -1,7 +1,6 @@
-"""By which rule does a leader decide where each robot stands?
+"""The policies: the rules by which a leader decides where each robot stands.
 
-That rule is the *policy*. Start with :mod:`agents.policies.policy`. This package exports all names that you need to
-write a policy of your own.
+Start with :mod:`agents.policies.policy`. This package exports all names that you need to write a policy of your own.
 """
 
 from agents.policies.abilities import Abilities

@@ -1,4 +1,4 @@
-"""Calls a policy, checks the goals (*posts*) that it returns, and completes them to a plan."""
+"""Calls a policy, checks the posts that it returns, and completes them to a plan."""
 
 from __future__ import annotations
 

@@ -8,7 +8,7 @@ from protocol.messages import Point
 
 
 class Convoy:
-    """A policy without a forecast. All robots that are not relays (the *spares*) follow the person.
+    """A policy without a forecast. All spares follow the person.
 
     So a spare is at hand at each corner, and can become a relay there.
     """

@@ -1,11 +1,10 @@
 """Tests whether the team keeps its links while a robot drives. All planners use this one test.
 
-The *leash* (:mod:`agents.leading.planner.leash`) applies the test to the next metres of each robot, and holds back a
+The leash (:mod:`agents.leading.planner.leash`) applies the test to the next metres of each robot, and holds back a
 robot that fails it. The planners apply the test to whole drives, and so avoid goals that the leash would forbid.
 
-A drive is tested in steps. The *margin* of a link is its expected signal above the receiver's sensitivity. A radio
-route from the base station has the margin of its weakest link. A step is permitted if the best route to each member of
-the team satisfies
+A drive is tested in steps. A radio route from the base station has the margin of its weakest link. A step is permitted
+if the best route to each member of the team satisfies
 
     route_db(step) >= min(GOOD_DB, route_db(now) - SLACK_DB)
 

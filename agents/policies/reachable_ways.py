@@ -1,8 +1,8 @@
 """Predicts the possible paths (*ways*) of a person who announces no path.
 
-Such a person may be anywhere in their *feasible set*, which holds all positions that agree with the measured ranges.
-After walking d metres, they are in the set *grown by d*: all positions whose shortest path from the set is at most d
-long. So chains are proposed for the set as it is, and for the set grown by several distances.
+Such a person may be anywhere in their feasible set. After walking d metres, they are in the set *grown by d*: all
+positions whose shortest path from the set is at most d long. So chains are proposed for the set as it is, and for the
+set grown by several distances.
 
 The proposed chains are compared on a few possible paths. These are shortest paths from the set to reachable positions
 that lie as far apart as possible, and paths on which the person stays. People mostly keep their direction, so a path is

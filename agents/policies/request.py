@@ -77,12 +77,11 @@ class PlanMemory:
     rung: Rung | None = None
     """The current step of the recovery ladder; None while the robots have good contact with the base station."""
     keeps_links: bool = False
-    """Whether the leader's *leash* was active in the last plan. The leash holds a robot back before it loses a link, so
-    the robots need not check their links themselves."""
+    """Whether the leader's leash was active in the last plan. The robots then need not check their links themselves."""
     contact_s: Mapping[str, float] = field(default_factory=dict)
     """Person → the last mission time at which a measured radio route led to them."""
     of_posts: object = None
-    """The memory of the last plan of *posts*, in which robots stop at fixed positions and do not follow the person
+    """The memory of the last plan in which all robots took posts, and none followed the person
     (:mod:`agents.policies.covering.memory`)."""
     posts_until_s: float = -math.inf
     """The mission time until which the robots take posts (:mod:`agents.leading.planner.who_plans`)."""

@@ -4,8 +4,7 @@ A row gives the mode that follows from a condition, and the ``source`` and ``rea
 :data:`agents.leading.planner.team_planner.STEPS` says which step of a plan tests each condition, and in which order.
 ``make docs`` makes the manual's tables from that list and from this table.
 
-An *escort* is a robot that stays with a person. A team that cannot spare an escort takes *posts*: fixed positions that
-cover the floor. The *leash* holds a robot back before it loses a link. A *route* is a path of radio links.
+A team that cannot spare an escort takes posts that cover the floor. In this module, a route is one of radio links.
 """
 
 from __future__ import annotations

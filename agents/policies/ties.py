@@ -1,7 +1,7 @@
 """Finds the robots on a person's only measured radio route, and the moves that would take them away from that person.
 
-A *route* is a chain of radio links from the base station. A *path* is walked or driven on the floor. A robot on the
-only route is *tied* to the person, whom the code calls ``agent``. The robot has driven away in either of two cases:
+A robot on the only route of links from the base station to a person is *tied* to that person, whom the code calls
+``agent``. The robot has driven away in either of two cases:
 
 - Its path to the person has grown by more than a tolerance.
 - A new wall lies between the robot and the next member of the route, and the path has not shrunk by ``ASIDE_M`` or

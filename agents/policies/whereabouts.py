@@ -1,9 +1,8 @@
 """Where the person may be now and after some more metres. Deployments and motions are planned for these whereabouts.
 
 The same values describe both kinds of persons. A person who announces a path is at one position and takes that path.
-Any other person may be anywhere in their *feasible set*: the positions that agree with the measured ranges. They may go
-anywhere from there. So they have many possible paths, some likelier than others
-(:mod:`agents.policies.reachable_ways`).
+Any other person may be anywhere in their feasible set, and may go anywhere from there. So they have many possible
+paths, some likelier than others (:mod:`agents.policies.reachable_ways`).
 
 Planners use two parts of the whereabouts. The *ways* are the possible paths, on which planners test how long a chain
 holds. The *aims* are sets of positions that the last relay of a proposed chain should see.

@@ -1,9 +1,8 @@
 """Decides whether a person may be on the first steps of a flight of stairs that a robot wants to enter.
 
-Farther along the flight, the person has the right of way as in a corridor. The *feasible set* has all positions that
-agree with the measured ranges. It often still reaches the first steps after the person has walked on. So a robot also
-uses the barometers. It uses its own ranges too, once it sees these steps. A *gate* is the line across the first or the
-last step of a flight.
+Farther along the flight, the person has the right of way as in a corridor. The feasible set often still reaches the
+first steps after the person has walked on. So a robot also uses the barometers. It uses its own ranges too, once it
+sees these steps.
 """
 
 from __future__ import annotations

@@ -3,8 +3,8 @@
 The guard's limit ``person`` keeps the robot able to stop before such a person reaches it. This module has what
 :mod:`agents.scene.announced_hazards` and :mod:`agents.scene.ranged_hazards` share. Some hazards let a robot *creep*: it
 may drive on slowly, without the guarantee that it stops in time. Otherwise no robot could follow round a corner, or
-search. The person's *track* is a particle filter of their position. No guarantee rests on its particles. They only
-decide at which corners to creep, and how slowly.
+search. No guarantee rests on the particles of the person's track. They only decide at which corners to creep, and how
+slowly.
 
 At the default rate of ranges, a robot creeps past a corner at about these speeds:
 

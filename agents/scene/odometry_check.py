@@ -7,7 +7,7 @@ It may then be blocked, or its odometry may be late, so it waits for the motion:
 the motion                 the robot
 =========================  ===========================================================================
 arrives in time after all  drives on
-arrives late               knows the delay. After a pause it makes a *trial step*, and waits again
+arrives late               knows the delay. After a pause it makes a trial step, and waits again
 does not arrive            is blocked. It makes a trial step, and waits again
 =========================  ===========================================================================
 

@@ -1,8 +1,7 @@
 """Finds the hazards of a person whom the team only ranges, from the feasible set and the robot's own sensors.
 
-A *hazard* is a group of positions from which the person may walk at the robot. To *creep* or *crawl* is to drive on
-slowly although a hazard would stop the robot (:mod:`agents.scene.hazards`). The *feasible set* holds all positions that
-agree with the team's ranges. A *gate* is the line across the first or the last step of a flight.
+A *hazard* is a group of positions from which the person may walk at the robot. A robot may creep or crawl on although a
+hazard would stop it (:mod:`agents.scene.hazards`).
 
 ====================================  ============================================================================
 the robot                             assumes the person
@@ -27,7 +26,7 @@ robot ranges the tag nearby on a level floor, it crawls past all corners.
 
 The robot creeps into the visible part only if it gets no range, and the person is lost. With a scanner, it then keeps
 clear of every body that it sees. A *hiding place* is a position at which the scan would not show the person. The robot
-avoids only the hiding places that its *track*, a particle filter of the person's position, suggests.
+avoids only the hiding places that its track of the person suggests.
 
 If the scanner has shown the person before, the floor that the local grid shows free is ruled out. So are the hiding
 places that the person cannot have reached unseen. Two ranges to a worn tag rule out furniture that is nearer than the

@@ -5,8 +5,7 @@ BMP280 by 1.5 Pa/K), and the door of a pressurised stairwell adds as much as a s
 
 - The *calibrated* offset treats every change of pressure as a change of height.
 - The *followed* offset absorbs each change of pressure that no walk explains. That is a jump (quicker than a climb), a
-  drift (slower than a climb), or a change that needs stairs outside the feasible set. The *feasible set* holds the
-  positions that agree with the ranges.
+  drift (slower than a climb), or a change that needs stairs outside the feasible set.
 
 Either offset may be wrong, so the person is anywhere between the two heights that they give. If the feasible set
 contradicts both, the barometers are ignored until they have followed the person from one known storey to another.

@@ -231,9 +231,13 @@ class HeightWatch:
             layer = building.layer_of(ring[0])
             flight = building.flight_of(layer)
             middle_m = 0.5 * sum(building.heights_m(layer))
-            found += (
-                [layer] if flight is None else [flight.foot] * (low_m < middle_m) + [flight.head] * (high_m >= middle_m)
-            )
+            if flight is None:
+                found.append(layer)
+                continue
+            if low_m < middle_m:
+                found.append(flight.foot)
+            if high_m >= middle_m:
+                found.append(flight.head)
         return tuple(building.storeys[storey].name for storey in dict.fromkeys(found))
 
     def _to_storeys(self, low_m: float, high_m: float) -> tuple[float, float]:

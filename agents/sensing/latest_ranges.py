@@ -1,6 +1,6 @@
 """Reads the team's latest ranges, corrected for the known errors of the radios.
 
-The *anchor* of a range is the position of the radio that measured it. Its *bound* is its greatest error.
+The *bound* of a range is its greatest error.
 """
 
 from __future__ import annotations

@@ -1,7 +1,6 @@
 """Keeps the feasible set of a person whose tag answers through walls and through their body, and then reads too long.
 
-The *feasible set* holds all positions that agree with the ranges. The *anchor* of a range is the position of the radio
-that measured it. Its *bound* is the most by which it can be too short.
+The *bound* of a range is the most by which it can be too short.
 
 A range z from a radio gives two constraints. First, distance <= z + bound. Second, if the radio sees the person,
 distance >= z - bound - longer_m. Here :attr:`agents.briefing.Ranging.longer_m` is the tag's extra error in line of

@@ -3,9 +3,9 @@
 A *digest* lists the ranges that a peer has. A *base* is the feasible set after all ranges up to some time, and replaces
 those ranges in the log.
 
-A received message may be wrong in any way. It is dropped if it names a peer that is no *voter* (the base station or a
-robot), a position outside the map, or a time in the future. Each process numbers its ranges. So a message is also
-dropped if a number is too high for the time since the mission began.
+A received message may be wrong in any way. It is dropped if it names a peer that is no voter, a position outside the
+map, or a time in the future. Each process numbers its ranges. So a message is also dropped if a number is too high for
+the time since the mission began.
 """
 
 from __future__ import annotations

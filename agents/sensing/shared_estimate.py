@@ -1,10 +1,10 @@
 """Shares the ranges to a person among the voters, and keeps the feasible set: all positions that agree with them.
 
-The *voters* are the base station and the robots. They exchange ranges, not estimates
-(:mod:`estimation.measurements.shared_ranges`). Each peer publishes a new range at once, and once a second a *digest*,
-which lists all ranges that it has. Peers that lack ranges receive them (:mod:`protocol.shared_estimate`). If no peer
-keeps those ranges any more, a *base* is sent instead: the set after those ranges. Whatever is lost, duplicated or late,
-every peer's set contains the person. Peers with the same ranges have the same set, to the last bit.
+The voters exchange ranges, not estimates (:mod:`estimation.measurements.shared_ranges`). Each peer publishes a new
+range at once, and once a second a *digest*, which lists all ranges that it has. Peers that lack ranges receive them
+(:mod:`protocol.shared_estimate`). If no peer keeps those ranges any more, a *base* is sent instead: the set after those
+ranges. Whatever is lost, duplicated or late, every peer's set contains the person. Peers with the same ranges have the
+same set, to the last bit.
 
 A process that starts again numbers its ranges under a new name. It sends an extra digest as soon as it receives a
 digest that lists any ranges. So the process has caught up with the others a moment after its first link.

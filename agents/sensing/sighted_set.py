@@ -1,7 +1,7 @@
 """Keeps the person's feasible set, assuming that an answer proves line of sight, and that nobody walks through walls.
 
-The *feasible set* holds all positions that agree with the ranges and the map. The *tight set* is a union of convex
-pieces that agrees with the ranges alone. The *anchor* of a range is the position of the radio that measured it.
+The feasible set agrees with the ranges and the map. The tight set is a union of convex pieces that agrees with the
+ranges alone.
 
 A range alone cannot tell the person from their mirror image behind a wall. But most radios that measure well reach
 along lines of sight only. So, until the mission or the ranges say otherwise, each range removes two kinds of pieces

@@ -1,7 +1,6 @@
 """Grows and cuts the person's feasible set in a building: through gates and lifts, and by ranges in every layer.
 
-A *layer* is a storey or a flight of stairs. A *gate* is the line across the first or the last step of a flight
-(:mod:`planning.building`). The *anchor* of a range is the position of the radio that measured it.
+:mod:`planning.building` has the layers, and the gates between them.
 
 A range z gives an upper bound, whatever ceilings are between: 3D distance <= z + error bound. So each layer keeps a
 disc, which is smaller the farther the layer is above or below the radio. A range bounds the distance from below only in

@@ -1,7 +1,4 @@
-"""Describes the person's feasible set by samples and outlines, the form that planning and pictures need.
-
-The *feasible set* holds all positions that agree with the measured ranges.
-"""
+"""Describes the person's feasible set by samples and outlines, the form that planning and pictures need."""
 
 from __future__ import annotations
 

@@ -1,7 +1,6 @@
 """Cuts the feasible set by a range that may have passed a wall, while it is unknown whether walls block the signal.
 
-The *feasible set* holds all positions that agree with the ranges, as a union of convex *pieces*. The *anchor* of a
-range is the position of the radio that measured it.
+The feasible set is a union of convex *pieces*.
 
 A range through a wall reads longer than the stated bound allows (:mod:`estimation.measurements.learned_bounds`). A
 wider bound for every range would enlarge the set even if walls do block the signal. But the wider bound is needed only

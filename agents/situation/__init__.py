@@ -1,4 +1,4 @@
-"""What do programs outside the team want to know?
+"""The team's reports to operators and programs: contact, the person's position, alarms and advice.
 
 Start with :mod:`agents.situation.situation_reports`.
 """

@@ -1,6 +1,6 @@
 """Makes the message ``estimate``, the team's one answer to where a person is.
 
-The message has the person's *region* (all positions where they may be) and their *track* (where they probably are).
+The message has the person's region and their track.
 """
 
 from __future__ import annotations

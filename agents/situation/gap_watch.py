@@ -1,8 +1,4 @@
-"""Gathers what one voter can report of a split team: the acting leader, the gap, and the unheard robots.
-
-A *gap* is where the chain has lost a relay or a link. An *acting leader* plans for a partition that has no elected
-leader.
-"""
+"""Gathers what one voter can report of a split team: the acting leader, the gap, and the unheard robots."""
 
 from __future__ import annotations
 

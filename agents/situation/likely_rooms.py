@@ -1,8 +1,8 @@
 """Ranks the rooms in which a person may be. All views show this one answer, which the message ``estimate`` carries.
 
-The *region* holds all positions that agree with the measured ranges, so it says which rooms are possible. If the person
-wears a ranging tag, the region reaches far behind walls, and the tracker's particles say which of these rooms are
-likely. The particles converge more than the ranges justify, so the areas keep a part of the weight::
+The person's region says which rooms are possible. If the person wears a ranging tag, the region reaches far behind
+walls, and the tracker's particles say which of these rooms are likely. The particles converge more than the ranges
+justify, so the areas keep a part of the weight::
 
     chance(room) = (1 − trust) · share of the region's area + trust · share of the particles
     trust = PARTICLE_TRUST · exp(−age_s / TRUST_FADES_S) / (1 + (whole_m2 / HALF_TRUST_M2)²)

@@ -88,7 +88,8 @@ def find_open_calls(texts: Sequence[PastText], robots: Collection[str]) -> tuple
 def alarm_of(call: OpenCall, now_s: float, naming: Naming = PERSONS) -> Alarm:
     """The alarm of an open call at a mission time."""
     who = None if call.caller == AGENT else call.caller
-    text = f"MAYDAY from {who or naming.the} at {call.at_s:.1f} s{', acknowledged' * call.is_acknowledged}"
+    acknowledged = ", acknowledged" if call.is_acknowledged else ""
+    text = f"MAYDAY from {who or naming.the} at {call.at_s:.1f} s{acknowledged}"
     remedy = "end it in the console when the caller is safe" if call.is_acknowledged else "answer it in the console"
     words = "".join(
         sign if sign.isprintable() else " " for sign in call.text[:MOST_QUOTED_CHARACTERS]

@@ -57,7 +57,7 @@ def describe_chain(
         since += ", by the map"
 
     if holds:
-        return f"connected {since}{'; the last link is only ranged' * is_only_ranged}"
+        return f"connected {since}; the last link is only ranged" if is_only_ranged else f"connected {since}"
     if holds is None:
         return f"uncertain {since}{where}"
     if silent is not None:
@@ -82,7 +82,8 @@ def _describe_last(called: str, last: AgentRegion | None, likely: LikelyDisc | N
     """Clauses on where a person was last: the likely position, then the region. Cut to leave room for other text."""
     text = "" if likely is None else f"; {describe_time(likely.later_s)} ago, {called} was {describe_likely(likely)}"
     if last is not None:
-        text += f"; {describe_time(last.age_s)} ago, {called} was {'certainly ' * bool(text)}"
+        certainly = "certainly " if text else ""
+        text += f"; {describe_time(last.age_s)} ago, {called} was {certainly}"
         text += describe_region(last, rooms)
     return text[: LONGEST - RESERVED_CHARACTERS]
 

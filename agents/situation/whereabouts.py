@@ -196,7 +196,8 @@ def _tell_track(likely: LikelyDisc) -> list[str]:
 
 def _tell_nearest(nearest: NearestRadio) -> list[str]:
     how = "Heard by" if nearest.signal_dbm is None else "Nearest by signal:"
-    return [f"{how} {describe_nearest(nearest)}", f"Last heard {nearest.age_s:.0f} s ago" * (nearest.age_s >= 1.0)]
+    last_heard = f"Last heard {nearest.age_s:.0f} s ago" if nearest.age_s >= 1.0 else ""
+    return [f"{how} {describe_nearest(nearest)}", last_heard]
 
 
 def _tell_age(disc: PersonDisc) -> str:
@@ -235,9 +236,10 @@ def _tell_likely(likely: Sequence[LikelyRoom], storeys: Sequence[str] = ()) -> s
     """The likely rooms in words. The chance of the first is rounded down to 5 %, and left out if it is certain."""
     first, *others = _worth_naming(likely)
     has_names = any(one.name and not one.is_flight for one in likely)
+    unnamed = "an unnamed area" if has_names else ""
 
     def name(one: LikelyRoom) -> str:
-        return f"the {one.name}" if one.is_flight else one.name or "an unnamed area" * has_names
+        return f"the {one.name}" if one.is_flight else one.name or unnamed
 
     text = ", ".join(filter(None, (_name_storey(first.storey), first.name or name(first))))
     text = text if text == first.name and not first.is_flight else _capital(text)  # a room keeps its spelling

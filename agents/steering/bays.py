@@ -1,4 +1,4 @@
-"""Finds *bays*: positions at which a robot waits while somebody passes a door, a corridor or a flight of stairs.
+"""Finds the bays in which a robot waits while somebody passes a door, a corridor or a flight of stairs.
 
 A bay is judged by the room that it *lacks* to be out of the way (:mod:`planning.steering.narrows`). Positions are
 metres in the map frame.

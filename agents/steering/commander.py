@@ -1,7 +1,7 @@
 """Makes the command for a robot's driver: the best of the pilot's options, as fast as the guard permits.
 
-The *pilot* is the robot's local planner, and its cheapest option is its *wish*. The *guard* is the robot's collision
-monitor (:mod:`planning.guard`). Every command of a steering robot is made here, from a verdict of the guard.
+The pilot's cheapest option is its *wish*. Every command of a steering robot is made here, from a verdict of the guard
+(:mod:`planning.guard`).
 """
 
 from __future__ import annotations

@@ -1,8 +1,7 @@
 """Runs one control period of a robot, without any I/O: builds the scene, asks the pilot, and then asks the guard.
 
-The *pilot* (the local planner) only proposes motions. The command comes from the verdict of the *guard* (the collision
-monitor), see :mod:`agents.steering.commander`. A robot's *ground* is the area that the leader has reserved for it. The
-command decides how much of that ground the robot keeps.
+The pilot only proposes motions. The command comes from the verdict of the guard (:mod:`agents.steering.commander`), and
+decides how much of its reserved area (``ground``) the robot keeps.
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 
 A flight is *narrow* if a person cannot pass a robot in its middle. A robot that meets a person there
 (:mod:`agents.steering.meetings`) leaves by the other end of the flight, and announces this. The robots in its way then
-leave too, in single file. Each waits in a *bay*, out of the way of anybody who comes off the flight
+leave too, in single file. Each waits in a bay, out of the way of anybody who comes off the flight
 (:mod:`agents.steering.bays`).
 
 A *gate* is the line across the first or the last step. The *depth* of a position is its distance behind a gate, along

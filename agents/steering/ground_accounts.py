@@ -1,7 +1,7 @@
 """Keeps the leader's account of each robot's reserved area, and grants the robots' requests for more.
 
-A robot's *ground* is the area in which only that robot may drive. A *claim* is the path for which a robot requests
-ground. A *book* is a leader's set of accounts (:mod:`agents.steering.ground_book`, :mod:`agents.steering.part_book`).
+A *claim* is the path for which a robot requests a reserved area (``ground``). A *book* is a leader's set of accounts
+(:mod:`agents.steering.ground_book`, :mod:`agents.steering.part_book`).
 
 An account covers at least all the ground that its robot holds: the ground that the robot has last reported, and every
 grant that this report does not acknowledge yet. Ground that is in one account is never granted to another robot.

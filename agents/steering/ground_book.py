@@ -1,6 +1,6 @@
 """The leader's *book* of reserved areas, on which the whole argument against collisions between robots rests.
 
-A robot's *ground* is the area in which only that robot may drive. The leader grants it in ``grants`` messages.
+The leader grants each robot its reserved area, or ground, in ``grants`` messages.
 
 1. A robot is always on ground that it holds, because it takes no command whose stopping track leaves that ground
    (:mod:`planning.guard.limits`). That is also true while it retreats (:mod:`agents.steering.trail`).

@@ -1,4 +1,4 @@
-"""Keeps the *ground* of one peer: the area that the leader has reserved for it, and that it has not released.
+"""Keeps the ground of one peer: the reserved area that it has not released yet.
 
 A robot keeps three parts of its ground. The first is the latest grant, from its position on. The second is every older
 capsule that a running command may still reach. The third is the ground under its *trail*: the path on which it would

@@ -1,8 +1,8 @@
 """Detects that a robot's control periods come late, as on a slow computer, and lengthens its commands.
 
 If a command runs out before the next command arrives, the robot brakes. So a robot with late periods gives commands
-that last longer. The guard (the collision monitor) judges each command for its whole duration, so the robot then keeps
-more distance. A *gap* is the time between the starts of two periods.
+that last longer. The guard judges each command for its whole duration, so the robot then keeps more distance. In this
+module, a *gap* is the time between the starts of two periods.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Lets a robot that rests at its goal make way for a teammate that cannot get round it.
 
-The robot drives to a *bay* (:mod:`agents.steering.bays`), and returns when the teammate has left the narrow place. If
+The robot drives to a bay (:mod:`agents.steering.bays`), and returns when the teammate has left the narrow place. If
 the teammate's goal lies in that place too, the two would only block each other in turn. The robot then stays, and the
 leader may swap their goals (:mod:`agents.leading.planner.unblocking`). Positions are metres in the map frame.
 """

@@ -1,7 +1,7 @@
 """Makes a robot's own forecast of one person: the paths on which they may walk during the next seconds.
 
-A person who announces a path gets that one path. Any other person has a *track*: the robot's particle filter of their
-position. A dozen of its particles walk on to random destinations ahead of them.
+A person who announces a path gets that one path. For any other person, a dozen particles of the robot's track walk on
+to random destinations ahead of them.
 """
 
 from __future__ import annotations

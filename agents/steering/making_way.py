@@ -1,8 +1,7 @@
 """Decides how a robot makes way for a person who comes (:mod:`agents.steering.meetings`), at doors and in corridors.
 
-A robot *bars* the way where a person cannot walk round it. A *lane* runs along one wall of a narrow corridor
-(:mod:`planning.steering.narrows`). A *bay* is a position that bars nobody (:mod:`agents.steering.bays`). Until the
-person has passed:
+A robot *bars* the way where a person cannot walk round it. It can clear the way on a lane
+(:mod:`planning.steering.narrows`), or in a bay (:mod:`agents.steering.bays`). Until the person has passed:
 
 =======================================================  ===========================================================
 a robot that                                             does this

@@ -1,4 +1,4 @@
-"""The book of reserved areas (*ground*) for one partition of a team that drives on when it splits.
+"""The book of reserved areas (``ground``) for one partition of a team that drives on when it splits.
 
 The book needs no majority. Its *keeper* is the leader or the acting leader of the partition. The book separates the
 robots that the keeper hears, as :mod:`agents.steering.ground_book` does for a whole team. It promises nothing about any

@@ -1,16 +1,15 @@
-"""A robot's *pilot*, or local planner: it turns the snapshot of one control period into a few options for the motion.
+"""A robot's pilot turns the snapshot of one control period into a few options for the motion.
 
 The pilot simulates many random motions, the *rollouts* (:mod:`planning.steering.rollouts`), and computes their costs
 (:mod:`agents.steering.terms`). Each rollout follows an *aim*: a heading and a speed, and later a second pair.
 
 The cheapest rollout is the *wish*, whatever area is reserved for the robot. The robot publishes the wish as its
-*intention*, and sends a *claim*: a request to reserve the first part of it. The robot *drives* the best option that its
-guard (the collision monitor) permits now. The wish has to ignore the reserved area. A standing robot has no area ahead,
-so it would otherwise never wish to move. Nothing in this module keeps the robot safe.
+intention, and sends a *claim*: a request to reserve the first part of it. The robot *drives* the best option that its
+guard permits now. The wish has to ignore the reserved area. A standing robot has no area ahead, so it would otherwise
+never wish to move. Nothing in this module keeps the robot safe.
 
-An *escort* follows a person, and the first escort is the nearest to them. A first escort searches in every control
-period. So does a robot near a person, a narrow door or stairs. Other robots that accept velocity commands search in
-every third period, or as soon as the guard slows them.
+A first escort searches in every control period. So does a robot near a person, a narrow door or stairs. Other robots
+that accept velocity commands search in every third period, or as soon as the guard slows them.
 """
 
 from __future__ import annotations
@@ -500,7 +499,7 @@ def _has_to_be_alert(snapshot: Snapshot) -> bool:
 
 
 def _find_bay(snapshot: Snapshot, body: SteeredBody) -> Point | None:
-    """The *bay*: where a robot waits while somebody passes.
+    """The bay in which a robot waits while somebody passes.
 
     The result is None if the robot makes way for nobody, or if its own goal is already out of the way.
     """

@@ -1,7 +1,7 @@
 """The input of a robot's pilot (its local planner) in one control period, as immutable values.
 
 A *rollout* is a simulated motion of the robot for the next seconds. Its *moments* are the times at which most costs are
-computed (:mod:`planning.steering.rollouts`). An *intention* has a robot's planned positions at these moments. Positions
+computed (:mod:`planning.steering.rollouts`). An intention has a robot's planned positions at these moments. Positions
 are metres in the map frame.
 """
 

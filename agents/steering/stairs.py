@@ -1,7 +1,6 @@
 """Adapts a robot's path to the stairs of a building, and decides when the robot waits in front of them.
 
-Each storey and each flight of stairs is a *layer*. A *gate* is the line across the first or the last step of a flight
-(:mod:`planning.building`).
+:mod:`planning.building` has the layers, and the gates between them.
 
 A robot steers within its own layer, whose floor reaches a little beyond each gate. It follows its path up to the first
 gate. It follows a person onto the flight, but waits in front of the gate while it expects the person to be in its way.
@@ -34,8 +33,8 @@ COMES_M: Final = 0.4
 """A person is coming towards a gate if their forecast gets this much nearer to it."""
 
 MOUTH_M: Final = (3.0, 1.2)
-"""How far the *mouth* of a gate reaches: in line with the flight, and in any other direction. A robot in the mouth is
-in the way of a person who comes off the flight."""
+"""How far the mouth of a gate reaches: in line with the flight, and in any other direction. A robot in the mouth is in
+the way of a person who comes off the flight."""
 
 
 class Clearing(NamedTuple):

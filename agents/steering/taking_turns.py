@@ -1,11 +1,11 @@
 """Lets two robots that do not hear each other take turns at a door.
 
 Such robots are *strangers*. Each sees the other as a passer-by, and they cannot agree on which goes first. So the robot
-that heads roughly north-east leaves the door free: it backs out if it has to, and waits in a *bay*
+that heads roughly north-east leaves the door free: it backs out if it has to, and waits in a bay
 (:mod:`agents.steering.bays`). The other robot does so only if that has not helped.
 
-The *mouth* of a door is the disc around its middle within which a robot's centre may block it. These rules are only
-preferences. The guard, which is the collision monitor, keeps the robot safe.
+The mouth of a door is taken as the disc around its middle within which a robot's centre may block it. These rules are
+only preferences. The guard keeps the robot safe.
 """
 
 from __future__ import annotations

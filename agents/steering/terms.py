@@ -9,9 +9,8 @@ sums over the moments k, computed in :mod:`planning.steering.costs`. Two sums ar
     nearness = Σ_k Σ_others FADING^k * weight * max(wanted_m - distance to the other at k, 0)
     depth    = Σ_{k ≥ STAYS_MOMENT} how deep the robot's centre is inside an area at k, in metres
 
-A teammate's *intention* has its planned positions at the moments. ``haste`` is a factor of at least 1 on the cost of
-progress. It also multiplies the costs that have to stay above that cost. An *escort* follows a person, and the first
-escort is the nearest to them.
+``haste`` is a factor of at least 1 on the cost of progress. It also multiplies the costs that have to stay above that
+cost.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
 """Predicts how far the feasible set will reach from a standing person, for given positions of the ranging radios.
 
-The *feasible set* holds all positions that agree with the ranges, and it grows as if the person walked. So with one
-radio, the set is a ring around that radio, which only walls cut. It does not matter how long the radio has measured, or
-from where. Only a second radio that looks from another side keeps the set small.
+The feasible set grows as if the person walked. So with one radio, the set is a ring around that radio, which only walls
+cut. It does not matter how long the radio has measured, or from where. Only a second radio that looks from another side
+keeps the set small.
 
 The *reach* along one radio's ring is the longest chord from the person to a point of the ring that remains::
 

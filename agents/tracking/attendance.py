@@ -1,7 +1,5 @@
 """Tracks which persons are in the building, and which are on their way out, as one voter believes it.
 
-A *voter* is the base station or a robot.
-
 A person with ``enters_s`` counts as inside from that time on, or as soon as a peer hears them. A person has left when
 the instruction ``leave`` applies to them. The leader gives that instruction itself if a person with ``leaves_s`` falls
 silent at their start after that time. A person who falls silent anywhere else is lost, and the team searches.

@@ -13,8 +13,7 @@ evidence           what it measures                                          mod
 :class:`Allowed`   which positions barometers or the feasible set rule out   this module
 =================  ========================================================  =====================================
 
-The *feasible set* holds all positions that agree with the ranges. The person's steps are not evidence: they move the
-particles (:mod:`agents.tracking.stepped_motion`).
+The person's steps are not evidence: they move the particles (:mod:`agents.tracking.stepped_motion`).
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Cuts the feasible set down to its likely part on a floor that is only partly explored.
 
-The *feasible set* holds all positions that agree with the ranges. Scanned walls are not used to cut the set. So without
-a floor plan, the set is a long arc that lies mostly behind walls. The tracker starts from the explored part instead.
+Scanned walls are not used to cut the feasible set. So without a floor plan, the set is a long arc that lies mostly
+behind walls. The tracker starts from the explored part instead.
 """
 
 from __future__ import annotations

@@ -1,7 +1,4 @@
-"""Gathers one voter's measurements of a person into the evidence for the filter (:mod:`agents.tracking.evidence`).
-
-A *voter* is the base station or a robot. The *feasible set* holds all positions that agree with the ranges.
-"""
+"""Gathers one voter's measurements of a person into the evidence for the filter (:mod:`agents.tracking.evidence`)."""
 
 from __future__ import annotations
 

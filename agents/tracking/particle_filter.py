@@ -1,8 +1,7 @@
 """The particle filter that tracks a person who announces neither position nor path.
 
-The *feasible set* holds all positions that agree with the ranges. Where the ranging radios stand in line, as they do in
-a corridor, the set is long or has a mirror image, and its centre jumps. The filter tells the likely positions from the
-possible ones, and also works without a set.
+Where the ranging radios stand in line, as they do in a corridor, the feasible set is long or has a mirror image, and
+its centre jumps. The filter tells the likely positions from the possible ones, and also works without a set.
 
 A *moment* holds all measurements since the last update. Each update has four steps:
 

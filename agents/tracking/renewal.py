@@ -1,8 +1,8 @@
 """Adds fresh particles to the filter, so that a track that has gone wrong finds the person again.
 
 A track *with steps* uses the steps that the person's phone reports. A track without steps draws fresh particles from
-the *feasible set*, which holds all positions that agree with the ranges. The track draws them at every update, and
-gives them more weight while a worn tag is lost. If the set rules the track out, the whole track is drawn anew.
+the feasible set. The track draws them at every update, and gives them more weight while a worn tag is lost. If the set
+rules the track out, the whole track is drawn anew.
 
 A track with steps is more precise than the feasible set. The weight of its fresh particles depends on its *doubt*,
 which adds up how much walls and measurements have contradicted the track (:func:`update_doubt`). As a share of the

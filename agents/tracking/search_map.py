@@ -5,7 +5,7 @@ positions, the earliest time at which the person can be there unseen. A position
 out of sight again, the person first has to walk there from a position that stayed hidden.
 
 Answers can be lost, and a wall can block the signal. So the map is a guess that tells the team where to look. It never
-narrows the *feasible set* (:mod:`agents.sensing.shared_estimate`), which surely contains the person and keeps robots
+narrows the feasible set (:mod:`agents.sensing.shared_estimate`), which surely contains the person and keeps robots
 clear of them.
 """
 

@@ -1,8 +1,7 @@
 """Tells whether ranges have shown a person away from their start, before any of their steps have arrived.
 
-The *feasible set* holds all positions that agree with the ranges. Once it has excluded the start, the person has surely
-left. But the set of a worn tag is wide, and seldom excludes the start. So the person also counts as away while the
-particle filter on the ranges finds the start unlikely.
+Once the feasible set has excluded the start, the person has surely left. But the set of a worn tag is wide, and seldom
+excludes the start. So the person also counts as away while the particle filter on the ranges finds the start unlikely.
 """
 
 from __future__ import annotations

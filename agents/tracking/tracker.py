@@ -1,14 +1,13 @@
 """The trackers that turn a peer's measurements of a person into a :class:`~agents.tracking.target.Target` for planning.
 
-The *feasible set* holds all positions that agree with the ranges. It is often an arc through a wall, or has parts
-behind walls, so its centre may lie in the wrong room. Every voter (the base station and each robot) therefore runs a
-particle filter, and reports a likely position within the set. The filter's estimate is the *track*. A voter that does
-not use its track is on *standby*: it only notes where the centre of the set goes, so that it still learns how the
-person walks (:mod:`agents.tracking.habit`).
+The feasible set is often an arc through a wall, or has parts behind walls, so its centre may lie in the wrong room.
+Every voter therefore runs a particle filter, and reports a likely position within the set. The filter's estimate is the
+track. A voter that does not use its track is on *standby*: it only notes where the centre of the set goes, so that it
+still learns how the person walks (:mod:`agents.tracking.habit`).
 
 A person's steps go only into the track of the base station, and of a robot while it leads
-(:mod:`agents.tracking.late_steps`). The other robots track the person from ranges, because a robot's safety check (its
-*guard*) ignores a track that rests on steps.
+(:mod:`agents.tracking.late_steps`). The other robots track the person from ranges, because a robot's guard ignores a
+track that rests on steps.
 """
 
 from __future__ import annotations

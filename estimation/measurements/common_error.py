@@ -4,7 +4,7 @@ If all ranges read 0.35 m too long, no single range shows it. But radios on diff
 target at different positions. As everybody moves, only the true error makes these positions agree with the target's
 speed. So an extended Kalman filter estimates the target's position and velocity, and with them two constants: an
 ``offset`` in metres, and a ``scale``, the error as a share of the distance. The filter starts at the centroid of the
-*feasible set*, the positions that agree with all ranges. With a single radio, it learns nothing about the offset.
+feasible set. With a single radio, it learns nothing about the offset.
 
 Radios are *checked* if they have also measured ranges to known positions
 (:mod:`estimation.measurements.learned_bounds`). Such checks do not involve the target's radio.

@@ -1,4 +1,4 @@
-"""How far has a person walked, by the motion sensors that they carry?
+"""Computes how far a person has walked, from the motion sensors that they carry.
 
 :mod:`estimation.steps.detector` finds steps in raw readings, and :mod:`estimation.steps.reckoning` adds them up.
 """

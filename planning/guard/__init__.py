@@ -1,12 +1,12 @@
-"""Which commands may a robot's wheels get? Only those after which the robot can stop in time.
+"""The guard: a robot's collision monitor. It permits only commands after which the robot can stop in time.
 
-The *guard* is a robot's collision monitor. It checks every command that the *pilot*, the local planner, proposes. It is
-one pure function, :func:`planning.guard.verdict.judge`. Read the files in this order:
+The guard checks every command that the pilot proposes. It is one pure function, :func:`planning.guard.verdict.judge`.
+Read the files in this order:
 
 ============  ==============================================================================
 ``body``      the dynamics, latency and size of a robot
 ``scene``     the guard's input: motion, obstacles and people around the robot
-``stopping``  the *stopping track*: where a robot goes if it obeys one command and then brakes
+``stopping``  the stopping track of a command
 ``limits``    the rules that a stopping track has to keep
 ``tracks``    the geometric tests behind these rules
 ``outlines``  the clearance between a footprint and an obstacle

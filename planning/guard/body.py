@@ -67,8 +67,7 @@ class Body:
     radius_m: float
     pose_error_m: float
     wall_m: float
-    """Least distance between walls and the *stopping track*, which is the robot's path if it obeys one command and then
-    brakes. The distance includes the errors of pose and tracking."""
+    """Least distance between walls and the stopping track. The distance includes the errors of pose and tracking."""
     ground_m: float
     """Radius of the disc that the robot needs around each point of its stopping track, errors included. The disc has to
     lie within the area that the leader has reserved for the robot."""

@@ -25,7 +25,7 @@ from planning.guard.stopping import StoppingTracks
 from planning.guard.tracks import give_way, keep_clear, stay_within, swing_clear
 
 CRAWL_M_S: Final = 0.4
-"""The speed of a *crawl*, which is used in the narrowest doors. Up to this speed, a robot on wheels keeps within 0.05 m
+"""The speed of a crawl, which is used in the narrowest doors. Up to this speed, a robot on wheels keeps within 0.05 m
 of its path."""
 
 UNSEEN_M_S: Final = 0.3
@@ -65,7 +65,7 @@ class Permit(NamedTuple):
 
 
 def lease(scene: Scene, _: StoppingTracks) -> Iterator[Permit]:
-    """A robot drives only during its leader's *lease* (time of authority), or while it retreats without a leader."""
+    """A robot drives only during its leader's lease, or while it retreats without a leader."""
     if not scene.lease_s > 0.0:
         yield Permit(None)
 
@@ -173,7 +173,7 @@ def stairs(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
 
 
 def ground(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot stays within its *ground*: the area that the leader has reserved for it."""
+    """A robot stays within its reserved area."""
     yield Permit(stay_within(tracks.places, scene.ground, scene.body.ground_m))
 
 

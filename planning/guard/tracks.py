@@ -1,7 +1,7 @@
 """The geometric tests behind the guard's limits. Each test says which stopping tracks it permits: (n, SPEEDS) bool.
 
-A *stopping track* is where a robot goes if it obeys one command and then brakes. The arguments ``places``, ``times_s``
-and ``told_m_s`` are the fields of :class:`planning.guard.stopping.StoppingTracks`.
+The arguments ``places``, ``times_s`` and ``told_m_s`` are the fields of
+:class:`planning.guard.stopping.StoppingTracks`.
 """
 
 from __future__ import annotations

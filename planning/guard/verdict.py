@@ -1,7 +1,6 @@
 """The guard, a robot's collision monitor: finds the fastest speed of each command that keeps all limits.
 
-The limits (:mod:`planning.guard.limits`) judge a command by its *stopping track*: where the robot goes if it obeys the
-command and then brakes.
+The limits (:mod:`planning.guard.limits`) judge a command by its stopping track.
 """
 
 from __future__ import annotations

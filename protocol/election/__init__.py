@@ -1,4 +1,4 @@
-"""Which peer leads the team, and why can there never be two leaders?
+"""The election of the team's leader, which guarantees that there are never two leaders at a time.
 
 The modules are state machines without I/O. Start with :mod:`protocol.election.election`.
 :mod:`protocol.election.obedience` decides until when a peer obeys an order.

@@ -1,10 +1,9 @@
 """Counts the votes for one term and derives the leader's lease from them.
 
-A *term* is one peer's period as the leader, and its *lease* is the time for which it may still lead. A candidate
-requests votes in *rounds*. Each round has an identifier, its *correlation*, which the votes repeat. A vote counts from
-the moment *before* its round was sent. The lease starts at the latest time since which a majority has voted. With a
-majority of m voters, that is the time of the m-th latest vote, where only each voter's last vote counts. Votes of
-different rounds add up, so a lost message costs little.
+A candidate requests votes in *rounds*. Each round has an identifier, its *correlation*, which the votes repeat. A vote
+counts from the moment *before* its round was sent. The lease starts at the latest time since which a majority has
+voted. With a majority of m voters, that is the time of the m-th latest vote, where only each voter's last vote counts.
+Votes of different rounds add up, so a lost message costs little.
 """
 
 from __future__ import annotations

@@ -6,9 +6,7 @@ A voter promises its vote for one lease (:mod:`protocol.election.voter`). A cand
 :mod:`protocol.election.election_states`. ``docs/design/election.md`` explains why the election is safe, and
 tests/protocol/election/election_exploration.py searches every history of three voters for a counterexample.
 
-A *term* names a leader's process and an *epoch*, a number that rises with each candidacy. *Canvassing* is a pre-vote,
-which binds no voter. A *warrant* is the fencing token in a leader's order: it proves that the leader holds the lease.
-An *incarnation* numbers the processes that have run under one peer's name.
+A term is identified by the leader's process and an epoch. *Canvassing* is a pre-vote, which binds no voter.
 
 Sources: leases after C. Gray and D. Cheriton, "Leases", SOSP 1989, doi:10.1145/74850.74870, and for a majority of
 voters without a common clock M. Trencseni et al., "PaxosLease", 2012, arXiv:1209.4187; epochs, and promises written to

@@ -1,8 +1,8 @@
 """Lets the leader decide once a second which robots are to charge, and publishes each robot's duty.
 
 A *roll* is a snapshot of the robots and their batteries. The *rota* (:mod:`agents.leading.batteries.rota`) turns a roll
-into *duties*, such as "in use" or "going home". *Home* is where a robot charges, near the base station. A *post* is the
-position of a relay. Every voter receives the duties, so a new leader continues with them.
+into *duties*, such as "in use" or "going home". *Home* is where a robot charges, near the base station. Every voter
+receives the duties, so a new leader continues with them.
 """
 
 from __future__ import annotations

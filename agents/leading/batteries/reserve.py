@@ -1,7 +1,6 @@
 """Computes when a robot has to be relieved, and when it has to drive home to charge.
 
-All times are in seconds, and assume that the robot drives without a pause. A *post* is the position of a relay. In a
-*relief*, another robot comes and takes over the post.
+All times are in seconds, and assume that the robot drives without a pause.
 """
 
 from __future__ import annotations

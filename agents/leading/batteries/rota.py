@@ -1,8 +1,7 @@
 """Decides which robots charge, and when. The decision uses only times and counts, and no map.
 
-A *post* is the position of a relay. In a *relief*, another robot comes and takes over a post. A robot is *due* when its
-relief has to begin, so that it gets home in time (:mod:`agents.leading.batteries.reserve`). A robot goes through these
-duties::
+A robot is *due* when its relief has to begin, so that it gets home in time (:mod:`agents.leading.batteries.reserve`). A
+robot goes through these duties::
 
     in_use → being_relieved → going_home → charging → ready → in_use
 

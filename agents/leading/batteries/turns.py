@@ -1,9 +1,8 @@
 """Simulates the turns in which robots charge, to predict whether a relay will have to leave without relief.
 
-A *post* is the position of a relay. In a *relief*, another robot comes and takes over a post. A robot is *due* when its
-relief has to begin. The robot that is due first takes the next free turn. This is the earliest due date rule, which
-minimises the greatest lateness on one machine (Jackson 1955), and is a heuristic for several machines. Times are
-seconds from now.
+A robot is *due* when its relief has to begin. The robot that is due first takes the next free turn. This is the
+earliest due date rule, which minimises the greatest lateness on one machine (Jackson 1955), and is a heuristic for
+several machines. Times are seconds from now.
 """
 
 from __future__ import annotations

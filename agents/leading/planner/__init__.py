@@ -1,4 +1,4 @@
-"""How does a plan request become the robots' tasks?
+"""The leader's planners, which turn a plan request into the robots' tasks.
 
 Start with :mod:`agents.leading.planner.team_planner`.
 """

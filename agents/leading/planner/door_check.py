@@ -1,8 +1,8 @@
 """Sends a spare to see whether a shut door has opened, if the door would shorten a person's chain or path.
 
-A *spare* is a robot that the chain does not need. The spare only drives to a position from which its scanner faces the
-door. If the door is open, the spare's scans revise the map as any other scans do. Each plan checks again whether the
-robot can be spared, and the robot is still held back before it would lose a link (:mod:`agents.leading.planner.leash`).
+The spare only drives to a position from which its scanner faces the door. If the door is open, the spare's scans revise
+the map as any other scans do. Each plan checks again whether the robot can be spared, and the robot is still held back
+before it would lose a link (:mod:`agents.leading.planner.leash`).
 :mod:`agents.policies.robot_modes` has the timers. Positions are metres in the map frame.
 """
 

@@ -1,8 +1,7 @@
 """Finds the quickest chain that closes a gap, among candidate positions called *stops*.
 
 The stops are the positions of the team's members, and the *placements*, which are the roadmap's candidate relay
-positions. A *post* is a stop that is assigned to a robot, and a *closer* is a robot that drives to a post. Costs are in
-square seconds::
+positions. A stop that is assigned to a robot is its post. Costs are in square seconds::
 
     cost of a post  = drive_s² + RELAY_S2 + (DOOR_S2 if the robot has to move to a post in a door)
     cost of a chain = Σ cost of its posts + (DOUBT_S_DB * doubt_db)² + LACKING_S2 * lacking + SHORT_S2_M * end_m

@@ -1,10 +1,9 @@
 """Sends the robots of a failed radio route back to where they were when that route was last good.
 
-A *route* is the measured chain of links from the base station to a robot or a person (an *agent*). Both sides of a
-break go back by their own belief, so they restore the link without exchanging messages. Going back is of no use if a
-relay has died, so robots go back only if their driving explains the failure. A robot's *last good position* is where it
-was when the route was last good. The robots of a person's route wait at these positions, while the person's device
-tells the person to go back.
+Both sides of a break go back by their own belief, so they restore the link without exchanging messages. Going back is
+of no use if a relay has died, so robots go back only if their driving explains the failure. A robot's *last good
+position* is where it was when the measured route of links was last good. The robots on a person's route wait at these
+positions, while the person's device tells the person to go back.
 """
 
 from __future__ import annotations

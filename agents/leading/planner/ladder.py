@@ -1,8 +1,7 @@
-"""Leads robots that have lost the base station back to it, in escalating steps: the *rungs* of a *ladder*.
+"""Leads robots that have lost the base station back to it, in escalating steps: the *rungs* of the ladder.
 
 The ladder works with every policy, and needs no radio model. A robot's *last good position* is where it last had a good
-radio route to the base station. *Home* is the base station. The *mender* is the planner that closes a gap in the chain.
-It sends robots to *posts*, which are relay positions. An *escort* is a robot that follows a person.
+radio route to the base station. *Home* is the base station.
 
 ============  ===================================================================  ==================================
 rung          what the robots do                                                   the next rung follows when

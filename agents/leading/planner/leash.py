@@ -1,4 +1,4 @@
-"""The *leash*: holds a robot back before its drive cuts off a teammate, or leaves a person without coverage.
+"""The leash holds a robot back before its drive cuts off a teammate, or leaves a person without coverage.
 
 The next metres of each robot's path are sampled in *steps*, which :mod:`agents.policies.kept_links` judges.
 """
@@ -37,7 +37,7 @@ def hold_on_leash(
         tasks: sorted by falling right of way. The tasks of robots that are sent somewhere, or go back, stay as they
             are.
         relays: the planned relays. They keep an extra link margin, because the belief is uncertain. So do the present
-            relays, and each person's first *escort* (the robot that follows directly behind the person).
+            relays, and each person's first escort.
         persons: groups of positions (g, 2) that must stay covered; metres, map frame.
     """
     links = KeptLinks(roadmap, request, relays)

@@ -1,10 +1,9 @@
-"""The *mender*: plans for a partition of the team that a gap has cut off from the base station or from a person.
+"""The mender plans for a partition of the team that a gap has cut off from the base station or from a person.
 
-A *post* is the position of a relay, and an *escort* is a robot that follows a person. No policy is asked while the
-mender plans. The robots beyond the gap are assumed to stand at their posts, unless they are *missed*: they should be
-heard there, but are not (:mod:`agents.team.silences`). The partition makes the quickest chain to any of the assumed
-robots. If that robot does not answer, it is missed too, and so the next plan reaches farther. A robot that drives to a
-post of this chain is a *closer*. A robot that is not needed follows the person, or waits.
+No policy is asked while the mender plans. The robots beyond the gap are assumed to stand at their posts, unless they
+are *missed*: they should be heard there, but are not (:mod:`agents.team.silences`). The partition makes the quickest
+chain to any of the assumed robots. If that robot does not answer, it is missed too, and so the next plan reaches
+farther. The closers drive to the posts of this chain. A robot that is not needed follows the person, or waits.
 
 The two sides of a gap cannot agree on a plan. If both moved, each might drive to where the other no longer is. So each
 side also computes the other's plan, and usually the base station's side stands. That side moves only if it is quick, or
@@ -264,7 +263,8 @@ class _Mender:
 
     def _list_stops(self, anchors: Sequence[Point]) -> GapStops:
         """The candidate positions of this plan. ``anchors`` are where the chains of this side's persons begin."""
-        heard = [*self._robots.values(), *anchors, *([self._team.base_position] * (self._base is None))]
+        unheard_base = [self._team.base_position] if self._base is None else []
+        heard = [*self._robots.values(), *anchors, *unheard_base]
         kept = (one.goal for one in self._before.values() if not one.escorts)
         far = (one.position for one in self._unheard.values())
         closing = (at for posts, _ in self._request.memory.closing.values() for at in posts.values())

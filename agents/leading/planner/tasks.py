@@ -1,8 +1,8 @@
 """Makes the tasks of robots that steer themselves from the goals of any policy.
 
-Each person gets an *escort*: a robot that follows the person. The escort is the nearest robot that can keep up, and
-that the policy does not need elsewhere. Further robots that the policy leaves near the person follow in single *file*.
-All other robots drive to their goals. The default policy's file has two robots at most.
+Each person gets an escort: the nearest robot that can keep up, and that the policy does not need elsewhere. Further
+robots that the policy leaves near the person follow in single *file*. All other robots drive to their goals. The
+default policy's file has two robots at most.
 
 A person who announces their walking paths needs an escort only while walking, and only if links are by sight. No escort
 is needed either if the policy itself places robots beside the person.
@@ -29,8 +29,7 @@ from agents.wording import AS_SPARE
 from protocol.messages import Plan, Point, RobotTask
 
 NEAR_M: Final = 4.0
-"""A *spare*, a robot that is not a relay, follows a person if the path from its goal to the person is shorter than this
-distance."""
+"""A spare follows a person if the path from its goal to the person is shorter than this distance."""
 
 FILE_M: Final = 2.0
 """Distance that is added to :data:`NEAR_M` for each escort ahead of the spare."""

@@ -4,10 +4,6 @@ The job runs in the background, and goes through the list :data:`STEPS`. The fir
 gives them to all robots. Each *pass* after the planners then changes these goals or the tasks. A scenario can switch
 off the steps that overrule the policy (:mod:`agents.optional_planners`).
 
-A *post* is the position of a relay. An *escort* is a robot that follows a person, and a *spare* is a robot that the
-chain does not need. The *mender* closes gaps in the chain. The *ladder* leads robots that are cut off back to the base
-station.
-
 The first paragraph of each step's docstring is published in the manual (:mod:`agents.leading.planner.mode_reference`).
 """
 

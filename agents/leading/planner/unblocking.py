@@ -1,7 +1,6 @@
 """Swaps goals between robots, so that each robot can reach its goal, and no two have to pass in a narrow passage.
 
-The *heir* of a robot is the robot that takes over its goal. A *post* is a robot's goal in the plan. A *spare* is a
-robot that the chain does not need.
+The *heir* of a robot is the robot that takes over its goal.
 """
 
 from __future__ import annotations

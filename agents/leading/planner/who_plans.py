@@ -1,8 +1,7 @@
 """Decides when the mender, the search or the step ``posts`` plans in place of the policy.
 
-The mender closes gaps in the chain. The step ``posts`` gives each robot a *post*, a position to stand at. It is used if
-the team cannot spare an *escort*, a robot that follows the person. :mod:`agents.leading.planner.team_planner` has the
-order of these planners.
+The mender closes gaps in the chain. The step ``posts`` gives each robot a post, if the team cannot spare an escort.
+:mod:`agents.leading.planner.team_planner` has the order of these planners.
 """
 
 from __future__ import annotations

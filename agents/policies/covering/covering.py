@@ -1,9 +1,9 @@
 """Plans posts for a team that cannot spare an escort. Contact comes first, and locating the person second.
 
-This is a part of the default policy. An *escort* is a robot that stays with the person. Each robot gets a *post*, at
-which it stops. The posts are joined to the base station, and cover most of the floor towards which the person is
-heading (:mod:`agents.policies.covering.demand`). A post from which a robot ranges the person has a little more value,
-so a fast robot follows as far as its own link allows. A slow robot goes ahead, and stays there.
+This is a part of the default policy. Each robot gets a post. The posts are joined to the base station, and cover most
+of the floor towards which the person is heading (:mod:`agents.policies.covering.demand`). A post from which a robot
+ranges the person has a little more value, so a fast robot follows as far as its own link allows. A slow robot goes
+ahead, and stays there.
 
 A *stop* is a candidate for a post. A *spot* is a sample point of the floor. A person has three kinds of *needs*: a link
 at each spot ahead, a link at each of their possible positions, and a range to each of these positions. The planner
@@ -23,9 +23,8 @@ could. ``weights`` has only the part of each need that the base station does not
 
 When a person loses contact, their path back stays covered for 10 s. While their link is weak, the robots come nearer as
 far as their own links allow. With several persons, each person has half the weight of the person before them in
-priority. The *leash* holds a robot back before it loses a link (:mod:`agents.policies.kept_links`). No new post lies
-where the leash would not let a robot go. A robot that has to charge gets no post, and the leash holds it until the
-other robots have taken over.
+priority. No new post lies where the leash would not let a robot go (:mod:`agents.policies.kept_links`). A robot that
+has to charge gets no post, and the leash holds it until the other robots have taken over.
 
 A person who is sent back after a failed link still wants to go on, so the robots keep to that direction. For 10 s after
 a robot has set off for a distant post, it turns back only if that would cover much more.
@@ -147,8 +146,7 @@ CORNER_M: Final = 0.4
 """A post is at a corner if the gap between the robot and the corner is less than this distance."""
 
 BESIDE_PERSON_COST: Final = 0.15
-"""Cost of a new post beside the person. The collision monitor (*guard*) might keep a robot from turning there when the
-robot has to leave."""
+"""Cost of a new post beside the person. The guard might keep a robot from turning there when the robot has to leave."""
 
 BESIDE_PERSON_M: Final = 2.5
 """A post is beside the person within this distance."""

@@ -1,7 +1,4 @@
-"""The state that one plan of posts passes to the next: which posts to keep, and which persons to keep covered.
-
-A *post* is a position at which a robot stops.
-"""
+"""The state that one plan of posts passes to the next: which posts to keep, and which persons to keep covered."""
 
 from __future__ import annotations
 

@@ -1,7 +1,6 @@
 """Chooses the candidate posts of one floor, and caches their links to each other and to the floor's spots.
 
-A *post* is a position at which a robot stops. A *spot* is a sample point of the floor at which a person may need a
-link.
+A *spot* is a sample point of the floor at which a person may need a link.
 """
 
 from __future__ import annotations

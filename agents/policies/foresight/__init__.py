@@ -1,5 +1,5 @@
-"""Where does each robot go in the next seconds, so that the team is ready wherever the person goes?
+"""The default policy. It moves each robot so that the team is ready wherever the person goes in the next seconds.
 
-This is Sightline's own policy. Start with :mod:`agents.policies.foresight.foresight`. Its costs are listed in
+Start with :mod:`agents.policies.foresight.foresight`. Its costs are listed in
 :mod:`agents.policies.foresight.cost_terms`.
 """

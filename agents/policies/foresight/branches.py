@@ -1,9 +1,8 @@
 """Allots the robots to the persons of a crew: first the relays, by a Steiner tree, and then the spares.
 
-A *crew* is a group of several persons, and a *spare* is a robot that no chain needs. The robots that serve one person
-are that person's *branch*. The tree joins the base station and the persons over *stops*, which are candidate positions
-for relays. It is the thesis' minimal movement Steiner tree (§3.5, eq. 42). Measured in relays, each stop of the tree
-costs
+The robots that serve one person of a crew are that person's *branch*. The tree joins the base station and the persons
+over *stops*, which are candidate positions for relays. It is the thesis' minimal movement Steiner tree (§3.5, eq. 42).
+Measured in relays, each stop of the tree costs
 
     1 + (driving time of the nearest robot to the stop) / RELAY_S
 

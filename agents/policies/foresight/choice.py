@@ -58,8 +58,7 @@ class _ForEachPerson(CostTerm):
 def choose_moves(scene: MoveScene, leash: Callable[[], KeptLinks] | None = None) -> list[ChosenMove]:
     """The move of each robot, by its row in the lineup, given the scene of the first person.
 
-    The *leash* holds a robot back before it loses a link. If the leash will check this plan, pass ``leash``: a function
-    that returns the team's present links.
+    If the leash will check this plan, pass ``leash``: a function that returns the team's present links.
 
     Complexity: O(k e M) for k robots, e links among the stops, and M positions of the forecast.
     """

@@ -1,8 +1,7 @@
 """The weights of the default policy's costs, and how far it looks ahead.
 
 A *move* is a robot's drive of a few metres, and a *moment* is a time step of a move or of a forecast. The *standing*
-chain is that of the last plan. The *named* chain is the one that the new plan reports. A *spare* is a robot that the
-chain does not need.
+chain is that of the last plan. The *named* chain is the one that the new plan reports.
 
 Costs have no unit; only their ratios count. *Tried* means that other values were tested in simulated walks. They did
 not hold the chain longer, or they needed much more driving. The documents say which figures come from the same seeds.

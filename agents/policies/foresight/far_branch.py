@@ -3,7 +3,7 @@
 If links need a line of sight, such spares are too late wherever the current chain needs them. But they can form a *far
 chain*, which meets the person from the other side. The other terms judge one robot at a time, so they never build that
 chain. The front spare turns back because it has no relay, and the next spare has no reason to become that relay. This
-term gives all of these spares their *posts* (positions in the far chain) at once.
+term gives all of these spares their posts in the far chain at once.
 """
 
 from __future__ import annotations

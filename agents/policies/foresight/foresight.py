@@ -7,7 +7,7 @@ Each plan has four steps:
 3. Let each robot take its cheapest move (:mod:`agents.policies.foresight.choice`).
 4. Derive the tree of links from the goals (:mod:`agents.policies.foresight.chain`).
 
-A team that cannot spare a robot to follow the person takes fixed *posts* instead
+A team that cannot spare a robot to follow the person takes fixed posts instead
 (:mod:`agents.leading.planner.who_plans`). Other features need no special cases here. The table shows how each of them
 is modelled:
 

@@ -1,10 +1,10 @@
-"""Chooses *posts* (positions to stop at) from which robots can locate a standing person well by ranging.
+"""Chooses posts from which robots can locate a standing person well by ranging.
 
-The *feasible set* has all positions that agree with the ranges. From poor posts, this set is a ring or has a mirror
-image. Its *reach* is how far it extends from the person (:mod:`agents.tracking.ambiguity`). While the reach would stay
-large, the robot that reduces it most gets a post beside the person. That robot may be a distant spare, a relay that can
-take a step, or the only robot that sees the person. No post cuts a member off from the base station. Robots that keep
-the set small keep their posts until the person walks on.
+From poor posts, the feasible set is a ring or has a mirror image. The set's *reach* is how far it extends from the
+person (:mod:`agents.tracking.ambiguity`). While the reach would stay large, the robot that reduces it most gets a post
+beside the person. That robot may be a distant spare, a relay that can take a step, or the only robot that sees the
+person. No post cuts a member off from the base station. Robots that keep the set small keep their posts until the
+person walks on.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The cost term that attracts robots to their *posts*: the positions from which they range a standing person."""
+"""The cost term that attracts robots to the posts from which they range a standing person."""
 
 from __future__ import annotations
 

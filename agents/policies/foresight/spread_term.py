@@ -1,10 +1,10 @@
 """The cost term that spreads robots around a person with a worn tag, so that the feasible set becomes small.
 
-The *feasible set* has all positions that agree with the ranges. Robots that follow in single file all range from one
-side, so the set is an arc. With only a radio behind a wall, the set is a whole disc. The term lays a grid around some
-likely positions of the person at the end of the move. It counts the grid points that the ranges from the robots' goals
-would not exclude (:mod:`agents.sensing.one_sided_set`). A spare that the term brings near to a walking person becomes
-an escort, and then chooses its side by itself (:mod:`agents.steering.flank`).
+Robots that follow in single file all range from one side, so the feasible set is an arc. With only a radio behind a
+wall, the set is a whole disc. The term lays a grid around some likely positions of the person at the end of the move.
+It counts the grid points that the ranges from the robots' goals would not exclude
+(:mod:`agents.sensing.one_sided_set`). A spare that the term brings near to a walking person becomes an escort, and then
+chooses its side by itself (:mod:`agents.steering.flank`).
 
 After a *mayday* (a call for help), rescuers need to know the person's room. So the grid then reaches behind the walls,
 and the points that remain there cost most. The robots close in until no such point remains.

@@ -1,7 +1,7 @@
 """The cost term that gives slow robots the posts near the base station, on the *trunk* that all chains share.
 
 A robot that is much slower than the person and than its teammates is too late wherever the other terms would call it.
-So the slow robot takes a *post*, and stays there like a router. The post is chosen to save most relays, on average over
+So the slow robot takes a post, and stays there like a router. The post is chosen to save most relays, on average over
 all positions to which the person may go. The slow robot stays joined to the base station without the fast robots.
 Otherwise the fast robots would have to wait whenever it falls behind.
 """

@@ -1,4 +1,4 @@
-"""What is the person told, so that they do not walk out of contact?
+"""The advice that keeps the person from walking out of contact.
 
 Start with :mod:`agents.situation.advice.rules`.
 """

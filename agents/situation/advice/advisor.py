@@ -1,9 +1,8 @@
 """Tells the person in time to slow down or wait, so that they do not walk out of contact.
 
-Every voter (the base station or a robot) has this component. It is idle unless the voter is the elected or the acting
-leader. It takes a snapshot of the person and the team, lets :mod:`agents.situation.advice.rules` judge the snapshot in
-a background job, and publishes the result. An *acting leader* leads a partition that has no elected leader. A *pace* is
-a share of the person's full speed.
+Every voter has this component. It is idle unless the voter is the elected or the acting leader. It takes a snapshot of
+the person and the team, lets :mod:`agents.situation.advice.rules` judge the snapshot in a background job, and publishes
+the result. A *pace* is a share of the person's full speed.
 """
 
 from __future__ import annotations

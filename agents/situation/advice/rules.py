@@ -1,15 +1,12 @@
 """The rules that choose the advice for a person: go on, slow down, wait or go back.
 
-Each rule is a pure function of one snapshot. The strictest rule wins, and the advice names it in ``source``. A *relief*
+Each rule is a pure function of one snapshot. The strictest rule wins, and the advice names it in ``source``. A relief
 gets the advice of all rules, and may overrule it so that the person can walk on.
 
 Two breaks of a link count as being at the same position if the uncertainty of the person's position can explain the
 distance between them. After a break, the person waits until the robots have improved the margin there and have arrived.
 The first break at a position is an exception: the person may go on before the robots arrive, if the margin is at least
 ``AMPLE_DB`` and the robots will not improve it further.
-
-A *gap* is where the chain has lost a relay or a link. The team is *at its limit* when it cannot extend the chain any
-farther.
 """
 
 from __future__ import annotations

@@ -54,8 +54,7 @@ class AdviceSnapshot:
     spares: int = 0
     """How many robots the plan does not need; negative if it lacks some."""
     is_followed: bool = False
-    """Whether the robots follow the person and are fast enough to keep up. Otherwise they may drive to *posts*: the
-    positions at which the leader tells them to stop."""
+    """Whether the robots follow the person and are fast enough to keep up. Otherwise they may drive to posts."""
     late: Sequence[str] = ()
     """The robots that have not yet reached their posts. A robot without a post is late until it has driven as far as
     its links allow."""

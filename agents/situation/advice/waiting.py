@@ -1,9 +1,8 @@
 """The advice for a person who has to wait for the robots: for how long, where, and whether waiting helps at all.
 
-The team is *at its limit* when it cannot extend the chain any farther. If the person's link has a measured margin, the
-team is at its limit only after that link has failed. If the link is only weak, a team with robots lets the person go on
-slowly. An *escort* is a robot that stays with the person. A link by sight to an escort has no margin. In that case, the
-team is at its limit if a break is foreseen and no robot is spare.
+If the person's link has a measured margin, the team is at its limit only after that link has failed. If the link is
+only weak, a team with robots lets the person go on slowly. A link by sight to an escort has no margin. In that case,
+the team is at its limit if a break is foreseen and no robot is spare.
 
 A robot is *late* until it has reached its goal. The team is not at its limit while a robot is late or held up, and the
 limit ends when a robot sets off. An escort that waits beside a door for the person to pass does not count as late.

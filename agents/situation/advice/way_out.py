@@ -1,6 +1,6 @@
 """Two reliefs that keep the advice from stopping a person on their way out of the building.
 
-A *relief* overrules the rules of advice (:mod:`agents.situation.advice.rules`). The *way out* is the shortest path to
+This relief overrules the rules of advice (:mod:`agents.situation.advice.rules`). The *way out* is the shortest path to
 where the person came in. Getting out matters more than contact.
 """
 
