@@ -1,4 +1,4 @@
-"""Which kernels let a policy be trained in thousands of steps a second?
+"""The kernels with which a policy is trained at thousands of steps a second.
 
 :mod:`~planning.training.driving` moves the robots of the fast world, and :mod:`~planning.training.surroundings`
 describes what each robot has around it.

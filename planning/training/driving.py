@@ -97,8 +97,7 @@ def _drive(
                 break
 
             motions[row, 0] = speed_m_s
-            positions[row, 0] = next_x
-            positions[row, 1] = next_y
+            positions[row, 0], positions[row, 1] = next_x, next_y
             along_m += step_m
         driven_m += along_m
     return driven_m
@@ -109,8 +108,7 @@ def _follow(path: Floats, along_m: float) -> tuple[float, float, float]:
     """The position on a path (m, 2) after some distance, and the direction of the path there in radians."""
     leg = 1
     while True:
-        across_x = path[leg, 0] - path[leg - 1, 0]
-        across_y = path[leg, 1] - path[leg - 1, 1]
+        across_x, across_y = path[leg, 0] - path[leg - 1, 0], path[leg, 1] - path[leg - 1, 1]
         length_m = math.hypot(across_x, across_y)
         if along_m < length_m or leg == len(path) - 1:
             share = min(along_m / max(length_m, 1e-12), 1.0)

@@ -110,8 +110,7 @@ def _cast_probes(robots: Floats, walls: Floats, radius_m: float) -> tuple[Floats
     free_m = np.zeros((len(robots), 1 + RAYS))
     probes = np.empty((len(robots) * (1 + RAYS), 2))
     for row in range(len(robots)):
-        x = robots[row, 0]
-        y = robots[row, 1]
+        x, y = robots[row, 0], robots[row, 1]
         walls_m = cast_among(x, y, 0.0, RAYS, SCALE_M + radius_m, walls, np.empty((0, 3)), np.zeros(RAYS))
         for probe in range(1 + RAYS):
             if probe:
@@ -133,7 +132,7 @@ def _describe(
     triangles: Triangulation,
     paths: CornerPaths,
 ) -> Float32s:
-    """``linked`` has a row for the base station and then for each probe, and a column for each member."""
+    """Build the observations. ``linked`` has a row for the base station and each probe, and a column per member."""
     robots = len(is_heard)
     found = np.zeros((robots, FEATURES), dtype=np.float32)
     to_person_m = np.empty(robots)
@@ -230,19 +229,16 @@ def _row_of(member: int) -> int:
 def _describe_path(found: Float32s, start: Floats, end: Floats, triangles: Triangulation, paths: CornerPaths) -> float:
     """Fill in the direction in which the shortest path begins, and its scaled length. Returns that length, metres."""
     length_m, bend, last = find_bends(start[0], start[1], end[0], end[1], triangles, paths)
-    x = end[0]
-    y = end[1]
+    x, y = end[0], end[1]
 
     # Walk back from the end to the first bend. A robot that stands at that bend goes on to the next.
     while last >= 0:
         if math.hypot(paths[0][last, 1, 0] - start[0], paths[0][last, 1, 1] - start[1]) > 1e-3:
-            x = paths[0][last, 1, 0]
-            y = paths[0][last, 1, 1]
+            x, y = paths[0][last, 1, 0], paths[0][last, 1, 1]
         last = paths[3][bend, last]
 
     away_m = max(math.hypot(x - start[0], y - start[1]), 1e-9)
-    found[0] = (x - start[0]) / away_m
-    found[1] = (y - start[1]) / away_m
+    found[0], found[1] = (x - start[0]) / away_m, (y - start[1]) / away_m
     found[2] = math.tanh(length_m / SCALE_M)
     return length_m
 
@@ -251,5 +247,4 @@ def _describe_path(found: Float32s, start: Floats, end: Floats, triangles: Trian
 def _describe_offset(found: Float32s, start: Floats, end: Floats) -> None:
     """Fill in the scaled offset from one position to another. A long offset keeps its direction."""
     scale_m = max(math.hypot(end[0] - start[0], end[1] - start[1]), SCALE_M)
-    found[0] = (end[0] - start[0]) / scale_m
-    found[1] = (end[1] - start[1]) / scale_m
+    found[0], found[1] = (end[0] - start[0]) / scale_m, (end[1] - start[1]) / scale_m
