@@ -1,1 +1,1 @@
-"""What does the team believe of its floor? Start with :mod:`planning.world.world`."""
+"""The floor as the team believes it to be. Start with :mod:`planning.world.world`."""

@@ -1,4 +1,4 @@
-"""A plan together with what has been found to differ from it. All shapes are metres in the map frame."""
+"""A floor plan together with its corrections. All shapes are metres in the map frame."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from planning.environment.polygon_validation import InvalidEnvironment
 from planning.mapping.raster import edges_of
 
 SEAM_M: Final = 0.02
-"""Pieces of added floor are joined and smoothed to this."""
+"""Tolerance to which pieces of added floor are joined and smoothed."""
 
 WALL_M: Final = 0.06
 """A border of the floor that is this near to a wall or an obstacle is no frontier."""
@@ -37,15 +37,15 @@ class CorrectedFloor:
     added: tuple[BaseGeometry, ...] = ()
     """Floor that the plan lacks."""
     solid: tuple[BaseGeometry, ...] = ()
-    """What stops wheels and sight."""
+    """The obstacles that block wheels and sight."""
     low: tuple[BaseGeometry, ...] = ()
-    """What stops only wheels."""
+    """The obstacles that block only wheels."""
     seen_walls: Floats = field(default_factory=lambda: np.empty((0, 2, 2)))
     """(w, 2, 2) float: the borders of the added floor at which walls were seen."""
     opened: tuple[BaseGeometry, ...] = ()
-    """Those of the added shapes that an operator has ordered. Scanners have found the others."""
+    """The added shapes that an operator has ordered. Scanners have found the other added shapes."""
     scanned: tuple[BaseGeometry, ...] = ()
-    """Those of the solid shapes that rays may clear, except where an operator has closed the floor."""
+    """The solid shapes that rays may clear, except where an operator has closed the floor."""
 
     @cached_property
     def ground(self) -> BaseGeometry:
@@ -56,12 +56,12 @@ class CorrectedFloor:
 
     @cached_property
     def floor(self) -> BaseGeometry:
-        """All that is free for sight, in any number of parts: a shut door does not erase the room behind it."""
+        """The floor that is free for sight, in any number of parts: a shut door does not erase the room behind it."""
         return shapely.difference(self.ground, shapely.union_all(self.solid)) if self.solid else self.ground
 
     @cached_property
     def permitted(self) -> BaseGeometry:
-        """Where wheels may go once floor is known there: all but the plan's walls, and what operators have opened."""
+        """The area where wheels may go once floor is found: all outside the plan's walls, plus opened walls."""
         unwalled = (self.plan.unwalled or self.plan).polygon
         return shapely.union_all([unwalled, *self.opened]) if self.opened else unwalled
 
@@ -74,7 +74,7 @@ class CorrectedFloor:
 
     @cached_property
     def drivable(self) -> BaseGeometry:
-        """All that is free for wheels, in any number of parts. It is :attr:`floor` itself if nothing is less."""
+        """The floor that is free for wheels, in any number of parts. It is :attr:`floor` itself if they are equal."""
         floor = self.floor
         if not self.seen_through.is_empty:
             # Cutting the seen part out of the floor instead would leave hairline cracks along the plan's walls.
@@ -99,10 +99,12 @@ class CorrectedFloor:
             *map(shapely.LineString, self.seen_walls),
             *self.solid,
         ]
+
         edges = edges_of(self.floor)
         inner = edges[:, :1] + np.array([0.2, 0.5, 0.8])[:, None] * (edges[:, 1:] - edges[:, :1])
         near, _ = shapely.STRtree(walls).query(shapely.points(inner.reshape(-1, 2)), "dwithin", WALL_M)
         is_open = np.bincount(np.unique(near) // 3, minlength=len(edges)) < 2
+
         lines = shapely.get_parts(shapely.line_merge(shapely.MultiLineString(list(edges[is_open]))))
         corners, line = shapely.get_coordinates(
             [one for one in lines if one.length >= LEAST_FRONTIER_M], return_index=True
@@ -122,7 +124,7 @@ def frontier_distances_m(frontier: Floats, positions: Floats) -> Floats:
 def floor_like(
     plan: Environment, shape: BaseGeometry, position: tuple[float, float], unwalled: Environment | None = None
 ) -> Environment:
-    """The map that a shape leaves of a plan: its part at a position, and in a building one part of each other layer.
+    """Make a map like ``plan`` from a shape: its part at a position, and in a building one part of each other layer.
 
     Raises:
         InvalidEnvironment: no part holds the position.
@@ -142,11 +144,12 @@ def floor_like(
                 return None
             x, y = shapely.get_coordinates(shapely.point_on_surface(own[shapely.area(own).argmax()]))[0].tolist()
             anchor = x, y
+
         assert anchor is not None
         around = unwalled.layer(number) if isinstance(unwalled, BuildingFloor) else None
         try:
             return part_at(shapely.multipolygons(own), anchor, layer.name, around)
-        except InvalidEnvironment as error:  # its text has positions of the plane
+        except InvalidEnvironment as error:  # its message has positions in the plane, not in the map frame
             x, y = building.in_frame(anchor)
             text = f"no valid floor is left around ({x:.1f}, {y:.1f}){plan.space.describe_level(anchor)}"
             raise InvalidEnvironment(text) from error

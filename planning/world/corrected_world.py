@@ -1,4 +1,4 @@
-"""The world that planners get of a corrected floor. All shapes are metres in the map frame."""
+"""Builds the world for planners from a corrected floor. All shapes are metres in the map frame."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from planning.world.corrected_floor import SEAM_M, CorrectedFloor, floor_like
 from planning.world.world import World
 
 GUESSED_M: Final = 3.0
-"""The floor is guessed to go on this far behind its frontier …"""
+"""Distance for which the floor is guessed to go on behind its frontier."""
 
 WALL_THICK_M: Final = 0.2
-"""… except within this distance of its other borders."""
+"""Assumed thickness of a wall. No floor is guessed within this distance of a border that is no frontier."""
 
 
 def corrected_world(
@@ -35,7 +35,7 @@ def corrected_world(
 
 
 def _guess(free: Environment, frontier: Floats, anchor: tuple[float, float]) -> Environment:
-    """The floor, and what lies behind its frontier. That comes near the floor only there, so it opens no wall."""
+    """The floor with the guessed floor behind its frontier. They meet only at the frontier, so no wall opens."""
     lines = shapely.simplify(shapely.line_merge(shapely.MultiLineString(list(frontier))), WALL_THICK_M)
     behind, sill = (
         shapely.buffer(lines, depth_m, cap_style="flat", join_style="bevel")

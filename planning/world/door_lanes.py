@@ -23,10 +23,10 @@ from planning.footprint import Box
 from planning.world.door_radii import LaneSize
 
 HALF_WIDTH_M: Final = 0.005
-"""Of a lane."""
+"""Half the width of a lane."""
 
 SPACING: Final = 0.25
-"""Between the points on a wall, in door radii. The axis is then off by less than 1 % of that radius."""
+"""Spacing of the points on a wall, in door radii. The axis is then off by less than 1 % of that radius."""
 
 JITTER_M: Final = 1e-4
 
@@ -46,8 +46,8 @@ def door_lanes(floor: Environment, sizes: tuple[LaneSize, ...]) -> BaseGeometry 
 
     Args:
         floor: the map as drawn.
-        sizes: of some robots. Each point of their lanes is at least the door radius from all walls. The lanes join all
-            that a disc of that radius can get between, unless they bend too sharply for the robot's length.
+        sizes: the sizes of some robots. Each point of their lanes is at least the door radius from all walls. The lanes
+            join all areas between which a disc of that radius can move, unless they bend too sharply for the robot.
 
     Complexity: O(n log n) for the n points on the walls.
     """
@@ -60,6 +60,7 @@ def _lanes(floor: Environment, clear_m: float, door_m: float, box: Box) -> BaseG
     # Many points on one line take Qhull quadratic time.
     points += np.random.default_rng(0).uniform(-JITTER_M, JITTER_M, points.shape)
     centres, clearances_m, edges, widths_m = _voronoi(points)
+
     is_inside = np.zeros(len(centres), dtype=np.bool_)
     is_inside[clearances_m >= door_m] = floor.contains(centres[clearances_m >= door_m])
     narrow = edges[is_inside[edges].all(axis=1) & (door_m <= widths_m) & (widths_m < ROOMY * clear_m)]
@@ -68,6 +69,7 @@ def _lanes(floor: Environment, clear_m: float, door_m: float, box: Box) -> BaseG
         is_tight = clearances_m[narrow].min(axis=1) < box.radius_m + (margin_m := 0.5 * (door_m - box.side_m))
         is_tight[is_tight] = ~_fits(centres[narrow[is_tight]], points, box, margin_m)
         narrow = _without_dead_ends(narrow[~is_tight], clearances_m >= ROOMY * clear_m)
+
     if not len(narrow):
         return shapely.Polygon()
     axes = shapely.line_merge(shapely.MultiLineString(list(centres[narrow])))
@@ -77,7 +79,7 @@ def _lanes(floor: Environment, clear_m: float, door_m: float, box: Box) -> BaseG
 
 
 def _fits(edges: Floats, walls: Floats, box: Box, margin_m: float) -> Bools:
-    """On which edges (e, 2, 2) a box that heads about along them, either way, keeps a margin from points (n, 2)."""
+    """On which edges (e, 2, 2) a box keeps a margin from points (n, 2), heading roughly along the edge either way."""
     middles = edges.mean(axis=1)
     along = (edges[:, 1] - edges[:, 0]) @ (1.0, 1.0j)
     rows = KDTree(walls).query(middles, min(NEAREST, len(walls)))[1]
@@ -103,6 +105,7 @@ def _voronoi(points: Floats) -> tuple[Floats, Floats, Ints, Floats]:
     turned = (a * a).sum(axis=1)[:, None] * b - (b * b).sum(axis=1)[:, None] * a
     arms = turned[:, ::-1] * (1.0, -1.0) / np.where(np.abs(twice) > 1e-12, twice, np.nan)[:, None]
     centres = corners[:, 0] + arms
+
     one, opposite = np.nonzero(mesh.neighbors > np.arange(len(centres))[:, None])
     other = mesh.neighbors[one, opposite]
     along = centres[other] - centres[one]

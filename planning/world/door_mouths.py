@@ -1,4 +1,4 @@
-"""Keeps posts out of the mouths of doors, where a robot that stands would leave a person no way through."""
+"""Keeps posts out of the mouths of doors, where a standing robot would leave a person no way through."""
 
 from __future__ import annotations
 
@@ -27,9 +27,9 @@ class DoorMouths:
     """The mouths of the doors that have no room for a person beside a robot. Positions are metres in the map frame.
 
     Args:
-        floor: has the doors.
-        radius_m: of the robot.
-        margin_m: which the robot keeps from walls.
+        floor: the map with the doors.
+        radius_m: the radius of the robot.
+        margin_m: the distance that the robot keeps from walls.
     """
 
     def __init__(self, floor: Environment, radius_m: float, margin_m: float) -> None:
@@ -43,9 +43,9 @@ class DoorMouths:
         return ~find_clear(np.array(positions, dtype=np.float64), self._discs, 0.0)
 
     def move_out(self, positions: Floats, free: Environment, sight: Environment) -> Floats:
-        """Positions (n, 2), of which those in a mouth have moved to its rim if that has room in ``free``.
+        """Return the positions (n, 2), with each one in a mouth moved to the mouth's rim, if ``free`` has room there.
 
-        They move straight away from the door's middle where they can, and still see that middle in ``sight``.
+        A position moves straight away from the door's middle if it can, and still sees that middle in ``sight``.
         """
         moved = np.array(positions, dtype=np.float64)
         for row in np.flatnonzero(self.contain(positions)).tolist():
@@ -66,13 +66,14 @@ class DoorMouths:
         return compiled.placements_at(self.place_outside(graph.positions, graph.free, graph.environment))
 
     def place_outside(self, placements: Floats, free: Environment, sight: Environment) -> Floats:
-        """Placements (m, 2) outside all mouths, instead of some others (n, 2).
+        """Return placements (m, 2) outside all mouths, which replace the given ones (n, 2).
 
         Where the moved placements no longer see each other through a door, the door gets one at each end of its axis.
         """
         moved = self.move_out(placements, free, sight)
         moved = moved[~self.contain(moved)]
         groups = np.array(component_labels(sight.visibility_matrix(moved)))
+
         added = []
         for middle, axis in zip(self._discs[:, :2], self._axes, strict=True) if np.unique(groups).size > 1 else ():
             ends = self.move_out(middle + OUTSIDE_M * np.array([axis, -axis]), free, sight)

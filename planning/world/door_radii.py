@@ -1,7 +1,7 @@
-"""How near to walls the paths of a team's robots may lead in narrow doors.
+"""The least distance from walls at which the paths of a team's robots may lead through narrow doors.
 
-A robot's margin covers its errors at full speed. In a door it can do with less, its *door margin*: both jambs are
-within arm's length of its scanner, and it slows down. Its *door radius* is half its width and that margin.
+A robot's margin covers its errors at full speed. In a door a smaller margin suffices, its *door margin*, because both
+jambs are close to its scanner, and it slows down. Its *door radius* is half its width plus that margin.
 Between robots, and for lines of sight, the whole margin counts everywhere.
 """
 
@@ -20,19 +20,19 @@ BEYOND_SIGHT: Final = 1.2
 """A path keeps this multiple of the team's margin from walls, so that it lies well inside the map of lines of sight."""
 
 OUTLINE_M: Final = 0.06
-"""A scanned outline shows a door up to twice this narrower than it is. So robots try a door on scanned floor that seems
-too narrow by as much, and their scanners decide in front of it."""
+"""A scanned outline shows a door narrower than it is, by up to twice this distance. So on scanned floor, robots try a
+door that seems too narrow by that much, and their scanners decide in front of it."""
 
 SAME_M: Final = 1e-9
-"""Radii that differ by less differ by rounding."""
+"""Tolerance for rounding when radii are compared."""
 
 
 class LaneSize(NamedTuple):
-    """What one size of robot needs of a floor."""
+    """The clearance that one size of robot needs."""
 
     clear_m: float
     door_m: float
-    """Its clear radius, and its door radius."""
+    """``clear_m`` is the robot's clear radius, and ``door_m`` is its door radius."""
     box: Box
 
 
@@ -41,13 +41,13 @@ class DoorRadii:
     """The radii of a team's robots."""
 
     sizes: tuple[LaneSize, ...] = ()
-    """Of each size of robot; empty if all are discs without a door margin."""
+    """One entry for each size of robot; empty if all are discs without a door margin."""
     scanned: DoorRadii | None = None
-    """The same for floor that the plan lacks, if all robots have door margins."""
+    """The radii for floor that the plan lacks, if all robots have door margins."""
 
     @classmethod
     def of(cls, robots: Iterable[tuple[Box, float, float | None]]) -> DoorRadii:
-        """For robots that are each given by box, margin and door margin, metres; None for no door margin."""
+        """Return the radii of robots, each given by box, margin and door margin, metres; None for no door margin."""
         given = set(robots)
         if all(door_m is None and box.is_disc for box, _, door_m in given):
             return cls()
@@ -81,4 +81,4 @@ class DoorRadii:
 
 
 NO_LANES: Final = DoorRadii()
-"""Of a team without door margins, and of persons."""
+"""The radii of a team without door margins, and of persons."""

@@ -33,7 +33,7 @@ FACING_M: Final = 0.05
 
 BOX_M = 1.2
 BOX_GAP_M = 1.0
-"""A side of a box up to the first length is a jamb too, if the only way past is a gap up to the second width."""
+"""A side of a box up to `BOX_M` long is a jamb too, if the only way past the box is a gap up to `BOX_GAP_M` wide."""
 
 NARROWEST_M = 0.5
 WIDEST_M = 1.8
@@ -54,12 +54,12 @@ class Doors(NamedTuple):
     """The d doors of a floor; metres, map frame. A door between two jambs is listed twice."""
 
     middles: Floats
-    """(d, 2): of each gap."""
+    """(d, 2): the middle of each gap."""
     across: Floats
-    """(d, 2): the unit vector from its jamb to its other side."""
+    """(d, 2): the unit vector from each door's jamb to its other side."""
     widths_m: Floats
     depths_m: Floats
-    """(d,): the thickness of its wall."""
+    """(d,): the thickness of each door's wall."""
 
     def gaps(self, beside_m: float) -> Floats:
         """The capsules (d, 5) from jamb to jamb that reach ``beside_m`` from either side of the wall."""
@@ -68,11 +68,11 @@ class Doors(NamedTuple):
         return np.column_stack([self.middles - along, self.middles + along, radii_m])
 
     def mouths(self, radius_m: float) -> Floats:
-        """The discs (d, 5) within which the centre of a robot with this radius may bar each to a person."""
+        """The discs (d, 5) within which the centre of a robot with this radius may bar each door to a person."""
         return np.column_stack([self.middles, self.middles, 0.5 * self.depths_m + radius_m + PASSES_M])
 
     def lanes(self, wider_m: float) -> Floats:
-        """The capsules (d, 5) on which one walks through each, with ``wider_m`` more room on either side."""
+        """The capsules (d, 5) in which a person walks through each door, with ``wider_m`` more room on either side."""
         along = (0.5 * self.depths_m + LANE_M)[:, None] * self.across[:, ::-1] * (-1.0, 1.0)
         return np.column_stack([self.middles - along, self.middles + along, 0.5 * self.widths_m + wider_m])
 
@@ -80,6 +80,7 @@ class Doors(NamedTuple):
 @lru_cache(maxsize=8)
 def find_doors(floor: Environment) -> Doors:
     """The doors of a floor. O(walls), and some lines of sight for each jamb."""
+    # Find the short walls between two reflex vertices, which may be jambs.
     walls = floor.walls
     after = floor.successors
     along = walls[:, 1] - walls[:, 0]
@@ -89,6 +90,8 @@ def find_doors(floor: Environment) -> Doors:
     is_thin = lengths_m <= np.minimum(THICKEST_M, sides_m / LEAST_WALL)
     ends = floor.is_reflex & floor.is_reflex[after] & (is_thin | ((lengths_m > THICKEST_M) & (lengths_m <= BOX_M)))
     ends &= ~floor.space.are_on_steps(walls[:, 0])  # the wall between the two halves of a dog-leg ends likewise
+
+    # Measure the gap in front of each.
     rows = []
     juts = []
     for wall in np.flatnonzero(ends).tolist():
@@ -100,9 +103,10 @@ def find_doors(floor: Environment) -> Doors:
             if is_thin[wall] or (width_m <= BOX_GAP_M and _is_only_gap(floor, wall)):
                 rows.append((*(jamb + 0.5 * width_m * outward), *outward, width_m, lengths_m[wall]))
                 juts.append(not is_thin[wall] or _juts_out(floor, jamb, outward, lengths_m[wall]))
+
     table = np.array(rows, dtype=np.float64).reshape(-1, 6)
     table = table[np.array(juts, dtype=np.bool_) | _are_paired(table[:, :2])]
-    return Doors(table[:, :2], table[:, 2:4], table[:, 4], table[:, 5])
+    return Doors(middles=table[:, :2], across=table[:, 2:4], widths_m=table[:, 4], depths_m=table[:, 5])
 
 
 def _juts_out(floor: Environment, jamb: Floats, outward: Floats, thickness_m: float) -> bool:

@@ -1,4 +1,4 @@
-"""Where a router may lie on the floor without barring a path. Positions are metres in the map frame.
+"""Finds the spots where a router may lie on the floor without barring a path. Positions are metres in the map frame.
 
 A person is told to put a router against a wall, away from doors. So robots need not avoid all the floor on which the
 person may have stood, which could fill a corridor, but only the foot of the walls there.
@@ -27,10 +27,11 @@ WALKS_M: Final = 6.0
 """A person walks at most this far to a wall. In a wider hall they put the router at their feet."""
 
 METRE = 0.04
+"""Share of a spot's view that each metre of walking to it costs."""
+
 HIDDEN = 0.3
 BEHIND_M = 6.0
-"""Each metre to a spot costs the first share of its view. It keeps only the second share if it does not see where the
-person was at the third distance."""
+"""A spot keeps only the share `HIDDEN` of its view if it does not see where the person was `BEHIND_M` back."""
 
 _VIEW: Final = np.mgrid[-18.0:18.1:1.2, -18.0:18.1:1.2].reshape(2, -1).T
 """(v, 2): a view is the number of these points around the person that are in sight."""
@@ -38,7 +39,7 @@ _VIEW: Final = np.mgrid[-18.0:18.1:1.2, -18.0:18.1:1.2].reshape(2, -1).T
 SPACING_M: Final = 0.2
 PASSAGE_M = 1.3
 JAMB_M = 0.5
-"""Nobody puts a router into a narrower passage than the first, or nearer to a door than the second."""
+"""Nobody puts a router into a passage narrower than `PASSAGE_M`, or nearer to a door than `JAMB_M`."""
 
 DETOUR_M: Final = 1.0
 """A path round an obstacle stays within this distance of it."""
@@ -56,6 +57,7 @@ def list_wall_spots(floor: Environment, around: ArrayLike, within_m: float) -> W
     x, y = np.asarray(around, dtype=np.float64).tolist()
     walls = np.column_stack([floor.walls.reshape(-1, 4), np.zeros(len(floor.walls))])
     walls = walls[gaps_to_capsules(x, y, x, y, walls) < within_m + PASSAGE_M]
+
     along = walls[:, 2:4] - walls[:, :2]
     lengths_m = np.hypot(*along.T)
     counts = np.ceil(lengths_m / SPACING_M).astype(np.int64)
@@ -63,6 +65,7 @@ def list_wall_spots(floor: Environment, around: ArrayLike, within_m: float) -> W
     shares = (np.arange(len(rows)) - (counts.cumsum() - counts)[rows] + 0.5) / counts[rows]
     feet = walls[rows, :2] + shares[:, None] * along[rows]
     normals = along[rows, ::-1] * (-1.0, 1.0) / lengths_m[rows, None]  # free space lies to the left of each wall
+
     doors = find_doors(floor)
     is_fit = np.hypot(*(feet - (x, y)).T) <= within_m
     is_fit &= (cdist(feet, doors.middles) > 0.5 * doors.widths_m + JAMB_M).all(axis=1)
@@ -73,22 +76,23 @@ def list_wall_spots(floor: Environment, around: ArrayLike, within_m: float) -> W
 def choose_spots(
     floor: Environment, persons: Floats, trail: Sequence[ArrayLike], ahead: ArrayLike = (), walks_m: float = WALKS_M
 ) -> WallSpots:
-    """Where a person at each of some positions (n, 2) would put a router, by what they see.
+    """Predict where a person at each of some positions (n, 2) would put a router, judging by what they see.
 
     They take the spot with the widest view, which is at a corner if one is near. If they can, they keep their path in
     sight, both ways. Without a wall in reach, the spot is their own position, and its normal is zero.
 
     Args:
-        floor: has the walls.
-        persons: near each other.
-        trail: their earlier positions, the oldest first.
-        ahead: (m, 2): evenly spaced positions on the path that they will go on; none if that is unknown.
-        walks_m: how far they would walk.
+        floor: the map with the walls.
+        persons: the possible positions of the person, near each other.
+        trail: the person's earlier positions, the oldest first.
+        ahead: (m, 2): evenly spaced positions on the path that the person will take; none if that is unknown.
+        walks_m: how far the person would walk to a spot.
     """
     spots = list_wall_spots(floor, persons[0], walks_m + float(cdist(persons[:1], persons).max()))
     chosen = WallSpots(persons.copy(), np.zeros_like(persons))
     if not len(spots.positions):
         return chosen
+
     around = (around := persons[0] + _VIEW)[floor.contains(around)]
     views = visible_places(spots.positions, around, floor.triangles).sum(axis=1) + 1.0
     earlier = np.reshape(np.array(trail, dtype=np.float64), (-1, 2))
@@ -96,6 +100,7 @@ def choose_spots(
         views *= np.where(floor.line_of_sight(behind[-1], spots.positions), 1.0, HIDDEN)
     if len(onward := np.array(ahead, dtype=np.float64).reshape(-1, 2)):
         views *= (visible_places(spots.positions, onward, floor.triangles).sum(axis=1) + 1.0) / len(onward)
+
     apart_m = cdist(persons, spots.positions)
     values = views * (1.0 - METRE * apart_m) * (apart_m <= walks_m)
     values *= visible_places(chosen.positions, spots.positions, floor.triangles)

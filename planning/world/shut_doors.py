@@ -1,6 +1,6 @@
 """The scanned obstacles that bar a passage, and the floor as it would be without one of them.
 
-A scanner cannot tell a shut door from a cart that fills a corridor, so both count. All is metres in the map frame.
+A scanner cannot tell a shut door from a cart that fills a corridor, so both count. Shapes are metres in the map frame.
 """
 
 from __future__ import annotations
@@ -19,16 +19,17 @@ from planning.world.doorways import PASSES_M
 from planning.world.world import World
 
 AROUND_M: Final = 1.5
-"""An obstacle bars a passage if no way round it lies within this distance, beside the robot's width."""
+"""An obstacle bars a passage if no path round it lies within this distance plus the robot's width."""
 
 VIEW_M: Final = 4.0
 """A scanner checks a door from at most this distance."""
 
 BEYOND_M: Final = 0.4
-"""Its rays have to reach this far beyond the door."""
+"""Distance beyond the door that the scanner's rays have to reach."""
 
 VIEWED_SHARE: Final = 0.6
-"""They have to pass this share of the door's width. The jambs hide the rest from a robot that stands to one side."""
+"""Share of the door's width that the rays have to pass. The jambs hide the rest from a robot that stands to one
+side."""
 
 _VIEWPOINTS: Final = np.outer((1.2, 1.6, 2.0, 3.0), np.exp(1.0j * np.radians(np.arange(0, 360, 15)))).ravel()
 

@@ -25,11 +25,11 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, eq=False)
 class World:
-    """An immutable floor. Another floor is another ``World``, so no table that hangs on this one can go stale.
+    """An immutable floor. A changed floor is a new ``World``, so no table that is derived from this one can go stale.
 
     Attributes:
-        free: what is known to be free for sight. Links are promised only here. A plan with
-            see-through areas is replaced by its map for lines of sight, and itself becomes ``drivable``.
+        free: the floor that is known to be free for sight. Links are promised only here. A plan with see-through areas
+            is replaced by its map for lines of sight, and the plan itself becomes ``drivable``.
         anchor: metres, map frame. Where grown walls cut the floor into parts, the part with this position counts.
         revision: epoch and number; a later belief has a greater one. (0, 0) is the plan.
         drivable: the part of ``free`` where robots may drive; None if that is all of it. It lacks what stops only
@@ -62,23 +62,23 @@ class World:
 
     @property
     def is_revised(self) -> bool:
-        """Whether it differs from the plan."""
+        """Whether this floor differs from the plan."""
         return self.revision != (0, 0)
 
     @property
     def possible(self) -> Environment:
-        """All that is not known to be wall. Ranges and radio may pass here."""
+        """The area that is not known to be wall. Ranges and radio may pass here."""
         return self.free.unwalled or self.free
 
     @property
     def likely(self) -> Environment:
-        """Where the person is expected to walk. Forecasts and guesses go by it, and no promise does."""
+        """The floor on which the person is expected to walk. Forecasts and guesses use it, but no guarantee does."""
         return self.guessed or self.free
 
     def sight(self, margin_m: float, *, drivable: bool = False) -> Environment:
         """The map in which a line of sight holds wherever its ends are within this margin of their positions.
 
-        With ``drivable``, the same without all that stops only wheels.
+        With ``drivable``, the map also lacks the obstacles that block only wheels.
 
         Raises:
             NothingLeft: the margin leaves no room at the anchor.
@@ -91,7 +91,7 @@ class World:
 
     @cached_property
     def on_wheels(self) -> Environment:
-        """The part of ``drivable`` where robots may drive that do not climb."""
+        """The part of ``drivable`` for robots that do not climb stairs."""
         floor = self.drivable or self.free
         return floor.without_flights() if isinstance(floor, BuildingFloor) else floor
 
@@ -99,7 +99,7 @@ class World:
         """The lanes through narrow doors for a team's robots of one clear radius, metres; None if there are none."""
         if not radii.sizes:
             return None
-        from planning.world.door_lanes import door_lanes  # loads scipy, which a review does without
+        from planning.world.door_lanes import door_lanes  # imported late: it loads scipy, which a review does not need
 
         floor = self.drivable or self.free
         lanes = door_lanes(floor, radii.lanes(clear_radius_m))
@@ -111,8 +111,8 @@ class World:
     def space(self, radius_m: float, start: tuple[float, float]) -> CompiledMap:
         """Where the centre of a disc of this radius can go from a start (metres, map frame), with its shortest paths.
 
-        All starts in the same part of the floor share one result. Where the floor is revised, or a start is unexplored,
-        that is the part with the anchor. A disc may go wherever is :attr:`likely`.
+        All starts in the same part of the floor share one result. If the floor is revised, or a start is unexplored,
+        the part with the anchor is taken. A disc may go anywhere in :attr:`likely`.
         """
         is_elsewhere = self.is_revised or (self.free.unwalled is not None and not self.free.contains([start])[0])
         for known in self._spaces:
@@ -120,7 +120,9 @@ class World:
                 known.containing == self.anchor if is_elsewhere else known.free.contains([start])[0]
             ):
                 return known
-        from planning.placements.compiled_map import CompiledMap  # loads the planners, which a review does without
+
+        # Imported late: it loads the planners, which a review does not need.
+        from planning.placements.compiled_map import CompiledMap
 
         walkable = self.free.walkable
         space = CompiledMap(
@@ -130,6 +132,7 @@ class World:
             if is_elsewhere or space.free.contains([start])[0]:
                 self._spaces.append(space)
                 return space
+
         space = CompiledMap(walkable or self.free, radius_m=radius_m, containing=start)
         self._spaces.append(space)
         return space
