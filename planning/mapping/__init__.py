@@ -1,1 +1,1 @@
-"""How do scans become shapes? Start with :mod:`planning.mapping.scan_grid`; all are functions of arrays and shapes."""
+"""Turns scans into shapes, by functions of arrays and shapes. Start with :mod:`planning.mapping.scan_grid`."""

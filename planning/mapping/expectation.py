@@ -1,4 +1,4 @@
-"""What a map lets a scanner expect in each cell."""
+"""Flags for each cell that say what a scanner should find there, according to a map."""
 
 from __future__ import annotations
 
@@ -15,18 +15,20 @@ EXPLAINED = 2
 PLAN_WALL = 4
 FRONTIER = 8
 THIN = 16
-"""Flags of a cell: it is floor; a hit in it is a known wall or thing; it is in a wall of the plan; it is at the border
-of unexplored space; it is at a thing that far rays miss."""
+"""Flags of a cell, in this order: it is floor; a hit in it is a known wall or obstacle; it is in a wall of the plan; it
+is at the border of unexplored space; it is at a thin obstacle that far rays miss."""
 
 PLAN_GATE_M: Final = 0.14
 """A hit this near to a wall of the plan is that wall: four standard deviations of pose and range, and half a cell."""
 
 SEEN_GATE_M: Final = 0.09
-"""The same for what scanners have seen before, which was drawn around such hits."""
+"""A hit this near to a wall or obstacle that scanners have seen before belongs to it. Its outline was drawn around such
+hits."""
 
 
 FRONTIER_GATE_M: Final = 0.3
-"""A hit this near to the frontier shows that this is a wall. From afar, rays end well before a wall that they graze."""
+"""A hit this near to the frontier shows that the frontier is a wall. From afar, rays end well before a wall that they
+graze."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -34,11 +36,11 @@ class Expectation:
     """A map as the edges of rings and of walls, each (e, 2, 2) float, metres, map frame."""
 
     floor: Floats
-    """Rings around all that rays pass."""
+    """The rings around the area that rays pass."""
     unwalled: Floats
-    """Rings around all that the plan does not have as a wall."""
+    """The rings around the area that is no wall in the plan."""
     seen: Floats
-    """The borders of walls and things that scanners have seen."""
+    """The borders of walls and obstacles that scanners have seen."""
     thin: Floats
     frontier: Floats
 

@@ -18,25 +18,27 @@ from planning.arrays import Bools, Floats
 from planning.mapping.raster import CELL_M, FREE, OCCUPIED, TILE, Index, Tiles, assemble, edges_of, inside, square_of
 
 BLOCK: Final = 4 * TILE
-"""Cells along a block."""
+"""Number of cells along a block."""
 
 RIM: Final = 20
-"""Cells around a block that its outline depends on."""
+"""Width of the rim around a block on which its outline depends, in cells."""
 
 NARROWEST: Final = 7
-"""Cells across the narrowest floor. Anything narrower is the streak of a ray through a chink."""
+"""Width of the narrowest floor, in cells. Anything narrower is the streak of a ray through a crack."""
 
 SHADOW: Final = 3
-"""An unseen streak of fewer cells counts as floor, such as the shadow of a leg. A wider one may be a thin wall."""
+"""An unseen streak of fewer cells than this counts as floor, such as the shadow of a leg. A wider one may be a thin
+wall."""
 
 POCKET: Final = 240
-"""Cells of the largest unseen pocket that counts as floor if nothing was hit at its rim: somebody stood there."""
+"""Size, in cells, of the largest unseen pocket that counts as floor if nothing was hit at its rim. Somebody probably
+stood there."""
 
 LEG: Final = 20
-"""Cells of the largest pocket that is a thin thing on the floor, and no hole in it."""
+"""Size, in cells, of the largest pocket that is a thin obstacle on the floor, and no hole in it."""
 
 SMOOTHED_M: Final = 0.07
-"""By how much the outline may differ from the cells."""
+"""Greatest distance between the smoothed outline and the cells."""
 
 AT_WALL: Final = 7
 """An edge is a wall if most of it has occupied cells within a square of this many cells around it."""
@@ -46,7 +48,7 @@ class FloorPiece(NamedTuple):
     """A connected piece of floor within a block."""
 
     shape: shapely.Polygon
-    """Metres, map frame."""
+    """The outline; metres, map frame."""
     walls: tuple[int, ...]
     """The edges along which walls were seen, counted through all its rings."""
 
@@ -60,9 +62,9 @@ def find_floor(block: Index, tiles: Tiles, plan: Floats) -> list[FloorPiece]:
     """The floor in a block that a plan lacks. It overlaps the plan's floor and the next blocks a little.
 
     Args:
-        block: column and row.
-        tiles: all that is known.
-        plan: (e, 2, 2) float, metres: the rings around the floor that needs no finding.
+        block: the block's column and row.
+        tiles: all known cells.
+        plan: (e, 2, 2) float, metres: the rings around the floor that is already known.
     """
     corner = (BLOCK * block[0] - RIM, BLOCK * block[1] - RIM)
     size = (BLOCK + 2 * RIM, BLOCK + 2 * RIM)
@@ -70,14 +72,17 @@ def find_floor(block: Index, tiles: Tiles, plan: Floats) -> list[FloorPiece]:
     planned = inside(plan, corner, size)
     free = cells == FREE
     occupied = cells == OCCUPIED
+
     proof = ndimage.minimum_filter(free, NARROWEST) & ~planned
     if not proof.any():
         return []
+
     floor = ndimage.minimum_filter(ndimage.maximum_filter(free | planned, SHADOW), SHADOW) & (planned | ~occupied)
     floor |= _pockets(floor, occupied)
     floor = ndimage.maximum_filter(ndimage.minimum_filter(floor, NARROWEST), NARROWEST)
     labels, _ = ndimage.label(floor & ~planned)
     found = ndimage.maximum_filter(np.isin(labels, labels[proof]) & (labels > 0), NARROWEST) & floor
+
     clipped = shapely.intersection(_outline(found, corner), square_of(block, BLOCK).buffer(CELL_M, join_style="mitre"))
     walled = ndimage.maximum_filter(occupied, AT_WALL)
     shapes = shapely.simplify(shapely.get_parts(clipped), SMOOTHED_M)

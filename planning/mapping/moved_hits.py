@@ -1,4 +1,4 @@
-"""Which hits of a scan lie near others, and which belong together. All positions are metres in one frame."""
+"""Finds the hits of a scan that lie near others, and groups hits. All positions are metres in one frame."""
 
 from __future__ import annotations
 
@@ -32,24 +32,19 @@ def find_runs(points: Floats, gap_m: float) -> tuple[Ints, Floats]:
     runs = np.empty(len(points), np.int64)
     widths_m = np.empty(len(points))
     run = 0
-    x0 = math.inf
-    y0 = math.inf
-    x1 = -math.inf
-    y1 = -math.inf
+    x0, y0 = math.inf, math.inf
+    x1, y1 = -math.inf, -math.inf
+
     for p in range(len(points)):
-        x = points[p, 0]
-        y = points[p, 1]
+        x, y = points[p, 0], points[p, 1]
         runs[p] = run
-        x0 = min(x0, x)
-        y0 = min(y0, y)
-        x1 = max(x1, x)
-        y1 = max(y1, y)
+        x0, y0 = min(x0, x), min(y0, y)
+        x1, y1 = max(x1, x), max(y1, y)
+
         if p + 1 == len(points) or math.hypot(points[p + 1, 0] - x, points[p + 1, 1] - y) > gap_m:
             widths_m[run] = math.hypot(x1 - x0, y1 - y0)
-            x0 = math.inf
-            y0 = math.inf
-            x1 = -math.inf
-            y1 = -math.inf
+            x0, y0 = math.inf, math.inf
+            x1, y1 = -math.inf, -math.inf
             run += 1
     return runs, widths_m[:run]
 
@@ -62,8 +57,7 @@ def group(points: Floats, gap_m: float) -> Ints:
         for o in range(p):
             square = (points[o, 0] - points[p, 0]) ** 2 + (points[o, 1] - points[p, 1]) ** 2
             if first[o] != first[p] and square < gap_m**2:
-                low = min(first[o], first[p])
-                high = max(first[o], first[p])
+                low, high = min(first[o], first[p]), max(first[o], first[p])
                 for other in range(p + 1):
                     first[other] = low if first[other] == high else first[other]
     return first

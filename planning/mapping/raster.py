@@ -1,7 +1,7 @@
 """Square cells in the map frame, and shapes drawn into them.
 
-Cell (i, j) begins at (i, j) times :data:`CELL_M`. Arrays are indexed by i first. A *corner* is the cell at index (0,
-0).
+Cell (i, j) begins at (i, j) times :data:`CELL_M`. Arrays are indexed by i first. The *corner* of an array is its cell
+at index (0, 0).
 """
 
 from __future__ import annotations
@@ -18,21 +18,21 @@ from planning.arrays import Bools, Floats, Int8s
 from planning.kernel import borrowing, kernel
 
 CELL_M: Final = 0.05
-"""Coarser cells would thicken the walls beside a door until no robot fits through."""
+"""The side of a cell. Coarser cells would thicken the walls beside a door until no robot fits through."""
 
 TILE: Final = 32
-"""Cells along a tile, which is what robots report."""
+"""Number of cells along a tile. Robots report their scans in tiles."""
 
 UNKNOWN = 0
 FREE = 1
 OCCUPIED = 2
-"""What is known of a cell."""
+"""The states of a cell."""
 
 Index: TypeAlias = tuple[int, int]
 """Column and row of a cell, a tile or a block."""
 
 Tiles: TypeAlias = Mapping[Index, Int8s]
-"""Tile → what is known of its cells, (TILE, TILE). Nobody changes these arrays."""
+"""Tile → the states of its cells, (TILE, TILE). These arrays are never changed."""
 
 
 def edges_of(shape: BaseGeometry) -> Floats:
@@ -51,8 +51,7 @@ def square_of(index: Index, cells: int) -> shapely.Polygon:
 def window_around(shape: BaseGeometry, beyond_m: float) -> tuple[Index, Index]:
     """Corner and size of the cells that cover a shape's bounds, and ``beyond_m`` around them."""
     x0, y0, x1, y1 = shape.bounds
-    i = math.floor((x0 - beyond_m) / CELL_M)
-    j = math.floor((y0 - beyond_m) / CELL_M)
+    i, j = math.floor((x0 - beyond_m) / CELL_M), math.floor((y0 - beyond_m) / CELL_M)
     return (i, j), (math.ceil((x1 + beyond_m) / CELL_M) - i, math.ceil((y1 + beyond_m) / CELL_M) - j)
 
 
@@ -62,15 +61,14 @@ def centres_of(mask: Bools, corner: Index) -> Floats:
 
 
 def assemble(tiles: Tiles, corner: Index, size: Index) -> Int8s:
-    """What is known of a rectangle of cells."""
+    """Return the states of a rectangle of cells."""
     first = corner[0] // TILE, corner[1] // TILE
     columns, rows = ((corner[axis] + size[axis] - 1) // TILE - first[axis] + 1 for axis in (0, 1))
     cells = np.zeros((columns, TILE, rows, TILE), dtype=np.int8)
     for column, row in np.ndindex(columns, rows):
         if (tile := tiles.get((first[0] + column, first[1] + row))) is not None:
             cells[column, :, row] = tile
-    i = corner[0] % TILE
-    j = corner[1] % TILE
+    i, j = corner[0] % TILE, corner[1] % TILE
     return cells.reshape(columns * TILE, rows * TILE)[i : i + size[0], j : j + size[1]]
 
 
@@ -91,13 +89,11 @@ def near(edges: Floats, within_m: float, corner: Index, size: Index) -> Bools:
 @borrowing
 @kernel
 def _fill(marks: Bools, edges: Floats) -> None:
-    """By the number of edges below each centre, which has whole coordinates here."""
+    """Mark each cell that has an odd number of edges below its centre. Centres have integer coordinates here."""
     columns, rows = marks.shape
     for edge in range(len(edges)):
-        ax = edges[edge, 0, 0]
-        ay = edges[edge, 0, 1]
-        bx = edges[edge, 1, 0]
-        by = edges[edge, 1, 1]
+        ax, ay = edges[edge, 0, 0], edges[edge, 0, 1]
+        bx, by = edges[edge, 1, 0], edges[edge, 1, 1]
         for i in range(max(math.ceil(min(ax, bx)), 0), min(math.ceil(max(ax, bx)), columns)):
             j = max(math.ceil(ay + (i - ax) * (by - ay) / (bx - ax)), 0)
             if j < rows:
@@ -112,12 +108,9 @@ def _fill(marks: Bools, edges: Floats) -> None:
 def _stroke(marks: Bools, edges: Floats, reach: float) -> None:
     columns, rows = marks.shape
     for edge in range(len(edges)):
-        ax = edges[edge, 0, 0]
-        ay = edges[edge, 0, 1]
-        bx = edges[edge, 1, 0]
-        by = edges[edge, 1, 1]
-        dx = bx - ax
-        dy = by - ay
+        ax, ay = edges[edge, 0, 0], edges[edge, 0, 1]
+        bx, by = edges[edge, 1, 0], edges[edge, 1, 1]
+        dx, dy = bx - ax, by - ay
         squared = max(dx * dx + dy * dy, 1e-12)
         for i in range(max(math.ceil(min(ax, bx) - reach), 0), min(math.floor(max(ax, bx) + reach) + 1, columns)):
             for j in range(max(math.ceil(min(ay, by) - reach), 0), min(math.floor(max(ay, by) + reach) + 1, rows)):

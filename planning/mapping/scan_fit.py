@@ -1,4 +1,4 @@
-"""What a scan shows of a pose: across which walls it is certain, how far it may be off along them, and if it is wrong.
+"""Checks a pose by a scan: across which walls it is certain, how far it may be off along them, and if it is wrong.
 
 A hit that falls short of a wall says little, since the map may lack a cart or a shut door. A ray that passes through a
 wall speaks against the pose. So do rays without an echo where a wall should be near, but only in comparison with
@@ -21,7 +21,8 @@ from planning.mapping.scan_matching import match_scan, walls_near, weigh_hits
 from planning.mapping.wall_error import WallError, set_back
 
 RAYS: Final = 360
-"""Number of directions for which the map's expected ranges are worked out, and of a scan's hits that count at most."""
+"""Number of directions for which the map's expected ranges are computed. It is also the greatest number of a scan's
+hits that are used."""
 
 GATE_M: Final = 0.15
 """A range may differ by this much from those that the walls and their error explain."""
@@ -31,7 +32,8 @@ LEAST_HITS: Final = 20
 
 HOLDS: Final = 10.0
 HOLDS_SHARE: Final = 0.04
-"""Walls hold a pose in a direction if `HOLDS` hits lie on walls that face it, and this share of all hits on walls."""
+"""Walls constrain a pose in a direction if the hits on walls that face this direction are at least `HOLDS`, and at
+least `HOLDS_SHARE` of all hits on walls."""
 
 FOLLOWS_M: Final = 0.25
 FOLLOWS_RAD: Final = 0.08
@@ -58,23 +60,23 @@ _STEP_RAD: Final = math.tau / RAYS
 
 
 class ScanFit(NamedTuple):
-    """A scan that has been laid onto the walls."""
+    """A scan that has been aligned with the walls."""
 
     position: Floats
-    """(2,): of the scanner."""
+    """(2,): the position of the scanner."""
     turn_rad: float
     """Angle by which the scan was turned about the scanner, counter-clockwise."""
     held: int
-    """In how many directions the walls hold the position: 2 at a corner, 1 in a bare corridor, or 0."""
+    """Number of directions in which the walls constrain the position: 2 at a corner, 1 in a bare corridor, or 0."""
     along: Floats
-    """(2,): the unit vector in which they hold it least."""
+    """(2,): the unit vector in which the walls constrain the position least."""
     hits: int
     on_walls: int
     through_walls: int
     against: int
-    """The hits behind walls, and the rays without an echo that a wall should have stopped."""
+    """Number of rays against this pose: hits behind walls, and rays without an echo that a wall should have stopped."""
     wall_error: WallError
-    """As this scan and the earlier ones show it. The counts allow for it."""
+    """The error of the walls, as this scan and the earlier ones show it. The counts allow for that error."""
 
     @property
     def share(self) -> float:
@@ -88,11 +90,11 @@ class ScanFit(NamedTuple):
 
     @property
     def is_open(self) -> bool:
-        """Whether the hits that fall short could be a wall that would hold the pose along a corridor."""
+        """Whether the hits that fall short could be a wall that would constrain the pose along a corridor."""
         return self.held < 2 and self.hits - self.on_walls >= LEAST_HITS
 
     def explains_more(self, other: ScanFit) -> bool:
-        """Whether this pose leaves no doubt, while the other needs a thing that the map lacks."""
+        """Whether this pose leaves no doubt, while the other pose needs an obstacle that the map lacks."""
         return self.held == 2 and self.share > 0.97 and self.on_walls >= other.on_walls + LEAST_HITS
 
     def beats(self, other: ScanFit) -> bool:
@@ -111,11 +113,11 @@ class ScanOnMap:
     """One scan, and the walls around it.
 
     Args:
-        origin: where the robot takes the scanner to be.
+        origin: the robot's estimate of the scanner's position.
         hits: (m, 2), in the same frame.
         blanks_rad: (k,): the directions of the rays without an echo.
-        walls: of the whole map.
-        wall_error: as earlier scans have shown it.
+        walls: the walls of the whole map.
+        wall_error: the error of the walls, as earlier scans have shown it.
     """
 
     def __init__(
@@ -140,7 +142,7 @@ class ScanOnMap:
         return len(self._arms) >= LEAST_HITS
 
     def fit(self, position: Floats, turn_rad: float) -> ScanFit:
-        """Lay the scan onto the walls, from a position (2,) and a turn. It moves only where walls hold it."""
+        """Align the scan with the walls, from a position (2,) and a turn. It moves only where walls constrain it."""
         found = position
         found_rad = turn_rad
         walls = walls_near(self._walls, tuple(position), self._reach_m)
@@ -151,15 +153,25 @@ class ScanOnMap:
             )
             found = found + shift
             found_rad = found_rad + more_rad
+
         firmness, offsets_m = weigh_hits(self._turned(found_rad), walls - found, thickness_m or 0.0)
         strengths, axes = np.linalg.eigh(firmness)
         error = self._wall_error.updated(thickness_m, offsets_m)
         holds = strengths >= max(HOLDS, HOLDS_SHARE * strengths.sum())
         found = position + axes[:, holds] @ ((found - position) @ axes[:, holds])
         found_rad = found_rad if holds.any() else turn_rad
+
         on_walls, through, against = (int(count[0]) for count in self._count(found[None], found_rad, error))
         return ScanFit(
-            found, found_rad, int(holds.sum()), axes[:, 0], len(self._arms), on_walls, through, against, error
+            position=found,
+            turn_rad=found_rad,
+            held=int(holds.sum()),
+            along=axes[:, 0],
+            hits=len(self._arms),
+            on_walls=on_walls,
+            through_walls=through,
+            against=against,
+            wall_error=error,
         )
 
     def rules_out(self, position: Floats, fit: ScanFit) -> bool:
@@ -167,9 +179,9 @@ class ScanOnMap:
         return bool(self._count(position[None], fit.turn_rad, fit.wall_error)[2][0] >= fit.against + 2 * STRAY_RAYS)
 
     def slide(self, fit: ScanFit, most_m: float) -> tuple[float, float]:
-        """From where to where along ``fit.along`` the scanner can be, of all shifts up to ``most_m``, in metres.
+        """Return the least and greatest shift along ``fit.along`` that the scan allows, up to ``most_m``, in metres.
 
-        An open door shows that: its rays pass through the wall if the pose is shifted.
+        An open door limits the shift, because its rays pass through the wall if the pose is shifted.
         """
         steps = math.ceil(min(most_m, SEARCH_M) / SLIDE_M)
         shifts_m = SLIDE_M * np.arange(-steps, steps + 1)
@@ -180,19 +192,21 @@ class ScanOnMap:
         return max(shifts_m[first] - SLIDE_M, -most_m), min(shifts_m[last] + SLIDE_M, most_m)
 
     def search(self) -> ScanFit:
-        """The best fit within :data:`SEARCH_M` of where the robot takes the scanner to be; of equal ones the nearest.
+        """Return the best fit within :data:`SEARCH_M` of the scanner's estimated position; in a tie, the nearest.
 
         Complexity: O(w + RAYS) for each of 200 positions.
         """
         steps = np.arange(-SEARCH_M, SEARCH_M + 1e-9, SEARCH_STEP_M)
         shifts = np.stack(np.meshgrid(steps, steps), axis=2).reshape(-1, 2)
         shifts = shifts[np.hypot(*shifts.T) <= SEARCH_M + 1e-9]
+
         least_m, most_m = self._expect(self._origin + shifts, 2, SEARCH_STEP_M, self._wall_error)
         rays = (_rays(self._angles_rad[::2]) + SEARCH_TURNS[:, None]) % RAYS
         ranges_m = self._ranges_m[::2]
         costs = 2 * (ranges_m > most_m[:, rays]).sum(axis=2) + (ranges_m < least_m[:, rays]).sum(axis=2)
         costs += (self._echo_m > most_m[:, (_rays(self._blanks_rad[::2]) + SEARCH_TURNS[:, None]) % RAYS]).sum(axis=2)
         costs = costs + np.hypot(*shifts.T)[:, None] + 0.01 * np.abs(SEARCH_TURNS)
+
         fits = [
             self._centred(self.fit(self._origin + shifts[row], _STEP_RAD * SEARCH_TURNS[costs[row].argmin()]))
             for row in np.argsort(costs.min(axis=1))[:TRIED]
@@ -200,14 +214,13 @@ class ScanOnMap:
         return min(fits, key=lambda fit: fit.against - fit.on_walls + 4.0 * math.dist(fit.position, self._origin))
 
     def _centred(self, fit: ScanFit) -> ScanFit:
-        """The fit in the middle of where it can be along a corridor, within one step of the search."""
+        """Move a fit to the middle of its possible positions along a corridor, within one step of the search."""
         if fit.held != 1:
             return fit
         return self.fit(fit.position + 0.5 * sum(self.slide(fit, SEARCH_STEP_M)) * fit.along, fit.turn_rad)
 
     def _turned(self, turn_rad: float) -> Floats:
-        cos = math.cos(turn_rad)
-        sin = math.sin(turn_rad)
+        cos, sin = math.cos(turn_rad), math.sin(turn_rad)
         return np.asarray(self._arms @ np.array([[cos, sin], [-sin, cos]]))
 
     def _count(self, positions: Floats, turn_rad: float, error: WallError) -> tuple[Ints, Ints, Ints]:

@@ -1,10 +1,10 @@
-"""What one robot has scanned around itself, and where that contradicts the map.
+"""One robot's occupancy grid of its own scans, and the cells in which it contradicts the map.
 
 Each cell has odds, which hits raise and passing rays lower. Three hits in a row make a cell occupied, so a passer-by
-marks none. Two rays make an unknown cell free, and eight a cell that was hit, so furniture that echoes only now and
-then stays. The grid moves with the robot, and forgets what it leaves behind: the map remembers that.
+marks none. Two rays make an unknown cell free. A cell that was hit needs eight, so furniture that echoes only now and
+then stays. The grid moves with the robot, and forgets the cells that it leaves behind; the map remembers them.
 
-A *blank* ray has no echo. If it may have failed, it contradicts nothing, and only explores.
+A *blank* ray has no echo. If it may have failed, it contradicts nothing, and only marks unexplored cells.
 """
 
 from __future__ import annotations
@@ -24,14 +24,16 @@ REACH_M: Final = 8.0
 """Longer rays count only up to this range: a heading that is wrong by a degree moves their ends out of the gate."""
 
 TILES: Final = 13
-"""Along the grid. The robot is at most one tile from the middle one, so all within reach is on the grid."""
+"""Number of tiles along the grid. The robot is at most one tile from the middle one, so all within reach is on the
+grid."""
 
 HIT = 3
 MISS = -2
 BEFORE_HIT = -2
 LEAST = -6
 MOST = 12
-"""Odds: what a scan adds, the least that a hit is added to, and their bounds."""
+"""Values of the odds, in this order: the change for a hit, the change for a passing ray, the least value to which a hit
+is added, and the lower and upper bound."""
 
 FREE_UP_TO = -4
 OCCUPIED_FROM = 7
@@ -40,15 +42,16 @@ HELD = 7
 """Number of scans that pass a cell after a hit without making it free."""
 
 THIN_HELD = 30
-"""Number of scans that pass a cell of a thin thing after a hit without making it free."""
+"""Number of scans that pass a cell of a thin obstacle after a hit without making it free."""
 
 VIEWS = 10
 BLANK_REACH_M = 4.0
-"""An unexplored cell is free when rays that may have failed have passed it in `VIEWS` scans, from within this distance.
-Far surfaces fail too steadily for any number of scans."""
+"""An unexplored cell is free when rays that may have failed have passed it in `VIEWS` scans, from within
+`BLANK_REACH_M`. Far surfaces fail so consistently that no number of scans would suffice."""
 
 CLEAR: Final = 3
-"""A free cell contradicts a wall or a thing only if all within this many cells are free. Else it is only displaced."""
+"""A free cell contradicts a wall or an obstacle only if all cells within this many are free. Otherwise the wall or
+obstacle is only displaced."""
 
 JOINED: Final = 5.0
 """Hits of neighbouring rays that are at most this many cells apart lie on one surface."""
@@ -57,17 +60,17 @@ SEAM: Final = 3
 """Number of rays that are taken again after the last one, to join the surface at the seam of a full turn."""
 
 THIN_REACH: Final = 40.0
-"""Cells up to which no thin thing fits between two rays."""
+"""Range, in cells, up to which no thin obstacle fits between two rays."""
 
 WIDEST_RAD: Final = 0.1
-"""Nothing is known between two rays that are farther apart."""
+"""Widest angle between two rays for which the space between them counts as seen."""
 
 
 class HitKinds(NamedTuple):
-    """Of m hits; each (m,) bool."""
+    """The kinds of m hits; each field is (m,) bool."""
 
     explained: Bools
-    """At a wall or a thing of the map."""
+    """Whether a hit lies at a wall or an obstacle of the map."""
     on_open_floor: Bools
 
 
@@ -75,7 +78,7 @@ class ScanGrid:
     """Keeps the odds of the cells around one robot, and finds those that contradict the map.
 
     Args:
-        expectation: of the map in force.
+        expectation: the expectation from the current map.
     """
 
     def __init__(self, expectation: Expectation) -> None:
@@ -89,11 +92,12 @@ class ScanGrid:
         """For each cell, how many more passing scans its last hit outlasts, and how many blank scans have passed it."""
         self._stamps = np.zeros(self._odds.shape, dtype=np.int32)
         self._stamp = 0
-        """The number of the scan that has changed each cell last, and that of the last scan."""
+        """``_stamps`` has the number of the scan that last changed each cell, and ``_stamp`` the number of the last
+        scan."""
         self._longest_m = 0.0
 
     def use_map(self, expectation: Expectation) -> None:
-        """Compare with another map. Where that has changed, a teammate knows better than this robot's memory."""
+        """Compare with a new map. Where the map has changed, it overrules what this robot remembers."""
         self._expectation = expectation
         if self._first is not None:
             before = self._flags
@@ -106,8 +110,8 @@ class ScanGrid:
         """Take in a scan of n rays.
 
         Args:
-            origins: (n, 2) of the rays, or (2,) for all of them; metres, map frame.
-            angles_rad: (n,) neighbours follow each other.
+            origins: (n, 2): the start of each ray, or (2,) for all of them; metres, map frame.
+            angles_rad: (n,): the directions of the rays, with neighbours next to each other.
             ranges_m: (n,) infinite where a ray hit nothing. Such a ray counts up to the longest range ever measured,
                 and passes no wall of the plan, which may be of glass. NaN where a ray failed, which changes no cell.
             marks: (n,) False where a ray ends on somebody who will move on.
@@ -117,10 +121,12 @@ class ScanGrid:
         self.centre(tuple(starts[len(starts) // 2].tolist()))
         self._longest_m = max(self._longest_m, float(ranges_m.max(initial=0.0, where=np.isfinite(ranges_m))))
         self._stamp += 1
+
         starts = np.ascontiguousarray(starts / CELL_M - self._corner)
         reach = min(self._longest_m, REACH_M) / CELL_M
         is_unsure = np.isinf(ranges_m) & hides_failures
         ranges = np.where(is_unsure, np.nan, ranges_m / CELL_M)
+
         cells = self._odds, self._holds, self._stamps, self._stamp, self._flags
         _add_hits(*cells, starts, angles_rad, ranges, marks, reach)
         _add_misses(*cells, starts, angles_rad, ranges, reach)
@@ -132,6 +138,7 @@ class ScanGrid:
         wanted = [math.floor(value / (TILE * CELL_M)) - TILES // 2 for value in origin]
         if self._first is not None and max(abs(wanted[0] - self._first[0]), abs(wanted[1] - self._first[1])) <= 1:
             return
+
         shifts = (TILES, TILES) if self._first is None else (wanted[0] - self._first[0], wanted[1] - self._first[1])
         self._odds, self._holds, self._views = (_shifted(one, shifts) for one in (self._odds, self._holds, self._views))
         self._first = wanted[0], wanted[1]
@@ -139,7 +146,7 @@ class ScanGrid:
         self._stamps[:] = 0
 
     def classify(self, hits: Floats) -> HitKinds:
-        """What hits (m, 2), metres, are, before their scan is added."""
+        """Classify hits (m, 2), metres, before their scan is added."""
         i, j = np.clip(np.floor(hits / CELL_M) - self._corner, 0, TILES * TILE - 1).astype(np.int64).T
         flags = self._flags[i, j]
         return HitKinds(flags & EXPLAINED > 0, flags & (FLOOR | EXPLAINED) == FLOOR)
@@ -155,9 +162,8 @@ class ScanGrid:
         }
 
     def tile(self, index: Index) -> Int8s:
-        """What is known of the cells of a tile on the grid."""
-        i = TILE * index[0] - self._corner[0]
-        j = TILE * index[1] - self._corner[1]
+        """Return the states of the cells of a tile on the grid."""
+        i, j = TILE * index[0] - self._corner[0], TILE * index[1] - self._corner[1]
         odds = self._odds[i : i + TILE, j : j + TILE]
         return np.asarray(FREE * (odds <= FREE_UP_TO) + OCCUPIED * (odds >= OCCUPIED_FROM), dtype=np.int8)
 
@@ -193,11 +199,11 @@ def _add_hits(
     marks: Bools,
     reach: float,
 ) -> None:
-    """Lengths are in cells. Far rays are several cells apart, so the surface between their ends counts as hit."""
+    """Raise the odds at hits. Lengths are in cells. The surface between the ends of neighbouring rays counts as hit."""
     size = len(odds)
     has_before = False
-    u0 = 0.0
-    v0 = 0.0
+    u0, v0 = 0.0, 0.0
+
     for turn in range(len(ranges) + SEAM):
         ray = turn % len(ranges)
         if math.isnan(ranges[ray]):
@@ -205,19 +211,18 @@ def _add_hits(
         if not (marks[ray] and ranges[ray] <= reach):
             has_before = False
             continue
+
         u = starts[ray, 0] + ranges[ray] * math.cos(angles[ray])
         v = starts[ray, 1] + ranges[ray] * math.sin(angles[ray])
         apart = math.hypot(u - u0, v - v0)
         steps = math.ceil(apart) if has_before and 1.0 < apart <= JOINED else 1
         for step in range(steps):
-            i = int(u + (u0 - u) * step / steps)
-            j = int(v + (v0 - v) * step / steps)
+            i, j = int(u + (u0 - u) * step / steps), int(v + (v0 - v) * step / steps)
             if 0 <= i < size and 0 <= j < size and stamps[i, j] != stamp:
                 stamps[i, j], odds[i, j] = stamp, min(max(odds[i, j], BEFORE_HIT) + HIT, MOST)
                 holds[i, j] = THIN_HELD if flags[i, j] & THIN else HELD
         has_before = True
-        u0 = u
-        v0 = v
+        u0, v0 = u, v
 
 
 @borrowing
@@ -233,15 +238,15 @@ def _add_misses(
     ranges: Floats,
     reach: float,
 ) -> None:
-    """Lower the wedge between each ray and the next, up to a cell before the nearer of their ends."""
+    """Lower the odds in the wedge between each ray and the next, up to a cell before the nearer of their ends."""
     size = len(odds)
     rays = len(ranges)
     for ray in range(rays):
         after = (ray + 1) % rays
-        x = starts[ray, 0]
-        y = starts[ray, 1]
+        x, y = starts[ray, 0], starts[ray, 1]
         if math.isnan(ranges[ray]) or math.isnan(ranges[after]):
             continue
+
         wedge = (angles[after] - angles[ray] + math.pi) % (2.0 * math.pi) - math.pi
         if abs(wedge) > WIDEST_RAD or math.hypot(starts[after, 0] - x, starts[after, 1] - y) > 1.0:
             wedge = 0.0
@@ -250,15 +255,14 @@ def _add_misses(
         depth = min(nearest - 1.0, reach)
         is_blank = nearest == np.inf
         lines = max(math.ceil(1.42 * depth * abs(wedge)), 1)
+
         for line in range(lines):
             angle = angles[ray] + wedge * line / lines
-            dx = math.cos(angle)
-            dy = math.sin(angle)
+            dx, dy = math.cos(angle), math.sin(angle)
             stride = 1.0 / max(abs(dx), abs(dy))
             along = 0.0 if line == 0 or is_blank else 0.7 / abs(wedge)  # nearer cells are on the first line
             while along < depth:
-                i = int(x + along * dx)
-                j = int(y + along * dy)
+                i, j = int(x + along * dx), int(y + along * dy)
                 if not (0 <= i < size and 0 <= j < size) or (is_blank and flags[i, j] & PLAN_WALL):
                     break
                 if stamps[i, j] != stamp and (along < THIN_REACH or not flags[i, j] & THIN):
@@ -289,14 +293,13 @@ def _explore(
         wedge = (angles[after] - angles[ray] + math.pi) % (2.0 * math.pi) - math.pi
         if not (is_blank[ray] and is_blank[after]) or abs(wedge) > WIDEST_RAD:
             continue
+
         lines = math.ceil(1.42 * reach * abs(wedge))
         for line in range(lines):
             angle = angles[ray] + wedge * line / lines
-            dx = math.cos(angle)
-            dy = math.sin(angle)
+            dx, dy = math.cos(angle), math.sin(angle)
             for along in range(int(reach)):
-                i = int(starts[ray, 0] + along * dx)
-                j = int(starts[ray, 1] + along * dy)
+                i, j = int(starts[ray, 0] + along * dx), int(starts[ray, 1] + along * dy)
                 if not (0 < i < size - 1 and 0 < j < size - 1) or flags[i, j] & (PLAN_WALL | EXPLAINED):
                     break
                 if flags[i, j] & (FLOOR | FRONTIER) == FLOOR and odds[i, j] < OCCUPIED_FROM:

@@ -18,7 +18,7 @@ from planning.segments import find_clear
 from planning.unfolding import Unfolding
 
 LOWEST_M: Final = 0.1
-"""No scanner is nearer to the floor."""
+"""Least height of a scanner above the floor."""
 
 RISER_M: Final = 0.2
 """A step stands out from the even slope of its flight by up to this much, upwards and forwards."""
@@ -38,12 +38,12 @@ NOISE_M = 0.06
 """A run that is `DEEPER` times as deep as it is wide, beyond this noise, is a step seen from its end, as on winders."""
 
 MOVES_M: Final = 0.45
-"""A body is this near to where the scan before has shown it. A robot that tips during a sweep sees a piece of a step
-like a body, but only once."""
+"""Greatest distance of a body from its position in the previous scan. A robot that tips during a sweep sees a piece of
+a step like a body, but only once."""
 
 
 class FloorHits(NamedTuple):
-    """What a scan of n rays shows near a flight."""
+    """The floor and the bodies that a scan of n rays shows near a flight."""
 
     is_floor: Bools
     """(n,): which rays have ended on steps or floor."""
@@ -73,11 +73,11 @@ def find_floor_hits(
 
     Args:
         around: the building as it lies around the scanner.
-        starts: (n, 2): of the rays; metres in the scanner's layer.
-        angles_rad: (n,): their directions, in their order.
-        ranges_m: (n,): not finite for a ray without a hit.
-        walls: (w, 5): those of all layers, as capsules.
-        earlier: the ``bodies`` of the scan before; None if that is too old to tell, so that every body counts.
+        starts: (n, 2): the start of each ray; metres in the scanner's layer.
+        angles_rad: (n,): the directions of the rays, in scan order.
+        ranges_m: (n,): their ranges; not finite for a ray without a hit.
+        walls: (w, 5): the walls of all layers, as capsules.
+        earlier: the ``bodies`` of the previous scan; None if that scan is too old, so that every body counts.
     """
     building = around.building
     is_floor = np.zeros(len(ranges_m), np.bool_)
@@ -85,17 +85,20 @@ def find_floor_hits(
     starts = starts[rows]
     angles_rad = angles_rad[rows]
     ranges_m = ranges_m[rows]
+
     layers = around.follow_rays(starts, angles_rad, ranges_m + RISER_M)
     tilt = find_tilt(building, around.position)
     is_on_flight = layers >= len(building.storeys)
     if not len(rows) or (tilt is None and not is_on_flight.any()):
         return FloorHits(is_floor, starts[:0])
+
     hits = starts + ranges_m[:, None] * np.column_stack([np.cos(angles_rad), np.sin(angles_rad)])
     there = building.move_all(hits, layers)
     above_m = building.elevations_m(there) - building.elevations_m([around.position])[0]
     may_be = is_on_flight & (above_m + RISER_M * building.has_steps[layers] >= LOWEST_M)
     if tilt is not None:
         may_be |= above_m - (hits - around.position) @ tilt >= LOWEST_M
+
     is_open = find_clear(there, walls, PLAN_GATE_M)
     is_body = _find_bodies(hits, ranges_m, angles_rad, is_open)
     may_be &= ~(is_body & (earlier is None or find_near(hits, around.bring(earlier), MOVES_M)))

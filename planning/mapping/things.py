@@ -1,7 +1,7 @@
-"""Covers the occupied cells on a floor with a few convex things.
+"""Covers the occupied cells on a floor with a few convex obstacles, called *things*.
 
 A scanner sees one or two faces of a box, so a thing is guessed to be as deep as its faces suggest, unless rays have
-passed there. A thing keeps its shape until cells contradict it, because each change costs the team new tables.
+passed there. A thing keeps its shape until cells contradict it, because each change makes the team compute new tables.
 """
 
 from __future__ import annotations
@@ -43,7 +43,8 @@ SNAPS_M: Final = PLAN_GATE_M + SEEN_GATE_M + 2.5 * CELL_M
 """A thing that comes this near to a wall reaches to it. The gates around both hide the ends of a shut door."""
 
 LEG_M: Final = 3.5 * CELL_M
-"""Cells that span no more are a leg. It reaches to no wall, or it would stop sight."""
+"""Cells that span no more than this are the leg of a table or chair. It is not extended to a wall, or it would block
+sight."""
 
 GROWN_M: Final = 0.03
 """A thing reaches this far beyond the centres of its cells."""
@@ -52,24 +53,24 @@ DEEPEST_M: Final = 1.6
 """Cells that enclose more than this in every direction are a bent row of things."""
 
 THIN_M: Final = 0.26
-"""A thing that is no wider in any direction stops no sight."""
+"""A thing that is no wider than this in any direction does not block sight."""
 
 RAY_GAP_M: Final = 0.14
-"""Between two rays that are a degree apart, at the reach of a scan."""
+"""Gap between two rays that are a degree apart, at the reach of a scan."""
 
 LEAST_CELLS: Final = 2
-"""Fewer cells change nothing."""
+"""Least number of cells that changes a thing, or makes a new one."""
 
 
 def revise_things(
     things: Sequence[BaseGeometry], ground: BaseGeometry, tiles: Tiles, changed: Collection[Index]
 ) -> tuple[list[int], list[shapely.Polygon]]:
-    """The things after some tiles have changed. All shapes are metres in the map frame.
+    """Revise the things after some tiles have changed. All shapes are metres in the map frame.
 
     Args:
-        things: as they are.
+        things: the present things.
         ground: the floor on which they stand.
-        tiles: all that is known.
+        tiles: all known cells.
         changed: the tiles that are new.
 
     Returns:
@@ -82,12 +83,14 @@ def revise_things(
     cells = np.unique(
         np.concatenate([_cells_on(walls, tiles, one) for one in (*squares, *tree.geometries[touched])]), axis=0
     )
+
     points = np.asarray(shapely.points(cells))
     on_cell, on_thing = tree.query(points, "dwithin", SEEN_GATE_M - 0.01)
     loose = np.setdiff1d(np.arange(len(cells)), on_cell)
     beside = np.bincount(tree.query(points[loose], "dwithin", LINKED_M)[1], minlength=len(things))
     held = np.bincount(on_thing, minlength=len(things))
     gone = [row for row in touched if not held[row] or beside[row] >= LEAST_CELLS or _is_passed(things[row], tiles)]
+
     left = np.delete(cells, on_cell[~np.isin(on_thing, gone)], axis=0)
     new = [thing for group in _groups(left) for thing in _cover(group, ground.boundary, tiles)]
     return gone, new
@@ -140,10 +143,12 @@ def _cover(cells: Floats, walls: BaseGeometry, tiles: Tiles) -> list[shapely.Pol
     grown = shapely.buffer(
         shapely.simplify(hull, CELL_M), 2.0 * GROWN_M, cap_style="square", join_style="mitre", mitre_limit=1.5
     )
+
     if shapely.minimum_clearance(shapely.oriented_envelope(grown)) <= DEEPEST_M:
         for thing in (_rectangle(points, hull), grown):
             if length_m <= 2.0 * LINKED_M or not _is_passed(thing, tiles):
                 return [thing]
+
     along = cells[:, np.ptp(cells, axis=0).argmax()]
     middle = 0.5 * (along.min() + along.max())
     halves = cells[along < middle + CELL_M], cells[along > middle - CELL_M]
@@ -156,8 +161,7 @@ def _rectangle(points: Floats, hull: BaseGeometry) -> shapely.Polygon:
     angles = np.append(np.arctan2(sides[:, 1], sides[:, 0]), 0.0)
     axes = np.array([[np.cos(angles), np.sin(angles)], [-np.sin(angles), np.cos(angles)]]).transpose(2, 0, 1)
     turned = np.einsum("aij,nj->ani", axes, points)
-    low = turned.min(axis=1)
-    high = turned.max(axis=1)
+    low, high = turned.min(axis=1), turned.max(axis=1)
     off_m = np.minimum(turned - low[:, None], high[:, None] - turned).min(axis=2).mean(axis=1)
     best = int((off_m + 0.1 * (high - low).min(axis=1)).argmin())
     x0, y0 = low[best] - GROWN_M

@@ -1,4 +1,4 @@
-"""How far the walls of a map are from the true ones, as scans show it.
+"""Estimates from scans how far the walls of a map are from the true walls.
 
 SLAM marks every cell in which a ray has ended, so the walls of its maps stand before the true ones, by an amount that
 varies along them. Walls are (w, 2, 2) in metres, with the floor on their left.
@@ -24,7 +24,7 @@ SHALLOW_M: Final = 0.06
 """Hits up to this far behind a wall may be noise, and the gates on a ray's range and bearing cover them."""
 
 RUN: Final = 5
-"""The median of this many neighbouring hits counts, so that noise and stray hits do not."""
+"""Number of neighbouring hits whose median is taken, to suppress noise and stray hits."""
 
 FORGETS_M: Final = 15.0
 """An error of the walls fades to 1/e over this distance driven."""
@@ -34,11 +34,11 @@ class WallError(NamedTuple):
     """The error of the walls around a robot."""
 
     thickness_m: float | None = None
-    """How far they stand before the true walls on average; None until a scan has shown walls that face each other."""
+    """Mean distance by which the map's walls stand before the true ones; None until a scan has shown opposite walls."""
     scatter_m: float = 0.0
     """How far single walls differ from that average."""
     depth_m: float = 0.0
-    """How far hits lie behind them at most."""
+    """Greatest distance by which hits lie behind the map's walls."""
 
     @property
     def shift_m(self) -> float:
@@ -74,11 +74,13 @@ def set_back(walls: Floats, by_m: float) -> Floats:
     """
     if by_m == 0.0 or not len(walls):
         return walls
+
     starts, ends = (walls @ (1.0, 1.0j)).T
     along = (ends - starts) / np.abs(ends - starts)
     order = np.argsort(starts)
     following = order[np.searchsorted(starts[order], ends) % len(walls)]
     joins = starts[following] == ends
+
     mitres = np.zeros((len(walls), 2))
     mitres[joins, 1] = np.clip(np.tan(0.5 * np.angle(along[following] / along)), -2.0, 2.0)[joins]
     mitres[following[joins], 0] = -mitres[joins, 1]
