@@ -1,4 +1,4 @@
-"""The true links of the fast world, by the rules by which the whole simulation is judged."""
+"""The true links of the fast world. They follow the same rules by which the whole simulation is judged."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from planning.radio.radio_model import RadioModel
 
 
 class Connections(NamedTuple):
-    """Who is connected at one moment. The first member is the base station, and the last is the person."""
+    """The connections at one moment. The first member is the base station, and the last is the person."""
 
     linked: Bools
     """(n, n): which members have a link."""
@@ -30,7 +30,7 @@ class Air:
 
     Args:
         radio: the radio as it truly is.
-        coverage: what that radio carries, with the mission's shadowing.
+        coverage: the delivery of that radio, with the mission's shadowing.
         floor: the true floor.
     """
 

@@ -20,9 +20,10 @@ from planning.environment.certain_sight import pulled_inside
 from protocol.messages import Point
 
 HALVINGS: Final = 4
-"""An estimate that a radio in sight of the person does not see is impossible. Its error is halved up to this often."""
+"""Greatest number of times that the error is halved while a radio sees the person but not the estimate. Such an
+estimate is impossible."""
 
-LOOK_S: Final = 1.0
+SEARCH_PERIOD_S: Final = 1.0
 """Time between two updates of the search map."""
 
 
@@ -30,8 +31,8 @@ class ModelledEstimate:
     """The estimate of one mission. Positions are metres in the map frame.
 
     Args:
-        roadmap: of the team.
-        chance: draws the errors of the ranges.
+        roadmap: the team's roadmap.
+        chance: the generator that draws the errors of the ranges.
 
     Attributes:
         position: the estimate. Before the first range, it is at the base station, or where the person may hide.
@@ -57,15 +58,13 @@ class ModelledEstimate:
         for (radio_x, radio_y), error_m in zip(radios.tolist(), errors_m, strict=True):
             range_m = max(math.hypot(person[0] - radio_x, person[1] - radio_y) + error_m, 0.0)
             stretch = range_m / max(math.hypot(x - radio_x, y - radio_y), 1e-9)
-            x = radio_x + stretch * (x - radio_x)
-            y = radio_y + stretch * (y - radio_y)
+            x, y = radio_x + stretch * (x - radio_x), radio_y + stretch * (y - radio_y)
 
         radio = radios.item(0), radios.item(1)
         for _ in range(HALVINGS if is_in_sight else 0):
             if self._roadmap.world.free.sees(radio, (x, y)):
                 break
-            x = 0.5 * (x + person[0])
-            y = 0.5 * (y + person[1])
+            x, y = 0.5 * (x + person[0]), 0.5 * (y + person[1])
 
         self._move_to((x, y))
         self.ranged_s = now_s
@@ -73,7 +72,7 @@ class ModelledEstimate:
 
     def miss(self, radios: Floats, now_s: float) -> None:
         """Note that none of the radios (n, 2) gets a range."""
-        if now_s < max(self.ranged_s + SEARCH.silent_s, self._looked_s + LOOK_S):
+        if now_s < max(self.ranged_s + SEARCH.silent_s, self._looked_s + SEARCH_PERIOD_S):
             return
 
         maps = self._roadmap.search_maps

@@ -20,7 +20,7 @@ def check_scenario(file: Path, scenario: Scenario, floor: Environment) -> None:
     """Refuse a scenario that the fast world would misrepresent.
 
     Raises:
-        ScenarioFault: one sentence.
+        ScenarioFault: the scenario has something that the fast world lacks.
     """
     has = {
         "storeys": floor.building is not None,
@@ -38,7 +38,7 @@ def check_scenario(file: Path, scenario: Scenario, floor: Environment) -> None:
 
 
 def list_left_out(scenario: Scenario) -> list[str]:
-    """What a scenario states and the fast world leaves out, as the objects of a sentence."""
+    """List the parts of a scenario that the fast world leaves out, as phrases for a sentence."""
     person = scenario.agent
     robots = scenario.robots
     ranging = scenario.ranging

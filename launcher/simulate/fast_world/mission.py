@@ -1,4 +1,4 @@
-"""One mission in the fast world, which goes on step by step. Each step is one planning period of the scenario."""
+"""One mission in the fast world. It advances in steps of one planning period of the scenario."""
 
 from __future__ import annotations
 
@@ -22,16 +22,17 @@ from planning.world.world import World
 from protocol.messages import Plan, Point
 
 PACE: Final = 0.8
-"""Robots drive at this share of their top speed, because real ones slow down near walls and teammates. Fitted."""
+"""Share of their top speed at which robots drive. It is fitted to the whole simulation, in which robots slow down near
+walls and teammates."""
 
 KEEPS_M: Final = 1.3
-"""A robot that sees the person does not drive nearer to them than this. Chosen."""
+"""Least distance to which a robot approaches a person whom it sees. The value is chosen, not fitted."""
 
 LATE_S: Final = 0.2
-"""Time from the situation until the robots have their new goals."""
+"""Delay from a policy's situation until the robots have their new goals."""
 
 THROUGH_WALLS_M: Final = 6.0
-"""Ranges that pass walls do so up to this distance."""
+"""Greatest distance of a range through walls, if the scenario allows such ranges."""
 
 
 class NoForecast(ValueError):
@@ -52,15 +53,15 @@ class _OnlyPosition(Whereabouts):
 
 
 class FastWorld:
-    """What the missions of one scenario share.
+    """The data that the missions of one scenario share.
 
     Args:
         ready: a scenario that :func:`~launcher.simulate.fast_world.limits.check_scenario` accepts.
 
     Attributes:
-        site: as a policy gets it in the whole simulation.
+        site: the site, as a policy gets it in the whole simulation.
         robots: the names of the k robots.
-        limits: (k, 3): their limits, as :class:`~planning.training.driving.KinematicRobots` takes them.
+        limits: (k, 3): the robots' limits, as :class:`~planning.training.driving.KinematicRobots` takes them.
         walks: the shortest paths of the person.
     """
 
@@ -85,14 +86,14 @@ class FastMission:
     """The true state of a mission, and what its leader believes. Positions are metres in the map frame.
 
     Args:
-        world: of the scenario.
-        seed: decides on the person's goals and the radio's shadowing as in the whole simulation.
+        world: the scenario's fast world.
+        seed: determines the person's goals and the radio's shadowing, as in the whole simulation.
         start: where the person begins, instead of the scenario's start.
 
     Attributes:
         time_s: the mission time.
         members: (n, 2): the true positions of the base station, the k robots, the placed routers and the person.
-        connections: of these members.
+        connections: the links and routes of these members.
         driven_m: how far all robots have driven.
     """
 
@@ -138,7 +139,7 @@ class FastMission:
         return any(self.connections.sees_person[: self._rows.stop])
 
     def situate(self, previous: Plan | None = None, notes: dict[Any, Any] | None = None) -> Situation:
-        """What a policy is told now."""
+        """Return the situation that a policy gets now."""
         is_heard = self.connections.is_heard
         if self._person.announces:
             whereabouts = announce(pulled_inside(self.world.site.environment, self._announced))
@@ -159,7 +160,7 @@ class FastMission:
         )
 
     def step(self, goals: Floats) -> None:
-        """Go on for one step, with new goals (k, 2) in free space. A robot that is cut off keeps its goal."""
+        """Advance by one step, with new goals (k, 2) in free space. A robot that is cut off keeps its goal."""
         connections = self.connections
         keeps_m = np.multiply(connections.sees_person[self._rows], KEEPS_M)
         late_s = min(LATE_S, self._step_s)
@@ -180,7 +181,8 @@ class FastMission:
     def _sense(self) -> None:
         """Find the true connections, and tell the leader what reaches it."""
         self.connections = self._air.connect(self.members, self._heading_rad)
-        *_, is_heard, sees_person = self.connections
+        is_heard = self.connections.is_heard
+        sees_person = self.connections.sees_person
         for row, (x, y) in enumerate(self._robots.positions.tolist()):
             if is_heard[1 + row]:
                 self._reported[self.world.robots[row]] = x, y

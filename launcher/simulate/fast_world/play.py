@@ -31,7 +31,7 @@ class PlayedMission(NamedTuple):
     has_contact: Bools
     """(t,): whether links joined the person to the base station."""
     is_seen: Bools
-    """(t,): whether anybody of the team saw the person."""
+    """(t,): whether any member of the team saw the person."""
     driven_m: float
     walked_m: float
     failures: tuple[str, ...]
@@ -53,8 +53,15 @@ def play(world: FastWorld, seed: int, duration_s: float, start: Point | None = N
             moments.append((mission.time_s, mission.members.copy(), mission.has_contact, mission.is_seen))
 
     times_s, members, has_contact, is_seen = map(np.array, zip(*moments, strict=True))
-    walked_m = mission.walker.walked_m
-    return PlayedMission(times_s, members, has_contact, is_seen, mission.driven_m, walked_m, tuple(leader.failures[:1]))
+    return PlayedMission(
+        times_s=times_s,
+        members=members,
+        has_contact=has_contact,
+        is_seen=is_seen,
+        driven_m=mission.driven_m,
+        walked_m=mission.walker.walked_m,
+        failures=tuple(leader.failures[:1]),
+    )
 
 
 class _Leader:
@@ -97,7 +104,7 @@ class _Leader:
 
 
 def _name_need(cause: BaseException | None) -> str:
-    """What a policy has missed if it has failed for lack of the whole simulation; else empty."""
+    """Name the feature of the whole simulation whose lack has made a policy fail; empty for any other failure."""
     if isinstance(cause, NoForecast):
         return "the person's forecast ways"
 

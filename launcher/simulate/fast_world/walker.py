@@ -25,7 +25,7 @@ class Walker:
     Args:
         person: has the speed and the behaviour.
         start: where the person begins.
-        seed: of the mission.
+        seed: the mission's seed.
         geodesics: shortest paths of the person's centre.
         floor: the map as drawn.
         team: returns where the base station and the robots are, for a person who hides from them.
@@ -60,7 +60,7 @@ class Walker:
         """The length of a rest, and the mission time up to which the person's walking and resting is decided."""
 
     def walk_until(self, time_s: float) -> None:
-        """Go on to a mission time."""
+        """Advance to a mission time."""
         if self._track is not None:
             times_s, xs, ys = self._track
             self._step_to((float(np.interp(time_s, times_s, xs)), float(np.interp(time_s, times_s, ys))))

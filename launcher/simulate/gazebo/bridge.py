@@ -32,11 +32,13 @@ class Bridge:
         settings = [*entries, *(sensor | {"gz_topic_name": f"/{robot}/contacts"} for robot in robots)]
         end = programs.start("bridge", *BRIDGE_END, json.dumps(settings), stdin=PIPE, stdout=PIPE)
         assert end.stdin is not None and end.stdout is not None
+
         self._to_gazebo = end.stdin.fileno()
         self._from_gazebo = end.stdout.fileno()
         self._begun_line = b""
         self._publishers: dict[int, tuple[Publisher, str]] = {}
         self._receivers: dict[int, Receiver] = {}
+
         for number, entry in enumerate(entries):
             topic = entry["ros_topic_name"]
             kind = entry["ros_type_name"].replace("/msg/", "/")
@@ -52,7 +54,7 @@ class Bridge:
         return not self._silent
 
     def pass_on(self) -> list[tuple[str, str]]:
-        """Wait briefly for messages, and pass them on. Return the scoped names of the shapes that touch, in pairs."""
+        """Wait briefly for messages, and forward them. Return the scoped names of the shapes that touch, in pairs."""
         touching: list[tuple[str, str]] = []
         for number, fields in self._read():
             if number in self._publishers:
@@ -62,9 +64,9 @@ class Bridge:
             else:
                 touching += [(one["collision1"]["name"], one["collision2"]["name"]) for one in fields["contacts"]]
         for number, receiver in self._receivers.items():
-            if (said := receiver.take()) is not None:
+            if (received := receiver.take()) is not None:
                 with suppress(BrokenPipeError):  # Programs.check reports it
-                    os.write(self._to_gazebo, f"{json.dumps([number, asdict(said)])}\n".encode())
+                    os.write(self._to_gazebo, f"{json.dumps([number, asdict(received)])}\n".encode())
         return touching
 
     def _read(self) -> list[Any]:

@@ -15,7 +15,8 @@ from typing import Any, Final, TypeAlias
 Fields: TypeAlias = dict[str, Any]
 
 CLOCK_HZ: Final = 100
-"""ros_gz_bridge passes on each step of the physics, which would cost too much in Python."""
+"""Rate at which the clock is forwarded. ros_gz_bridge forwards each step of the physics, which would cost too much in
+Python."""
 
 _OUTPUT: Final = threading.Lock()
 

@@ -1,4 +1,4 @@
-"""Rewrites a scenario, as TOML gives it, so that its robots are those in Gazebo."""
+"""Rewrites the TOML tables of a scenario, so that it drives the robots in Gazebo."""
 
 from __future__ import annotations
 
@@ -34,23 +34,25 @@ _BUILT_IN_BODY: Final = ("body", "slip", "pose_noise_m", "pose_jump_m")
 
 
 def with_drivers(given: Table, scenario: Scenario) -> tuple[Table, list[str]]:
-    """The tables of a valid scenario with drivers for Gazebo, and the keys that had to go."""
+    """Return the tables of a valid scenario with drivers for Gazebo, and the keys that were removed."""
     raw = deepcopy(given) | {"name": scenario.name}
     robots = raw["robots"]
     drivers = drivers_of(scenario.robots, scenario.own)
+
     removed = _remove(raw, "", "network") + _remove(raw.get("world", {}), "world.", "simulator", "options")
     for place, table in {"base": raw["base"], **_persons(raw)}.items():
         removed += _remove(table, f"{place}.", *_HARDWARE)
         if "pose_driver" in table:
             removed += _read_from_gazebo(table, place)
+
     removed += _remove(robots, "robots.", *_HARDWARE, *_BUILT_IN_BODY)
     robots |= {"scanner": robots.get("scanner", True), "driver": "ros2", "options": dict(OPTIONS)}
+
     for name, one in scenario.by_robot.items():
         own = robots.setdefault(name, {})
         if one.robots.profile is not None and one.robots.command_timeout_s is None:
-            (own if scenario.is_mixed else robots)["command_timeout_s"] = PROFILES[
-                one.robots.profile
-            ].configured_timeout_s
+            timeout_s = PROFILES[one.robots.profile].configured_timeout_s
+            (own if scenario.is_mixed else robots)["command_timeout_s"] = timeout_s
         removed += _remove(own, f"robots.{name}.", *_HARDWARE, *_BUILT_IN_BODY)
         own["options"] = {"namespace": name, "scan": "scan" if own.get("scanner", robots["scanner"]) else ""}
         if name in drivers and (heading_deg := drivers[name][1].get("start_heading_deg")):
@@ -59,7 +61,7 @@ def with_drivers(given: Table, scenario: Scenario) -> tuple[Table, list[str]]:
 
 
 def _read_from_gazebo(agent: Table, place: str) -> list[str]:
-    """Let the table of a real robot name its model in Gazebo instead, and return the keys that had to go."""
+    """Let the table of a real robot name its model in Gazebo instead, and return the keys that were removed."""
     own = {"namespace": place.rpartition(".")[2], "use_sim_time": True, "scan": ""}  # its pose is the true one
     if agent["pose_driver"] in ROS_2_POSE:
         options = agent.get("pose_options", {})

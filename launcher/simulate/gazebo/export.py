@@ -30,11 +30,13 @@ def export(file: Path, folder: Path, announce: Callable[[str], None]) -> list[st
     scenario, ground = read_with_map(file)
     for refusal in _refusals(scenario, ground.environment):
         raise ScenarioFault(f"{file}: {refusal}")
+
     raw, removed = with_drivers(read_toml(file, ScenarioFault), scenario)
     try:
         ready = prepare(file, announce, (parse_scenario(toml_text(raw), file), ground))
     except ScenarioFault as problem:
         raise ScenarioFault(f"with the robots of Gazebo, {problem}") from problem
+
     mission = ready.mission
     truth = ready.casting.truth
     texts = {
@@ -45,6 +47,7 @@ def export(file: Path, folder: Path, announce: Callable[[str], None]) -> list[st
         SCENARIO: toml_text(moved(raw, file.parent, folder)),
     }
     _write(folder, texts)
+
     if removed:
         announce(f"The scenario for Gazebo does without your {', '.join(removed)}.")
     had_none = [name for name, own in scenario.by_robot.items() if not own.robots.scanner]

@@ -25,7 +25,7 @@ from launcher.simulate.gazebo.ros_files import BRIDGE
 from launcher.wording import in_prose
 
 DISCOVERY_S: Final = 1.5
-"""The other nodes of this machine are found within this time."""
+"""Time within which the other ROS nodes of this machine are discovered."""
 
 
 def run_headless(folder: Path, duration_s: float | None, announce: Callable[[str], None]) -> int:
@@ -41,18 +41,22 @@ def run_headless(folder: Path, duration_s: float | None, announce: Callable[[str
     entries = yaml.safe_load((folder / BRIDGE).read_text(encoding="utf-8"))
     topics = [entry["ros_topic_name"] for entry in entries]
     robots = [topic.split("/")[1] for topic in topics if topic.endswith("/cmd_vel")]
+
     _on_signals(signal.default_int_handler)
     node = _join_free_domain(topics)
+
     with Programs(folder) as programs:
         announce(f"Starting Gazebo without a screen; its log is {folder / 'gazebo.log'}.")
         programs.start("gazebo", *SERVER)
         bridge = Bridge(programs, node, entries, robots)
         programs.wait("Gazebo's first poses and scans", lambda: bridge.is_ready, bridge.pass_on)
+
         command = [sys.executable, "-P", "-m", "launcher", "run", str(folder.absolute() / SCENARIO)]
         command += [] if duration_s is None else ["--duration", str(duration_s)]
         team = programs.start("team", *command, may_end=True, cwd=None, stderr=None)
         _on_signals(lambda *_: team.send_signal(signal.SIGINT))
         touches = _accompany(team, programs, bridge)
+
     announce(f"{'Gazebo':10} its contact sensors felt {', '.join(touches) or 'no touch'}")
     return (team.returncode if team.returncode >= 0 else 1) or int(bool(touches))
 
@@ -79,7 +83,7 @@ def _join_free_domain(topics: Collection[str]) -> Ros2Node:
 
 
 def _accompany(team: subprocess.Popen[bytes], programs: Programs, bridge: Bridge) -> list[str]:
-    """Serve the bridge until the team has ended. Return the words for each pair of models that have touched."""
+    """Serve the bridge until the team has ended. Return a phrase for each pair of models that have touched."""
     touched: set[frozenset[str]] = set()
     try:
         while team.poll() is None:

@@ -48,7 +48,7 @@ class Programs(ExitStack):
         super().__init__()
         self._folder = folder
         self.needed: dict[str, subprocess.Popen[bytes]] = {}
-        """By name, the programs that have to go on."""
+        """The programs that have to keep running, by name."""
         self._variables = os.environ | {
             INSTALLATION: str(Path(os.environ[INSTALLATION]).resolve()),
             "GZ_PARTITION": f"sightline{os.getpid()}",  # hides the topics from any other Gazebo on this machine
@@ -70,7 +70,7 @@ class Programs(ExitStack):
         return process
 
     def check(self) -> None:
-        """Raise ScenarioFault if a program has ended that has to go on."""
+        """Raise ScenarioFault if a program has ended that has to keep running."""
         for name, process in self.needed.items():
             if process.poll() is not None:
                 raise ScenarioFault(f"the process '{name}' has ended early; see {self._folder / name}.log")
@@ -78,7 +78,7 @@ class Programs(ExitStack):
     def wait(
         self, what: str, has_happened: Callable[[], bool], meanwhile: Callable[[], object] = lambda: time.sleep(0.05)
     ) -> None:
-        """Return when something has happened. Raises ScenarioFault if it does not, or a program ends early."""
+        """Wait until a condition holds. Raises ScenarioFault after :data:`PATIENCE_S`, or if a program ends early."""
         until_s = time.monotonic() + PATIENCE_S
         while not has_happened():
             self.check()
@@ -89,5 +89,5 @@ class Programs(ExitStack):
 
 def _kill(process: subprocess.Popen[bytes]) -> None:
     with process, suppress(ProcessLookupError):
-        if process.returncode is None:  # otherwise its id may be another's by now
+        if process.returncode is None:  # otherwise its id may belong to another process by now
             os.killpg(process.pid, signal.SIGKILL)

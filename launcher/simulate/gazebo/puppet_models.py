@@ -30,9 +30,10 @@ HELMET = (0.95, 0.85, 0.2)
 
 def puppet_models(puppets: Puppets) -> Iterator[Element]:
     """A model for each puppet, as it is when the mission begins."""
-    # With a bit of its own, a puppet collides with robots, but neither with walls nor with the next 14 puppets.
     first = puppets.joints(0.0)
+    # With a bit of its own, a puppet collides with robots, but neither with walls nor with the next 14 puppets.
     masks = cycle(1 << bit for bit in range(1, 16))
+
     for name, disc in puppets.people.items():
         person = _Puppet(name, disc.start, first)
         mask = next(masks)
@@ -43,6 +44,7 @@ def puppet_models(puppets: Puppets) -> Iterator[Element]:
             shapes = sdf.collision(*leg, mask), sdf.visual(*leg, TROUSERS)
             person.slide(person.slide(trunk, "leg_x", sign=sign), "leg_y", shapes, sign)
         yield person.model
+
     for name, thing in puppets.things.items():
         puppet = _Puppet(name, (0.0, 0.0), first)
         puppet.slide("anchor", "z", thing_shapes(thing, next(masks)))

@@ -18,10 +18,11 @@ from launcher.simulate.gazebo.sdf import LIDAR_HEIGHT_M, Colour, Value, element,
 
 WHEEL_M = 0.036
 SKID_M = 0.02
-"""Their radii."""
+"""The radii of a wheel and of a skid."""
 
 HULL_M: Final = 0.28
-"""The hull's height. Other lidars see the hull. Its own does not, because Gazebo draws no surface from inside."""
+"""The hull's height. Other robots' lidars see the hull. The robot's own lidar does not, because Gazebo draws no surface
+from inside."""
 
 ODOMETRY_HZ: Final = 25
 HULL = (0.1, 0.4, 0.8)
@@ -44,6 +45,7 @@ def robot_model(mission: Mission, name: str, build: RobotBuild) -> Element:
     limits = build.wheel_limits
     heading_deg = mission.drivers[name].options.get("start_heading_deg", 0.0)
     axle_m = limits.axle_m or 1.3 * Hull(build.robot_radius_m, build.footprint).inner_m
+
     drive = sdf.system(
         "diff-drive",
         topic=f"/{name}/cmd_vel",
@@ -60,6 +62,7 @@ def robot_model(mission: Mission, name: str, build: RobotBuild) -> Element:
         min_angular_acceleration=-limits.turn_gain_rad_s2,
         max_angular_acceleration=limits.turn_gain_rad_s2,
     )
+
     true_pose = sdf.system(
         "odometry-publisher",
         odom_topic=f"/{name}/odom",
@@ -68,6 +71,7 @@ def robot_model(mission: Mission, name: str, build: RobotBuild) -> Element:
         robot_base_frame=f"{name}/base_link",
         odom_publish_frequency=ODOMETRY_HZ,
     )
+
     start = pose(*mission.entry(name).start, yaw=math.radians(heading_deg))
     body = element("link", "base_link", *_body(name, build, AGENT_HULL if name in mission.person_traits else HULL))
     return element("model", name, body, *_wheels(axle_m), drive, true_pose, pose=start)
@@ -84,6 +88,7 @@ def _body(name: str, build: RobotBuild, colour: Colour) -> Iterator[Element]:
         front_m, left_m = np.max(build.footprint, axis=0)
         middle = pose(0.5 * (front_m + rear_m), 0.5 * (left_m + right_m), middle[2])
         hull = {"box": {"size": (front_m - rear_m, left_m - right_m, HULL_M)}}
+
     yield sdf.inertial(3.0, radius_m**2)
     yield sdf.collision("hull", middle, hull)
     yield sdf.visual("hull", middle, hull, colour)

@@ -1,4 +1,4 @@
-"""Walls and things as boxes along their outlines. Every physics engine of Gazebo collides with boxes."""
+"""Walls and obstacles as boxes along their outlines. Every physics engine of Gazebo collides with boxes."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from planning.arrays import Floats
 from planning.environment import Environment
 
 HEIGHT_M: Final = 0.8
-"""Walls are higher than every lidar, and low enough to look into the rooms."""
+"""Height of the walls. It is above every lidar, and low enough for a view into the rooms."""
 
 UNSEEN_M: Final = 0.25 * LIDAR_HEIGHT_M
-"""What stops bodies but no rays, such as glass, is drawn only this high."""
+"""Drawn height of an obstacle that stops bodies but no rays, such as glass."""
 
 THICKNESSES_M: Final = (0.2, 0.1, 0.05, 0.02, 0.005)
-"""A box gets the first of these with which it takes no free space, or else the last."""
+"""Candidate thicknesses of a box. It gets the first with which it covers no free space, or else the last."""
 
 WALL = (0.55, 0.57, 0.62)
 THING = (0.65, 0.45, 0.25)
@@ -39,7 +39,7 @@ def wall_shapes(floor: Environment) -> Iterator[Element]:
 
 
 def thing_shapes(thing: Thing, mask: int = FIXED) -> Iterator[Element]:
-    """The same of a thing, which collides by this mask."""
+    """Return the collisions and visuals of an obstacle, which collides by this mask."""
     shape = shapely.Polygon(thing.outline)
     around = shape.buffer(1.0).difference(shape)
     return _boxes("side", sides_of(shape), around, HEIGHT_M if thing.stops_scans else UNSEEN_M, THING, mask)
@@ -48,7 +48,7 @@ def thing_shapes(thing: Thing, mask: int = FIXED) -> Iterator[Element]:
 def _boxes(
     name: str, sides: Floats, free: shapely.Geometry, drawn_m: float, colour: Colour, mask: int
 ) -> Iterator[Element]:
-    """``sides`` (n, 2, 2) have the free space on their left, so each box lies to the right of its side."""
+    """Yield a box to the right of each of the ``sides`` (n, 2, 2), which have the free space on their left."""
     inside = shapely.buffer(free, -1e-4)
     shapely.prepare(inside)
 

@@ -28,6 +28,7 @@ def world_text(mission: Mission, truth: GroundTruth) -> str:
     things = {f"thing{number}": thing for number, thing in enumerate(truth.scenery.things, 1)}
     # The base station is no obstacle, so it is only a mark below the lidars.
     mark = sdf.visual("mark", pose(*mission.base_station.start), sdf.cylinder(0.2, 0.5 * LIDAR_HEIGHT_M), BASE)
+
     world = element(
         "world",
         "sightline",
@@ -42,6 +43,7 @@ def world_text(mission: Mission, truth: GroundTruth) -> str:
         *(robot_model(mission, name, build) for name, build in wheeled_builds(mission).items()),
         *puppet_models(puppets),
     )
+
     root = Element("sdf", version="1.9")
     root.append(world)
     ElementTree.indent(root)

@@ -1,4 +1,4 @@
-"""Which rules must a simulated mission never break?
+"""The rules that a simulated mission must never break.
 
-The rules look into the peers of a simulation after every event. Start with :mod:`launcher.simulate.rules.invariants`.
+The rules inspect the peers of a simulation after every event. Start with :mod:`launcher.simulate.rules.invariants`.
 """

@@ -1,4 +1,4 @@
-"""The rule on bodies: whatever robots are told, and whoever of them lives, they never overlap.
+"""The rule that robots never overlap, whatever their orders are, and even if their peers have died.
 
 Two robots are apart if the footprint of either stays out of the other's enclosing disc. Their discs may overlap,
 because a robot that hears nothing of another passes it like any obstacle in its scans.
@@ -18,7 +18,8 @@ from planning.space import Space
 from protocol.messages import Point
 
 LOOK_S: Final = 0.1
-"""How often it is looked where bodies are: robots that pass through one another at 2.4 m/s overlap for longer."""
+"""Time between two checks of the bodies' positions. Robots that pass through one another at 2.4 m/s overlap for
+longer."""
 
 ROUNDING_M: Final = 1e-6
 
@@ -30,12 +31,14 @@ def hulls_of(mission: Mission) -> dict[str, Hull]:
 
 
 class BodyRules:
-    """Compares the true place of every robot that has moved with those of all others. O(m n) a look for m that have.
+    """Compares the true position of each robot that has moved with those of all other robots.
+
+    A check takes O(m n) if m of the n robots have moved.
 
     Args:
-        mission: of the team; says how large robots are.
-        team: has not begun.
-        building: if the floor has storeys, so that bodies meet in space.
+        mission: the team's mission, which has the robots' sizes.
+        team: a team that has not started yet.
+        building: the building, in which bodies are compared in space; None on a single floor.
     """
 
     def __init__(self, mission: Mission, team: SimulatedTeam, building: Building | None = None) -> None:
@@ -46,7 +49,7 @@ class BodyRules:
         self._space = Space.of(building)
         self._places: dict[str, Point] = {}
         self._headings_rad: dict[str, float] = {}
-        """When that was looked at last."""
+        """The heading of each robot with a footprint at the last check."""
         team.time.call_at(LOOK_S, self._look)
 
     def _look(self) -> None:

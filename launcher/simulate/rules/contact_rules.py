@@ -28,13 +28,13 @@ SEARCH_S = 60.0
 """Extra time that the team gets to find a lost person."""
 
 LOST_M = 4.0
-"""A person is lost who is farther than this from where any live member has last seen them."""
+"""A person counts as lost if they are farther than this from wherever a live member has last seen them."""
 
 HOLDS_S: Final = 4.0
-"""Contact has returned once it has lasted for this long."""
+"""Time for which contact has to last to count as restored."""
 
 ROOM_M: Final = 0.25
-"""A robot on its way to the chain keeps this much room beside its body."""
+"""Clearance that a robot keeps beside its body on its way to the chain."""
 
 NEVER_S: Final = 1e6
 
@@ -46,26 +46,28 @@ def find_drive_s(
     dead: Sequence[Point],
     radius_m: float,
 ) -> float:
-    """How long some robots need to form a chain by sight at corners; infinite if they are too few or shut in.
+    """Return the time that robots need to form a chain by sight at corners; infinite if they are too few or shut in.
 
-    It is one chain with the fewest robots, and not always the quickest.
+    The chain has the fewest robots, but is not always the quickest to form.
 
     Args:
-        floor: on which they drive and see.
-        ends: the base station and the person.
+        floor: the floor on which the robots drive and see.
+        ends: the positions of the base station and the person.
         robots: position → speed in m/s.
         dead: the positions of robots that do not move.
-        radius_m: of the widest robot.
+        radius_m: the radius of the widest robot.
     """
     bodies = shapely.MultiPoint(list(dead)).buffer(radius_m, quad_segs=2)
     free = floor.difference(bodies).buffer(-radius_m - ROOM_M, join_style="mitre", mitre_limit=1.5)
     corners = [(float(x), float(y)) for x, y in np.unique(shapely.get_coordinates(free), axis=0)]
-    ways = _join(corners, free.buffer(0.01))
+
+    paths = _join(corners, free.buffer(0.01))
     near = floor.difference(bodies.buffer(-0.5 * radius_m))
     for start in robots:
-        ways.add_node(start)
-        ways.add_edges_from(_join([start, *corners], near, only=start).edges(data=True))
-    lengths_m = {start: nx.single_source_dijkstra_path_length(ways, start, weight="m") for start in robots}
+        paths.add_node(start)
+        paths.add_edges_from(_join([start, *corners], near, only=start).edges(data=True))
+    lengths_m = {start: nx.single_source_dijkstra_path_length(paths, start, weight="m") for start in robots}
+
     posts = [one for one in corners if any(one in reached for reached in lengths_m.values())]
     try:
         chain = nx.shortest_path(_join([*ends, *posts], floor.buffer(-0.05)), *ends)[1:-1]
@@ -73,13 +75,17 @@ def find_drive_s(
         return math.inf
     if len(chain) > len(robots):
         return math.inf
+
     times_s = np.array([[lengths_m[one].get(post, NEVER_S) / robots[one] for post in chain] for one in robots])
     drive_s = float(times_s[linear_sum_assignment(times_s)].max()) if chain else 0.0
     return drive_s if drive_s < 0.1 * NEVER_S else math.inf
 
 
 def _join(points: Sequence[Point], region: shapely.Geometry, only: Point | None = None) -> nx.Graph[Point]:
-    """The straight lines between some points that stay in a region, with their lengths ``m``; or those of one point."""
+    """Return the graph of the straight lines between points that stay in a region, with their lengths ``m``.
+
+    If ``only`` is given, the graph has only the lines of that point.
+    """
     pairs = [pair for pair in combinations(points, 2) if only is None or only in pair]
     shapely.prepare(region)
     graph: nx.Graph[Point] = nx.Graph()
@@ -91,17 +97,18 @@ def _join(points: Sequence[Point], region: shapely.Geometry, only: Point | None 
 
 
 class ContactRules:
-    """Looks twice a second whether lines of sight join the base station to a person who stands.
+    """Checks twice a second whether lines of sight join the base station to a person who stands.
 
     Args:
-        mission: of a team with one person, on a floor without things or storeys.
-        team: has not begun.
-        floor: the true one.
+        mission: a mission with one person, on a floor without obstacles or storeys.
+        team: a team that has not started yet.
+        floor: the true floor.
     """
 
     def __init__(self, mission: Mission, team: SimulatedTeam, floor: shapely.Polygon) -> None:
         self.healed_after_s = math.nan
-        """From when the person stood and the faults were over, until contact returned; infinite if no chain is left."""
+        """Time until contact returned, from when the person stood and the faults were over; infinite if no chain is
+        possible."""
         self._mission = mission
         self._team = team
         self._floor = floor
@@ -111,7 +118,7 @@ class ContactRules:
         self._broken_s = 0.0
         self._drive_s = math.nan
         self._seen_at: dict[str, Point] = {}
-        """Voter → where the person was when it last had sight of them."""
+        """Voter → the person's position when that voter last saw them."""
         team.time.call_at(LOOK_S, self._look)
 
     def _look(self) -> None:
@@ -123,17 +130,21 @@ class ContactRules:
             self._moved_s = now_s
             self._drive_s = math.nan
             self.healed_after_s = math.nan
+
         voters = [base, *(self._team.peers[robot.name] for robot in self._mission.robots)]
         lines = shapely.linestrings([(one.place, person.place) for one in voters])
         self._seen_at |= {one.name: person.place for one in compress(voters, shapely.covers(self._floor, lines))}
+
         since_s = max(self._moved_s, self._team.faults.quiet_since_s)
         if now_s <= since_s or not math.isnan(self.healed_after_s):
             return
+
         robots = voters[1:]
         live = [one for one in robots if one.runs and one.has_radio]
         ends = base.place, person.place
         if not base.runs or not nx.has_path(_join([*ends, *(one.place for one in live)], self._floor), *ends):
             self._broken_s = now_s
+
         if now_s >= max(since_s, self._broken_s) + HOLDS_S:
             self.healed_after_s = max(self._broken_s - since_s, 0.0)
         elif self._broken_s == now_s:

@@ -1,4 +1,4 @@
-"""Rules on robots that steer themselves: they keep to their ground, and without tasks in force they only retreat."""
+"""Rules for robots that steer themselves: they stay in their reserved areas, and without valid tasks only retreat."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from protocol.messages import ActingGrants, ActingTasks, Envelope, Grants
 
 
 class GroundRules:
-    """Checks that robots keep to their ground, and only retreat without a leader or an acting leader.
+    """Checks that robots stay in their reserved areas, and only retreat without a leader or an acting leader.
 
-    The simulation itself checks the ground (:mod:`launcher.review.trace.ground_ledger`).
+    The simulation itself checks the reserved areas (:mod:`launcher.review.trace.ground_ledger`).
 
     Args:
-        team: has not begun.
-        keeps_disks: whether no disk is lost; otherwise a voter does not know that it has forgotten any grants.
-        in_parts: whether the team may drive in parts.
+        team: a team that has not started yet.
+        keeps_disks: whether no disk is lost. After such a loss, a voter does not know that it has forgotten grants.
+        in_parts: whether the team may drive in partitions.
     """
 
     def __init__(self, team: SimulatedTeam, keeps_disks: bool, in_parts: bool = False) -> None:
@@ -29,14 +29,14 @@ class GroundRules:
         """Robot → the true time at which the last command of its retreat runs out."""
 
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
-        """Only a peer that holds a lease grants ground as a leader, and nobody acts where a majority is needed."""
+        """Check that a leader grants areas only within its lease, and that no acting leader appears unless allowed."""
         if isinstance(envelope.body, ActingTasks | ActingGrants) and not self._in_parts:
             raise BrokenRule("only a team with scanners drives in partitions", f"{peer.name} acts as a leader")
         if isinstance(envelope.body, Grants) and not holds_lease(peer):
             raise BrokenRule("orders are given within a lease", f"{peer.name} publishes grants without a lease")
 
     def look(self, peer: SimulatedPeer) -> None:
-        """No body moves for longer than its peer obeys, except in retreat."""
+        """Check that a robot moves no longer than it follows a leader, except in retreat."""
         for (_, rule), text in self._breaches.items():
             raise BrokenRule(rule, text)
         robot = peer.part(SteeredRobot)

@@ -1,12 +1,16 @@
-"""What must never happen in a simulated team, looked for after every event.
+"""Checks all invariants of a simulated team after every event.
 
-The rules see more than any peer does: true time, all minds, all disks. They are told by what peers say and by what they
-hold to be true; none of them asks the code that they judge whether it did right. Each kind of rule is a class of its
-own: leases and obedience here, orders and motion in :mod:`launcher.simulate.rules.order_rules`, trees in
-:mod:`launcher.simulate.rules.tree_rules`, bodies in :mod:`launcher.simulate.rules.body_rules`, lost robots in
-:mod:`launcher.simulate.rules.lost_rules`, robots that steer themselves in :mod:`launcher.simulate.rules.ground_rules`,
-what peers know of the person in :mod:`launcher.simulate.rules.set_rules`; how soon a team
-recovers is for :mod:`launcher.simulate.rules.recovery_rules` and :mod:`launcher.simulate.rules.contact_rules`.
+The rules see more than any peer does: true time, all roles, and all disks. They read the peers' messages and state, and
+never ask the code that they judge whether it did right. Each kind of rule is a class of its own:
+
+- leases, and which leader a peer follows: this module;
+- orders and motion: :mod:`launcher.simulate.rules.order_rules`;
+- trees: :mod:`launcher.simulate.rules.tree_rules`;
+- bodies: :mod:`launcher.simulate.rules.body_rules`;
+- lost robots: :mod:`launcher.simulate.rules.lost_rules`;
+- robots that steer themselves: :mod:`launcher.simulate.rules.ground_rules`;
+- the peers' estimates of the person: :mod:`launcher.simulate.rules.set_rules`;
+- the time to recover: :mod:`launcher.simulate.rules.recovery_rules` and :mod:`launcher.simulate.rules.contact_rules`.
 """
 
 from __future__ import annotations
@@ -36,7 +40,7 @@ from protocol.keys import route
 from protocol.messages import Envelope, Term
 
 COUNT_S: Final = 12.5
-"""How often it is counted what they keep."""
+"""Time between two counts of the items that the peers keep in memory."""
 
 MOST_KEPT: Final[Mapping[type[object], int]] = {
     Allegiance: 200,
@@ -44,8 +48,8 @@ MOST_KEPT: Final[Mapping[type[object], int]] = {
     PeerShell: 30_000,
     Inbox: 10_000,
 }
-"""Things in the containers of two parts of a mind, of a whole peer, and of what waits for one that is paused; several
-times what healthy teams keep. A peer has one estimate for each person."""
+"""Greatest number of items in the containers of two components of a role, of a whole peer, and of a paused peer's
+inbox. Each limit is several times what a healthy team keeps. A peer has one estimate for each person."""
 
 JUDGED_KINDS: Final = frozenset(
     {
@@ -63,10 +67,10 @@ JUDGED_KINDS: Final = frozenset(
 
 
 class Rules(Protocol):
-    """Some rules. What they find they raise as a :class:`~launcher.simulate.rules.violation.BrokenRule`."""
+    """A group of rules. They raise each violation as a :class:`~launcher.simulate.rules.violation.BrokenRule`."""
 
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
-        """Judge what a peer says, at the moment at which it decides to."""
+        """Judge a message at the moment at which a peer decides to publish it."""
 
     def look(self, peer: SimulatedPeer) -> None:
         """Judge a peer that has just handled an event."""
@@ -76,11 +80,11 @@ class Invariants:
     """All rules, for one team.
 
     Args:
-        mission: of the team.
-        team: has not begun; its peers are watched from now on.
-        faults: that happen to it. Where a disk is lost, two terms may have the same epoch one after the other, and
-            what is numbered by epochs is not judged.
-        building: if the floor has storeys.
+        mission: the team's mission.
+        team: a team that has not started yet. Its peers are watched from now on.
+        faults: the team's faults. If a disk is lost, two successive terms may have the same epoch, so the rules that
+            rest on epochs are not checked.
+        building: the building; None on a single floor.
     """
 
     def __init__(
@@ -90,6 +94,7 @@ class Invariants:
         keeps_disks = not any(isinstance(fault, Kill) and fault.disk == "lost" for fault in faults.faults)
         self._team = team
         self._further_persons = len(mission.persons) - 1
+
         orders = OrderRules(keeps_disks, has_auctions=mission.topology == "auction")
         self._rules: Sequence[Rules] = (OfficeRules(team.peers, keeps_disks), orders)
         if keeps_disks:
@@ -104,6 +109,7 @@ class Invariants:
         if mission.is_ranged:
             self._rules += (SetRules(mission, team, building),)
         self._looks = [rules.look for rules in self._rules]
+
         self._found: BrokenRule | None = None
         for peer in team.peers.values():
             peer.said = self._hear
@@ -112,7 +118,7 @@ class Invariants:
         team.time.call_at(COUNT_S, self._look_at_memory)
 
     def _hear(self, peer: SimulatedPeer, key: str, payload: bytes) -> None:
-        """Called in the middle of an event, where whatever is raised would count as a failure of the role."""
+        """Judge a message. A violation is only stored, because an exception here would count as the role's failure."""
         if self._found is not None or route(key)[0] not in JUDGED_KINDS:
             return
         message = read_shared(Received(key, payload))
@@ -145,14 +151,14 @@ class Invariants:
 
 
 _NEVER: Final = (None, math.nan, None, math.nan)
-"""Before a peer's lease and obedience have been looked at."""
+"""The entry of a peer whose lease and leader have not been checked yet."""
 
 
 class OfficeRules:
-    """At any moment of true time at most one peer believes that it holds a lease, and all who obey obey that one.
+    """Checks that at most one peer believes it holds a lease at any true time, and that peers follow only that one.
 
     Args:
-        peers: of the team, by name.
+        peers: the team's peers, by name.
         keeps_disks: whether no disk is lost, so that every term has a greater epoch than all before.
     """
 
@@ -160,18 +166,22 @@ class OfficeRules:
         self._peers = peers
         self._keeps_disks = keeps_disks
         self._known: dict[str, tuple[object, float, object, float]] = {}
-        """What each peer's lease and obedience were when they were looked at last."""
+        """Each peer's term, the end of its lease, the term that it follows, and until when, as of the last check."""
         self._last: Term | None = None
         """The last term that began."""
 
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
-        """Nothing: what is said is for other rules."""
+        """Do nothing, because other rules judge the messages."""
 
     def look(self, peer: SimulatedPeer) -> None:
-        """Compare with all others, if lease or obedience is another. They end by themselves, and begin at events."""
+        """Compare a peer with all others if its lease or its leader has changed.
+
+        That is enough, because leases end by themselves, and begin only at events.
+        """
         own = peer.allegiance
         if own is None:
             return
+
         election = own.election
         obedience = own.election.obedience
         office, lease_s, last, until_s = self._known.get(peer.name, _NEVER)
@@ -182,11 +192,13 @@ class OfficeRules:
             and office is election.term
         ):
             return
+
         self._known[peer.name] = election.term, election.lease_until_s, obedience.last, obedience.until_s
         leads = holds_lease(peer)
         obeyed = _obeyed(peer)
         if leads and election.term != self._last:
             self._begin(election.term)
+
         for other in self._peers.values():
             if other is peer or other.allegiance is None:
                 continue
@@ -214,7 +226,7 @@ class OfficeRules:
 
 
 def _obeyed(peer: SimulatedPeer) -> Term | None:
-    """Whose orders are in force at a peer now."""
+    """Return the term whose orders are in force at a peer now; None if there is none."""
     if peer.allegiance is None:
         return None
     obedience = peer.allegiance.election.obedience

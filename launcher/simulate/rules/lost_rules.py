@@ -1,4 +1,4 @@
-"""The rule on lost robots: wherever the leader lets others drive, it keeps clear of where each lost robot truly is."""
+"""The rule on lost robots: the motions that the leader releases keep clear of each lost robot's true position."""
 
 from __future__ import annotations
 
@@ -15,17 +15,17 @@ from launcher.simulate.virtual_team.simulated_peer import SimulatedPeer
 from protocol.messages import DeploymentOrder, Envelope, MemberWay, Point
 
 OFF_M: Final = 0.01
-"""A lost robot with an exact body is no farther than this from where it may be according to the leader."""
+"""Greatest distance of a lost robot with an exact body from the positions at which the leader expects it."""
 
 
 class LostRules:
-    """Compares true places with the ways that a released motion keeps clear for robots that take no part in it.
+    """Compares true positions with the paths that a released motion keeps clear for robots that take no part in it.
 
-    A body may be within its margin of its way. Others keep clear of a disc that is larger by as much.
+    A body may be off its path by its margin. Other robots keep clear of a disc that is larger by that margin.
 
     Args:
-        mission: of the team.
-        peers: by name.
+        mission: the team's mission.
+        peers: all peers, by name.
     """
 
     def __init__(self, mission: Mission, peers: dict[str, SimulatedPeer]) -> None:
@@ -34,7 +34,7 @@ class LostRules:
         self._off_m = {name: max(OFF_M, mission.build_of(name).margin_m) for name in self._robots}
 
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
-        """Judge each order that lets anybody drive."""
+        """Judge each order that lets any robot drive."""
         body = envelope.body
         if not isinstance(body, DeploymentOrder) or body.motion is None:
             return
@@ -45,9 +45,9 @@ class LostRules:
         for robot in sorted(self._robots.keys() - scheduled):
             ways = [way for way in motion.ways if way.member == robot or way.member.startswith(f"{robot}_")]
             if peer.incarnation > 0 and [way.waypoints for way in ways] == [(self._robots[robot],)]:
-                continue  # a leader that has begun anew may not have heard of it: then the others object
+                continue  # a restarted leader may not have heard of this robot; then the other robots object
             if peer.incarnation > 0 and self._goes_back(robot):
-                continue  # nor which way it came
+                continue  # a restarted leader may not know the path on which this robot retreats
             place = self._peers[robot].place
             if (off_m := _distance(place, ways)) > self._off_m[robot]:
                 text = f"{peer.name} keeps clear of where {robot} may be, which is {off_m:.2f} m from there"
@@ -59,11 +59,11 @@ class LostRules:
         return progress is not None and progress.retreat is not None
 
     def look(self, peer: SimulatedPeer) -> None:
-        """Nothing: orders are repeated often enough."""
+        """Do nothing, because orders are repeated often enough for :meth:`hear`."""
 
 
 def _distance(place: Point, ways: Sequence[MemberWay]) -> float:
-    """Of a place from the nearest way, metres."""
+    """Return the distance of a position from the nearest path, in metres."""
     return min(
         (distance_off(a, b, place) for way in ways for a, b in pairwise((way.waypoints[0], *way.waypoints))),
         default=math.inf,

@@ -1,4 +1,4 @@
-"""Rules on orders and on what robots do by them: who may give one, when it may be taken, how far it lets anybody go."""
+"""Rules on orders: which peer may give one, when a peer may accept it, and how far it lets a robot drive."""
 
 from __future__ import annotations
 
@@ -31,48 +31,48 @@ from protocol.messages import (
 )
 
 REMEMBERED_S: Final = 30.0
-"""Time for which orders are remembered; none can be taken that is older."""
+"""Time for which orders are remembered. No older order can be accepted."""
 
 REMEMBERED: Final = 200
-"""Motions."""
+"""Greatest number of motions that are remembered."""
 
 OFF_M: Final = 0.02
-"""Exact bodies are no farther than this from their ways."""
+"""Greatest distance of an exact body from its path."""
 
 ROUNDING_S: Final = 1e-6
 ROUNDING_M: Final = 1e-6
 
 
 class OrderHolder(Protocol):
-    """Part of a mind that takes orders of one kind."""
+    """A component of a role that accepts orders of one kind."""
 
     @property
     def latest(self) -> DeploymentOrder | Topology | Auction | None:
-        """The last that was taken."""
+        """The last order that was accepted."""
 
 
 @dataclass(slots=True)
-class _Hand:
-    """What a process has in hand of orders of one kind."""
+class _OrderWatch:
+    """Watches the orders of one kind that a process holds."""
 
     kind: str
     holder: OrderHolder
     seen: object = None
-    """The last that was looked at."""
+    """The last order that was checked."""
 
 
 HOLDERS: Final[Mapping[str, tuple[type[object], Callable[[Any], OrderHolder]]]] = {
     "deployment": (StandingOrders, lambda part: part),
     "topology": (TeamTree, lambda part: part.held),
 }
-"""By kind of order: which part of a mind takes it, and what that part says of it."""
+"""Kind of order → the type of the component that accepts it, and a function that returns the component's holder."""
 
 
 class OrderRules:
-    """Orders are given within a lease only, taken while the lease runs that they were given in, and in their order.
+    """Checks that orders are given only within a lease, and are accepted in sequence and before that lease ends.
 
     Args:
-        keeps_disks: whether no disk is lost; otherwise epochs may begin again, and with them the order.
+        keeps_disks: whether no disk is lost. After such a loss, epochs and thus the sequence may begin again.
         has_auctions: whether the team holds the thesis' auctions, which are orders too.
     """
 
@@ -84,14 +84,14 @@ class OrderRules:
 
             self._holders["auction"] = Auctioneer, lambda part: part
         self._given: dict[tuple[str, int, str, int], float] = {}
-        """By kind, epoch, leader and sequence: when the lease ends that they were given in, by true time."""
+        """(Kind, epoch, leader, sequence) → the true time at which the lease ends in which that order was given."""
         self._taken: dict[tuple[str, str], Authority] = {}
-        """The last of each kind that each peer took."""
-        self._hands: dict[str, tuple[object, list[_Hand]]] = {}
-        """By peer: its present role, and what that holds."""
+        """(Peer, kind) → the last order that the peer has accepted."""
+        self._watches: dict[str, tuple[object, list[_OrderWatch]]] = {}
+        """Peer → its present role, and the watches on that role's orders."""
 
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
-        """Who says what bears a warrant must hold a lease."""
+        """Check that the sender of a message with a warrant holds a lease."""
         body = envelope.body
         if not isinstance(getattr(body, "warrant", None), Warrant):
             return
@@ -106,22 +106,22 @@ class OrderRules:
             self._forget(ends_s - REMEMBERED_S)
 
     def look(self, peer: SimulatedPeer) -> None:
-        """What it has taken last must be in time, and later than what it took before."""
-        role, hands = self._hands.get(peer.name, (None, ()))
+        """Check that a peer's latest order was accepted in time, and is newer than its previous one."""
+        role, watches = self._watches.get(peer.name, (None, ()))
         if role is not peer.role:
-            hands = self._look_for(peer)
-        for hand in hands:
-            latest = hand.holder.latest
-            if latest is not hand.seen and latest is not None:
-                hand.seen = latest
-                self._judge(peer, hand.kind, latest.authority)
+            watches = self._look_for(peer)
+        for watch in watches:
+            latest = watch.holder.latest
+            if latest is not watch.seen and latest is not None:
+                watch.seen = latest
+                self._judge(peer, watch.kind, latest.authority)
 
-    def _look_for(self, peer: SimulatedPeer) -> list[_Hand]:
-        """Where a process that has just begun keeps what it takes."""
+    def _look_for(self, peer: SimulatedPeer) -> list[_OrderWatch]:
+        """Find the components in which a new process keeps its orders."""
         parts = ((kind, peer.part(part), holder) for kind, (part, holder) in self._holders.items())
-        hands = [_Hand(kind, holder(part)) for kind, part, holder in parts if part is not None]
-        self._hands[peer.name] = peer.role, hands
-        return hands
+        watches = [_OrderWatch(kind, holder(part)) for kind, part, holder in parts if part is not None]
+        self._watches[peer.name] = peer.role, watches
+        return watches
 
     def _judge(self, peer: SimulatedPeer, kind: str, authority: Authority) -> None:
         before = self._taken.get((peer.name, kind))
@@ -143,32 +143,35 @@ class OrderRules:
 
 
 class MotionRules:
-    """Robots go where and as far as was ordered, never ahead of each other, and only while they obey, or back together.
+    """Checks motions in stages: robots keep to their paths and to the released stages, and wait for each other.
+
+    A robot may move only while it follows a leader, or while it retreats together with the others.
 
     Args:
-        peers: of the team, by name.
-        margin_m: how far a body may be from its path: of all robots, or of each by name.
+        peers: the team's peers, by name.
+        margin_m: how far a body may be from its path. One value for all robots, or one for each name.
     """
 
     def __init__(self, peers: Mapping[str, SimulatedPeer], margin_m: float | Mapping[str, float] = 0.0) -> None:
         self._peers = peers
         self._margins_m = margin_m if isinstance(margin_m, Mapping) else dict.fromkeys(peers, margin_m)
         self._motions: dict[tuple[int, int, int], OrderedMotion] = {}
-        """By epoch, plan and revision, as ordered first."""
+        """(Epoch, plan, revision) → the motion as it was first ordered."""
         self._released: dict[tuple[int, int], int] = {}
-        """The last stage that each plan of an epoch lets anybody begin."""
+        """(Epoch, plan) → the last stage that any robot may begin."""
         self._settled: dict[tuple[int, int, int], int] = {}
-        """By epoch, plan and revision: the last stage that was released before that."""
+        """(Epoch, plan, revision) → the last stage that was released before that revision."""
         self._progress: dict[str, tuple[int, Progress]] = {}
-        """What each robot said last of a plan, and its incarnation."""
+        """Robot → its incarnation, and the progress that it has last reported."""
         self._going_back: dict[str, Progress] = {}
-        """Robots that have turned back in their plan, and not left it since. Who has left it may drive as ordered: an
-        inexact one does, to settle where it claims to stand."""
+        """The robots that have turned back in their plan, and have not left it since. A robot that has left its plan
+        may drive as ordered. An inexact one does so, to settle at the position that it reports."""
         self._finished: dict[tuple[str, int, int], int] = {}
-        """By robot, epoch and plan: stages that it said last to have finished, whatever it has followed since."""
+        """(Robot, epoch, plan) → the finished stages that the robot has last reported, even if it follows another plan
+        now."""
 
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
-        """Remember what is ordered; hold what robots say of themselves against it, and against where they truly are."""
+        """Remember ordered motions, and check the robots' reports against them and against the true positions."""
         body = envelope.body
         if isinstance(body, DeploymentOrder) and body.motion is not None:
             epoch = body.authority.epoch
@@ -177,10 +180,12 @@ class MotionRules:
             key = (epoch, motion.plan)
             known = (epoch, motion.plan, motion.revision)
             released = self._released.get(key, motion.first_stage - 1)
+
             self._settled.setdefault(known, released)
             if motion.released > self._settled[known]:
                 self._judge_release(epoch, motion)
             self._released[key] = max(released, motion.released)
+
             if len(self._motions) > REMEMBERED:
                 first = next(iter(self._motions))
                 del self._motions[first], self._settled[first]
@@ -193,7 +198,7 @@ class MotionRules:
                 self._judge(peer, envelope.incarnation, body.progress, moves=body.velocity != (0.0, 0.0))
 
     def look(self, peer: SimulatedPeer) -> None:
-        """No body moves for longer than its mind obeys, but back."""
+        """Check that a robot moves no longer than it follows a leader, except in retreat."""
         if peer.allegiance is None or peer.drives_until_s <= peer.true_s:
             return
         progress = self._going_back.get(peer.name)
@@ -207,9 +212,9 @@ class MotionRules:
             )
 
     def _judge_release(self, epoch: int, motion: OrderedMotion) -> None:
-        """Whether all robots have accepted what is released: in this revision, or the same in the one they follow.
+        """Check that all robots have accepted the released stages, in this revision or in one that agrees with it.
 
-        Who joins the plan stands in these stages, and need not know of them.
+        A robot that joins the plan stands still in these stages, so it need not know of them.
         """
         from agents.thesis.stages.robot import Robot
 
@@ -248,9 +253,9 @@ class MotionRules:
             self._judge_place(peer, way, motion, progress, moves=moves)
 
     def _judge_retreat(self, peer: SimulatedPeer, progress: Progress, stage: int) -> None:
-        """Whether all that were in the motion have turned, and none has more than a stage left to come back through.
+        """Check that all robots of the motion have turned, and that none is more than one stage behind in the retreat.
 
-        Of others the robot must be clear, wherever they may be in their stages.
+        A robot is exempt if the retreating robot is clear of every position that it may have in its stages.
         """
         motion = self._motions.get((progress.epoch, progress.plan, progress.revision))
         ways = {} if motion is None else {way.member: way for way in motion.ways if way.scheduled}
@@ -272,7 +277,7 @@ class MotionRules:
         other: MemberWay,
         motion: OrderedMotion,
     ) -> bool:
-        """Whether a body is clear of all places where another one may be by what that has said."""
+        """Whether a body is clear of all positions at which another robot may be, by that robot's last report."""
         first = motion.first_stage
         end = len(other.stages) - 1
         begin = known.finished if known.retreat is None else known.retreat - 1
@@ -285,16 +290,18 @@ class MotionRules:
     def _judge_place(
         self, peer: SimulatedPeer, way: MemberWay, motion: OrderedMotion, progress: Progress, *, moves: bool
     ) -> None:
-        """Whether the body is where its progress lets it be."""
+        """Check that a body is at a position that its reported progress allows."""
         stage = progress.finished - motion.first_stage
         place = peer.place
         if not 0 <= stage <= end_stage(motion) - motion.first_stage:
-            return  # a later message had the rest of it
-        onset = way.waypoints[way.stages[stage]]
+            return  # the rest of the motion came in a later message
+
+        stage_start = way.waypoints[way.stages[stage]]
         margin_m = self._margins_m[peer.name]
         off_m = max(OFF_M, margin_m)
-        if math.dist(place, onset) <= off_m and not (moves and margin_m == 0.0):
+        if math.dist(place, stage_start) <= off_m and not (moves and margin_m == 0.0):
             return
+
         name = peer.name
         number = progress.finished
         if number == end_stage(motion) or _distance(place, piece(way, stage)) > off_m:
@@ -303,6 +310,7 @@ class MotionRules:
             )
         if number > self._released[progress.epoch, progress.plan]:
             raise BrokenRule("no robot drives beyond the released stage", f"{name} is in stage {number}")
+
         for other in motion.ways:
             if other.member == name or not other.scheduled or other.member not in self._peers:
                 continue
@@ -331,7 +339,7 @@ def agree(one: OrderedMotion, other: OrderedMotion) -> bool:
     return all(
         piece(ways[way.member], stage - one.first_stage) == piece(way, stage - other.first_stage)
         for way in other.ways
-        if way.scheduled and way.member in ways  # who has joined since stands until then
+        if way.scheduled and way.member in ways  # a robot that has joined since stands still until then
         for stage in range(max(one.first_stage, other.first_stage), other.released + 1)
     )
 
@@ -345,11 +353,10 @@ def _steps(progress: Progress) -> tuple[int, int, int, int]:
 
 
 def _distance(place: tuple[float, float], path: tuple[tuple[float, float], ...]) -> float:
-    """Of a place from a path, metres."""
+    """Return the distance of a position from a path, in metres."""
     least = math.dist(place, path[0])
     for (ax, ay), (bx, by) in pairwise(path):
-        dx = bx - ax
-        dy = by - ay
+        dx, dy = bx - ax, by - ay
         along = ((place[0] - ax) * dx + (place[1] - ay) * dy) / ((dx * dx + dy * dy) or 1.0)
         share = min(1.0, max(0.0, along))
         least = min(least, math.dist(place, (ax + share * dx, ay + share * dy)))

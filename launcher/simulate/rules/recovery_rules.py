@@ -1,4 +1,4 @@
-"""When nothing goes wrong any more the team goes on: soon somebody leads whom all obey, and then there is a plan."""
+"""The rules of recovery: soon after the last fault, all voters follow one leader, and then they get a plan."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from protocol.election.membership import SILENT_AFTER, Presence
 LOOK_S: Final = 0.05
 
 LED_S: Final = 3.0 * LEASE_S / (1.0 - CLOCK_DRIFT)
-"""By then all obey somebody, even if all clocks are slow."""
+"""Time within which all voters have to follow a leader, even if all clocks are slow."""
 
 JOBS: Final = 4
-"""Computations that follow each other before a plan is in force: the plan, its links as the leader foresees them, its
+"""Number of successive computations before a plan is in force: the plan, its links as the leader foresees them, its
 certificate, and the links as their ends judge them."""
 
 PLANNED_S: Final = 1.0
@@ -28,35 +28,36 @@ PLANNED_S: Final = 1.0
 
 
 class RecoveryRules:
-    """Looks twenty times a second, from when the last fault is over.
+    """Checks the team's recovery twenty times a second, from the end of the last fault.
 
     Args:
-        mission: of the team.
-        team: has not begun.
-        full_disks: whether any disk is full in between: a voter tries again a while after that.
-        way_back_s: how long robots may take to go back to where they are heard, once they do. Where radio ends at
-            walls, the light planner may send some behind them again, while others are on their way back. So it is only
-            looked for that everybody is led once.
+        mission: the team's mission.
+        team: a team that has not started yet.
+        full_disks: whether any disk is full for a time. A voter then tries again only after a rest.
+        way_back_s: the time that retreating robots may take until they are heard again. If radio ends at walls, the
+            light planner may send some robots out of reach again while others still return. So the rule then demands
+            only that each voter has followed a leader once.
     """
 
     def __init__(
         self, mission: Mission, team: SimulatedTeam, *, full_disks: bool = False, way_back_s: float = 0.0
     ) -> None:
         self.led_after_s = self.planned_after_s = math.nan
-        """How long it took since the last fault; not a number if that has not been seen."""
+        """The times from the last fault until there was a leader, and a plan; NaN until that has happened."""
         self._mission = mission
         self._team = team
         self._begins_s = 1.0 / mission.control_hz
-        """By then all processes have begun."""
+        """The time by which all processes have started."""
         self._known_after_s = 0.0
-        """As long after that fault a leader has counted on a robot that had died; no longer than it takes to notice."""
+        """The time after the last fault for which the leader still counted on a dead robot. It is at most the time to
+        notice a death."""
         self._noticed_within_s = SILENT_AFTER / mission.heartbeat_hz / (1.0 - CLOCK_DRIFT)
         self._planning_s = JOBS * mission.planning_delay_s
         self._led_within_s = LED_S + (REST_AFTER_FAILURE_S / (1.0 - CLOCK_DRIFT) if full_disks else 0.0)
-        self._parts = way_back_s > 0.0
+        self._has_partitions = way_back_s > 0.0
         self._led = set[str]()
-        """Who has been led since the last fault, if there are parts."""
-        if self._parts:
+        """The voters that have followed a leader since the last fault, if the team can split into partitions."""
+        if self._has_partitions:
             # A robot that steers itself retreats only a little, so it may stay cut off. Then the time is only measured.
             self._led_within_s += mission.retreat_after_s + way_back_s if mission.motion == "stages" else math.inf
         team.time.call_at(LOOK_S, self._look)
@@ -67,7 +68,7 @@ class RecoveryRules:
         if time.now_s > quiet_s:
             if math.isnan(self.led_after_s):
                 self._look_whether_led(time.now_s - quiet_s)
-            elif math.isnan(self.planned_after_s) and not self._parts:
+            elif math.isnan(self.planned_after_s) and not self._has_partitions:
                 self._look_whether_planned(time.now_s - quiet_s)
             else:
                 return
@@ -87,21 +88,21 @@ class RecoveryRules:
             raise BrokenRule("the team has a leader soon after the last fault", text)
 
     def _lost(self) -> list[str]:
-        """Who is there and not led. A process that has begun anew does not know which way its robot came."""
-        if self._parts:
+        """List the live voters that follow no leader. A restarted robot does not know its path back, and is excused."""
+        if self._has_partitions:
             self._led |= {peer.name for peer in self._voters() if peer.incarnation > 0 or self._is_led(peer)}
         return [peer.name for peer in self._voters() if peer.name not in self._led and not self._is_led(peer)]
 
     def _is_majority_stranded(self) -> bool:
-        """Whether every majority needs a robot that has begun anew out of the base station's reach, and so stays."""
-        if not self._parts or (base := self._team.peers[self._mission.base_station.name].allegiance) is None:
+        """Whether every majority needs a robot that has restarted out of reach of the base, and so stays there."""
+        if not self._has_partitions or (base := self._team.peers[self._mission.base_station.name].allegiance) is None:
             return False
         restarted = {peer.name for peer in self._voters() if peer.incarnation > 0} - {base.name}
         stranded = {name for name in restarted if base.presence(name) is not Presence.PRESENT}
         return not self._mission.voters.is_majority([peer.name for peer in self._voters() if peer.name not in stranded])
 
     def _is_led(self, peer: SimulatedPeer) -> bool:
-        """Whether a peer obeys somebody who leads: it may obey who has died for some moments more."""
+        """Whether a peer follows a leader that still leads. A peer may follow a dead leader for a moment."""
         term = None if peer.allegiance is None else peer.allegiance.obeyed(peer.now_s)
         if term is None:
             return False
@@ -122,13 +123,13 @@ class RecoveryRules:
             raise BrokenRule("a team with a leader soon has a plan", text)
 
     def _counts_on_the_dead(self) -> bool:
-        """Whether who leads has yet to notice that somebody has died, and waits for an answer."""
+        """Whether the leader has yet to notice that a peer has died, and waits for its answer."""
         leader = next((peer.allegiance for peer in self._voters() if holds_lease(peer)), None)
         dead = [peer.name for peer in self._team.peers.values() if peer.shell is None]
         return leader is not None and any(leader.presence(name) is Presence.PRESENT for name in dead)
 
     def _has_plan(self, peer: SimulatedPeer) -> bool:
-        """Whether orders are in force at a peer that come from a plan of who leads now."""
+        """Whether a peer has valid orders from a plan of the present leader."""
         part = peer.part(StandingOrders)
         orders = None if part is None else part.in_force(peer.now_s)
         if orders is None or self._mission.motion == "stages":
@@ -136,5 +137,5 @@ class RecoveryRules:
         return bool(orders.tasks)
 
     def _voters(self) -> list[SimulatedPeer]:
-        """Those that are there, and have a radio."""
+        """List the voters that have a process and a working radio."""
         return [peer for peer in self._team.peers.values() if peer.allegiance is not None and peer.has_radio]

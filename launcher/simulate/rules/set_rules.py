@@ -1,4 +1,4 @@
-"""Rule on what peers know of persons who announce nothing: each of them is inside each peer's set of that person.
+"""The rule on estimates: a person who announces nothing is inside each peer's feasible set for that person.
 
 The ranges to a worn tag have no strict bound, so a set may miss its wearer for a moment.
 """
@@ -23,18 +23,18 @@ from planning.space import Space
 from protocol.messages import Envelope, Point
 
 EVERY: Final = 8
-"""One in this many events after which a peer knows of a newer range is looked at: a look costs as much as all else that
-comes of a range."""
+"""Only one in this many events that bring a newer range is checked, because a check costs as much as all other
+processing of a range."""
 
 LOOK_S: Final = 1.0
-"""All peers' sets are looked at after this, too: they grow when nothing is measured."""
+"""Time between two checks of all peers' sets. They also grow while nothing is measured."""
 
 TOLERANCE_M: Final = 1e-6
-"""Rounding in outlines."""
+"""Tolerance for rounding errors in outlines."""
 
 
 def may_be_at(estimate: SharedEstimate, point: Point, now_s: float) -> bool:
-    """Whether a peer knows of nothing against the agent's being at a point; before any range it may be anywhere."""
+    """Whether a point is in a peer's feasible set. Before the first range, the person may be anywhere."""
     region = estimate.ranges.state_at(now_s).region
     return region is None or bool(shapely.dwithin(region, shapely.Point(point), TOLERANCE_M))
 
@@ -48,9 +48,9 @@ class SetRules:
     """Compares sets with the true positions of the persons who are inside.
 
     Args:
-        mission: of the team; at least one person does not announce.
-        team: has not begun.
-        building: if the floor has storeys.
+        mission: a mission in which at least one person does not announce.
+        team: a team that has not started yet.
+        building: the building; None on a single floor.
     """
 
     def __init__(self, mission: Mission, team: SimulatedTeam, building: Building | None = None) -> None:
@@ -58,20 +58,20 @@ class SetRules:
         self._team = team
         self._persons = brief(mission).team.persons
         self._estimates: dict[str, tuple[object, dict[str, SharedEstimate]]] = {}
-        """By peer: its present role, and the estimates in that."""
+        """Peer → its present role, and that role's estimates."""
         self._newest_s: dict[tuple[str, str], float] = {}
-        """By peer and person: when the newest range was measured that it knew of when that was looked at last."""
+        """(Peer, person) → the time of the newest range that the peer had at its last event."""
         self._news = 0
         self._is_strict = mission.ranging.tag is None
         self._missed_s: dict[tuple[str, str], float] = {}
-        """By peer and person: since when each look has found the person outside."""
+        """(Peer, person) → the time since which every check has found the person outside the set."""
         team.time.call_at(LOOK_S, self._look_at_all)
 
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
-        """Nothing: what is said is for other rules."""
+        """Do nothing, because other rules judge the messages."""
 
     def look(self, peer: SimulatedPeer) -> None:
-        """Look at the set of who has learned of a newer range, every now and then."""
+        """Check a peer's set after one in :data:`EVERY` events that bring a newer range."""
         for person, estimate in self._of(peer).items():
             if estimate.newest_s != self._newest_s.get((peer.name, person)):
                 self._newest_s[peer.name, person] = estimate.newest_s

@@ -1,4 +1,4 @@
-"""The rule on things: a robot with a scanner never drives into one, whatever it is told."""
+"""The rule on obstacles: a robot with a scanner never drives into one, whatever its orders are."""
 
 from __future__ import annotations
 
@@ -16,16 +16,16 @@ from launcher.simulate.virtual_team import SimulatedTeam
 from launcher.simulate.virtual_team.simulated_peer import SimulatedPeer
 
 NOTICE_S: Final = 1.0
-"""A thing counts when it has been there for this long: a robot needs that time to see it, and to brake."""
+"""Time after which a new obstacle counts. A robot needs that time to see it, and to brake."""
 
 
 class ThingRules:
-    """Compares the true outline of every robot with the things.
+    """Compares the true outline of every robot with the obstacles.
 
     Args:
-        mission: of the team; says how large robots are.
-        team: has not begun.
-        floor: has the things.
+        mission: the team's mission, which has the robots' sizes.
+        team: a team that has not started yet.
+        floor: the true floor with its obstacles.
     """
 
     def __init__(self, mission: Mission, team: SimulatedTeam, floor: ChangingFloor) -> None:
@@ -34,7 +34,7 @@ class ThingRules:
         self._hulls = hulls_of(mission)
         self._robots = [team.peers[robot.name] for robot in mission.robots]
         self._clear: set[tuple[str, int]] = set()
-        """The pairs of a robot and a thing that were apart at the last look."""
+        """The pairs of a robot and an obstacle that were apart at the last check."""
         team.time.call_at(LOOK_S, self._look)
 
     def _look(self) -> None:
@@ -56,7 +56,7 @@ class ThingRules:
         self._team.time.call_at(now_s + LOOK_S, self._look)
 
     def _is_clear(self, robot: SimulatedPeer, thing: int) -> bool:
-        """A thing stops a disc just inside its rim, and a footprint just outside."""
+        """Whether a robot is clear of an obstacle, which stops a disc just inside its rim, a footprint just outside."""
         hull = self._hulls[robot.name]
         (gap_m,) = hull.gaps_m(self._floor.shapes[thing], [robot.place], [robot.heading_rad], CLEARANCE_M)
         return bool(gap_m >= (CLEARANCE_M if hull.footprint else 0.0))

@@ -1,4 +1,4 @@
-"""Rules on the team's tree: it spans its members, and links are released only when what replaces them is confirmed."""
+"""Rules on the team's tree: it spans its members, and links are released only once their replacement is confirmed."""
 
 from __future__ import annotations
 
@@ -28,28 +28,28 @@ from protocol.tree.negotiation import ROUNDS
 from protocol.tree.topologies import Links
 
 REMEMBERED: Final = 500
-"""Trees, and what was said of them."""
+"""Greatest number of trees, confirmations or motions that are remembered."""
 
 
 @dataclass(slots=True)
 class _Proposed:
-    """A proposal, from when it was said first."""
+    """A proposal, as it was first published."""
 
     tree: MemberTree
     asked: frozenset[str]
-    """Who has to confirm its links."""
+    """The voters that have to confirm the proposal's links."""
     times: int = 0
-    """How often it has been said."""
+    """Number of times that the proposal has been published."""
 
 
 class TreeRules:
     """Checks that each tree spans its members, and that its links were confirmed.
 
-    What is confirmed is known from what the peers have said, not from what leaders believe.
+    The confirmations are taken from the peers' messages, not from a leader's state.
 
     Args:
-        voters: who can confirm: base station and robots, in this order. The base station stands where everybody knows:
-            it is not asked by a leader to whom it is not there.
+        voters: the peers that can confirm a link: the base station first, then the robots. All peers know the base
+            station's position, so a leader does not ask it if it is absent.
     """
 
     def __init__(self, voters: Sequence[str]) -> None:
@@ -58,22 +58,22 @@ class TreeRules:
         self._proposed: dict[TreeNumber, _Proposed] = {}
         self._committed: dict[TreeNumber, MemberTree] = {}
         self._latest: dict[int, MemberTree] = {}
-        """By epoch: the last tree that came into force."""
+        """Epoch → the last tree that came into force."""
         self._confirmed: dict[tuple[str, TreeNumber], frozenset[str]] = {}
-        """By end and proposal: whom it sees, or will."""
+        """(End of a link, proposal) → the peers that this end sees, or will see."""
         self._open: dict[int, frozenset[tuple[int, int]]] = {}
-        """By epoch: plans and revisions that lead to the tree of the open proposal, if there is one."""
+        """Epoch → the plans and revisions that lead to the tree of the open proposal, if there is one."""
         self._held: dict[str, tuple[int, MemberTree]] = {}
-        """By peer: its incarnation, and the tree whose links it keeps."""
+        """Peer → its incarnation, and the tree whose links it keeps."""
         self._released: dict[tuple[int, int], int] = {}
-        """By epoch and plan: the last stage that anybody may begin."""
+        """(Epoch, plan) → the last stage that any robot may begin."""
         self._ordered: dict[tuple[int, int, int], OrderedMotion] = {}
-        """By epoch, plan and revision: the motion as it was ordered first."""
+        """(Epoch, plan, revision) → the motion as it was first ordered."""
         self._named: dict[int, Links] = {}
         """The epoch of the last order with tasks → its links."""
 
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
-        """Judge the words of leaders by the answers of the others."""
+        """Check the leaders' messages against the other peers' confirmations."""
         match envelope.body:
             case Confirmation(proposal=number, views=views) if number is not None and views:
                 seen = frozenset(view.peer for view in views if view.verdict != "refuses")
@@ -91,7 +91,7 @@ class TreeRules:
                 self._judge_release(envelope.body, motion)
 
     def look(self, peer: SimulatedPeer) -> None:
-        """What a peer keeps is a tree that came into force, and never an earlier one than before."""
+        """Check that a peer keeps a tree that came into force, and never returns to an earlier one."""
         part = peer.part(TeamTree)
         tree = None if part is None else part.held.committed
         if tree is None:
@@ -107,7 +107,7 @@ class TreeRules:
             raise BrokenRule("no peer returns to an earlier tree", text)
 
     def _propose(self, leader: SimulatedPeer, proposal: TreeProposal) -> None:
-        """A proposal is said, for the first time or again."""
+        """Check a proposal that is published for the first time or again."""
         number = proposal.tree.number
         tree = proposal.tree
         known = self._proposed.get(number)
@@ -123,7 +123,7 @@ class TreeRules:
         self._open[number[0]] = frozenset((mark.plan, mark.revision) for mark in since if mark is not None)
 
     def _away(self, leader: SimulatedPeer) -> frozenset[str]:
-        """The base station, if it is not there as far as a leader knows, or has obeyed nobody since it started."""
+        """Return the base station if the leader takes it for absent, or if it has never followed a leader."""
         known = leader.allegiance
         reports = leader.part(LatestReports)
         if known is None or leader.name == self._base:
@@ -133,11 +133,12 @@ class TreeRules:
         return frozenset({self._base} if rests or known.presence(self._base) is not Presence.PRESENT else ())
 
     def _commit(self, tree: MemberTree) -> None:
-        """A tree is said to be in force for the first time."""
+        """Check a tree that is published as committed for the first time."""
         number = tree.number
         epoch = tree.number[0]
         known = self._proposed.get(number)
         latest = self._latest.get(epoch)
+
         if number in self._committed:
             raise BrokenRule("trees are numbered", f"two trees are number {number}")
         if latest is not None and number < latest.number:
@@ -146,6 +147,7 @@ class TreeRules:
             raise BrokenRule("trees span their members", f"{number}: {tree.edges} do not join {tree.members}")
         if known is not None and known.tree != tree:
             raise BrokenRule("committed trees were proposed", f"{number} was proposed as another tree")
+
         kept = _links(latest.edges) if latest is not None else frozenset()
         for link in _links(tree.edges) - kept:
             for end in link & (self._voters if known is None else known.asked):
@@ -153,11 +155,12 @@ class TreeRules:
                 if other not in self._confirmed.get((end, number), ()):
                     text = f"{number} is committed, but {end} has not confirmed its link with {other}"
                     raise BrokenRule("links are released when their replacement is confirmed", text)
+
         self._committed[number] = self._latest[epoch] = tree
         _forget(self._committed)
 
     def _judge_decision(self, orders: DeploymentOrder) -> None:
-        """Robots that steer themselves drive at once. But an order names another tree only when that is in force."""
+        """Check that an order names a new tree only once that is committed. Steering robots drive at once."""
         links = _links(orders.edges)
         before = self._named.get(orders.authority.epoch)
         self._named = {}
@@ -167,30 +170,34 @@ class TreeRules:
             raise BrokenRule("orders name committed trees", f"{orders.edges} are ordered, and not committed")
 
     def _judge_release(self, orders: DeploymentOrder, motion: OrderedMotion) -> None:
-        """Robots are let go on only by orders whose tree is in force, and not to one that is being negotiated."""
+        """Check that a stage is released only if its tree is committed, and leads to no tree under negotiation."""
         epoch = orders.authority.epoch
         key = (orders.authority.epoch, motion.plan)
         is_first = (*key, motion.revision) not in self._ordered
         self._ordered.setdefault((*key, motion.revision), motion)
         _forget(self._ordered)
+
         if motion.released <= self._released.get(key, motion.first_stage - 1):
             return
         self._released[key] = motion.released
         _forget(self._released)
+
         latest = self._latest.get(epoch)
         stage = f"stage {motion.released} of plan {motion.plan} is released"
         if latest is None or _links(latest.edges) != _links(orders.edges):
             raise BrokenRule(
                 "no stage is released before its tree is committed", f"{stage}, and {orders.edges} are not committed"
             )
-        # What the revision before has too was released on the way to the tree in force, and is only said now.
+
+        # A stage that the previous revision also has was released on the way to the committed tree. It is only
+        # published now.
         is_new = not is_first or not self._is_of_the_revision_before(epoch, motion)
         if is_new and (motion.plan, motion.revision) in self._open.get(epoch, ()):
             text = f"{stage}, and the tree that revision {motion.revision} leads to is being negotiated"
             raise BrokenRule("no stage is released before its tree is committed", text)
 
     def _is_of_the_revision_before(self, epoch: int, motion: OrderedMotion) -> bool:
-        """Whether all that is released of a motion is in the one that it revises, too."""
+        """Whether all released stages of a motion are also in the motion that it revises."""
         known = [
             other
             for (other_epoch, plan, revision), other in self._ordered.items()
@@ -200,7 +207,7 @@ class TreeRules:
 
 
 def _forget(memory: dict[Any, Any]) -> None:
-    """The oldest, if there is too much."""
+    """Drop the oldest entry if there are more than :data:`REMEMBERED`."""
     if len(memory) > REMEMBERED:
         del memory[next(iter(memory))]
 

@@ -1,14 +1,14 @@
-"""A rule that was broken."""
+"""The exception that all rules raise."""
 
 from __future__ import annotations
 
 
 class BrokenRule(AssertionError):
-    """What must never happen has happened.
+    """A simulated team has violated an invariant.
 
     Args:
-        rule: that is broken, in a few words; the same for all that break it.
-        text: who broke it, and how.
+        rule: the rule in a few words. It is the same text for all violations of that rule.
+        text: which peer broke the rule, and how.
     """
 
     def __init__(self, rule: str, text: str) -> None:

@@ -1,4 +1,4 @@
-"""How does a library for reinforcement learning train a policy in the fast world?
+"""Offers the fast world to libraries for reinforcement learning.
 
 :class:`TeamEnv` is an environment of Gymnasium, and :class:`ParallelTeamEnv` one of PettingZoo. Both are thin shells
 around :mod:`~launcher.simulate.training.episodes`.

@@ -1,4 +1,4 @@
-"""Runs one mission of the fast world after the other, in observations, actions and rewards."""
+"""Runs missions of the fast world as episodes, with observations, actions and rewards."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ Floors: TypeAlias = str | PathLike[str] | Sequence[str | PathLike[str]]
 
 
 class _Stage(NamedTuple):
-    """What the episodes on one floor share."""
+    """The data that the episodes on one floor share."""
 
     name: str
     world: FastWorld
@@ -110,7 +110,7 @@ class Episodes:
         return self._observe()
 
     def step(self, actions: ArrayLike) -> Float32s:
-        """Go on for one planning period with the actions (k, 2). Returns the observations (k, 91).
+        """Advance by one planning period with the actions (k, 2). Returns the observations (k, 91).
 
         Raises:
             ValueError: the actions have another shape, or are not finite.

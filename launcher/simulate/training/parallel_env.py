@@ -21,7 +21,7 @@ Infos = dict[str, dict[str, Any]]
 class ParallelTeamEnv(ParallelEnv):  # type: ignore[misc]  # PettingZoo has no types
     """A parallel environment of PettingZoo, in which each robot is a learner. All robots get the same reward.
 
-    Each robot has its row of the observations and actions of :class:`TeamEnv`. All else is as there.
+    Each robot has its row of the observations and actions of :class:`TeamEnv`. Arguments and rewards are the same.
     """
 
     metadata = {**METADATA, "name": "sightline_team_v0"}  # noqa: RUF012 - PettingZoo's attribute
@@ -63,7 +63,7 @@ class ParallelTeamEnv(ParallelEnv):  # type: ignore[misc]  # PettingZoo has no t
     def step(
         self, actions: dict[str, Float32s]
     ) -> tuple[dict[str, Float32s], dict[str, float], dict[str, bool], dict[str, bool], Infos]:
-        """Go on for one planning period. Each robot needs an action."""
+        """Advance by one planning period. Each robot needs an action."""
         episodes = self._episodes
         names = self.possible_agents
         observations = self._by_robot(episodes.step([actions[name] for name in names]))

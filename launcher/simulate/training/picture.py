@@ -12,7 +12,7 @@ from PIL import Image, ImageDraw
 from launcher.simulate.fast_world.mission import FastMission
 
 SIZE: Final = (640, 480)
-"""Width and height in pixels. They are the same on every floor, because a video needs that."""
+"""Width and height of a picture in pixels. They are the same on every floor, because a video needs that."""
 
 MARGIN: Final = 10
 DOT: Final = 4
@@ -26,7 +26,7 @@ PERSON: Final = "#cc79a7"
 
 
 def draw_mission(mission: FastMission) -> NDArray[np.uint8]:
-    """The floor, the members and their true links as an RGB array (480, 640, 3). Whoever is cut off is orange."""
+    """Draw the floor, the members and their true links as an RGB array (480, 640, 3). A cut-off member is orange."""
     floor = mission.world.ready.true_floor
     low, high = np.reshape(floor.bounds, (2, 2))
     scale = float(np.min((np.array(SIZE) - 2 * MARGIN) / (high - low)))

@@ -62,7 +62,7 @@ class TeamEnv(gymnasium.Env[Float32s, Float32s]):
         return self._episodes.draw(self.np_random, options), self._episodes.describe()
 
     def step(self, action: Float32s) -> tuple[Float32s, float, bool, bool, dict[str, Any]]:
-        """Go on for one planning period. An episode ends only because its time is up."""
+        """Advance by one planning period. An episode ends only because its time is up."""
         episodes = self._episodes
         observations = episodes.step(action)
         return observations, episodes.reward, False, episodes.is_over, episodes.describe()

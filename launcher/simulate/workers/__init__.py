@@ -1,4 +1,4 @@
-"""How do many missions run at once, on this machine or on a cluster?
+"""Runs many missions at once, on this machine or on a cluster.
 
 Start with :mod:`launcher.simulate.workers.machines`.
 """

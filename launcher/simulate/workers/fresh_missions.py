@@ -49,18 +49,18 @@ class FreshMissions(Generic[KeyT, ResultT]):
 
     @property
     def progress(self) -> list[tuple[float, float]]:
-        """For each mission that runs: the share of it that is done, and the seconds since it first told that."""
+        """For each running mission: the share of it that is done, and the seconds since its first report."""
         return [(one.share, time.monotonic() - one.begun_s) for one in self._running.values()]
 
     def begin(self, key: KeyT, run: Job[ResultT]) -> None:
-        """Begin a mission."""
+        """Start a mission in an idle runner, or in a new one."""
         sent = self._packer.pack(run.shared), pickle.dumps((run.run, run.arguments)), self._tells
         runner = self._idle.pop() if self._idle else Runner()
         self._running[runner] = _Running(key, time.monotonic())
         runner.pipe.send(sent)
 
     def wait(self, seconds: float) -> list[tuple[KeyT, ResultT, float]]:
-        """Wait ``seconds``, or until a mission ends. Return key, result and seconds taken of those that have ended.
+        """Wait ``seconds``, or until a mission ends. Return the key, result and duration of each finished mission.
 
         Raises:
             Exception: what a mission raised.
@@ -71,12 +71,12 @@ class FreshMissions(Generic[KeyT, ResultT]):
         while self._running and not ended and (left_s := ends_s - time.monotonic()) > 0.0:
             ready = wait([runner.pipe for runner in self._running], left_s)
             for runner, one in [(runner, one) for runner, one in self._running.items() if runner.pipe in ready]:
-                kind, told = _receive(runner)
+                kind, payload = _receive(runner)
                 if kind == "share":
                     one.begun_s = one.begun_s if one.share else time.monotonic()
-                    one.share = told
+                    one.share = payload
                 else:
-                    ended.append((one.key, pickle.loads(told), time.monotonic() - one.begun_s))
+                    ended.append((one.key, pickle.loads(payload), time.monotonic() - one.begun_s))
                     del self._running[runner]
                     self._idle.append(runner)
         return ended
@@ -85,12 +85,12 @@ class FreshMissions(Generic[KeyT, ResultT]):
 def _receive(runner: Runner) -> tuple[str, Any]:
     """The next ``share`` or ``result`` of a runner. Raises as :meth:`FreshMissions.wait`."""
     try:
-        kind, told = runner.pipe.recv()
+        kind, payload = runner.pipe.recv()
     except (EOFError, ConnectionError):
         raise ChildProcessError(KILLED) from None
 
     if kind == "killed":
-        raise ChildProcessError(told.decode())
+        raise ChildProcessError(payload.decode())
     if kind == "raised":
-        raise pickle.loads(told)
-    return kind, told
+        raise pickle.loads(payload)
+    return kind, payload

@@ -16,11 +16,11 @@ class Job(Generic[ResultT]):
     run: Callable[..., ResultT]
     """A function that can be imported."""
     shared: object
-    """What many jobs have in common, such as a checked scenario. A process builds its tables once."""
+    """The object that many jobs have in common, such as a checked scenario. A process builds its tables once."""
     arguments: tuple[object, ...] = ()
     stays: bool = False
-    """Whether it has to run on this machine, because it writes files."""
+    """Whether the job has to run on this machine, because it writes files."""
 
     def __call__(self, *more: object) -> ResultT:
-        """Run it here."""
+        """Run the job in this process."""
         return self.run(self.shared, *self.arguments, *more)

@@ -1,4 +1,4 @@
-"""Where many missions run: on the cores of this machine, or on a cluster. Callers see no difference."""
+"""One interface for running many missions, on the cores of this machine or on a cluster."""
 
 from __future__ import annotations
 
@@ -36,21 +36,21 @@ class MissionPool(Protocol[KeyT, ResultT]):
         """For each mission that runs: the share of it that is done, and the seconds since it began."""
 
     def begin(self, key: KeyT, run: Job[ResultT], /) -> None:
-        """Begin a mission. Its last argument is a function, which it tells now and then what share of it is done."""
+        """Begin a mission. Its last argument is a function by which it reports the share of it that is done."""
 
     def wait(self, seconds: float) -> list[tuple[KeyT, ResultT, float]]:
-        """Wait ``seconds``, or until a mission ends. Return key, result and seconds taken of those that have ended."""
+        """Wait ``seconds``, or until a mission ends. Return the key, result and duration of each finished mission."""
 
 
 class Machines(Protocol):
-    """Runs jobs. What a job raises reaches the caller, and ends the others."""
+    """Runs jobs. A job's exception reaches the caller, and ends the other jobs."""
 
     @property
     def cores(self) -> int:
         """The number of jobs that run at once."""
 
     def run_all(self, jobs: Sequence[Job[ResultT]]) -> Iterator[ResultT]:
-        """The results in the order of the jobs, each as soon as it is there. The caller must run no thread yet."""
+        """Yield the results in the order of the jobs, each as soon as it is ready. The caller must have no threads."""
 
     def pool(self) -> AbstractContextManager[MissionPool[Any, Any]]:
         """An empty pool. Leaving it ends the missions that still run."""

@@ -25,18 +25,18 @@ ResultT = TypeVar("ResultT")
 KILLED: Final = "the process of a mission was killed, perhaps for lack of memory"
 
 _run: Callable[[int], Any]
-"""In a process of a pool: what to do with a seed."""
+"""The function that a process of a pool calls with each seed."""
 
 
 def run_seeds(run: Callable[[int], ResultT], seeds: Sequence[int]) -> Iterator[ResultT]:
     """Call a function with each seed, and return the results in the order of the seeds, each as soon as it is there.
 
-    The processes are forked before this returns, and so share all that the function refers to. Up to then the caller
+    The processes are forked before this returns, and so share all that the function refers to. Until then the caller
     must run no thread, such as that of a progress bar.
 
     Args:
-        run: runs a mission. Its result is sent to this process; an exception ends all other missions.
-        seeds: of the missions.
+        run: runs a mission. Its result is sent to this process. An exception ends all other missions.
+        seeds: the missions' seeds.
     """
     processes = min(len(seeds), len(os.sched_getaffinity(0)))
     if processes < 2:
@@ -102,7 +102,7 @@ class ForkedMissions(Generic[KeyT, ResultT]):
         return [(one.share, time.monotonic() - one.begun_s) for one in self._running.values()]
 
     def begin(self, key: KeyT, run: Callable[[Callable[[float], None]], ResultT]) -> None:
-        """Begin a mission. ``run`` gets a function, which it tells now and then what share of it is done."""
+        """Begin a mission. ``run`` gets a function by which it reports the share of the mission that is done."""
         context = get_context("fork")
         reading, writing = context.Pipe(duplex=False)
         process = context.Process(target=_serve, args=(run, writing, [reading, *self._running]), daemon=True)
@@ -111,7 +111,7 @@ class ForkedMissions(Generic[KeyT, ResultT]):
         self._running[reading] = _Running(key, process, time.monotonic())
 
     def wait(self, seconds: float) -> list[tuple[KeyT, ResultT, float]]:
-        """Wait ``seconds``, or until a mission ends. Return key, result and seconds taken of those that have ended.
+        """Wait ``seconds``, or until a mission ends. Return the key, result and duration of each finished mission.
 
         Raises:
             Exception: what a mission raised.
@@ -123,15 +123,15 @@ class ForkedMissions(Generic[KeyT, ResultT]):
             ready = wait(list(self._running), left_s)
             for pipe, one in [(pipe, one) for pipe, one in self._running.items() if pipe in ready]:
                 try:
-                    kind, told = pipe.recv()
+                    kind, payload = pipe.recv()
                 except EOFError:
                     raise ChildProcessError(KILLED) from None
                 if kind == "raised":
-                    raise told
+                    raise payload
                 if kind == "share":
-                    one.share = told
+                    one.share = payload
                 else:
-                    ended.append((one.key, told, time.monotonic() - one.begun_s))
+                    ended.append((one.key, payload, time.monotonic() - one.begun_s))
                     self._end(pipe)
         return ended
 

@@ -29,7 +29,7 @@ EXIT_S: Final = 10.0
 """Time that a process gets after its mission, in which the user's code may close its files."""
 
 Task: TypeAlias = Callable[[Callable[[float], None]], object]
-"""A mission. It gets a function, which it may tell now and then what share of it is done."""
+"""A mission. It gets a function by which it may report the share of it that is done."""
 
 
 def answer(task: Task, pipe: Connection) -> tuple[str, bytes]:
@@ -52,17 +52,17 @@ def answer_in_own_process(task: Task, pipe: Connection, scratch: Path) -> None:
     while True:
         process, results = _fork(task, board, watch, pipe)
         with results:
-            told = _attend(process, results, pipe)
-        if told is not None:
+            payload = _attend(process, results, pipe)
+        if payload is not None:
             _await_exit(process)
-            pipe.send(told)
+            pipe.send(payload)
             return
 
         if (call := watch.look()) is None:
             pipe.send(("killed", f"the process of a mission {describe_end(process.wait())}".encode()))
             return
 
-        # A plug-in that does not repeat itself may be lost at an earlier call each time.
+        # A plug-in that is not deterministic may fail at an earlier call each time.
         first = 0 if watch.is_given_up(call.who) else call.number
         watch.give_up(call.who, f"{call.who} {process.describe_loss()}, and is not called again", first)
         watch.clear()
@@ -89,10 +89,10 @@ def _attend(process: WatchedProcess, results: Connection, pipe: Connection) -> t
     with suppress(EOFError):
         while process.look() or results.poll():
             if results.poll(LOOK_S):
-                kind, told = results.recv()
+                kind, payload = results.recv()
                 if kind != "share":
-                    return kind, told
-                pipe.send((kind, told))
+                    return kind, payload
+                pipe.send((kind, payload))
     _await_exit(process)
     return None
 

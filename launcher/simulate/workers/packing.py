@@ -1,4 +1,4 @@
-"""Turns what jobs share into bytes that need nothing of this machine, and back."""
+"""Packs the object that jobs share into bytes that depend on nothing on this machine, and unpacks it."""
 
 from __future__ import annotations
 
@@ -25,11 +25,11 @@ class Packed(NamedTuple):
 
     pickled: bytes
     files: tuple[tuple[str, bytes], ...]
-    """The path of each below a folder of modules, and its content."""
+    """Each module's path within a folder of modules, and its content."""
     has_plug_ins: bool
-    """Whether it names any code of the user's."""
+    """Whether the object names any code of the user's."""
     kernel_parts: tuple[str, ...]
-    """The parts of :mod:`launcher.kernels` that its missions need."""
+    """The parts of :mod:`launcher.kernels` that the object's missions need."""
 
 
 class Packer:
@@ -57,7 +57,7 @@ class Packer:
 
 
 def unpack(packed: Packed, folder: Path) -> Any:
-    """The object. Its modules are written to a folder that is on the Python path."""
+    """Return the packed object. Its modules are written to ``folder``, which has to be on the Python path."""
     for name, content in packed.files:
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / name).write_bytes(content)
@@ -96,7 +96,7 @@ def _name_class(choice: object) -> str:
 
 
 def _folders_of(mission: Mission, scenery: Scenery) -> Iterator[Path]:
-    """Where the user's modules lie: beside the scenario, or for a policy or estimator also in the present folder."""
+    """Yield the folders of the user's modules: the scenario's, and for a policy or estimator also the present one."""
     choices = (*mission.drivers.values(), mission.policy, mission.estimator, scenery.simulator)
     yield from (Path(one.folder) for one in choices if one is not None and one.folder)
 

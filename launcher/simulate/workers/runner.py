@@ -29,11 +29,11 @@ from launcher.simulate.workers.own_process import answer, answer_in_own_process
 from launcher.simulate.workers.packing import Packed, unpack
 
 KEPT: Final = 3
-"""Shared objects that are kept with their tables. On a large floor each takes more than 100 MB."""
+"""Number of shared objects that are kept with their tables. On a large floor each takes more than 100 MB."""
 
 
 class Runner:
-    """The caller's end. The process ends with the thread that has started it.
+    """The caller's handle on a runner's process. The process ends with the thread that has started it.
 
     Args:
         scratch: the folder in which the runner gets a temporary one; None: the system's.
@@ -86,7 +86,7 @@ def serve(pipe: Connection, folder: Path) -> None:
 
 
 def _share_kernels(packed: Packed, *, loads: bool) -> None:
-    """Get a job's kernels ready for all forks. To load all of them pays only for a runner with several jobs."""
+    """Prepare a job's kernels for all forks. Loading all of them pays only for a runner with several jobs."""
     if packed.kernel_parts:
         warm_up(parts=packed.kernel_parts)
         load(packed.kernel_parts if loads else ())

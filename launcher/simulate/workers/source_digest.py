@@ -1,4 +1,4 @@
-"""Which version of Sightline this is, to the last line of its source."""
+"""Identifies the exact version of Sightline's source."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from maps.compilation.digest import digest
 
 
 def digest_source() -> str:
-    """Stands for the source code that decides on missions, as it is on disk now."""
+    """Return a digest of the source code that affects missions, as it is on disk now."""
     root = Path(__file__).parents[3]
     files = sorted(file for package in OUR_PACKAGES for file in (root / package).rglob("*.py"))
     return digest(*(file.read_bytes() for file in files))

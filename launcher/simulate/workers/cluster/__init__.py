@@ -1,1 +1,1 @@
-"""How do missions run on other machines? By Dask. Start with :mod:`launcher.simulate.workers.cluster.client`."""
+"""Runs missions on other machines, with Dask. Start with :mod:`launcher.simulate.workers.cluster.client`."""

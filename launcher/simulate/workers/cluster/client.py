@@ -34,7 +34,7 @@ COUNTED_S: Final = 1.0
 """Time between two counts of the workers."""
 
 ATTEMPTS: Final = 3
-"""Of a mission whose process is killed."""
+"""Greatest number of attempts at a mission whose process is killed."""
 
 _INSTALL: Final = "install this version of Sightline there, and start it again"
 
@@ -54,7 +54,7 @@ def connect(address: str, announce: Callable[[str], None]) -> Iterator[Cluster]:
     Raises:
         ScenarioFault: the cluster cannot be used.
     """
-    for name in ("distributed", "distributed.client"):  # each of their troubles gets a sentence here
+    for name in ("distributed", "distributed.client"):  # this module reports their errors in its own sentences
         logging.getLogger(name).setLevel(logging.CRITICAL)
     try:
         with warnings.catch_warnings(action="ignore"):
@@ -75,7 +75,7 @@ class Cluster:
     """The :class:`~launcher.simulate.workers.machines.Machines` of a scheduler.
 
     Raises:
-        ScenarioFault: it has no worker, or one has another version of Sightline.
+        ScenarioFault: the scheduler has no worker, or a worker has another version of Sightline.
     """
 
     def __init__(self, client: Client, address: str, announce: Callable[[str], None]) -> None:
@@ -88,7 +88,7 @@ class Cluster:
         self._threads: dict[str, int] = {}
         self._counted_s = -COUNTED_S
         self.shares: dict[str, tuple[float, float]] = {}
-        """The key of each task that runs → the share of it that is done, and when it got under way."""
+        """The key of each running task → the share of it that is done, and the time at which it got under way."""
         versions = client.run(digest_source, on_error="return")
         if not versions:
             raise ScenarioFault(f"--cluster {address} has no worker; start one with `dask worker {address}`")
@@ -99,7 +99,7 @@ class Cluster:
 
     @property
     def cores(self) -> int:
-        """The threads of all workers. While there is none, one job waits for the next."""
+        """The number of threads of all workers. It is 1 without any worker, so that one job waits for a new one."""
         if time.monotonic() > self._counted_s + COUNTED_S:
             before = self._threads
             self._counted_s = time.monotonic()
@@ -108,7 +108,8 @@ class Cluster:
             if self._threads.keys() != before.keys():
                 cores = counted(sum(self._threads.values()), "core")
                 text = f"{counted(len(self._threads), 'worker')} with {cores}" if self._threads else "no worker left"
-                self._announce(f"The cluster has {text}{'; waiting for one' * (not self._threads)}.")
+                waiting = "" if self._threads else "; waiting for one"
+                self._announce(f"The cluster has {text}{waiting}.")
         return max(sum(self._threads.values()), 1)
 
     def pool(self) -> ClusterMissions[Any, Any]:
@@ -116,11 +117,11 @@ class Cluster:
         return ClusterMissions(self, tells=True)
 
     def run_all(self, jobs: Sequence[Job[ResultT]]) -> Iterator[ResultT]:
-        """The results in the order of the jobs, each as soon as it is there."""
+        """Yield the results in the order of the jobs, each as soon as it is ready."""
         return run_in_pool(ClusterMissions[int, ResultT](self, tells=False), jobs, is_remote=True)
 
     def submit(self, job: Job[Any], *, tells: bool) -> Future[Ending]:
-        """Send a job. ``tells``: whether it takes a function for its progress."""
+        """Send a job. ``tells`` says whether the job takes a function to report its progress."""
         sent = self._packer.pack(job.shared), pickle.dumps((job.run, job.arguments)), tells
         parcel = Parcel(self._command, self._version, pickle.dumps(sent))
         with self._asking(), warnings.catch_warnings(action="ignore"):  # Dask warns of a large map
@@ -195,22 +196,22 @@ class ClusterMissions(Generic[KeyT, ResultT]):
 
     @property
     def progress(self) -> list[tuple[float, float]]:
-        """For each mission that runs: the share of it that is done, and the seconds since it first told that."""
+        """For each running mission: the share of it that is done, and the seconds since its first report."""
         told = map(self._cluster.shares.__getitem__, self._running)
         return [(share, time.monotonic() - begun_s) for share, begun_s in told]
 
     def begin(self, key: KeyT, run: Job[ResultT], attempt: int = 1) -> None:
-        """Begin a mission."""
+        """Submit a mission to the cluster."""
         future = self._cluster.submit(run, tells=self._tells)
         self._running[str(future.key)] = _Running(key, run, future, attempt)
         future.add_done_callback(self._ended.put)
 
     def wait(self, seconds: float) -> list[tuple[KeyT, ResultT, float]]:
-        """Wait ``seconds``, or until a mission ends. Return key, result and seconds taken of those that have ended."""
+        """Wait ``seconds``, or until a mission ends. Return the key, result and duration of each finished mission."""
         try:
             one = self._running.pop(str(self._ended.get(timeout=seconds).key))
         except Empty:
-            _ = self._cluster.cores  # tells of workers that have come or gone
+            _ = self._cluster.cores  # announces workers that have come or gone
             return []
         try:
             return [(one.key, *self._cluster.take(one.future))]

@@ -12,30 +12,31 @@ from launcher.simulate.workers.runner import Runner
 from launcher.simulate.workers.source_digest import digest_source
 
 LOOK_S: Final = 0.25
-"""Time between two looks at whether the task is still wanted, and between two reports of its progress."""
+"""Time between two checks of whether the task is still wanted, and between two reports of its progress."""
 
 IDLE_S: Final = 30.0
 """A process that gets no job for this long is ended, to free its memory."""
 
 
 class Parcel(NamedTuple):
-    """A job on its way."""
+    """A job as it is sent to a worker."""
 
     command: str
-    """Names the command that sends it, and the topic of its progress."""
+    """The id of the command that sends the job. It is also the topic for reports of progress."""
     version: str
     job: bytes
-    """What the process is sent."""
+    """The pickled message for the runner's process."""
 
 
 class Ending(NamedTuple):
-    """How a task has ended: with a ``result``, as ``raised``, ``killed``, ``cancelled``, or for another ``version``."""
+    """The end of a task. Its kind is ``result``, ``raised``, ``killed``, ``cancelled`` or ``version`` (a mismatch)."""
 
     kind: str
     pickled: bytes
     worker: str
     took_s: float
-    """Since its first report of progress, if it made any. Before that, a fresh process loads or compiles kernels."""
+    """Time since the task's first report of progress, if it made any. Before that, a fresh process loads or compiles
+    kernels."""
 
 
 class _Runner(Runner):
@@ -52,7 +53,10 @@ class _Runner(Runner):
         self._timer.start()
 
     def wake(self, command: str) -> bool:
-        """Whether it can take a job of this command. Otherwise it is ended, since it has imported another's modules."""
+        """Return whether the process can take a job of this command.
+
+        Otherwise the process is ended, because it has imported the modules of another command.
+        """
         self._timer.cancel()
         self._timer.join()
         if command != self.command or self.has_ended:
@@ -71,12 +75,14 @@ def run_parcel(parcel: Parcel) -> Ending:
         if digest_source() != parcel.version:
             return Ending("version", b"", worker.address, 0.0)
         runner = _Runner(parcel.command, worker.local_directory)
+
     try:
         kind, pickled, took_s = _attend(runner, parcel, worker)
     except (EOFError, OSError):
         kind = "killed"
         pickled = b""
         took_s = 0.0
+
     if kind in ("result", "raised"):
         runner.rest()
         _own.runner = runner
