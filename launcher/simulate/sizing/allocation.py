@@ -1,4 +1,4 @@
-"""Which team is the answer, and which team makes the next tour. No clock and no process is known here.
+"""Decides which team is the answer, and which team makes the next tour. This module uses no clock and no process.
 
 The answer is the smallest team whose tours reach the aim. It is *bracketed* once the next smaller team has clearly
 fallen short, or geometry has ruled that team out. So tours first halve the gap between a team that has fallen short and
@@ -18,28 +18,33 @@ from launcher.simulate.sizing.answer import TeamContact, TourResult
 from launcher.simulate.sizing.contact import compare_sizes, sum_up
 
 LEAST_TOURS: Final = 2
-"""A single tour counts only if it is clearly below the aim, or if no larger team with more has reached the aim."""
+"""Least number of tours by which a team is judged. A single tour counts only if it is clearly below the aim, or if no
+larger team with more tours has reached the aim."""
 
 ENOUGH_TOURS: Final = 100
-"""A team gets no further tour."""
+"""Greatest number of tours of one team."""
 
 NARROW: Final = 0.03
 """The width of an interval that needs no further tours, if no team reaches the aim."""
 
 STRIDE: Final = 2
-"""Robots that are added while no team comes near to the aim."""
+"""Number of robots that are added at a time while no team comes near the aim."""
 
 NEAR: Final = 0.1
-"""A team that misses the aim by less may reach it with one more robot."""
+"""Shortfall from the aim within which one more robot may be enough."""
 
 NO_GAIN: Final = 0.01
-"""A difference in contact for which nobody would buy a robot."""
+"""A gain in contact that is too small to be worth another robot."""
 
+# Teams get tours in the ratio of the next three weights.
 FIRST: Final = 4.0
+"""Weight of a team that decides the answer."""
+
 RIVAL: Final = 2.0
+"""Weight of the team with the most contact, if no team reaches the aim."""
+
 BESIDE: Final = 1.0
-"""Teams get tours in the ratio of these weights: a team that decides on the answer, the team with the most contact if
-none reaches the aim, and a neighbour that is probably not the answer."""
+"""Weight of a neighbouring team that is probably not the answer."""
 
 
 class TourAllocation:
@@ -84,7 +89,7 @@ class TourAllocation:
         return named.robots == self._least if smaller is None else _falls_short(smaller, self._aim)
 
     def propose(self) -> tuple[int, int] | None:
-        """The robots and the number of the tour that is needed most; None if no further tour is."""
+        """Return the team size and the number of the tour that is needed most; None if no further tour is needed."""
         if self._fixed is None:
             wanted = self._weigh().items()
             weights = {n: weight for n, weight in wanted if n in self.sizes and self._begun[n] < ENOUGH_TOURS}
@@ -102,7 +107,7 @@ class TourAllocation:
         self._done[result.robots, result.tour] = result
 
     def rule_out(self, robots: int) -> None:
-        """Never propose this team again, which cannot start, nor any team beyond it."""
+        """Exclude a team that cannot start, and all sizes beyond it, from further proposals."""
         if self._begun and robots < min(self._begun):
             self.sizes = range(robots + 1, self.sizes.stop)
         else:
@@ -112,7 +117,7 @@ class TourAllocation:
         return team.tours >= LEAST_TOURS or _falls_short(team, self._aim)
 
     def _in_order(self) -> list[TourResult]:
-        """A tour waits for the earlier ones, as short tours may be the easy ones."""
+        """List each team's tours up to its first unfinished one, because short tours may be the easy ones."""
         return [
             result
             for (robots, tour), result in sorted(self._done.items())
@@ -135,9 +140,11 @@ class TourAllocation:
         teams = {team.robots: team for team in sum_up(results)}
         robots = best.robots
         short = max((smaller for smaller in teams if smaller < robots), default=self.sizes.start - 1)
+
         if short < robots - 1:
             between = next((n for n in range(robots - 1, short, -1) if self._begun[n]), (short + robots) // 2)
             return {between: FIRST} | ({robots: RIVAL} if best.tours < LEAST_TOURS else {})
+
         weights = {robots: FIRST} if best.tours < LEAST_TOURS or best.low < aim else {}
         if short in teams and not _falls_short(teams[short], aim):
             weights |= {short: FIRST} | ({robots: FIRST} if best.tours < teams[short].tours else {})
@@ -151,6 +158,7 @@ class TourAllocation:
         teams = {team.robots: team for team in sum_up(results)}
         named = recommend(results, aim)
         largest = teams[max(teams)]
+
         is_open = {robots: not _falls_short(team, aim) for robots, team in teams.items()}
         is_wide = named.high - named.low > NARROW and not named.stalled
         weights = {named.robots: FIRST} if is_open[named.robots] or is_wide else {}
@@ -160,7 +168,8 @@ class TourAllocation:
             weights[named.robots - 1] = BESIDE
         if is_open[largest.robots] or largest.tours < min(named.tours, 2 * LEAST_TOURS):
             weights.setdefault(largest.robots, BESIDE)
-        if not self._is_judged(largest):  # the first tour is the hardest, so it alone is no reason to go on
+
+        if not self._is_judged(largest):  # the first tour is the hardest, so it alone does not justify a larger team
             weights[largest.robots] = FIRST
         elif largest.robots < self.sizes[-1] and not _has_levelled([*teams.values()], results):
             stride = 1 if largest.contact > aim - NEAR and not largest.stalled else STRIDE
@@ -176,13 +185,16 @@ def suffices(team: TeamContact, aim: float) -> bool:
 
 
 def find_best(teams: Sequence[TeamContact], aim: float) -> TeamContact:
-    """Of at least one team, the smallest first: the smallest that reaches the aim, or else that with most contact."""
+    """Return the smallest team that reaches the aim, or else the one with the most contact.
+
+    ``teams`` must have at least one team, and begin with the smallest.
+    """
     moving = [team for team in teams if not team.stalled] or teams[-1:]
     return max(moving, key=lambda team: min(team.contact, aim))
 
 
 def is_worse(team: TeamContact, larger: TeamContact, results: Sequence[TourResult], aim: float) -> bool:
-    """Whether some tours tell a team from a larger one, to the larger one's advantage.
+    """Whether the tours show that a team is worse than a larger one.
 
     They do if the gain on the tours that both made is clear, if the two intervals lie apart, or if the team clearly
     misses an aim that the larger one has reached.
@@ -202,7 +214,10 @@ def recommend(results: Sequence[TourResult], aim: float) -> TeamContact:
 
 
 def _does_as_well(team: TeamContact, best: TeamContact, results: Sequence[TourResult], aim: float) -> bool:
-    """Few tours tell no teams apart, so the further robots must also have gained little."""
+    """Whether a team is about as good as the best one. The further robots must also have gained little.
+
+    A lack of significance is not enough, because few tours tell no teams apart.
+    """
     gain = compare_sizes(results, best.robots, team.robots)
     is_near = gain is not None and gain.gain < NO_GAIN * (best.robots - team.robots)
     return is_near and team.tours >= min(LEAST_TOURS, best.tours) and not is_worse(team, best, results, aim)

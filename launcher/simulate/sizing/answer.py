@@ -1,4 +1,4 @@
-"""The answer to "how many robots does this floor need?", as ``sightline size --json`` prints it.
+"""The recommended size of a team, as ``sightline size --json`` prints it.
 
 Shares run from 0 to 1. Positions are (x, y) in metres, in the map frame. In a building they are those of
 the plane, until :func:`launcher.simulate.sizing.in_frame.in_frame` gives them their storeys. Unset fields are not
@@ -15,36 +15,37 @@ from protocol.messages import Point
 
 
 class StoreyFacts(Struct, frozen=True, kw_only=True):
-    """What the geometry says of one storey."""
+    """The results of the geometric analysis for one storey."""
 
     name: str
     toured: bool
-    """Whether the person can get there."""
+    """Whether the person can get to the storey."""
     reached: float
-    """The share of the person's floor on it that any chain reaches."""
+    """The share of the person's floor on this storey that any chain reaches."""
     robots: int | None
-    """Of the answer's robots on wheels, those that start there; None if all climb."""
+    """The number of the answer's robots on wheels that start on this storey; None if all robots climb."""
 
 
 class RoughAnswer(Struct, frozen=True, kw_only=True):
-    """What the floor's geometry says, without any mission."""
+    """The estimate from the floor's geometry, without any mission."""
 
     robots: int
-    """A first guess: the chains, and by sight some robots that go ahead of the person."""
+    """A first guess of the team's size: the chains, and with links by sight some robots that go ahead of the person."""
     chain: int
-    """The robots in the shortest chain that reaches practically all the floor that any chain reaches."""
+    """The number of robots in the shortest chain that reaches practically all the floor that any chain reaches."""
     reached: tuple[float, ...]
-    """By the number of robots from 0: the share of the person's floor that a standing chain of that many reaches."""
+    """The share of the person's floor that a static chain of 0, 1, 2… robots reaches."""
     walkable: float
     """The share of the drawn floor that the person can get to."""
     persons: int
-    """How many persons go their own ways."""
+    """The number of persons who choose their own paths."""
     standing: int | UnsetType = UNSET
-    """If no robot in a building climbs: the robots of all storeys that such chains need. One chain has fewer."""
+    """The total of robots that the static chains of all storeys need, if no robot in a building climbs. A single chain
+    has fewer."""
     storeys: tuple[StoreyFacts, ...] | UnsetType = UNSET
-    """Of a building, with the team of the first guess."""
+    """The storeys of a building, with the team of the first guess."""
     routers: int | UnsetType = UNSET
-    """The placed routers of the scenario, which all these figures count on."""
+    """The number of the scenario's placed routers, which all these figures count on."""
 
     def reached_by(self, robots: int) -> float:
         """The share of the person's floor that a standing chain of any number of robots reaches."""
@@ -57,7 +58,7 @@ class LostContact(Struct, frozen=True, kw_only=True):
     at_s: float
     lasted_s: float
     position: Point
-    """Of the person, when it began."""
+    """The person's position when the break began."""
     storey: str | UnsetType = UNSET
 
 
@@ -66,7 +67,7 @@ class Death(Struct, frozen=True, kw_only=True):
 
     at_s: float
     gap_s: float
-    """For how long contact was lost because of it."""
+    """The time for which contact was lost because of the death."""
     is_healed: bool
     """Whether contact came back before the tour ended."""
 
@@ -82,15 +83,15 @@ class TourResult(Struct, frozen=True, kw_only=True):
     """The share of that time in contact."""
     breaks: tuple[LostContact, ...] = ()
     paths: tuple[tuple[Point, ...], ...] = ()
-    """Where each person walked. In a building, each path is a piece on one storey or flight."""
+    """The paths that the persons walked. In a building, each path is a piece on one storey or flight."""
     storeys: tuple[str, ...] | UnsetType = UNSET
-    """Of each path. A flight has a name such as ``stairs from ground to first``."""
+    """The storey of each path. A flight has a name such as ``stairs from ground to first``."""
     goals_reached: int = 0
-    """By the person who reached the fewest."""
+    """The number of goals that the person with the fewest has reached."""
     pace: float | None = None
-    """The share of their speed at which a person got on who heeds the advice; None for others."""
+    """The mean speed of a person who heeds the advice, as a share of their own speed; None if no person heeds it."""
     stalled: bool = False
-    """Whether such a person was held back for so long that the tour was ended."""
+    """Whether a person who heeds the advice was held back for so long that the tour was ended."""
     failures: tuple[str, ...] = ()
     load: float | None = None
     """The share of the time in which the team kept its radio's channel busy; None if no channel is modelled."""
@@ -102,7 +103,7 @@ class UnfinishedTour(Struct, frozen=True, kw_only=True):
 
     robots: int
     done: float
-    """The share of the tour."""
+    """The share of the tour that was simulated."""
     counted_s: float
     contact: float
 
@@ -111,7 +112,7 @@ class TeamGain(Struct, frozen=True, kw_only=True):
     """How much more contact a team had than a smaller one, on the tours that both made."""
 
     over: int
-    """The robots of the smaller team."""
+    """The size of the smaller team."""
     tours: int
     gain: float
     low: float
@@ -135,31 +136,31 @@ class TeamContact(Struct, frozen=True, kw_only=True):
     stalled: int
     """The number of tours that stalled."""
     gain: TeamGain | None
-    """Over the next smaller team that was simulated."""
+    """The gain over the next smaller team that was simulated."""
 
 
 class SpareTeam(Struct, frozen=True, kw_only=True):
-    """A larger team, and what became of it in tours in which a robot of its chain died."""
+    """A larger team, and its results in tours in which a robot of its chain died."""
 
     robots: int
     tours: int
-    """0: it was not simulated, and has one robot more than the answer."""
+    """The number of such tours. With 0, the team was not simulated, and has one robot more than the answer."""
     survives: bool | None = None
-    """Whether contact always came back, and reached the aim apart from these gaps; None after too few tours."""
+    """Whether contact always came back, and reached the aim outside the gaps after deaths; None after too few tours."""
     contact: float | None = None
-    """Apart from these gaps."""
+    """The share of the time in contact, outside the gaps after deaths."""
     longest_gap_s: float | None = None
     failed: tuple[int, ...] = ()
-    """The robots of the smaller teams that did not survive."""
+    """The sizes of the smaller teams that did not survive."""
 
 
 class RadioLoad(Struct, frozen=True, kw_only=True):
     """Shares of the time in which the radio's one channel is busy."""
 
     team: float
-    """With the team's own messages, as simulated."""
+    """The load of the team's own messages, as simulated."""
     voice: float
-    """With one voice along the whole team, as calculated for the lowest rate."""
+    """The load of one voice that is relayed by the whole team, as calculated for the lowest rate."""
     carries: bool
 
 
@@ -167,14 +168,15 @@ class WeakPlace(Struct, frozen=True, kw_only=True):
     """A place around which the person was when contact broke."""
 
     number: int
-    """From 1, the costliest first."""
+    """The place's rank, from 1 for the one with the most lost time."""
     position: Point
     room: str
-    """Empty if no room with a name is there."""
+    """The name of the room; empty if no room with a name is there."""
     breaks: int
     lost_s: float
     storey: str | UnsetType = UNSET
-    """On a flight, the storey at its nearer end. With a storey, the position is in the building's frame."""
+    """The place's storey, or on a flight the storey at its nearer end. With a storey, the position is in the building's
+    frame."""
 
 
 class BasePlace(Struct, frozen=True, kw_only=True):
@@ -182,31 +184,32 @@ class BasePlace(Struct, frozen=True, kw_only=True):
 
     position: Point
     start: Point
-    """Of the person."""
+    """The person's start."""
     suggested: bool
     """Whether it is the position that the scenario has."""
     chosen: bool
     """Whether it is the position that the answer is about."""
     chain: int
-    """As in the rough answer."""
+    """The number of robots in the chain, as in the rough answer."""
     in_swing: bool = False
-    """Whether it is on a landing, or a door may sweep over it (:mod:`launcher.describe.starter.in_the_way`)."""
+    """Whether the position is on a landing, or a door may sweep over it
+    (:mod:`launcher.describe.starter.in_the_way`)."""
     team: TeamContact | None = None
-    """The tours by which it was compared, which have the same team at all positions; None if there was no time."""
+    """The tours by which the position was compared, with the same team at all positions; None if there was no time."""
     gain: TeamGain | None = None
-    """Of the chosen position over this one."""
+    """The gain of the chosen position over this one."""
     storey: str | UnsetType = UNSET
-    """With a storey, both positions are in the building's frame."""
+    """The position's storey. With a storey, both positions are in the building's frame."""
 
 
 class Remedy(Struct, frozen=True, kw_only=True):
-    """Something that the remarks advise."""
+    """A change that the remarks advise."""
 
     kind: Literal["heeds", "faster", "base", "doors", "smaller", "time"]
-    """A person who heeds the advice, faster robots, another position of the base station, a look at the map's doors,
-    smaller robots, or more time."""
+    """The kind of change: a person who heeds the advice, faster robots, another position of the base station, a look at
+    the map's doors, smaller robots, or more time."""
     time_s: int | None = None
-    """For ``time``: how much."""
+    """The advised time of the search, for the kind ``time``."""
 
 
 class TeamMix(Struct, frozen=True, kw_only=True):
@@ -228,23 +231,24 @@ class SizeAnswer(Struct, frozen=True, kw_only=True):
     spare: SpareTeam | None = None
     """The team that is to survive the death of a robot; None unless the answer has reached the aim."""
     radio: RadioLoad | None = None
-    """With ``robots`` robots; None if no channel is modelled."""
+    """The load of the radio with ``robots`` robots; None if no channel is modelled."""
     headline: str = ""
     remarks: tuple[str, ...] = ()
-    """What the headline does not say, and how far it can be trusted."""
+    """Sentences on what the headline leaves out, and on how far it can be trusted."""
     aim: float
     """The share of the time in contact that is asked for."""
     rough: RoughAnswer
     teams: tuple[TeamContact, ...] = ()
-    """The smallest first."""
+    """The simulated teams, the smallest first."""
     weak_places: tuple[WeakPlace, ...] = ()
-    """Of the tours with ``robots`` or more robots. Only a finished answer has them."""
+    """The weak places of the tours with ``robots`` or more robots. Only a finished answer has them."""
     covered: float = 0.0
     """The share of the person's floor that the tours with ``robots`` robots passed."""
     progress: float = 0.0
     finished: bool = False
     ended_by: Literal["", "time", "answer", "user"] = ""
-    """``answer``: more tours would not change it, or all that were asked for are done."""
+    """The reason why the search ended. ``answer`` means that more tours would not change it, or that all requested
+    tours are done."""
     spent_s: float = 0.0
     tour_cost_s: float | None = None
     """About how long one tour takes to simulate on this machine."""
@@ -252,17 +256,18 @@ class SizeAnswer(Struct, frozen=True, kw_only=True):
     quick: bool = False
     beyond_quick: str = ""
     check: None = None
-    """These three never change. Programs read their keys."""
+    """``quick``, ``beyond_quick`` and ``check`` are constant. They remain because programs read their keys."""
     base: Point | None = None
     """The position of the base station that the answer is about."""
     places: tuple[BasePlace, ...] = ()
-    """The most promising first; empty if no other position was considered."""
+    """The considered positions of the base station, the most promising first; empty if there was only one."""
     remedies: tuple[Remedy, ...] = ()
     storeys: tuple[StoreyFacts, ...] | UnsetType = UNSET
-    """Of a building, with the recommended team."""
+    """The storeys of a building, with the recommended team."""
     base_storey: str | UnsetType = UNSET
     mixes: tuple[TeamMix, ...] = ()
-    """Those that are expected to reach the aim, the fewest robots first. The scenario's own routers do not count."""
+    """The mixes that are expected to reach the aim, the fewest robots first. The scenario's own routers do not
+    count."""
     with_routers: str = ""
     """The mixes in words."""
     unfinished: tuple[UnfinishedTour, ...] = ()

@@ -1,4 +1,4 @@
-"""All that an answer takes for granted, in sentences."""
+"""States the assumptions of an answer in sentences."""
 
 from __future__ import annotations
 
@@ -19,15 +19,16 @@ if TYPE_CHECKING:
 
 
 def list_assumptions(opened: OpenedScenario, floor: Environment, *, may_move: bool = False) -> dict[str, list[str]]:
-    """Sentences by their subject.
+    """Return the sentences for each subject.
 
     Args:
         opened: the scenario.
-        floor: on which the missions take place.
+        floor: the floor on which the missions take place.
         may_move: whether other positions of the base station are still to be tried.
     """
     scenario = opened.scenario
     building = floor.building
+
     base = f"The base station stands at {text_of(scenario.base.position, building)}"
     around = "The robots start around it."
     if building is not None and on_wheels(scenario):
@@ -35,9 +36,11 @@ def list_assumptions(opened: OpenedScenario, floor: Environment, *, may_move: bo
     chosen = ". Sightline chose that position, and another one may need another number of robots"
     if may_move:
         chosen = " at first. Sightline chose that position, and tries others; the answer says which one it is for"
+    note = chosen if scenario.base.is_suggested else ""
+
     return {
         "floor": [*map(_as_sentence, describe_floor(floor)), *_world(scenario)],
-        "base": [f"{base}{chosen * scenario.base.is_suggested}. {around}"],
+        "base": [f"{base}{note}. {around}"],
         "robots": [*_robots(scenario), *(_on_stairs(scenario) if building else ())],
         "person": list(_persons(scenario, building)),
         "radio": list(_radio(scenario, building, is_bare=opened.text is not None)),
@@ -96,7 +99,7 @@ def _persons(scenario: Scenario, building: Building | None) -> Iterator[str]:
             "the team's advice to wait."
         )
     if building is not None:
-        lifts = ", and by lift where that is shorter" * bool(building.lifts)
+        lifts = ", and by lift where that is shorter" if building.lifts else ""
         yield f"Tours lead over all storeys that can be reached, by stairs{lifts}."
     yield (
         f"The first tour begins with a walk to the far end. All other goals are drawn from floor that no tour has "
@@ -120,6 +123,7 @@ def _radio(scenario: Scenario, building: Building | None, *, is_bare: bool) -> I
     length = "of any length" if radio.model != "path-loss" else "within the radios' reach"
     if radio.max_link_m is not None:
         length = f"of up to {radio.max_link_m:g} m"
+
     if radio.links == "radio":
         longest = "" if radio.max_link_m is None else f" {length}"
         yield f"Contact is a chain of radio links{longest} that each deliver half their packets, in sight or not."
@@ -131,14 +135,17 @@ def _radio(scenario: Scenario, building: Building | None, *, is_bare: bool) -> I
         yield f"Contact is a chain of lines of sight {length}. {walls}"
         remedy = "add --radio 2.4ghz or --radio 5ghz" if is_bare else 'set model = "path-loss" and links = "radio"'
         yield f"Do you have Wi-Fi or mesh radios, and ordinary walls? Then fewer robots may do: {remedy}."
+
     if building is not None and radio.model == "path-loss":
         yield f"Each floor between two storeys takes {radio.floor_db:g} dB."
     if true := scenario.world.radio.differences:
         yield f"That is the team's belief. The true radio has {', '.join(f'{key} = {true[key]:g}' for key in true)}."
+
     if routers := scenario.placed_routers.values():
         yield f"Routers stand at {', '.join(text_of(router, building) for router in routers)}."
     if carriers := [f"{one.carried_by} carries {name}" for name, one in scenario.routers.items() if one.carried_by]:
         yield f"At the start of each tour, {', '.join(carriers)}."
+
     if not scenario.announces and ranging.tag is not None:
         yield (
             f"Ranges to a tag on the person's {ranging.tag} come {ranging.rate_hz:g} times a second. They pass walls, "

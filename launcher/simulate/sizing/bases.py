@@ -1,6 +1,6 @@
 """Other positions for a base station whose position Sightline has only suggested.
 
-The floor's geometry ranks the positions, because it costs a thousandth of a tour and has no luck in it. Tours then
+The floor's geometry ranks the positions, because that costs a thousandth of a tour and involves no chance. Tours then
 overrule the ranking only if they show clearly that another position is better.
 """
 
@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 OTHERS: Final = 2
-"""Positions that are tried besides the suggested one."""
+"""Number of positions that are tried besides the suggested one."""
 
 MOST_RANKED: Final = 200
 """Number of positions that are ranked, each by its chains to twice as many spots."""
@@ -39,10 +39,10 @@ MOST_RANKED: Final = 200
 OFF_WALL_M: Final = 0.5
 
 APART_M: Final = 5.0
-"""Positions that are nearer to each other are not both tried."""
+"""Least distance between two positions that are both tried."""
 
 MOST_REFUSED: Final = 6
-"""After this many positions without room for the team, no further one is looked for."""
+"""Number of positions without room for the team after which the search for further ones ends."""
 
 
 class BaseSite:
@@ -135,5 +135,5 @@ def _rank_positions(reach: ChainReach, base: Point) -> Iterator[Point]:
 
 
 def _chain_cost(robots: Ints) -> float:
-    """The mean square of the chains (n,) to some spots, as long chains break most. No chain is worse than any."""
+    """Return the mean square of the chains' lengths (n,), because long chains break most. No chain counts as worst."""
     return float(np.mean(np.where(robots == NO_CHAIN, MOST_ROBOTS, robots) ** 2))

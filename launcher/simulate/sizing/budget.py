@@ -10,10 +10,10 @@ SITES_AFTER: Final = 0.3
 """The share of the time after which other positions are tried, even if the answer has only a few tours by then."""
 
 SITES_SHARE: Final = 0.15
-"""The share of the time for these tours."""
+"""The share of the time for tours at other positions."""
 
 SITE_TOURS: Final = range(2, 9)
-"""Tours at one such position. Fewer show nothing."""
+"""The possible numbers of tours at one other position. Fewer tours show nothing."""
 
 
 class TimeBudget:
@@ -22,8 +22,8 @@ class TimeBudget:
     A tour's *work* is any measure that is proportional to its cost.
 
     Args:
-        seconds: to spend; may be infinite.
-        cores: tours that run at once.
+        seconds: the time to spend. It may be infinite.
+        cores: the number of tours that run at once.
     """
 
     def __init__(self, seconds: float, cores: int) -> None:
@@ -41,18 +41,18 @@ class TimeBudget:
         return fmean(took_s for took_s, _ in self._costs) if self._costs else None
 
     def expect_s(self, work: float) -> float:
-        """How long a tour will take; 0 while nothing is known."""
+        """Return the expected time of a tour; 0 before the first has ended."""
         if not self._costs:
             return 0.0
         took_s, done = map(sum, zip(*self._costs, strict=True))
         return float(work * took_s / done)
 
     def tours_between(self, from_s: float, until_s: float) -> float:
-        """About how many tours fit into a time."""
+        """Return about how many tours fit between two times."""
         return (until_s - from_s) * self.cores / self.tour_s if self.tour_s else math.inf
 
     def share_among_sites(self, sites: int) -> list[int]:
-        """The tours for each of some other positions, the most important first. Those without any are left out."""
+        """Return the number of tours for each other position, the most important first. Zeros are left out."""
         tours = round(min(self.tours_between(0.0, SITES_SHARE * self.seconds), sites * SITE_TOURS[-1]))
         sites = min(sites, tours // SITE_TOURS[0])
         return [(tours + sites - 1 - number) // sites for number in range(sites)]

@@ -19,10 +19,11 @@ from launcher.simulate.evaluation.summary import half_width
 from launcher.simulate.sizing.answer import TeamContact, TeamGain, TourResult
 
 APART_S: Final = 5.0
-"""Breaks with less time between them are one outage: a team that has just caught up is likely to fall behind again."""
+"""Least time between two breaks that count as separate outages. A team that has just caught up is likely to fall behind
+again."""
 
 UNSEEN_S: Final = 5.0
-"""An outage that the tours have missed is taken to last this long, or as long as the longest that they had."""
+"""Assumed length of an outage that the tours have missed, unless they had a longer one."""
 
 
 def sum_up(results: Iterable[TourResult]) -> tuple[TeamContact, ...]:
@@ -52,7 +53,7 @@ def compare_sizes(results: Sequence[TourResult], larger: int, smaller: int) -> T
 
 
 def bound_loss(outages_s: Sequence[float]) -> tuple[float, float]:
-    """The 95 % interval, in seconds, of the time that is lost on average in as much time as had these outages."""
+    """Return the 95 % interval of the expected lost time, in seconds, for a period in which these outages occurred."""
     lost_s = sum(outages_s)
     spread_s2 = sum(one**2 for one in outages_s)
     unseen_s = max([UNSEEN_S, *outages_s])

@@ -1,4 +1,4 @@
-"""Turns the positions of an answer about a building into those that users know: in its frame, with their storeys."""
+"""Converts the positions of an answer about a building into the building's frame, with their storeys."""
 
 from __future__ import annotations
 

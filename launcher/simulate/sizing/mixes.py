@@ -15,12 +15,12 @@ if TYPE_CHECKING:
     from launcher.simulate.sizing.reach import ChainReach
 
 MOST_MIXED: Final = 3
-"""The robots of the largest mix. A longer chain of robots is so often late that it saves no router."""
+"""Greatest number of robots in a mix. A longer chain of robots is so often late that it saves no router."""
 
 
 @lru_cache(maxsize=1)
 def find_mixes(reach: ChainReach, aim: float) -> tuple[TeamMix, ...]:
-    """For 0, 1, 2 ... robots, the fewest routers that cover a share of the floor, if the last robot saves any."""
+    """Find the fewest routers that reach the aim with 0, 1, 2… robots. Each further robot has to save a router."""
     planner = reach.plan_routers()
     mixes = list[TeamMix]()
     for robots in range(MOST_MIXED + 1):

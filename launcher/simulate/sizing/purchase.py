@@ -23,7 +23,9 @@ def state_order(answer: SizeAnswer, naming: Naming = PERSONS) -> str:
         if team.high < answer.aim:
             return f"Order nothing yet: {missed}."
         return f"Order {counted(team.robots, 'robot')} for a start (unconfirmed): {missed}, but that may be chance."
-    text = f"Order {counted(team.robots, 'robot')}{' (unconfirmed)' * (not answer.confirmed)}"
+
+    doubt = "" if answer.confirmed else " (unconfirmed)"
+    text = f"Order {counted(team.robots, 'robot')}{doubt}"
     spare = answer.spare
     if spare is not None and spare.survives is not False and (spare.contact is None or spare.contact >= answer.aim):
         text += f", or {'' if spare.survives else 'probably '}{spare.robots} if contact has to outlast the death of one"
@@ -31,7 +33,7 @@ def state_order(answer: SizeAnswer, naming: Naming = PERSONS) -> str:
 
 
 def explain_order(answer: SizeAnswer) -> Iterator[str]:
-    """What the larger team rests on, and what the radio has to carry."""
+    """Yield sentences on the evidence for the larger team, and on the load of the radio."""
     if (spare := answer.spare) is not None and spare.failed:
         yield f"With {' or '.join(map(str, spare.failed))} robots, contact did not outlast the death of one."
     if spare is not None and (spare.contact is None or spare.longest_gap_s is None):
@@ -39,7 +41,7 @@ def explain_order(answer: SizeAnswer) -> Iterator[str]:
     elif spare is not None and spare.contact is not None:
         tours = f"{counted(spare.tours, 'tour')} with {spare.robots} robots in which one of the chain died"
         told = f"for up to {spare.longest_gap_s:.0f} s after that, and held for {percent(spare.contact)} of the rest"
-        failed = " No team that was tried has survived such deaths." * (spare.survives is False)
+        failed = " No team that was tried has survived such deaths." if spare.survives is False else ""
         yield f"In {tours}, contact was lost {told}.{failed}"
     if (radio := answer.radio) is not None:
         verdict = "carries both" if radio.carries else "may not carry both: take a faster one, or fewer robots"

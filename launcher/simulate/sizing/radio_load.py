@@ -1,4 +1,4 @@
-"""Whether the radio's channel carries a team and a voice."""
+"""Judges whether the radio's channel can carry a team and a voice."""
 
 from __future__ import annotations
 
@@ -10,10 +10,11 @@ from launcher.simulate.virtual_team.shared_channel import RATES, airtime_s
 
 VOICE_PER_S = 50
 VOICE_BYTES = 150
-"""Packets of the pages' voice, and the length of one on the air."""
+"""The number of packets of the pages' voice in a second, and the length of one on the air."""
 
 MOST_LOAD: Final = 0.5
-"""The rest is left for collisions and retries, which the simulated channel lacks. Chosen, not measured."""
+"""Greatest acceptable load. The rest is left for collisions and retries, which the simulated channel lacks. The value
+is chosen, not measured."""
 
 
 def judge_load(tours: Sequence[TourResult]) -> RadioLoad | None:

@@ -34,13 +34,14 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 PRACTICALLY_ALL: Final = 0.995
-"""A chain is not made longer for the last nooks."""
+"""The share of the reachable floor that a chain has to reach. It is not made longer for the last nooks."""
 
 AHEAD: Final = 2
-"""A rule of thumb: the robots besides a chain of sight. One waits at the next corner while the other catches up."""
+"""Number of robots besides a chain by sight, as a rule of thumb. One waits at the next corner while the other catches
+up."""
 
 PASSED_M: Final = 3.0
-"""A tour covers what is in sight of its path and at most this far from it."""
+"""Distance from its path within which a tour covers the floor that is in its sight."""
 
 
 class ChainReach:
@@ -63,31 +64,35 @@ class ChainReach:
         check_reach(
             file, make_mission(opened.scenario, (scenario.base.position,) * opened.scenario.robot_count, None, {}, None)
         )
+
         self.floor: Environment = (truth or ground).environment
         """The floor on which the missions take place."""
         world = World(self.floor, scenario.base.position)
         self._radius_m = max(person.radius_m for person in scenario.persons.values())
         self.walks = world.space(self._radius_m, scenario.agent.start).geodesics
         """The person's shortest paths."""
+
         self._scenario = opened.scenario
         self._ground = ground
         building = self.floor.building
         if building is not None and ground.environment.building is None:
             raise ScenarioFault(f"{file}: world.map has storeys, and the team's map has none; give it as map instead")
         self.chains = find_chains(opened)
-        """In a building: the chains by storeys."""
+        """The chains of a building's storeys; None on a single floor."""
+
         spots = spread_spots(self.walks.environment)
         if building is not None:
             spots = spots[np.isfinite(self.walks.lengths(self.walks.nearest(scenario.agent.start), spots))]
         for table in scenario.world.things:
             spots = spots[~shapely.dwithin(shapely.Polygon(table.thing.outline), shapely.points(spots), self._radius_m)]
         self.spots: Floats = spots if len(spots) else np.array([scenario.agent.start])
-        """(n, 2) float, metres, map frame."""
+        """The spots, (n, 2) float, in metres in the map frame."""
+
         if truth is not None and scenario.map is not None and not explores(scenario, ground):
             world = World(ground.environment, scenario.base.position)
         self._roadmap = roadmap = roadmap_of(opened.scenario, world)
         self.graph = limit_links(roadmap.graph, roadmap.links)
-        """Where relays can stand, and their links without routers."""
+        """The positions at which relays can stand, and their links without routers."""
         self.robots: Ints = (self.chains or roadmap).relays_needed(self.spots)
         """(n,) int: the robots that a chain to each spot needs; ``NO_CHAIN`` if none reaches it.
 
@@ -100,6 +105,7 @@ class ChainReach:
         reached = np.cumsum(np.bincount(self.robots[self.robots != NO_CHAIN], minlength=1)) / len(self.spots)
         chain = shortest_chain(reached.tolist(), PRACTICALLY_ALL)
         near_walls = self.walks.environment.polygon.buffer(self._radius_m, join_style="mitre")
+
         robots = self._persons * chain + min(AHEAD, chain)
         standing = 0
         storeys = 1
@@ -108,9 +114,11 @@ class ChainReach:
             storeys = len(self.chains.needs)
             robots = (self._persons - 1) * standing + sum(self.chains.wanted.values())
         if self._scenario.radio.links == "radio":
-            # A link lasts around the next corner and through a ceiling: nobody goes ahead, and storeys share robots.
+            # A link reaches around the next corner and through a ceiling. So no robot goes ahead, and storeys share
+            # robots.
             robots = max(self._persons * chain, storeys)
         robots = min(max(1, robots), MOST_ROBOTS)
+
         return RoughAnswer(
             robots=robots,
             chain=chain,
@@ -132,6 +140,7 @@ class ChainReach:
         scenario = self._scenario
         if building is None or self.chains is None:
             return UNSET
+
         team = structs.replace(scenario, robots=structs.replace(scenario.robots, count=robots, starts=()))
         wheeled = on_wheels(team)
         is_on = Space.of(building).are_on_storey
@@ -140,6 +149,7 @@ class ChainReach:
             shared = [building.storey_of(start) for name, start in starts if name in wheeled]
         except ScenarioFault:  # a first guess may have no room
             shared = share_robots(len(wheeled), self.chains.wanted)
+
         return tuple(
             StoreyFacts(
                 name=storey.name,
@@ -151,7 +161,7 @@ class ChainReach:
         )
 
     def passed_by(self, paths: Iterable[Sequence[Point] | Floats]) -> Bools:
-        """Which spots some paths cover, each (m, 2) metres: (n,) bool. A path may stay at one position."""
+        """Return which spots the paths cover, (n,) bool. Each is (m, 2) in metres, and may stay at one position."""
         passed = np.zeros(len(self.spots), dtype=np.bool_)
         for corners in (piece for path in paths for piece in self.floor.space.split(path)):
             along_m = np.append(0.0, np.cumsum(np.hypot(*np.diff(corners, axis=0).T)))

@@ -1,4 +1,4 @@
-"""What a user can do about an answer. The remarks name no other remedy, and the editor has a button for each."""
+"""Finds what a user can do about an answer. The remarks name no other remedy, and the editor has a button for each."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ if TYPE_CHECKING:
     from launcher.describe.scenario_file.scenario import Scenario
 
 WORTH_SAYING: Final = 0.98
-"""A smaller share of the floor is not "all of it"."""
+"""The share of the floor below which the remarks mention the missing part."""
 
 TOURS_TO_ANSWER: Final = 3
-"""Tours, one after the other, that the time has to allow for a first comparison on two cores."""
+"""Number of successive tours that the time has to allow for a first comparison on two cores."""
 
 
 def find_remedies(answer: SizeAnswer, scenario: Scenario) -> Iterator[Remedy]:

@@ -50,6 +50,7 @@ def write_report(search: SizeSearch, command: str) -> str:
     answer = search.answer
     title = f"How many robots does {_text(split_level(Path(search.opened.file))[0].name)} need?"
     links = "radio links" if search.opened.scenario.radio.links == "radio" else "lines of sight"
+
     parts = [
         f'<!doctype html><html lang="en"><head><meta charset="utf-8"><title>{title}</title>',
         '<meta name="viewport" content="width=device-width, initial-scale=1">',
@@ -87,7 +88,8 @@ def _floor(search: SizeSearch) -> Iterator[str]:
 
     whole = name_whole(answer.rough)
     has_plan = any(one.plan for one in reach.floor.drawn or [reach.floor])
-    yield f"<section><h2>The {whole}{' and its weak places' * bool(answer.weak_places)}</h2><figure>"
+    weak_places = " and its weak places" if answer.weak_places else ""
+    yield f"<section><h2>The {whole}{weak_places}</h2><figure>"
     yield draw_floor(reach.floor, f"The {whole} as it was read", starts_of(scenario), mark)
     yield "<figcaption>"
     yield "Blue is what was taken for floor, over the original plan." if has_plan else f"The {whole} as it was read."
@@ -121,10 +123,12 @@ def _marks(search: SizeSearch, part: FloorPart) -> Iterator[str]:
         if tour.robots >= answer.robots:
             for x, y in map(sheet.point, part.own([one.position for one in tour.breaks])):
                 yield f'<path class="lost" d="M{x - 4:.1f} {y - 4:.1f}l8 8m0-8l-8 8"/>'
+
     others = (one for one in answer.places if not one.chosen and (one.storey or "") == part.name)
     for x, y in (sheet.point(one.position) for one in others):
         yield f'<g class="other"><circle cx="{x:.1f}" cy="{y:.1f}" r="10"/>'
         yield f'<text x="{x:.1f}" y="{y + 4:.1f}">B</text></g>'
+
     for place in (one for one in answer.weak_places if (one.storey or "") == part.name):
         x, y = sheet.point(place.position)
         radius = 12.0 + 16.0 * math.sqrt(place.lost_s / answer.weak_places[0].lost_s)
@@ -139,15 +143,16 @@ def _curve(search: SizeSearch) -> Iterator[str]:
     answer = search.answer
     points = [
         SizePoint(
-            team.robots,
-            team.contact,
-            team.low,
-            team.high,
-            [one.contact for one in answer.tours if one.robots == team.robots],
+            robots=team.robots,
+            share=team.contact,
+            low=team.low,
+            high=team.high,
+            missions=[one.contact for one in answer.tours if one.robots == team.robots],
         )
         for team in answer.teams
         if not team.stalled
     ]
+
     yield "<section><h2>Contact and team size</h2><figure><div class='wide'>"
     yield draw_team_sizes(points, answer.rough.reached, answer.aim)
     yield "</div><figcaption>Grey steps: the share of the floor that a static chain of that many robots reaches."
@@ -156,6 +161,7 @@ def _curve(search: SizeSearch) -> Iterator[str]:
     if not answer.teams:
         yield "No tour was simulated.</figcaption></figure></section>"
         return
+
     yield "Blue: the share of the time in contact, with its 95&nbsp;% interval, and a small dot for each tour."
     yield "</figcaption></figure><p class='note'>All teams make the same tours, in the same order. Time counts from "
     yield "the first deployment on. The interval takes outages to come independently, and allows for one more than "
@@ -173,7 +179,8 @@ def _teams(answer: SizeAnswer) -> Iterator[str]:
     yield "<th>gain on the same tours, points (95&nbsp;% interval)</th></tr></thead><tbody>"
     for robots in sorted({*teams, max(answer.robots - 1, 1), min(answer.robots + 1, MOST_ROBOTS)}):
         cells = _row(_cells(teams[robots])) if robots in teams else _told(_explain_missing(answer, robots))
-        yield f"<tr{' class=chosen' * (robots == answer.robots)}><th>{robots}</th>{cells}</tr>"
+        style = " class=chosen" if robots == answer.robots else ""
+        yield f"<tr{style}><th>{robots}</th>{cells}</tr>"
     if (spare := answer.spare) is not None:
         for robots in spare.failed:
             yield f"<tr><th>{robots}, one dies</th>{_told('contact did not outlast the death')}</tr>"
@@ -209,10 +216,11 @@ def _describe_spare(spare: SpareTeam) -> str:
 
 def _cells(team: TeamContact) -> tuple[str, ...]:
     gain = "–" if team.gain is None else _gain(team.gain, f" over {team.gain.over}")
+    stalled = f", {team.stalled} not finished" if team.stalled else ""
     return (
         percent(team.contact),
         span_of(team),
-        f"{team.tours}{f', {team.stalled} not finished' * bool(team.stalled)}",
+        f"{team.tours}{stalled}",
         f"{team.counted_s:.0f} s",
         str(team.breaks),
         f"{team.longest_break_s:.1f} s" if team.breaks else "–",
@@ -230,8 +238,12 @@ def _places(answer: SizeAnswer) -> Iterator[str]:
     yield "<section><h2>Where the base station stands</h2><div class='wide'><table><thead><tr><th>position</th>"
     yield "<th>longest chain</th><th>robots</th><th>tours</th><th>in contact</th>"
     yield "<th>gain of the chosen position, points (95&nbsp;% interval)</th></tr></thead><tbody>"
+
     for place in answer.places:
-        name = f"{describe_place(place.position)}{', first suggested' * place.suggested}{', chosen' * place.chosen}"
+        suggested = ", first suggested" if place.suggested else ""
+        chosen = ", chosen" if place.chosen else ""
+        name = f"{describe_place(place.position)}{suggested}{chosen}"
+
         team = place.team
         tours = (
             ("–", "none", "–")
@@ -239,7 +251,9 @@ def _places(answer: SizeAnswer) -> Iterator[str]:
             else (team.robots, team.tours, f"{percent(team.contact)} ({span_of(team)})")
         )
         cells = place.chain, *tours, "–" if place.gain is None else _gain(place.gain)
-        yield f"<tr{' class=chosen' * place.chosen}><th>{name}</th>{_row(cells)}</tr>"
+        style = " class=chosen" if place.chosen else ""
+        yield f"<tr{style}><th>{name}</th>{_row(cells)}</tr>"
+
     yield "</tbody></table></div><p class='note'>Of the positions that are clear of doors, the one with the shortest "
     yield "chains on average is chosen, unless tours show that another one is clearly better. These tours were made "
     yield "early in the search. They have the same goals at all positions, "

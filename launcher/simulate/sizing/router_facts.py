@@ -1,4 +1,4 @@
-"""What ``sightline place`` answers, for programs and as lines of a scenario."""
+"""The answer of ``sightline place``, for programs and as lines of a scenario."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ class ProposedRouter(Struct, frozen=True, kw_only=True):
 
     name: str
     position: Point
-    """Metres, in the frame of the map or of the building."""
+    """The router's position in metres, in the frame of the map or of the building."""
     storey: str | UnsetType = UNSET
     linked_to: str
     """The next member towards the base station."""
@@ -31,11 +31,11 @@ class ProposedRouter(Struct, frozen=True, kw_only=True):
 
 
 class RouterProposal(Struct, frozen=True, kw_only=True):
-    """The answer. Coverage is the expected share of the person's floor that is in contact, from 0 to 1."""
+    """The proposed routers. Coverage is the expected share of the person's floor that is in contact, from 0 to 1."""
 
     robots: int
     routers: tuple[ProposedRouter, ...]
-    """From the base station outwards."""
+    """The routers, from the base station outwards."""
     coverage: float
     coverage_without_robots: float
 
@@ -43,7 +43,7 @@ class RouterProposal(Struct, frozen=True, kw_only=True):
 def state_proposal(
     plan: RouterPlan, doors: Sequence[Sequence[Point]], space: Space, taken: Collection[str]
 ) -> RouterProposal:
-    """A plan and each router's needed ``doors`` with the positions that users know, and names not yet ``taken``."""
+    """Convert a plan and each router's needed ``doors`` to the user's frame, with names that are not ``taken``."""
     stems = ("placed_" * more + "router" for more in count())
     stem = next(one for one in stems if not any(f"{one}{row + 1}" in taken for row in range(plan.routers)))
     routers = []
@@ -71,4 +71,5 @@ def write_tables(proposal: RouterProposal, *, has_wifi: bool = False) -> Iterato
         position = [*router.position, router.storey] if router.storey else [*router.position]
         yield f"[routers.{router.name}]"
         yield f"position = {json.dumps(position, ensure_ascii=False)}  # linked to {router.linked_to}"
-        yield from ["sensors.wifi = {}"] * has_wifi
+        if has_wifi:
+            yield "sensors.wifi = {}"

@@ -1,4 +1,4 @@
-"""A picture of proposed routers: their links, and who serves each part of the floor."""
+"""A picture of proposed routers: their links, and how each part of the floor is served."""
 
 from __future__ import annotations
 

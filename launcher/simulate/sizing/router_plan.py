@@ -34,16 +34,17 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 IN_TIME: Final = 0.8
-"""The chance t for a robot that keeps up with the person. Chosen. For a slower robot it falls with the speed."""
+"""The chance t for a robot that keeps up with the person. For a slower robot it falls with the speed. The value is
+chosen, not measured."""
 
 OFF_STARTS_M: Final = 1.5
-"""No router lies within this distance of the base station, or of a start that the scenario states."""
+"""Least distance of a router from the base station, and from each start that the scenario states."""
 
 NO_GAIN: Final = 0.001
-"""A share of the floor for which nobody would buy a router."""
+"""A gain in coverage that is too small to be worth another router."""
 
 SEARCHED_SPOTS: Final = 1000
-"""Approximate number of spots that the search looks at. The figures of its result are of all spots."""
+"""Approximate number of spots that the search uses. The figures of its result are computed on all spots."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -56,15 +57,15 @@ class RouterPlan:
     parents: tuple[int, ...]
     """For each router, the row of the member through which it is joined."""
     spots: Floats
-    """(n, 2): they stand for equal areas of the person's floor."""
+    """(n, 2): points that stand for equal areas of the person's floor."""
     chances: Floats
-    """(n,): that the best of the members has a link to each spot."""
+    """(n,): the chance that the best of the members has a link to each spot."""
     values: Floats
-    """(n,): the same with what the robots add."""
+    """(n,): the chance of contact at each spot, with the robots' help."""
 
     @property
     def routers(self) -> int:
-        """Their number r."""
+        """The number r of routers."""
         return len(self.parents)
 
     @property
@@ -85,8 +86,8 @@ class RouterPlanner:
     Args:
         scenario: gives the kind of robots, and the persons. Its routers and the number of its robots count only for
             :meth:`judge_team`.
-        roadmap: of that scenario.
-        spots: (n, 2) metres, map frame: spread evenly over the person's floor.
+        roadmap: the roadmap of that scenario.
+        spots: (n, 2), in metres in the map frame: points that are spread evenly over the person's floor.
     """
 
     def __init__(self, scenario: Scenario, roadmap: Roadmap, spots: Floats) -> None:
@@ -162,7 +163,12 @@ class RouterPlanner:
         rows, before = breadth_first_order(linked, 0)
         parents = tuple(rows.tolist().index(parent) for parent in before[rows[1:]])
         return RouterPlan(
-            robots, members[rows], parents, self._spots, chances[rows].max(axis=0), values[rows].max(axis=0)
+            robots=robots,
+            members=members[rows],
+            parents=parents,
+            spots=self._spots,
+            chances=chances[rows].max(axis=0),
+            values=values[rows].max(axis=0),
         )
 
     def _add_robots(self, chances: Floats, robots: int, count_relays: Callable[[], Ints]) -> Floats:
@@ -200,7 +206,7 @@ class RouterPlanner:
         return self._count_relays(self._sites)
 
     def _count_relays(self, sites: Floats) -> Ints:
-        """(sites, spots): the robots of a planned chain, which all set out from the base station; 0 without one."""
+        """Count the robots of a planned chain, (sites, spots); 0 without a chain. All set out from the base station."""
         links = self._roadmap.links
         graph = self._roadmap.graph
         base = self._scenario.base.position

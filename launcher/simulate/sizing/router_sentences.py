@@ -19,18 +19,18 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 PAIR_M: Final = 2.0
-"""Two linked routers that lie closer look like a mistake, so the answer explains them."""
+"""Distance below which two linked routers look like a mistake, so that the answer explains them."""
 
 
 def state_coverage(plan: RouterPlan, floor: Environment) -> str:
-    """The one figure of a team on its floor, as a sentence."""
+    """State a team's coverage of its floor in one sentence."""
     mix = f"{counted(plan.routers, 'router')} and {counted(plan.robots, 'robot')}"
     whole = "floor" if floor.building is None else "building"
     return f"With {mix}, {percent(plan.coverage)} of the {whole} is expected to be covered."
 
 
 def explain_team(plan: RouterPlan, scenario: Scenario) -> Iterator[str]:
-    """What the coverage of a scenario's own team leaves out."""
+    """Yield sentences on what the coverage of a scenario's own team leaves out."""
     if unjoined := len(scenario.placed_routers) - plan.routers:
         yield f"That leaves out {counted(unjoined, 'router')} without a reliable route to the base station."
     if any(one.position is None for one in scenario.routers.values()):
@@ -46,7 +46,7 @@ def locate_routers(proposal: RouterProposal, plan: RouterPlan, floor: Environmen
 
 
 def describe_walk(scenario: Scenario, floor: Environment) -> str:
-    """Where the walk to the weakest rooms leads, and why its figure differs from the coverage."""
+    """Say where the walk to the weakest rooms leads, and why its figure differs from the coverage."""
     goals = ", then ".join(describe_position(goal, floor.rooms) for goal in scenario.agent.goals)
     return (
         f"A simulated walk of {scenario.duration_s:g} s tries the weakest places: {goals}. Its contact is a share of "
@@ -68,9 +68,10 @@ def explain_proposal(
     *,
     has_sites: bool,
 ) -> Iterator[str]:
-    """What the coverage rests on, and where the proposal differs from the routers ``asked`` and the ``aim`` in %."""
+    """Explain what the coverage rests on, and how the proposal differs from the routers ``asked`` and ``aim`` (%)."""
     scenario = opened.scenario
     building = opened.ground.environment.building
+
     if proposal.robots:
         alone = percent(proposal.coverage_without_robots)
         if proposal.coverage_without_robots >= aim / 100.0:
@@ -80,6 +81,7 @@ def explain_proposal(
             yield _discount_robots(plan)
         if building is not None and not scenario.robots.climbs:
             yield "The robots take no stairs, and are taken to stay on the storey of the base station."
+
     wanted = MOST_ROUTERS * (proposal.coverage < aim / 100.0) if asked is None else asked
     if len(proposal.routers) < wanted and has_sites:
         yield "Further routers would add nothing, or find no position by a wall that has a link."
@@ -88,6 +90,7 @@ def explain_proposal(
             "No position by a wall was found that is clear of doors and starts, and leaves room to pass. Choose "
             "positions yourself, and try them with `sightline check`."
         )
+
     if proposal.coverage < aim / 100.0:
         may_add = asked == plan.routers < MOST_ROUTERS
         step = "Leave out --routers to see how many it takes, or try" if may_add else "Try"
@@ -95,6 +98,7 @@ def explain_proposal(
     if (least := float(plan.values.min())) < aim / 100.0:
         x, y = plan.worst_spot.round(1).tolist()
         yield f"Coverage is worst near {text_of((x, y), building)}, at {percent(least)}."
+
     yield from explain_links(proposal, plan, opened.ground.environment)
     if (radio := scenario.radio).links == "radio":
         wall_db = (radio.learned or radio).wall_db
@@ -108,7 +112,7 @@ def explain_proposal(
 
 
 def explain_links(proposal: RouterProposal, plan: RouterPlan, floor: Environment) -> Iterator[str]:
-    """Why two routers lie side by side, and which doors the links need open."""
+    """Explain why two routers lie side by side, and which doors have to stay open for the links."""
     for router, place, parent in zip(proposal.routers, plan.members[1:], plan.parents, strict=True):
         other = plan.members[parent]
         if parent and (apart_m := math.dist(place, other)) < PAIR_M and not floor.line_of_sight(place, other):

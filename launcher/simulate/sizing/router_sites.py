@@ -16,38 +16,42 @@ from planning.world.doorways import find_doors
 from planning.world.router_spots import PASSAGE_M
 
 OFF_WALL_M: Final = 0.2
-"""From the wall to the middle of a router, and from there to whatever passes it."""
+"""Distance from the wall to the middle of a router, and from there to whatever passes it."""
 
 STEP_M: Final = 0.5
 """The spacing of the positions that are tried along the walls."""
 
 ROUGH_M: Final = 0.15
-"""A smaller bump in a scanned wall is no corner."""
+"""Size below which a bump in a scanned wall does not count as a corner."""
 
 OFF_CORNER_M: Final = 0.15
-"""Where furniture leaves no site that is far from all corners, a router lies this far along its wall from them."""
+"""Least distance of a router from a corner, along its wall. It applies where furniture leaves no site that is far from
+all corners."""
 
 NEARBY_M: Final = 2.0
-"""A site that is far from all corners serves in place of those that it sees within this distance."""
+"""Distance within which a site that is far from all corners replaces the cramped sites that it sees."""
 
 SQUARES: Final = 600
-"""The floor is cut into about this many squares of at least 1 m². Each keeps one site for each way that walls face."""
+"""Approximate number of squares, of at least 1 m², into which the floor is cut. Each keeps one site for each direction
+that its walls face."""
 
 
 def find_router_sites(floor: Environment, clear_m: float, margin_m: float) -> Floats:
-    """Sites (s, 2) along the walls, in whole centimetres.
+    """Return sites (s, 2) along the walls, in whole centimetres.
 
-    None is on stairs or a landing, or before a door. The shortest paths lead round jutting corners, so a site is near
-    such a corner only where there is no other, and never in a narrow passage: between the cabinets of a room, say.
+    No site is on stairs or a landing, or in front of a door. The shortest paths lead round jutting corners. So a site
+    is
+    near such a corner only if there is no other site, as between the cabinets of a room, and never in a narrow passage.
 
     Args:
-        floor: on which robots and persons move.
+        floor: the floor on which robots and persons move.
         clear_m: the radius of a disc that has to fit between a router and the opposite wall.
-        margin_m: a site is farther from the walls than this pose error, by which planners grow them.
+        margin_m: the pose error by which planners grow the walls. A site is farther from the walls than that.
     """
     off_m = max(OFF_WALL_M, margin_m + 0.05)
     area = shapely.union_all([layer.polygon for layer in floor.layers])
     sites, inward = _walk_along(area.buffer(-off_m))
+
     fits = _leave_room(area, sites, inward, clear_m)
     off_corners_m = np.asarray(KDTree(_find_corners(area)).query(sites)[0])
     fits &= off_corners_m > math.hypot(off_m, OFF_CORNER_M)
@@ -55,11 +59,13 @@ def find_router_sites(floor: Environment, clear_m: float, margin_m: float) -> Fl
     if floor.building is not None:
         fits &= ~floor.space.are_on_stairs(sites) & ~are_on_landing(floor.building, sites)
         fits &= (floor.space.settle_all(sites) == sites).all(axis=1)
+
     clear, cramped = (np.flatnonzero(fits & which) for which in (off_corners_m > SWING_M, off_corners_m <= SWING_M))
     cramped = cramped[_leave_room(area, sites[cramped], inward[cramped], max(clear_m, 0.5 * PASSAGE_M))]
     cramped = cramped[~_see_any_nearby(floor, sites[cramped], sites[clear])]
     rows = np.concatenate([clear, cramped[np.argsort(-off_corners_m[cramped], kind="stable")]])
-    # Each square keeps its first.
+
+    # Each square keeps its first site.
     sites = sites[rows]
     inward = inward[rows]
     side_m = max(1.0, math.sqrt(floor.area / SQUARES))
@@ -68,7 +74,7 @@ def find_router_sites(floor: Environment, clear_m: float, margin_m: float) -> Fl
 
 
 def _leave_room(area: shapely.Geometry, sites: Floats, inward: Floats, radius_m: float) -> Bools:
-    """Before which sites (s, 2) a disc fits, in the directions (s, 2) away from their walls."""
+    """Return in front of which sites (s, 2) a disc fits, in the directions (s, 2) away from their walls."""
     passing = sites + (OFF_WALL_M + radius_m) * inward
     return np.asarray(shapely.contains_xy(shapely.buffer(area, -radius_m, quad_segs=16), *passing.T))
 

@@ -27,7 +27,8 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 LEAST_S: Final = 45.0
-"""A tour gets further legs until it lasts this long, so that its start beside the gathered team weighs little."""
+"""Least duration of a tour. It gets further legs until then, so that its start beside the gathered team weighs
+little."""
 
 PAUSE_S: Final = 2.0
 """The person's rest at each goal."""
@@ -35,11 +36,11 @@ PAUSE_S: Final = 2.0
 
 @dataclass(frozen=True)
 class TourRoute:
-    """What one person does in one tour."""
+    """The route of one person in one tour."""
 
     goals: tuple[Point, ...]
     length_m: float
-    """Stairs and lifts count as the level walk that takes as long."""
+    """The route's length. Stairs and lifts count as the level walk that takes as long."""
     seconds: float
     """The mission time at which the person arrives at the last goal, if nothing holds them up.
     A person who heeds the advice is expected to be no faster than the slowest robot."""
@@ -57,7 +58,7 @@ class TourRoutes:
         self._reach = reach
         self._persons = {name: one for name, one in scenario.persons.items() if not one.stays_with}
         self._robots_m_s = min(one.robots.speed_m_s for one in scenario.by_robot.values())
-        self._chance = np.random.default_rng(scenario.seed)
+        self._rng = np.random.default_rng(scenario.seed)
         self._chained = (reach.robots != NO_CHAIN) & (reach.robots <= reach.answer_roughly().chain)
         self._passed = np.zeros(len(reach.spots), dtype=np.bool_)
         self._tours: list[dict[str, TourRoute]] = []
@@ -111,7 +112,7 @@ class TourRoutes:
         if self._passed[allowed].all():  # the floor is covered, and is now covered once more
             self._passed = reach.passed_by([here[None]])
         left = allowed & ~self._passed
-        return int(self._chance.choice(np.flatnonzero(left if left.any() else allowed)))
+        return int(self._rng.choice(np.flatnonzero(left if left.any() else allowed)))
 
 
 def measure_walk_m(space: Space, person: Agent, path: Floats) -> float:

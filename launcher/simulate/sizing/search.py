@@ -1,8 +1,8 @@
 """Finds the team for a floor: a rough answer at once, and then simulated tours until the time is spent.
 
-The tours search for the team at the most promising position of the base station. On the way, the team of that moment
-makes a few of the same tours at the other positions. Once the team is found, a larger one makes tours in which a robot
-dies.
+The tours search for the team at the most promising position of the base station. Meanwhile, the team that is then the
+answer makes a few of the same tours at the other positions. Once the team is found, a larger one makes tours in which a
+robot dies.
 """
 
 from __future__ import annotations
@@ -48,16 +48,16 @@ TELL_S: Final = 0.5
 """Time between two reports of progress."""
 
 MOST_SPARE: Final = 6
-"""No team is tried that has more robots than twice the first guess, plus this number."""
+"""Number of robots by which the largest team that is tried may exceed twice the first guess."""
 
 LOADING_S: Final = 300.0
 """Longest wait for the first tours to get under way. A fresh worker of a cluster compiles its kernels meanwhile."""
 
 SETTLED_TOURS: Final = 4
-"""An answer with this many tours lets the deaths go first."""
+"""Number of the answer's tours from which tours with a death have priority."""
 
 MOST_PREPARED: Final = 3
-"""Teams whose preparations are kept. On a large floor each takes more than 100 MB."""
+"""Number of teams whose preparations are kept. On a large floor each takes more than 100 MB."""
 
 
 class _Tour(NamedTuple):
@@ -76,7 +76,7 @@ class SizeSearch:
     Args:
         opened: the scenario. The number and the starts of its robots, its faults and the persons' routes do not count.
         aim: the share of the time in contact that is asked for, 0 to 1.
-        teams: robots → tours, to simulate exactly these at the scenario's base station; None: the search chooses.
+        teams: robots → tours, to simulate exactly these at the scenario's base station. With None, the search chooses.
 
     Attributes:
         answer: the answer so far.
@@ -96,19 +96,22 @@ class SizeSearch:
                 )
         if not opened.scenario.robot_count:
             raise ScenarioFault(f"{opened.file} has no robots; add [robots], or ask `sightline place` about routers")
+
         self._teams = teams
         self._given = site = BaseSite(opened)
         self.opened = opened
         self.reach = site.reach
         self.answer = SizeAnswer(kind="rough", robots=site.rough.robots, aim=aim, rough=site.rough, base=site.position)
         self.answer = self._worded(self.answer)
+
         self._sites = [site]
         self._search_at(site)
+
         self._prepared: dict[tuple[BaseSite, int], Preparation] = {}
         self._passed: dict[tuple[BaseSite, int, int], Bools] = {}
         self._running: set[_Tour] = set()
         self._site_tours: list[_Tour] | None = None
-        """Those that are yet to begin; None until they are planned."""
+        """The tours at other sites that are yet to begin; None until they are planned."""
         self._at_sites: dict[BaseSite, list[TourResult]] = {}
         """The tours by which sites are compared. All have the same team, and the routes of the first site."""
         self._budget = TimeBudget(0.0, 1)
@@ -128,8 +131,8 @@ class SizeSearch:
             seconds: the time to spend, from when the first tours are under way. Tours that are not finished by then
                 count for no team, but the first ones report how far they came.
             tell: gets the answer so far, with its progress, about twice a second.
-            is_cancelled: is asked as often. If it says so, the search ends with the answer so far.
-            machines: on which the tours run.
+            is_cancelled: is called as often. If it returns True, the search ends with the answer so far.
+            machines: the machines on which the tours run.
 
         Raises:
             ScenarioFault: no team can start, or one that was asked for cannot.
@@ -139,6 +142,7 @@ class SizeSearch:
         if seconds and self._teams is None and may_try_others(self.opened):
             self._sites = find_sites(self._given)
             self._search_at(self._sites[0])
+
         with machines.pool() as pool, self._keeping_tours():
             if seconds:
                 self._get_under_way(pool, lambda: tell(self.answer), is_cancelled)
@@ -155,8 +159,10 @@ class SizeSearch:
                     tour_cost_s=self._tour_cost_s(pool),
                 )
                 tell(self.answer)
+
         is_open = bool(self._running or self.answer.unfinished or self._propose_team()) or self._is_short_of_teams()
         ended_by = "answer" if not is_open else "user" if is_cancelled() else "time"
+
         breaks = [lost for one in self.answer.tours if one.robots >= self.answer.robots for lost in one.breaks]
         rooms = self.reach.floor.rooms or self.opened.ground.environment.rooms
         answer = structs.replace(
@@ -203,6 +209,7 @@ class SizeSearch:
         rough = site.rough
         aim = self.answer.aim
         scenario = site.opened.scenario
+
         # A smaller team cannot even stand so that it reaches the share of the floor that is asked for, or all the
         # goals of a person who waits for it.
         waits = any(person.heeds for person in scenario.persons.values())
@@ -213,13 +220,17 @@ class SizeSearch:
             # Chains are planned with a reserve of signal, so one robot fewer may still keep contact.
             guess = rough.persons * least
             least = least if waits else max(1, least - 1)
+
         carried = sum(one.position is None for one in scenario.routers.values())
-        least = max(1, -((carried - least) // (1 + scenario.robots.nodes)))  # only tours show what these are worth
+        # Carried routers lower the least size, because only tours show what they are worth.
+        least = max(1, -((carried - least) // (1 + scenario.robots.nodes)))
         sizes = range(least, min(2 * rough.robots + MOST_SPARE, MOST_ROBOTS) + 1)
-        self._site, self._allocation = site, TourAllocation(guess, sizes, aim, self._teams)
+
+        self._site = site
+        self._allocation = TourAllocation(guess, sizes, aim, self._teams)
         self._spares = SpareTrials(aim, MOST_ROBOTS)
 
-    # --- Which tour is next
+    # --- Choosing the next tour
 
     def _fill(self, pool: _Pool) -> None:
         """Begin tours on the free cores."""
@@ -258,9 +269,9 @@ class SizeSearch:
         searches = self._allocation.propose()
         results = allocation.results
         aim = self.answer.aim
-        if self._teams is None and results and suffices(named := recommend(results, aim), aim):
-            dies = self._spares.propose(named.robots)
-            if dies is not None and (searches is None or named.tours >= SETTLED_TOURS):
+        if self._teams is None and results and suffices(recommended := recommend(results, aim), aim):
+            dies = self._spares.propose(recommended.robots)
+            if dies is not None and (searches is None or recommended.tours >= SETTLED_TOURS):
                 return _Tour("death", self._site, *dies)
         return None if searches is None else _Tour("team", self._site, *searches)
 
@@ -276,7 +287,7 @@ class SizeSearch:
         ]
 
     def _prepare(self, tour: _Tour) -> Preparation | None:
-        """What the tours of a team at a site share; None if the search has to do without this tour."""
+        """Return the preparation that a team's tours at a site share; None if the search has to skip this tour."""
         key = tour.site, tour.robots
         if key not in self._prepared:
             if len(self._prepared) >= MOST_PREPARED:
@@ -291,11 +302,11 @@ class SizeSearch:
                     raise
                 return None
             rehearse_tour(ready)
-        self._prepared[key] = self._prepared.pop(key)  # the first one is that which was not used for longest
+        self._prepared[key] = self._prepared.pop(key)  # keeps the least recently used entry first
         return self._prepared[key]
 
     def _rule_out(self, robots: int) -> bool:
-        """Do without a team that cannot start, and without its site if none can. Return whether the search goes on."""
+        """Exclude a team that cannot start, and its site if no team can. Return whether the search goes on."""
         self._allocation.rule_out(robots)
         if not self._allocation.sizes and self._site is not self._given and not self.answer.teams:
             self._sites.remove(self._site)
@@ -311,7 +322,7 @@ class SizeSearch:
         """A measure of what a tour costs to simulate."""
         return (tour.robots + 2) * max(route.seconds for route in self._routes(tour).values())
 
-    # --- What the tours show
+    # --- Summing up the results
 
     def _take(self, tour: _Tour, result: TourResult | UnfinishedTour, took_s: float) -> None:
         self._running.remove(tour)
@@ -336,15 +347,19 @@ class SizeSearch:
         is_new = bool(self.answer.teams) and self.reach is not site.reach
         if not results or (is_new and max(team.tours for team in sum_up(results)) < LEAST_TOURS):
             return self.answer
-        self.opened, self.reach = site.opened, site.reach
-        named = recommend(results, self.answer.aim)
-        robots = named.robots
-        spare = self._spares.sum_up(named.robots) if suffices(named, self.answer.aim) else None
+
+        self.opened = site.opened
+        self.reach = site.reach
+        recommended = recommend(results, self.answer.aim)
+        robots = recommended.robots
+        spare = self._spares.sum_up(recommended.robots) if suffices(recommended, self.answer.aim) else None
         own = [one for one in results if one.robots == robots]
+
         for one in own:
             if (site, robots, one.tour) not in self._passed:
                 self._passed[site, robots, one.tour] = site.reach.passed_by(one.paths)
         passed = np.any([self._passed[site, robots, one.tour] for one in own], axis=0)
+
         answer = structs.replace(
             self.answer,
             kind="simulated",

@@ -1,4 +1,4 @@
-"""Says the answer in words, with no more certainty than it has."""
+"""States the answer in words, with no more certainty than it has."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     )
 
 WELL_COVERED: Final = 0.5
-"""Tours that passed less of the floor are not said to go anywhere on it."""
+"""The share of the floor that tours have to pass before the answer says "anywhere on this floor"."""
 
 _INSTEAD: Final = {
     "heeds": "a person who follows the team's advice to wait (heeds = true)",
@@ -68,12 +68,13 @@ def state_rough(rough: RoughAnswer) -> str:
 
 
 def explain_rough(rough: RoughAnswer, naming: Naming = PERSONS) -> Iterator[str]:
-    """Where the rough answer comes from, and what no team can do on this floor."""
+    """Explain where the rough answer comes from, and what no team can do on this floor."""
     chain = rough.chain
     reached = rough.reached
     moving = "a moving agent" if naming.robots else "a walking person"
+
     if rough.standing:
-        each = f" Each of the {rough.persons} {naming.noun}s may need as many." * (rough.persons > 1)
+        each = f" Each of the {rough.persons} {naming.noun}s may need as many." if rough.persons > 1 else ""
         rule = ""
         if rough.robots > rough.persons * rough.standing:
             rule = f" As a rule of thumb, {moving} needs one more on each."
@@ -89,19 +90,19 @@ def explain_rough(rough: RoughAnswer, naming: Naming = PERSONS) -> Iterator[str]
         fewer = f", and a chain of {chain - 1} reaches" if chain > 1 else ", and the base station alone reaches"
         each = f"Each of the {rough.persons} {naming.noun}s may need such a chain. " if rough.persons > 1 else ""
         ahead = rough.robots - rough.persons * chain
+        rule = f"As a rule of thumb, {moving} needs {ahead} more to go ahead." if ahead > 0 else ""
         yield (
             f"A static chain of {counted(chain, 'robot')} reaches {percent(reached[chain])} of the "
-            f"{name_whole(rough)}{fewer} {percent(reached[chain - 1])}. {each}"
-            + f"As a rule of thumb, {moving} needs {ahead} more to go ahead."
-            * (ahead > 0)
+            f"{name_whole(rough)}{fewer} {percent(reached[chain - 1])}. {each}{rule}"
         ).rstrip()
+
     if rough.routers:
         yield f"Each share includes what the scenario's {counted(rough.routers, 'placed router')} can add."
     yield from _limits(rough, rough.storeys or (), naming)
 
 
 def name_whole(rough: RoughAnswer) -> str:
-    """What the answer is about: ``floor`` or ``building``."""
+    """Name the subject of the answer: ``floor`` or ``building``."""
     return "building" if rough.storeys else "floor"
 
 
@@ -136,20 +137,23 @@ def _limits(rough: RoughAnswer, storeys: Sequence[StoreyFacts], naming: Naming) 
 
 
 def state_answer(answer: SizeAnswer, naming: Naming = PERSONS) -> str:
-    """The answer: the team that is recommended and a larger one."""
+    """State the contact of the recommended team, and that of a larger one."""
     if not answer.teams:
         return state_rough(answer.rough) + _state_unfinished(answer)
+
     team, *larger = (one for one in answer.teams if one.robots >= answer.robots)
     best = find_best(answer.teams, answer.aim)
     who = "somebody who walks" if answer.rough.persons == 1 else "a whole crew that walks"
     where = "anywhere in this building" if answer.storeys else "anywhere on this floor"
     if answer.covered < WELL_COVERED or (team.pace is not None and answer.rough.reached[-1] < WORTH_SAYING):
         where = f"tours over {percent(answer.covered)} of this {name_whole(answer.rough)}"
+
     if team.stalled:
         return (
             f"With {counted(team.robots, 'robot')}, {naming.a} who follows the advice did not get to the end "
             "of the tour."
         )
+
     text = (
         f"{counted(team.robots, 'robot')} {'keeps' if team.robots == 1 else 'keep'} contact {percent(team.contact)} of "
         f"the time (95 % interval: {span_of(team)}) with {who} {where}"
@@ -158,6 +162,7 @@ def state_answer(answer: SizeAnswer, naming: Naming = PERSONS) -> str:
         text += " and waits when told to"
     if answer.places:
         text = f"With the base station at {describe_place(_chosen(answer).position)}, {text}"
+
     for other in [best] if best != team else [one for one in larger if not one.stalled][:1]:
         text += f"; {other.robots} keep {percent(other.contact)} ({span_of(other)})"
     if best != team:
@@ -166,7 +171,7 @@ def state_answer(answer: SizeAnswer, naming: Naming = PERSONS) -> str:
 
 
 def _state_unfinished(answer: SizeAnswer) -> str:
-    """What the longest unfinished tour of each team has shown."""
+    """State what the longest unfinished tour of each team has shown."""
     longest = {one.robots: one for one in sorted(answer.unfinished, key=lambda one: (one.robots, one.done))}
     parts = [
         f"{counted(one.robots, 'robot')} kept contact {percent(one.contact)} of the time in the first "
@@ -177,7 +182,7 @@ def _state_unfinished(answer: SizeAnswer) -> str:
 
 
 def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
-    """What a reader has to know besides the headline. It names the remedies that the answer has."""
+    """Yield the remarks that a reader needs besides the headline. They name the answer's remedies."""
     naming = scenario.naming
     if not answer.teams:
         yield from explain_rough(answer.rough, naming)
@@ -187,6 +192,7 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
         elif answer.ended_by == "user":
             yield "The simulation was stopped before a tour was finished."
         return
+
     team = next(one for one in answer.teams if one.robots == answer.robots)
     yield from _judge(answer, team)
     yield from _judge_places(answer, naming)
@@ -195,6 +201,7 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
         yield f"Waiting slowed {naming.the} down to {percent(team.pace)} of their speed{speed}."
     if stalled := [str(one.robots) for one in answer.teams if one.stalled and one is not team]:
         yield f"With {' or '.join(stalled)} robots, {naming.the} was held back so long that a tour was not finished."
+
     first = next(one for one in answer.tours if one.robots == team.robots)
     far_end = ", and went to its far end" if first.goals_reached else ", and never got to its far end"
     yield (
@@ -203,6 +210,7 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
         f"{name_whole(answer.rough)}{far_end}."
     )
     yield from _limits(answer.rough, answer.storeys or (), naming)
+
     if easier := _find_easier(scenario):
         yield f"The scenario is easier than field conditions: {', and '.join(easier)}."
     if not scenario.robots.scanner:
@@ -212,6 +220,7 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
             f"{counted(len(failed), 'tour')} had a failure, first with {counted(failed[0].robots, 'robot')}: "
             f"{'; '.join(failed[0].failures)}."
         )
+
     if answer.ended_by == "user":
         yield "The simulation was stopped early."
     elif answer.ended_by == "time":
@@ -219,11 +228,11 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
 
 
 def _find_easier(scenario: Scenario) -> list[str]:
-    """What makes a scenario's figure better than a reader would expect of real robots and a walking person."""
+    """List what makes a scenario's figure better than a reader would expect of real robots and a walking person."""
     speed_m_s = max(person.speed_m_s for person in scenario.persons.values())
+    moves = "moves" if scenario.naming.robots else "walks"
     holds = {
-        f"{scenario.naming.the} {'moves' if scenario.naming.robots else 'walks'} at {speed_m_s:g} m/s": speed_m_s
-        < WALKING_M_S,
+        f"{scenario.naming.the} {moves} at {speed_m_s:g} m/s": speed_m_s < WALKING_M_S,
         f"{scenario.naming.the} announces the route": scenario.announces,
         "the robots have no inertia": scenario.body == "disc",
         "the team's messages pass walls": scenario.radio.model == "ideal",
@@ -232,7 +241,7 @@ def _find_easier(scenario: Scenario) -> list[str]:
 
 
 def _judge(answer: SizeAnswer, team: TeamContact) -> Iterator[str]:
-    """How the team stands to the aim and to its neighbours."""
+    """Compare the team with the aim, and with the next smaller and larger teams."""
     aim = f"{100.0 * answer.aim:g} %"
     teams = answer.teams
     place = teams.index(team)
@@ -251,7 +260,7 @@ def _judge(answer: SizeAnswer, team: TeamContact) -> Iterator[str]:
 
 
 def _judge_fewer(answer: SizeAnswer, team: TeamContact, smaller: TeamContact | None) -> Iterator[str]:
-    """What fewer robots cost: by the tours of the next smaller team, or else by geometry."""
+    """Say what fewer robots cost, by the tours of the next smaller team, or else by geometry."""
     aim = f"{100.0 * answer.aim:g} %"
     fewer = team.robots - 1
     best = find_best(answer.teams, answer.aim)
@@ -268,18 +277,18 @@ def _judge_fewer(answer: SizeAnswer, team: TeamContact, smaller: TeamContact | N
             needs = "the whole chain" if team.pace is not None else f"{aim} of what any chain reaches"
             yield f"A team of {fewer} is ruled out: {chain}, and these tours need {needs}."
         else:
-            yield f"A team of {fewer} was not judged{', and may do as well' * (reached >= answer.aim)}: {chain}."
+            hope = ", and may do as well" if reached >= answer.aim else ""
+            yield f"A team of {fewer} was not judged{hope}: {chain}."
 
 
 def _judge_shortfall(answer: SizeAnswer, aim: str) -> Iterator[str]:
-    """What is known of larger teams if none has reached the aim, and what else would help."""
+    """Say what is known of larger teams if none has reached the aim, and what else would help."""
     teams = answer.teams
     largest = answer.teams[-1]
     is_open = any(one.high >= answer.aim and not one.stalled for one in teams)
-    yield (
-        f"No team of up to {counted(largest.robots, 'robot')} reached the aim of {aim} on its tours"
-        f"{', though the intervals do not rule it out' * is_open}."
-    )
+    caveat = ", though the intervals do not rule it out" if is_open else ""
+    yield f"No team of up to {counted(largest.robots, 'robot')} reached the aim of {aim} on its tours{caveat}."
+
     for smaller in [one for one in teams if one.robots <= largest.robots - STRIDE and not one.stalled][-1:]:
         gain = compare_sizes(answer.tours, largest.robots, smaller.robots)
         if gain is not None and gain.gain < NO_GAIN and gain.low <= 0.0:
@@ -294,28 +303,34 @@ def _chosen(answer: SizeAnswer) -> BasePlace:
 
 
 def _judge_places(answer: SizeAnswer, naming: Naming) -> Iterator[str]:
-    """What the position of the base station is worth, beside the suggested one or else the next best."""
+    """Compare the chosen position of the base station with the suggested one, or else with the next best."""
     if not answer.places:
         return
+
     chosen = _chosen(answer)
     other = min((one for one in answer.places if not one.chosen), key=lambda one: (not one.suggested, not one.gain))
     there = f"{'the position first suggested,' if other.suggested else 'the position'} {describe_place(other.position)}"
     chains = f"of {counted(chosen.chain, 'robot')} here, and of {other.chain} at {there}"
     if chosen.chain == other.chain:
         chains = f"of {counted(chosen.chain, 'robot')} both here and at {there}"
+
     text = (
         f"Sightline chose among {len(answer.places)} positions for the base station. The floor needs a chain {chains}."
     )
-    text += f" That position is within {SWING_M:g} m of a door post, a corner or a landing." * other.in_swing
+    if other.in_swing:
+        text += f" That position is within {SWING_M:g} m of a door post, a corner or a landing."
+
     if other.team is None or (gain := other.gain) is None:
-        yield f"{text} No tour has compared the two{' yet' * (not answer.finished)}."
+        yet = "" if answer.finished else " yet"
+        yield f"{text} No tour has compared the two{yet}."
     elif other.team.stalled:
         yield f"{text} With {counted(gain.over, 'robot')} there, {naming.the} was held back and did not finish a tour."
     else:
+        caveat = ", which may be chance" if gain.low <= 0.0 <= gain.high else ""
         yield (
             f"{text} On {counted(gain.tours, 'tour')} with {counted(gain.over, 'robot')} and the same goals, the "
             f"chosen position kept {abs(100.0 * gain.gain):.1f} points {'less' if gain.gain < 0.0 else 'more'} contact "
-            f"({describe_gain(gain)}){', which may be chance' * (gain.low <= 0.0 <= gain.high)}."
+            f"({describe_gain(gain)}){caveat}."
         )
 
 
@@ -326,8 +341,9 @@ def _more_time(answer: SizeAnswer) -> str:
 
 
 def describe_weak_place(place: WeakPlace) -> str:
-    """Where a weak place is, and what was lost there."""
-    where = f"{f'in {place.room} ' * bool(place.room)}at {describe_place(place.position)}"
+    """Say where a weak place is, and how much contact was lost there."""
+    room = f"in {place.room} " if place.room else ""
+    where = f"{room}at {describe_place(place.position)}"
     if place.storey:
         where = f"on the {where[3:]}" if place.room.startswith("stairs from ") else f"on {place.storey}, {where}"
     return f"{where}: {counted(place.breaks, 'break')}, {place.lost_s:.1f} s without contact"

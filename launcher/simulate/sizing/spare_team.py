@@ -1,4 +1,4 @@
-"""Which team also survives the death of a robot of its chain. No clock and no process is known here.
+"""Finds the team that also survives the death of a robot of its chain. This module uses no clock and no process.
 
 A team survives if it restores contact after each of four deaths, and reaches the aim outside these outages.
 """
@@ -13,7 +13,7 @@ from msgspec import structs
 from launcher.simulate.sizing.answer import SpareTeam, TourResult
 
 VICTIMS: Final = ("relay", "escort", "relay", "escort")
-"""Who dies in each tour of a team (docs/reference/faults.md#faults-by-role)."""
+"""The role of the robot that dies in each tour of a team (docs/reference/faults.md#faults-by-role)."""
 
 MOST_SPARES: Final = 3
 
@@ -23,7 +23,7 @@ class SpareTrials:
 
     Args:
         aim: the share of the time in contact that is asked for.
-        most: the robots of the largest team that may be tried.
+        most: the size of the largest team that may be tried.
     """
 
     def __init__(self, aim: float, most: int) -> None:
@@ -33,7 +33,7 @@ class SpareTrials:
         self._done: dict[int, list[TourResult]] = {}
 
     def propose(self, named: int) -> tuple[int, int] | None:
-        """The robots and the number of the next tour, if the answer is ``named`` robots; None if none is needed now."""
+        """Return the next tour's team size and number, for an answer of ``named`` robots; None if no tour is due."""
         team = self.sum_up(named)
         is_open = team.survives is None and team.robots <= self.most and self._begun[team.robots] < len(VICTIMS)
         return (team.robots, self._begun[team.robots]) if is_open else None

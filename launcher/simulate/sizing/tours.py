@@ -32,16 +32,17 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 STEP_S: Final = 0.5
-"""Mission time between two looks at how far the persons are."""
+"""Mission time between two checks of the persons' progress."""
 
 ARRIVED_M: Final = 0.5
-"""A person who is within this distance of a goal has reached it."""
+"""Distance within which a person has reached a goal."""
 
 PATIENCE: Final = 1.5
-"""A tour is ended after this multiple of the time that it should take."""
+"""The multiple of its expected time after which a tour is ended."""
 
 HEEDING_PATIENCE: Final = 4.0
-"""The same for a person who heeds the advice. On unexplored floor, that halves the pace."""
+"""The multiple of its expected time after which the tour of a person who heeds the advice is ended. On unexplored
+floor, heeding halves the pace."""
 
 DIES_AFTER: Final = 0.3
 """The share of a tour after which a robot dies, if one does. The team has spread out by then, and has time to heal."""
@@ -66,7 +67,7 @@ def compile_for_tours(opened: OpenedScenario, announce: Callable[[str], None]) -
 def prepare_team(opened: OpenedScenario, robots: int) -> Preparation:
     """Check the scenario with the given number of robots, without its faults and the persons' own routes.
 
-    In a building, robots on wheels are shared among the storeys as their chains want.
+    In a building, robots on wheels are shared among the storeys by the chains that these need.
 
     Raises:
         ScenarioFault: the team does not fit, or cannot be simulated.
@@ -84,11 +85,13 @@ def prepare_team(opened: OpenedScenario, robots: int) -> Preparation:
         robots=structs.replace(scenario.robots, count=robots, starts=()),
         duration_s=None,
     )
+
     carriers = {None, *scenario.persons, *scenario.by_robot}  # a smaller team lacks some robots, and what they carry
     routers = {name: one for name, one in scenario.routers.items() if one.carried_by in carriers}
     scenario = structs.replace(scenario, routers=routers)
     if (chains := find_chains(opened)) is not None:
         scenario = with_starts(scenario, opened.ground, chains.wanted)
+
     ready = prepare(opened.file, lambda _: None, (scenario, opened.ground))
     check_virtual(opened.file, ready.mission)
     return ready
@@ -114,11 +117,11 @@ def run_tour(
     """Simulate until each person has reached their last goal.
 
     Args:
-        ready: from :func:`prepare_team`.
-        tour: its number, which is added to the scenario's seed.
-        routes: by the names of the persons who choose their own way.
-        victim: the role of a robot that is killed for good on the way; empty: none is.
-        tell: is told again and again which share of the tour is done.
+        ready: the result of :func:`prepare_team`.
+        tour: the tour's number, which is added to the scenario's seed.
+        routes: the route of each person who chooses their own path, by name.
+        victim: the role of a robot that is killed for good on the way; empty if no robot is.
+        tell: is called repeatedly with the share of the tour that is done.
         within_s: the wall-clock time for the tour. A tour that would outlast it is ended just before.
     """
     mission = _with_routes(ready.mission, routes)
@@ -151,11 +154,13 @@ def run_tour(
         conduct=conduct,
         faults=Timetable(faults=tuple(kills)),
     )
+
     metrics = measure(trace, ready.environment)
     shares = metrics.since_first_deployment or metrics.whole_run
     if cut_at:
         contact = shares.chain_connected or 0.0
         return UnfinishedTour(robots=metrics.robots, done=cut_at, counted_s=shares.seconds, contact=contact)
+
     waiting = [one.waiting for one in metrics.persons.values()] or [metrics.waiting]
     return TourResult(
         robots=metrics.robots,
@@ -174,7 +179,7 @@ def run_tour(
 
 
 def _find_death(metrics: Metrics) -> Death | None:
-    """The gap of a death is the first outage that lasts beyond it, if that begins soon."""
+    """Return the tour's death, if any. Its gap is the first outage that lasts beyond it, if that begins soon."""
     if not metrics.role_faults:
         return None
     at_s = ends_s = metrics.role_faults[0].at_s
@@ -188,7 +193,7 @@ def _find_death(metrics: Metrics) -> Death | None:
 
 
 class _Walk:
-    """How far a person has come along a route."""
+    """Tracks a person's progress along a route."""
 
     def __init__(self, route: TourRoute, space: Space) -> None:
         self._route = route
@@ -214,7 +219,7 @@ class _Walk:
 
 
 def _with_routes(mission: Mission, routes: Mapping[str, TourRoute]) -> Mission:
-    """The scenario's own goals would be refused for a team that is too small for them, so routes are set here."""
+    """Set the routes in the mission itself, because a scenario refuses goals for which its team is too small."""
     crew = dict(mission.person_traits)
     for name, route in routes.items():
         start_s = getattr(crew[name].behaviour, "start_after_s", 0.0)

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from planning.paths.geodesic import GeodesicMap
 
 AROUND_M: Final = 3.0
-"""Breaks belong to one place if the walk to it is no longer, so two sides of a wall stay apart."""
+"""Longest walk from a place to a break that belongs to it. The two sides of a wall thus stay apart."""
 
 MOST_PLACES: Final = 8
 
@@ -24,26 +24,29 @@ def find_weak_places(breaks: Sequence[LostContact], walks: GeodesicMap, rooms: S
     """The places around which most time was lost, the costliest first. Each lies where a break began.
 
     Args:
-        breaks: of any tours.
+        breaks: the breaks of any tours.
         walks: the person's shortest paths.
-        rooms: give the places their names.
+        rooms: the rooms, which give the places their names.
 
     Complexity: a search of shortest paths from each break.
     """
     positions = np.reshape([walks.nearest(one.position) for one in breaks], (-1, 2))
     near = np.array([walks.lengths(position, positions) <= AROUND_M for position in positions])
     lost_s = np.array([one.lasted_s for one in breaks])
+
     left = np.ones(len(breaks), dtype=np.bool_)
     places: list[WeakPlace] = []
     while left.any() and len(places) < MOST_PLACES:
         around_s = np.where(left, (near & left) @ lost_s, -1.0)
         middle = int(np.lexsort((lost_s, around_s.round(6)))[-1])
+
         position = breaks[middle].position
         room = room_at(rooms, position)
         space = walks.environment.space
         name = "" if room is None else room.name
         if space.is_on_stairs(position):
             name = space.name_level(position)
+
         position, storey = locate(position, space)
         places.append(
             WeakPlace(

@@ -22,16 +22,16 @@ if TYPE_CHECKING:
 MOST_GOALS: Final = 3
 
 APART_M: Final = 6.0
-"""Two spots with a shorter walk between them count as one room, because many maps name no rooms."""
+"""Length of a walk within which two spots count as one room, because many maps name no rooms."""
 
 LONGEST_S: Final = 120.0
-"""A walk gets no further goal with which it would take longer. Its first goal may be as far as it is."""
+"""Longest duration that a further goal may give a walk. The first goal may be at any distance."""
 
 SPARE: Final = 1.1
 """Duration of the mission, as a multiple of the time that the shortest paths take."""
 
 SPARE_IF_HEEDING: Final = 2.0
-"""The same for a person who waits when the team says so."""
+"""Duration of the mission for a person who heeds the advice, as a multiple of the time that the shortest paths take."""
 
 
 def with_weak_walk(scenario: Scenario, reach: ChainReach, plan: RouterPlan) -> Scenario:
@@ -39,8 +39,8 @@ def with_weak_walk(scenario: Scenario, reach: ChainReach, plan: RouterPlan) -> S
 
     Args:
         scenario: has a single simulated person.
-        reach: of its floor.
-        plan: its team's coverage of the spots of ``reach``.
+        reach: the analysis of the scenario's floor.
+        plan: the team's coverage of the spots of ``reach``.
     """
     person = scenario.agent
     goals = np.empty((0, 2))
@@ -82,7 +82,7 @@ def _find_weakest(reach: ChainReach, plan: RouterPlan) -> list[Floats]:
 
 
 def _order(reach: ChainReach, here: Floats, goals: Floats) -> tuple[Floats, list[Floats]]:
-    """Some goals (g, 2), each the nearest to the one before, and the path (m, 2) to each."""
+    """Order goals (g, 2) so that each is the nearest to the one before. Return them, and the path (m, 2) to each."""
     ordered = []
     paths = []
     while len(goals):
