@@ -1,4 +1,4 @@
-"""How does a team reach its places if the shortest ways do not suffice?
+"""Plans a team's joint motion to its goals, also where the shortest paths do not suffice.
 
 Start with :mod:`planning.motion.motion`, which tries detours, steps aside and bridges in turn.
 """

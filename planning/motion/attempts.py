@@ -1,4 +1,4 @@
-"""The attempts, one after the other, to bring a team to its goals while it keeps a level of connection."""
+"""Tries one method after the other to bring a team to its goals while it keeps a level of connection."""
 
 from __future__ import annotations
 
@@ -34,10 +34,10 @@ if TYPE_CHECKING:
 ArrivingWay = Literal["direct", "detour", "stepwise", "bridge"]
 
 EFFORT: Final = 2000
-"""Most deployments that a search expands."""
+"""Greatest number of deployments that a search expands."""
 
 OTHER_SCHEDULES: Final = 2
-"""Most schedules that are tried on paths of other homotopy classes."""
+"""Greatest number of schedules that are tried on paths of other homotopy classes."""
 
 
 WORTHWHILE: Final = 0.2
@@ -49,13 +49,13 @@ class Attempts:
 
     Args:
         task: the starts and goals of the team.
-        placements: places for intermediate stops; None: chosen here if needed.
+        placements: positions for intermediate stops; None: chosen here if needed.
         yielding: names of members that start at their goals and may step aside.
-        effort: most deployments that each search expands.
+        effort: greatest number of deployments that each search expands.
 
     Attributes:
         reason: why the first attempt failed; empty if it succeeded.
-        between: the two members to blame for that; None if there are no such two.
+        between: the two members that caused this failure; None if there are no such two.
     """
 
     def __init__(
@@ -76,21 +76,25 @@ class Attempts:
         if not task.movers:
             yield self._stand(), "direct"
             return
+
         for paths, way in self._paths():
             try:
                 yield task.schedule(paths, level), way
             except NoSchedule as problem:
                 self._blame(problem.text, problem.between)
+
         if not task.shares_space:
             if _left_m(task, by_size := self._by_size(level)) == 0.0:
                 yield by_size, "stepwise"
             return
+
         for steps in self._crews():
             moves = self._search(steps, level)
             staged = self._stage(steps, moves.places, level) if moves.complete else None
             if staged is not None:
                 yield from self._ease(staged, level)
                 yield staged, "stepwise"
+
         for steps in self._crews():
             places = cross_bridge(steps, level, self._effort)
             staged = None if places is None else self._stage(steps, places, level)
@@ -98,7 +102,7 @@ class Attempts:
                 yield staged, "bridge"
 
     def come_near(self, level: Level) -> Schedule:
-        """A motion that keeps a level of connection, and ends as near to the goals as the search got."""
+        """Return a motion that keeps a level of connection, and ends as near to the goals as the search got."""
         task = self._task
         if not task.movers or not task.keeps(task.starts, level):
             return self._stand()
@@ -108,7 +112,7 @@ class Attempts:
         return self._stage(steps, self._search(steps, level).places, level) or self._stand()
 
     def patch(self, level: Level) -> Schedule | None:
-        """A motion with one break: connected as far as possible, and again as early as possible."""
+        """Return a motion with one break: connected for as long as possible, and again as early as possible."""
         task = self._task
         if not (task.movers and task.shares_space):
             return None
@@ -119,9 +123,11 @@ class Attempts:
             there = self._search(steps, level).places
         if task.keeps(task.goals, level):
             back = steps.search(steps.goals, there[-1], level, self._effort).places[::-1]
+
         between = steps.search(there[-1], back[0], NOTHING, self._effort)
         if not between.complete:
             return None
+
         whole = self._stand()
         for places, kept in ((there, level), (between.places, NOTHING), (back, level)):
             part = self._stage(steps, places, kept)
@@ -167,7 +173,7 @@ class Attempts:
                 yield others, "detour"
 
     def _ease(self, staged: Schedule, level: Level) -> Iterator[tuple[Schedule, ArrivingWay]]:
-        """Schedules in which only one member steps aside, as in ``staged``, and all others take their shortest ways."""
+        """Schedules in which only one member steps aside, as in ``staged``, and all others take shortest paths."""
         task = self._task
         extra = [path.length_m - length for path, length in zip(staged.paths, task.geodesic_lengths_m, strict=False)]
         for row in sorted(task.movers, key=lambda row: -extra[row])[:OTHER_SCHEDULES]:
@@ -227,5 +233,5 @@ def _ends(task: TeamTask, schedule: Schedule) -> Floats:
 
 
 def _left_m(task: TeamTask, schedule: Schedule) -> float:
-    """The sum of the distances between those places and the goals."""
+    """The sum of the distances from the members' positions after a schedule to their goals."""
     return float(np.hypot(*(_ends(task, schedule) - task.goals).T).sum())

@@ -1,9 +1,10 @@
 """Intermediate deployments: the team contracts, and deploys anew from there.
 
-If no direct way between two deployments is found, there often is one through a *bridge*, a deployment that both can
-reach. The team contracts towards one place as far as possible, both from its start and from its goal. Moves are
-reversible, so the second way, reversed, leads to the goal. The more the team contracts on both sides, the easier is the
-part between, but the longer the way. So a third of the contraction is tried first, then two thirds, then all of it.
+If no direct motion between two deployments is found, there often is one through a *bridge*, a deployment that both can
+reach. The team contracts towards one position as far as possible, both from its start and from its goal. Moves are
+reversible, so the second contraction, reversed, leads to the goal. The more the team contracts on both sides, the
+easier is the part between, but the longer are the paths. So a third of the contraction is tried first, then two thirds,
+then all of it.
 """
 
 from __future__ import annotations
@@ -26,15 +27,14 @@ def cross_bridge(steps: Steps, level: Level, effort: int) -> Ints | None:
     Args:
         steps: the team on its roadmap.
         level: the members that must be joined; they are at the start and at the goals.
-        effort: most deployments to expand, in total.
+        effort: greatest number of deployments to expand, in total.
     """
     each = max(1, effort // (2 + len(SHARES)))
     hub = np.full(len(steps.starts), steps.hub())
     there = steps.search(steps.starts, hub, level, each).places
     back = steps.search(steps.goals, hub, level, each).places
     for share in SHARES:
-        i = round(share * (len(there) - 1))
-        j = round(share * (len(back) - 1))
+        i, j = round(share * (len(there) - 1)), round(share * (len(back) - 1))
         between = steps.search(there[i], back[j], level, each)
         if between.complete:
             return np.concatenate([there[:i], between.places, back[:j][::-1]])

@@ -1,9 +1,9 @@
 """Moves discs apart that stand too near to each other or to walls: by short straight moves of one at a time.
 
-First, places are found where all are clear: two discs that are too near push each other apart along the line between
-them, and a wall pushes back into free space, again and again until nothing is left to push. Then the moves to these
-places are put into an order in which nobody ever comes nearer to anybody than it is. So the moves pass the certificate
-(`planning.certificate`), which lets discs that touch move apart.
+First, positions are found at which all discs are clear. Two discs that are too near push each other apart along the
+line between them, and a wall pushes a disc back into free space. This repeats until nothing is left to push. Then the
+moves to these positions are put into an order in which no disc ever comes nearer to another than it is. So the moves
+pass the certificate (`planning.certificate`), which lets discs that touch move apart.
 
 Pushing is not proven to find the shortest moves. For two discs without others around them, it does.
 """
@@ -25,34 +25,34 @@ from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import distance
 
 GAP: Final = 1.01
-"""Distance of discs that have come clear, in sums of their radii. Ways around a disc lead around a polygon that holds
-it, so without the excess over 1 nobody could set out."""
+"""Distance between discs that have come clear, in sums of their radii. Paths around a disc lead around a polygon that
+contains it, so without the excess over 1 no robot could start."""
 
 ROUNDING_M: Final = 1e-6
-"""Shorter moves only correct rounding, and nobody drives them."""
+"""A move shorter than this only corrects rounding, and is not driven."""
 
 LONGEST_PUSH: Final = 0.1
-"""Most that a disc is pushed at a time, in sums of radii, so that none is pushed through another."""
+"""Longest single push of a disc, in sums of radii. The limit keeps a disc from being pushed through another."""
 
 PUSHES: Final = 400
-"""Most rounds of pushing."""
+"""Greatest number of rounds of pushing."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Clearing:
-    """How discs come clear."""
+    """The moves by which discs come clear."""
 
     places: Floats
     """(k, 2) float, metres: where the discs are in the end."""
     moves: list[int]
-    """Rows that drive straight there, one after the other."""
+    """The rows of the discs that move, in their order. Each drives straight to its entry of ``places``."""
     hemmed_in: list[int]
-    """Rows that stay too near to something, since nobody found room for them."""
+    """The rows of the discs that stay too near to something, because no room was found for them."""
 
     def pieces(self, starts: Floats) -> list[list[Floats]]:
-        """Ways of all discs from ``starts`` (k, 2), metres, cut into stages: two for each move, the second empty.
+        """Cut the paths of all discs from ``starts`` (k, 2), metres, into stages: two for each move, the second empty.
 
-        For each row, the waypoints (m, 2) in each stage.
+        The result has, for each row, the waypoints (m, 2) in each stage.
         """
         at = [place[None] for place in starts]
         found: list[list[Floats]] = [[] for _ in at]
@@ -66,7 +66,7 @@ class Clearing:
 
 @dataclass(frozen=True, slots=True, eq=False)
 class _Room:
-    """What k discs have to keep clear of."""
+    """The walls, obstacles and distances that k discs have to respect."""
 
     spaces: Sequence[GeodesicMap]
     obstacles: Sequence[Floats]
@@ -84,9 +84,9 @@ def come_clear(
 
     Args:
         space: where the centres of the discs can be; one, or one for each.
-        places: (k, 2) float, metres: where they are.
-        radius_m: one for all, or (k + o,): of the discs, and then of the obstacles.
-        obstacles: o discs that do not move: each (m, 2) float, metres, the way on which it may be.
+        places: (k, 2) float, metres: the positions of the discs.
+        radius_m: one radius for all, or (k + o,): the radii of the discs, and then of the obstacles.
+        obstacles: o discs that do not give way: each (m, 2) float, metres, the path on which it may be.
 
     Returns:
         No moves if all are clear already.
@@ -96,6 +96,7 @@ def come_clear(
     spaces = [space] * len(places) if isinstance(space, GeodesicMap) else space
     radii_m = np.broadcast_to(np.asarray(radius_m, dtype=np.float64), len(places) + len(obstacles))
     room = _Room(spaces, obstacles, (radii_m[: len(places), None] + radii_m).tolist())
+
     hemmed_in: set[int] = set()
     while True:
         targets = _push(room, places, hemmed_in)
@@ -139,11 +140,12 @@ def _shape(way: Floats) -> shapely.Geometry:
 
 
 def _push(room: _Room, places: Floats, fixed: Collection[int]) -> Floats:
-    """Places (k, 2) to which the discs are pushed; all clear if pushing succeeds."""
+    """The positions (k, 2) to which the discs are pushed; all clear if pushing succeeds."""
     found = places.copy()
     for row, (place, space) in enumerate(zip(places, room.spaces, strict=True)):
         if row not in fixed or _is_free(space, place):
             found[row] = space.nearest(place)
+
     for _ in range(PUSHES):
         near = [(rows, column) for rows, column in _near(room, found) if not set(rows).issubset(fixed)]
         if not near:
@@ -156,6 +158,7 @@ def _push(room: _Room, places: Floats, fixed: Collection[int]) -> Floats:
             else:
                 line = shapely.shortest_line(_shape(room.obstacles[column - len(places)]), shapely.Point(found[one]))
                 other = shapely.get_coordinates(line)[0]
+
             away = found[one] - other
             gap_m = float(np.hypot(*away))
             away = away / gap_m if gap_m > 0.0 else np.array([1.0, 0.0])
@@ -167,7 +170,7 @@ def _push(room: _Room, places: Floats, fixed: Collection[int]) -> Floats:
 
 
 def _order(room: _Room, places: Floats, targets: Floats) -> tuple[list[int], set[int]]:
-    """An order of the moves in which nobody comes nearer to anybody; and the rows for which there is none."""
+    """An order of the moves in which no disc comes nearer to another; and the rows for which there is none."""
     at = places.copy()
     ahead = {row for row in range(len(places)) if math.dist(places[row], targets[row]) > ROUNDING_M}
     moves: list[int] = []

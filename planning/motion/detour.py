@@ -1,9 +1,9 @@
 """Alternatives to geodesics: around standing members, and on other sides of walls and of these members.
 
 A member that starts at its goal stays there, and no geodesic may lead through its disc. If one does, the discs of all
-standing members are cut out of the free space, and the shortest ways lead around them. If two members are still in each
-other's way, or would have to part, one of them takes the next shortest way of another homotopy class, or a way through
-a place where it waits for others to pass.
+standing members are cut out of the free space, and the shortest paths lead around them. If two members still block each
+other, or would lose their connection, one of them takes the next shortest path of another homotopy class. Or it takes a
+path through a position where it waits for others to pass.
 """
 
 from __future__ import annotations
@@ -23,13 +23,13 @@ from planning.paths.homotopy import TautPaths
 from planning.scheduling.pair_clearance import segment_distance
 
 CLASSES: Final = 3
-"""Homotopy classes tried for each member, including the shortest way."""
+"""Number of homotopy classes that are tried for each member, including that of the shortest path."""
 
 LONGEST: Final = 2.0
-"""Greatest length of a detour, as a multiple of the shortest way."""
+"""Greatest length of a detour, as a multiple of the shortest path."""
 
 _find_classes = lru_cache(maxsize=KEPT)(TautPaths)
-"""What is known of the last few spaces."""
+"""A cache of the homotopy classes of the last few spaces."""
 
 
 def shortest_paths(task: TeamTask) -> list[Floats]:
@@ -69,7 +69,7 @@ def paths_around(
 def other_paths(
     task: TeamTask, paths: Sequence[Floats], rows: Sequence[int], spaces: Mapping[int, GeodesicMap]
 ) -> Iterator[list[Floats]]:
-    """Sets of paths in which one of some rows takes another way, least additional length first."""
+    """Yield sets of paths in which one of ``rows`` takes another path, the least additional length first."""
     others = [
         (_length(way) - _length(paths[i]), i, way)
         for i in rows

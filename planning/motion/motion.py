@@ -10,8 +10,8 @@ Methods, in the order in which they are tried, each with bounded effort:
 - *bridge*: the same through intermediate deployments (`planning.motion.bridge`);
 - *parted*: the required connection breaks, as briefly as the search achieves (`planning.motion.parting`).
 
-All but the last keep the connection throughout, whoever is late (see `planning.motion_plan`). Thesis §4.3.5 has only
-the first, and names the others as future work (chapter 5).
+All but the last keep the connection throughout, even if a member is late (see `planning.motion_plan`). Thesis §4.3.5
+has only the first, and names the others as future work (chapter 5).
 """
 
 from __future__ import annotations
@@ -123,16 +123,19 @@ def plan_motion(
     task = replace(task, lag_s=lag_s)
     for name in set(yielding) - set(task.members):
         raise InvalidSchedule(f"'{name}' may step aside, but is not a member: there are {', '.join(task.members)}")
+
     attempts = Attempts(task, placements, yielding, effort)
     proof, between = prove_parting(task)
     if not proof:
         for schedule, way in attempts.arrive(task.level):
             reason = f"shortest paths alone do not work: {attempts.reason}" if attempts.reason else ""
             return _report(task, schedule, way, task.level, reason, attempts.between)
+
     if may_part and task.level.asks:
         motion = _part(task, attempts, proof, between)
         if motion.arrives or proof:
             return motion
+
     schedule = attempts.come_near(task.level)
     kept = task.level if task.keeps(task.starts, task.level) else NOTHING
     reason = f"not all goals are reached: {proof or attempts.reason}"
@@ -143,6 +146,7 @@ def _part(task: TeamTask, attempts: Attempts, proof: str, between: tuple[str, st
     """The motion with the shortest break."""
     tried = [(schedule, find_parting(task, schedule)) for schedule in _partings(attempts, task)]
     schedule, parting = min(tried, key=lambda found: (found[1].break_s, -found[1].since_s))
+
     reach_m = task.links.max_length_m
     rows = task.level.rows
     if (
@@ -184,14 +188,14 @@ def _report(
         lost = f"not possible: there is no path for {task.unreachable[0]} to its goal"
         reason = f"{lost}; {reason}" if reason else lost
     return Motion(
-        schedule,
-        way,
-        not task.unreachable and bool(np.array_equal(ends, task.goals)),
-        reason,
-        between,
-        break_s,
-        float(sum(path.length_m for path in schedule.paths[:k])),
-        float(task.geodesic_lengths_m.sum()),
-        tuple(task.names[row] for row in level.rows),
-        proven or (bool(task.unreachable) and task.alike),
+        schedule=schedule,
+        way=way,
+        arrives=not task.unreachable and bool(np.array_equal(ends, task.goals)),
+        reason=reason,
+        between=between,
+        break_s=break_s,
+        length_m=float(sum(path.length_m for path in schedule.paths[:k])),
+        geodesic_m=float(task.geodesic_lengths_m.sum()),
+        connection=tuple(task.names[row] for row in level.rows),
+        proven=proven or (bool(task.unreachable) and task.alike),
     )

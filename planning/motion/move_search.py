@@ -1,6 +1,6 @@
 """Searches over whole deployments, moving one robot at a time, and never disconnects the team or lets robots touch.
 
-Here, a *deployment* is the place of each robot on a `planning.motion.team_roadmap`. A move takes one robot along one
+Here, a deployment is the place of each robot on a `planning.motion.team_roadmap`. A move takes one robot along one
 edge. It is allowed under two conditions. The mover's disc must keep clear of all others on the way. And the required
 members must stay joined by the others' links and those of the mover's links that hold on the whole edge. So a robot may
 move if it is no articulation point of the network, or if it is one but stays in sight of all parts that it joins.
@@ -44,7 +44,8 @@ class Crew:
         radii_m: (k,) float, metres; 0 for one without a body.
         joined: members, by number, that must be in one component, through any others; members on free paths count from
             k on. Fewer than two: no connection is required.
-        paths: of members that may be anywhere on them at any time, each (m, 2) float, metres; they have no bodies.
+        paths: the paths of members that may be anywhere on them at any time, each (m, 2) float, metres. These members
+            have no bodies.
     """
 
     at: Ints
@@ -73,7 +74,7 @@ def search_moves(roadmap: TeamRoadmap, crew: Crew, goals: Ints, effort: int, gre
         roadmap: the places.
         crew: the members and their places.
         goals: (m,) int, m ≤ k: goals of the first m members. The others stand.
-        effort: most deployments to expand.
+        effort: greatest number of deployments to expand.
         greed: see :data:`GREED`; 1 finds a shortest plan on the roadmap if the effort is enough.
 
     Complexity: O(effort · (m d k + log)) for d edges at a place.
@@ -84,10 +85,12 @@ def search_moves(roadmap: TeamRoadmap, crew: Crew, goals: Ints, effort: int, gre
     # A member that cannot reach its goal at all may be anywhere.
     to_go[np.isinf(to_go[np.arange(m), starts])] = 0.0
     to_go[goals == starts] *= ASIDE
+
     watched = [roadmap.watch_path(path) for path in crew.paths]
     path_sees = np.array([by_place for by_place, _ in watched], dtype=np.bool_).reshape(-1, len(roadmap.places))
     path_watches = np.array([by_edge for _, by_edge in watched], dtype=np.bool_).reshape(-1, len(roadmap.edges))
     needed = sum(1 << i for i in crew.joined) if len(crew.joined) > 1 else 0
+
     environment = roadmap.links.sight
     states, best = _search(
         np.asarray(crew.at, dtype=np.int64),
@@ -108,6 +111,7 @@ def search_moves(roadmap: TeamRoadmap, crew: Crew, goals: Ints, effort: int, gre
         greed,
         effort,
     )
+
     trail = []
     while best >= 0:
         trail.append(states[best, :m])
@@ -151,17 +155,14 @@ def _keeps_clear(mover: int, u: Floats, v: Floats, at: Ints, radii: Floats, plac
     """Whether a mover's disc touches no other on the way from u to v."""
     if radii[mover] == 0.0:
         return True
-    wx = v[0] - u[0]
-    wy = v[1] - u[1]
+    wx, wy = v[0] - u[0], v[1] - u[1]
     squared = wx * wx + wy * wy
     for j in range(at.shape[0]):
         if j == mover or radii[j] == 0.0:
             continue
-        dx = places[at[j], 0] - u[0]
-        dy = places[at[j], 1] - u[1]
+        dx, dy = places[at[j], 0] - u[0], places[at[j], 1] - u[1]
         share = min(1.0, max(0.0, (dx * wx + dy * wy) / squared)) if squared > 0.0 else 0.0
-        dx = dx - share * wx
-        dy = dy - share * wy
+        dx, dy = dx - share * wx, dy - share * wy
         apart = radii[mover] + radii[j] - tolerance
         if dx * dx + dy * dy < apart * apart:
             return False
@@ -219,7 +220,7 @@ def _search(
     greed: float,
     effort: int,
 ) -> tuple[Ints, int]:
-    """Visited deployments (n, m + 1), last the row of the predecessor; and the row nearest to the goals."""
+    """Return the visited deployments (n, m + 1), each ending with its predecessor's row, and the best row."""
     k = start.shape[0]
     m = to_go.shape[0]
     size = 1 << 12
@@ -229,22 +230,25 @@ def _search(
     state = start[:m].copy()
     adjacent = np.zeros(k + path_sees.shape[0], np.int64)
     trial = np.zeros(k + path_sees.shape[0], np.int64)
+
     known[0, :m] = state
     known[0, m] = -1
     slots[_find_slot(state, known, slots)] = 0
     count = 1
     expanded = 0
     best = 0
-    least = _sum_ways(state, to_go)
-    # Of two equally promising ones, take the one found last.
+    least = _sum_to_go(state, to_go)
+    # Of two equally promising deployments, take the one found last.
     queue = [(greed * least, 0, 0.0)]
+
     while len(queue) > 0 and expanded < effort and least > 0.0:
-        _, minus_row, gone = heapq.heappop(queue)
+        _, minus_row, covered = heapq.heappop(queue)
         row = -minus_row
         expanded += 1
         for i in range(m):
             at[i] = state[i] = known[row, i]
         _look_around(at, visible, path_sees, path_links, adjacent)
+
         for i in range(m):
             u = at[i]
             for e in edges_at[starts[u] : starts[u + 1]]:
@@ -253,6 +257,7 @@ def _search(
                 slot = _find_slot(state, known, slots)
                 if slots[slot] >= 0 or not _keeps_clear(i, places[u], places[v], at, radii, places, tolerance):
                     continue
+
                 if needed != 0:
                     seen = 0
                     for j in range(k):
@@ -263,6 +268,8 @@ def _search(
                             seen |= 1 << (k + p)
                     if not _stays_joined(i, seen, needed, adjacent, trial):
                         continue
+
+                # Double the hash table when it is full.
                 if count == size:
                     size *= 2
                     wider = np.empty((size, m + 1), np.int64)
@@ -272,14 +279,14 @@ def _search(
                     for other in range(count):
                         slots[_find_slot(known[other, :m], known, slots)] = other
                     slot = _find_slot(state, known, slots)
+
                 known[count, :m] = state
                 known[count, m] = row
                 slots[slot] = count
-                further = gone + np.hypot(places[v, 0] - places[u, 0], places[v, 1] - places[u, 1])
-                left = _sum_ways(state, to_go)
+                further = covered + np.hypot(places[v, 0] - places[u, 0], places[v, 1] - places[u, 1])
+                left = _sum_to_go(state, to_go)
                 if left < least:
-                    best = count
-                    least = left
+                    best, least = count, left
                 heapq.heappush(queue, (further + greed * left, -count, further))
                 count += 1
             state[i] = u
@@ -288,7 +295,7 @@ def _search(
 
 @borrowing
 @callee
-def _sum_ways(state: Ints, to_go: Floats) -> float:
+def _sum_to_go(state: Ints, to_go: Floats) -> float:
     left = 0.0
     for i in range(state.shape[0]):
         left += to_go[i, state[i]]

@@ -1,7 +1,7 @@
-"""Breaks in a team's connection: who parts, where, for how long, and whether this is unavoidable.
+"""Finds breaks in a team's connection: which members part, where, for how long, and whether this is unavoidable.
 
-A break is provably unavoidable if the team is not connected at its start or at its goals. Otherwise, no better motion
-was found.
+A break is provably unavoidable if the team is not connected at its start or at its goals. Any other break only means
+that no better motion was found.
 """
 
 from __future__ import annotations
@@ -22,10 +22,10 @@ class Parting:
     """The break in the required connection when a schedule is executed at full speed.
 
     Attributes:
-        since_s: begin of the break, seconds; inf if nobody parts.
+        since_s: the start of the break, seconds; inf if there is no break.
         break_s: its duration, seconds; inf if it lasts to the end.
-        between: the two members that part first; None if nobody parts.
-        text: one sentence on who parts, where and when.
+        between: the two members that part first; None if there is no break.
+        text: one sentence on which members part, where and when.
     """
 
     since_s: float
@@ -35,7 +35,7 @@ class Parting:
 
 
 def find_parting(task: TeamTask, schedule: Schedule) -> Parting:
-    """Find the break of the task's level in a schedule. Complexity as of a certificate by the clock."""
+    """Find the break of the task's level in a schedule. It costs as much as a certificate by the clock."""
     judged = _certify_connection(task, schedule)
     breaks = [
         (violation.time_s, violation.until_s) for violation in judged.violations if violation.kind == "connection"
@@ -44,6 +44,7 @@ def find_parting(task: TeamTask, schedule: Schedule) -> Parting:
         return Parting(
             np.inf, 0.0, None, "the team stays connected at full speed, but may disconnect if a member is late"
         )
+
     first = next(violation for violation in judged.violations if violation.kind == "connection")
     one, other = first.members
     row = max((schedule.members.index(name) for name in (one, other)), key=lambda i: schedule.paths[i].length_m)
@@ -64,9 +65,9 @@ def _certify_connection(task: TeamTask, schedule: Schedule) -> Certificate:
 
 
 def prove_parting(task: TeamTask) -> tuple[str, tuple[str, str] | None]:
-    """Why no motion can keep the task's level, and who parts; an empty sentence without a proof.
+    """Return why no motion can keep the task's level, and which two members part; an empty sentence without a proof.
 
-    Tries each corner of each unscheduled member's way, with the other unscheduled members at their first places.
+    Tries each corner of each unscheduled member's path, with the other unscheduled members at their first positions.
     """
     ways = list(task.unscheduled.values())
     firsts = [way[0] for way in ways]
@@ -80,8 +81,7 @@ def prove_parting(task: TeamTask) -> tuple[str, tuple[str, str] | None]:
             stray = [(i, j) for i in rows for j in rows if i < j and labels[i] != labels[j]]
             if stray:
                 i, j = min(stray, key=lambda pair: float(np.hypot(*(everybody[pair[0]] - everybody[pair[1]]))))
-                one = task.names[i]
-                other = task.names[j]
+                one, other = task.names[i], task.names[j]
                 text = f"{one} at {_name(everybody[i])} and {other} at {_name(everybody[j])} {when}"
                 return text, (one, other)
     return "", None

@@ -1,6 +1,6 @@
 """Shortens the runs of single robots, and combines them into stages in which as many as possible drive together.
 
-A *run* is the way of one robot while all others stand. Bends are removed where a straight leg is allowed. The leg must
+A *run* is the path of one robot while all others stand. Bends are removed where a straight leg is allowed. The leg must
 keep clear of the others' discs. And the required members must stay joined by the others' links and those of the mover's
 links that hold on the whole leg.
 """
@@ -32,7 +32,7 @@ LONGEST_PIECE_M: Final = 1.0
 
 @dataclass(frozen=True, slots=True, eq=False)
 class StraightRun:
-    """One robot's run: its row in the task, and its way (m, 2) float, metres, m ≥ 2."""
+    """One robot's run: its row in the task, and its path (m, 2) float, metres, m ≥ 2."""
 
     row: int
     way: Floats
@@ -103,6 +103,7 @@ def stage_runs(task: TeamTask, level: Level, runs: Sequence[StraightRun]) -> Sch
         for _ in range(cut_path(run.way, LONGEST_PIECE_M).pieces):
             state[run.row] += 1
             states.append(state.copy())
+
     elements = [cut_path(np.array(path), LONGEST_PIECE_M) for path in (*paths, *task.unscheduled.values())]
     anywhere = list(range(len(task.members), n))
     separations = np.zeros((n, n))
@@ -111,9 +112,11 @@ def stage_runs(task: TeamTask, level: Level, runs: Sequence[StraightRun]) -> Sch
         elements, separations, anywhere, task.links if level.asks else None, task.environment.tolerance_m
     )
     demand = Demand(sum(1 << row for row in level.rows), np.zeros(n, dtype=np.int64))
+
     order = np.array(states)
     if not all(_step_is_allowed(tables, demand, *step) for step in pairwise(order)):
         return None
+
     cuts = choose_cuts(order, tables, demand) if len(order) > 1 else np.zeros(2, dtype=np.int64)
     timed, stages = time_stages(order[cuts], elements, task.all_speeds, anywhere)
     radii = np.append(task.radii_m, np.zeros(len(task.unscheduled)))

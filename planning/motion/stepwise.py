@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 
 CROWDED: Final = 1.0
-"""Least distance of places around discs from other places, as a share of a mover's radius."""
+"""Least distance between a place on the ring around a disc and any other place, as a share of a mover's radius."""
 
 
 class Steps:
@@ -52,7 +52,7 @@ class Steps:
         self.starts: Ints = numbers[: len(movers)]
         """(m,) int: starts of the movers, as places on the roadmap."""
         self.goals: Ints = numbers[len(self._rows) :]
-        """(m,) int: their goals."""
+        """(m,) int: goals of the movers, as places on the roadmap."""
 
     def _rings(self, kept: Floats) -> Floats:
         """Places (n, 2) around all discs at their starts and goals, not near each other or the kept places."""
@@ -76,10 +76,10 @@ class Steps:
         return search_moves(self.roadmap, crew, goal, effort)
 
     def hub(self) -> int:
-        """The place on the roadmap where the team can contract with the shortest ways from starts and goals."""
+        """The place on the roadmap where the team can contract with the shortest paths from starts and goals."""
         ends = np.concatenate([self.starts, self.goals])
         ways = self.roadmap.lengths_to([*ends.tolist(), *self._standing.tolist()])
-        # A member outside of the movers' free space is on no way.
+        # A member outside of the movers' free space has no path, and is ignored.
         return int(np.argmin(ways[np.isfinite(ways).sum(axis=1) > 1].sum(axis=0)))
 
     def deployment(self, places: Ints) -> Floats:
@@ -89,7 +89,7 @@ class Steps:
         return everybody
 
     def runs(self, places: Ints) -> list[StraightRun]:
-        """The ways of the movers through deployments (n, m) int."""
+        """The runs of the movers through deployments (n, m) int."""
         return make_runs(self.movers, self.roadmap.places[places])
 
 
@@ -101,7 +101,7 @@ def _join_placements(
     environment = links.sight
     free = geodesics.environment
     if placements is None:
-        # Places nearer to each other than two discs are numerous, but of little use.
+        # A spacing below a robot's diameter would give many places that are of little use.
         places, _ = choose_points(environment, free, max(choose_spacing(environment, free), 2.0 * radius_m))
     else:
         places = placements.positions[free.contains(placements.positions)]

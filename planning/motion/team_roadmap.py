@@ -8,7 +8,7 @@ walls on both sides of a corner, grown by the robot's radius, would meet, so tha
 third are added by a task: starts, goals, and a ring around each disc that may be in the way. Two places that see each
 other in the robots' free space are joined unless a third place w is almost on the way,
 
-    |u w|² + |w v|² < 0.6 |u v|²,
+    |u w|² + |w v|² < 0.6 |u v|².
 
 So robots stop where others can take over, and the graph stays sparse. (With 1 instead of 0.6 it would be the Gabriel
 graph of mutually visible places, which contains a shortest tree.)
@@ -42,7 +42,7 @@ _WIDEST_TURN: Final = math.radians(100.0)
 """Greatest turn of a corner with a single mitre."""
 
 _RING: Final = 6
-"""Places around a disc."""
+"""Number of places around a disc."""
 
 _LOOSE: Final = 1.001
 """Distance of places from walls and discs, as a multiple of the necessary one."""
@@ -59,9 +59,9 @@ class TeamRoadmap:
         links: says which positions are linked.
         places: (N, 2) float, metres, map frame.
         visible: (N, N) bool: which places are linked.
-        edges: (E, 2) int: the ends of each, the lower one first.
+        edges: (E, 2) int: the ends of each edge, the lower one first.
         starts: (N + 1,) int: the edges at place i are ``at[starts[i]:starts[i + 1]]``.
-        at: (2 E,) int.
+        at: (2 E,) int: the edges at each place, one place after the other.
         watched: (E, N) int8: whether a place sees an edge throughout; -1 if not computed yet.
     """
 
@@ -74,7 +74,7 @@ class TeamRoadmap:
     watched: Int8s
 
     def lengths_to(self, places: Sequence[int]) -> Floats:
-        """Lengths of the shortest ways to some places: (m, N) float, metres, inf if there is none. O(m E log N)."""
+        """Lengths of the shortest paths to some places: (m, N) float, metres, inf if there is none. O(m E log N)."""
         spans = np.hypot(*(self.places[self.edges[:, 0]] - self.places[self.edges[:, 1]]).T)
         n = len(self.places)
         graph = csr_array((spans, (self.edges[:, 0], self.edges[:, 1])), shape=(n, n))
@@ -180,19 +180,21 @@ def _join_places(places: Floats, visible: Bools, inside: Bools, known: int, tria
     reach = np.zeros((n, n), np.bool_)
     squares = np.empty(n)
     others = np.empty(n, np.int64)
+
+    # Find the nearest places to which a robot can drive straight from each new place.
     for u in range(known, n):
         if not inside[u]:
             continue
         m = 0
         for v in range(n):
             if visible[u, v] and inside[v] and u != v:
-                dx = places[v, 0] - places[u, 0]
-                dy = places[v, 1] - places[u, 1]
+                dx, dy = places[v, 0] - places[u, 0], places[v, 1] - places[u, 1]
                 squares[m] = dx * dx + dy * dy
                 others[m] = v
                 m += 1
+
         count = 0
-        for k in np.argsort(squares[:m], kind="mergesort"):  # places as far away keep their order
+        for k in np.argsort(squares[:m], kind="mergesort"):  # equally far places keep their order
             if count == _NEIGHBOURS:
                 break
             v = others[k]
@@ -201,6 +203,8 @@ def _join_places(places: Floats, visible: Bools, inside: Bools, known: int, tria
                     places[u, 0], places[u, 1], places[v, 0], places[v, 1], triangles
                 )
             count += reach[u, v]
+
+    # Keep the edges that have no third place almost on the way.
     edges = np.empty(((n - known) * n, 2), np.int64)
     count = 0
     for v in range(known, n):
@@ -212,22 +216,18 @@ def _join_places(places: Floats, visible: Bools, inside: Bools, known: int, tria
         for u in others[:m]:
             if u >= v:
                 break
-            dx = places[v, 0] - places[u, 0]
-            dy = places[v, 1] - places[u, 1]
+            dx, dy = places[v, 0] - places[u, 0], places[v, 1] - places[u, 1]
             limit = _ASIDE * (dx * dx + dy * dy)
             between = False
             for w in others[:m]:
                 if reach[u, w]:
-                    ax = places[w, 0] - places[u, 0]
-                    ay = places[w, 1] - places[u, 1]
-                    bx = places[w, 0] - places[v, 0]
-                    by = places[w, 1] - places[v, 1]
+                    ax, ay = places[w, 0] - places[u, 0], places[w, 1] - places[u, 1]
+                    bx, by = places[w, 0] - places[v, 0], places[w, 1] - places[v, 1]
                     if ax * ax + ay * ay + bx * bx + by * by < limit:
                         between = True
                         break
             if not between:
-                edges[count, 0] = u
-                edges[count, 1] = v
+                edges[count, 0], edges[count, 1] = u, v
                 count += 1
     return edges[:count].copy()
 
@@ -250,8 +250,7 @@ def watches(
     deeper than the tolerance.
     """
     if watched[edge, place] < 0:
-        u = edges[edge, 0]
-        v = edges[edge, 1]
+        u, v = edges[edge, 0], edges[edge, 1]
         free = bool(visible[u, place] and visible[v, place])
         if free and place not in (u, v):
             free = not _holds_vertex(places[place], places[u], places[v], vertices, tolerance)
@@ -269,8 +268,7 @@ def _holds_vertex(a: Floats, b: Floats, c: Floats, vertices: Floats, tolerance: 
     bc = np.hypot(c[0] - b[0], c[1] - b[1])
     ca = np.hypot(a[0] - c[0], a[1] - c[1])
     for k in range(vertices.shape[0]):
-        x = vertices[k, 0]
-        y = vertices[k, 1]
+        x, y = vertices[k, 0], vertices[k, 1]
         if (
             (b[0] - a[0]) * (y - a[1]) - (b[1] - a[1]) * (x - a[0]) > tolerance * ab
             and (c[0] - b[0]) * (y - b[1]) - (c[1] - b[1]) * (x - b[0]) > tolerance * bc
@@ -291,6 +289,7 @@ def _watch_path(places: Floats, edges: Ints, path: Floats, triangles: Triangulat
         mark_sight(places[i : i + 1], corners[:1], path, corners, triangles, table, 1)
         for e in range(size):
             by_place[i] = by_place[i] and table[0, e] == 1
+
     ends = np.empty((2, 2))
     for i in range(edges.shape[0]):
         by_edge[i] = by_place[edges[i, 0]] and by_place[edges[i, 1]]

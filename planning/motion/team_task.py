@@ -25,14 +25,14 @@ class Level:
     """The members that must be in one network of sight; fewer than two: no requirement.
 
     Attributes:
-        rows: of the members, unscheduled ones last.
+        rows: the rows of these members, unscheduled ones last.
     """
 
     rows: tuple[int, ...]
 
     @property
     def asks(self) -> bool:
-        """Whether it requires any connection."""
+        """Whether this level requires any connection."""
         return len(self.rows) > 1
 
 
@@ -45,7 +45,7 @@ class TeamTask:
 
     Attributes:
         links: says which positions are linked.
-        geodesics: of the space where the centres of the widest movers can be, without obstacles.
+        geodesics: the shortest paths in the space of the widest movers' centres, without obstacles.
         members: k names.
         starts: (k, 2) float, metres, map frame.
         goals: (k, 2) float, metres: goals that the members can reach; the start if a member cannot reach its goal.
@@ -166,7 +166,7 @@ class TeamTask:
         return len({int(labels[row]) for row in level.rows}) <= 1
 
     def network(self, places: Floats) -> Bools:
-        """Who sees whom with members at these places (k, 2): (n, n) bool, n members with unscheduled ones."""
+        """The links with members at these positions (k, 2): (n, n) bool, for n members including unscheduled ones."""
         k = len(places)
         n = len(self.names)
         links = np.zeros((n, n), dtype=np.bool_)
@@ -203,6 +203,7 @@ def read_task(
     others = {name: read_points(path) for name, path in unscheduled.items()}
     begin = read_points(starts)
     end = read_points(goals)
+
     if not (len(begin) == len(end) == k > 0) or not (np.isfinite(begin).all() and np.isfinite(end).all()):
         raise InvalidSchedule(
             f"{k} members have {len(begin)} starts and {len(end)} goals: give each a finite start and goal in metres"
@@ -217,11 +218,13 @@ def read_task(
             raise InvalidSchedule(
                 f"'{name}' is to be connected, but is not a member: there are {', '.join((*names, *others))}"
             )
+
     everybody = [*names, *others]
     level = Level(tuple(i for i, name in enumerate(everybody) if joined is None or name in joined))
     radii = _spread(radius_m, k, "radius")
     speeds = _spread(speed_m_s, k, "speed")
     movers = np.flatnonzero(np.any(begin != end, axis=1))
+
     if geodesics is None:
         widest = float(radii[movers].max(initial=0.0))
         geodesics = GeodesicMap(environment.inflated(widest, begin[movers[0]]) if len(movers) else environment)
@@ -232,23 +235,24 @@ def read_task(
             space.check_free(begin[i : i + 1])
         except NotInFreeSpace as problem:
             raise NotInFreeSpace(f"{names[i]} cannot start: {problem}") from None
+
     lost = [i for i, space in spaces.items() if not space.environment.contains(end[i : i + 1])[0]]
     end[lost] = begin[lost]
     going = {i: space for i, space in spaces.items() if i not in lost}
     lengths = np.array([going[i].length(begin[i], end[i]) if i in going else 0.0 for i in range(k)])
     common = going[max(going, key=lambda i: radii[i])] if going else next(iter((spaces or given).values()))
     return TeamTask(
-        links,
-        common,
-        names,
-        begin,
-        end,
-        radii,
-        speeds,
-        others,
-        level,
-        tuple(names[i] for i in lost),
-        lengths,
+        links=links,
+        geodesics=common,
+        members=names,
+        starts=begin,
+        goals=end,
+        radii_m=radii,
+        speeds_m_s=speeds,
+        unscheduled=others,
+        level=level,
+        unreachable=tuple(names[i] for i in lost),
+        geodesic_lengths_m=lengths,
         narrower={i: space for i, space in going.items() if space is not common},
     )
 
