@@ -4,13 +4,14 @@ Thesis §3.2.3 finds the faces by a sweep. Here, each point is computed once and
 by walking along their edges.
 
 1. *Incidence before intersection.* The first step decides, within the tolerance, which environment vertices lie on
-which line, and on which wall each line ends. Two lines that share an environment vertex meet there and nowhere else. So
-the many lines through one reflex vertex meet in that vertex, not in a cloud of rounded points. 2. All other crossings
-are computed. Points nearer than the tolerance are merged, e.g. where three lines meet. 3. The points on a line cut it
-into edges. An edge that lies on two lines counts once. 4. Every edge has two directed sides, sorted by angle around
-each vertex. In the face on its left, a side is followed by the one clockwise of its opposite. 5. The right side of a
-wall is an obstacle; a face without such a side is free. No other test is needed, so rounding cannot misclassify a face
-by a point outside it.
+   which line, and on which wall each line ends. Two lines that share an environment vertex meet there and nowhere else.
+   So the many lines through one reflex vertex meet in that vertex, not in a cloud of rounded points.
+2. All other crossings are computed. Points nearer than the tolerance are merged, e.g. where three lines meet.
+3. The points on a line cut it into edges. An edge that lies on two lines counts once.
+4. Every edge has two directed sides, sorted by angle around each vertex. In the face on its left, a side is followed by
+   the one clockwise of its opposite.
+5. The right side of a wall is an obstacle; a face without such a side is free. No other test is needed, so rounding
+   cannot misclassify a face by a point outside it.
 
 The graph is connected, as the extreme vertex of any group of holes sends a ray out of their hull. So a single cycle
 bounds every free face.
@@ -73,8 +74,7 @@ def arrange(vertices: Floats, after: Ints, lines: CriticalLines, tolerance: floa
     segment = segment[order]
     point = point[order]
     joined = (segment[1:] == segment[:-1]) & (point[1:] != point[:-1])
-    tail = point[:-1][joined]
-    head = point[1:][joined]
+    tail, head = point[:-1][joined], point[1:][joined]
     segment = segment[1:][joined]
     # The walls come first. So of equal edges the wall's is kept, and its direction tells which side is free.
     key = np.minimum(tail, head) * len(points) + np.maximum(tail, head)
@@ -141,11 +141,9 @@ def _find_incidences(
     """Which vertices lie on which lines, both ends included: (c, V) bool. O(c V)."""
     touching = np.zeros((len(origin), len(vertices)), np.bool_)
     for k in range(len(origin)):
-        ux = direction[k, 0]
-        uy = direction[k, 1]
+        ux, uy = direction[k, 0], direction[k, 1]
         for v in range(len(vertices)):
-            dx = vertices[v, 0] - origin[k, 0]
-            dy = vertices[v, 1] - origin[k, 1]
+            dx, dy = vertices[v, 0] - origin[k, 0], vertices[v, 1] - origin[k, 1]
             if abs(ux * dy - uy * dx) <= tolerance:
                 t = ux * dx + uy * dy
                 touching[k, v] = reach[k, 0] - tolerance <= t <= reach[k, 1] + tolerance
@@ -185,32 +183,29 @@ def _cross_lines(
             if touching[i, v]:
                 shared[on_line] = v
                 on_line += 1
-        ux = direction[i, 0]
-        uy = direction[i, 1]
+
+        ux, uy = direction[i, 0], direction[i, 1]
         for j in range(i + 1, len(origin)):
-            vx = direction[j, 0]
-            vy = direction[j, 1]
+            vx, vy = direction[j, 0], direction[j, 1]
             sine = ux * vy - uy * vx
             if abs(sine) < 1e-14:
                 continue
-            dx = origin[j, 0] - origin[i, 0]
-            dy = origin[j, 1] - origin[i, 1]
+            dx, dy = origin[j, 0] - origin[i, 0], origin[j, 1] - origin[i, 1]
             s = (dx * vy - dy * vx) / sine
             if s < reach[i, 0] - tolerance or s > reach[i, 1] + tolerance:
                 continue
             t = (dx * uy - dy * ux) / sine
             if t < reach[j, 0] - tolerance or t > reach[j, 1] + tolerance:
                 continue
+
             meet = False
             for k in range(on_line):
                 meet = meet or touching[j, shared[k]]
             if meet:
                 continue
             if count < len(lines):
-                lines[count, 0] = i
-                lines[count, 1] = j
-                parameters[count, 0] = s
-                parameters[count, 1] = t
+                lines[count, 0], lines[count, 1] = i, j
+                parameters[count, 0], parameters[count, 1] = s, t
             count += 1
     return count
 
@@ -230,8 +225,7 @@ def _merge(points: Floats, order: Ints, tolerance: float) -> Ints:
             if points[b, 0] * _SWEEP[0] + points[b, 1] * _SWEEP[1] - along > tolerance:
                 break
             if np.hypot(points[b, 0] - points[a, 0], points[b, 1] - points[a, 1]) <= tolerance:
-                root_a = a
-                root_b = b
+                root_a, root_b = a, b
                 while parent[root_a] != root_a:
                     root_a = parent[root_a]
                 while parent[root_b] != root_b:
@@ -259,11 +253,13 @@ def _walk_faces(tail: Ints, obstacle: NDArray[np.bool_], around: Ints, block: In
     for p in range(len(around)):
         at = tail[around[p]]
         follower[around[p] ^ 1] = around[p - 1] if p > block[at] else around[block[at + 1] - 1]
+
     walked = np.zeros(len(tail), np.bool_)
     face = np.full(len(tail), NONE)
     corners = np.empty(len(tail), np.int64)
     starts = np.zeros(len(tail) + 1, np.int64)
     faces = 0
+
     for first in range(len(tail)):
         if walked[first]:
             continue
@@ -276,6 +272,7 @@ def _walk_faces(tail: Ints, obstacle: NDArray[np.bool_], around: Ints, block: In
             corners[n] = tail[side]
             n += 1
             side = follower[side]
+
         if not free:
             continue
         while face[side] == NONE:

@@ -20,8 +20,11 @@ class CellIndex:
     Attributes:
         sides: (C, 3) float: for each edge its unit inward normal n and offset d; a point x lies n·x − d inside it.
         starts: (N + 1,) int, where each cell's edges start.
-        low: (2,) float, the corner of the grid; ``step`` (2,) its buckets' size; ``shape`` their numbers.
-        bucket_starts: (B + 1,) int and ``bucket_cells`` (.,) int: the cells of each bucket, ascending.
+        low: (2,) float, the corner of the grid.
+        step: (2,) float, the size of a bucket.
+        shape: the number of buckets along each axis.
+        bucket_starts: (B + 1,) int, where each bucket's cells start in ``bucket_cells``.
+        bucket_cells: int, the cells of each bucket, ascending.
         tolerance: distance from all cells up to which a point still counts as inside.
     """
 
@@ -51,7 +54,7 @@ class CellIndex:
         return cls(sides, starts, low, step, shape, bucket_starts, bucket_cells, tolerance)
 
     def locate(self, points: Floats) -> Ints:
-        """The cell in which each of ``points`` (n, 2) lies deepest, the first of equals; -1 for none."""
+        """The cell in which each of ``points`` (n, 2) lies deepest, the first in a tie; -1 for none."""
         found: Ints = _locate(
             points,
             self.sides,
@@ -73,6 +76,8 @@ def _fill_buckets(
     """The cells within ``tolerance`` of each bucket, by the separating axes of the cell's and the grid's edges."""
     bucket_starts = np.zeros(columns * rows + 1, np.int64)
     bucket_cells = np.empty(0, np.int64)
+
+    # The first pass counts the cells of each bucket, and the second enters them.
     for fill in (False, True):
         if fill:
             entries = 0
@@ -80,24 +85,21 @@ def _fill_buckets(
                 # The start of each bucket, shifted by one place: it moves to the bucket's end as cells are entered.
                 entries, bucket_starts[bucket + 1] = entries + bucket_starts[bucket + 1], entries
             bucket_cells = np.empty(entries, np.int64)
+
         for k in range(len(starts) - 1):
-            x_min = np.inf
-            x_max = -np.inf
-            y_min = np.inf
-            y_max = -np.inf
+            x_min, x_max = np.inf, -np.inf
+            y_min, y_max = np.inf, -np.inf
             for c in range(starts[k], starts[k + 1]):
-                x_min = min(x_min, corners[c, 0])
-                x_max = max(x_max, corners[c, 0])
-                y_min = min(y_min, corners[c, 1])
-                y_max = max(y_max, corners[c, 1])
+                x_min, x_max = min(x_min, corners[c, 0]), max(x_max, corners[c, 0])
+                y_min, y_max = min(y_min, corners[c, 1]), max(y_max, corners[c, 1])
+
             for column in range(
                 int((x_min - tolerance - low[0]) / step[0]), int((x_max + tolerance - low[0]) / step[0]) + 1
             ):
                 for row in range(
                     int((y_min - tolerance - low[1]) / step[1]), int((y_max + tolerance - low[1]) / step[1]) + 1
                 ):
-                    x = low[0] + (column + 0.5) * step[0]
-                    y = low[1] + (row + 0.5) * step[1]
+                    x, y = low[0] + (column + 0.5) * step[0], low[1] + (row + 0.5) * step[1]
                     reaches = True
                     for c in range(starts[k], starts[k + 1]):
                         margin = 0.5 * (step[0] * abs(sides[c, 0]) + step[1] * abs(sides[c, 1])) + 2.0 * tolerance
@@ -123,15 +125,14 @@ def _locate(
     bucket_cells: Ints,
     tolerance: float,
 ) -> Ints:
-    """`CellIndex.locate`."""
+    """The kernel of `CellIndex.locate`."""
     found = np.full(len(points), -1)
     for i in range(len(points)):
-        x = points[i, 0]
-        y = points[i, 1]
-        across = (x - low[0]) / step[0]
-        up = (y - low[1]) / step[1]
+        x, y = points[i, 0], points[i, 1]
+        across, up = (x - low[0]) / step[0], (y - low[1]) / step[1]
         if not (0.0 <= across < columns and 0.0 <= up < rows):
             continue
+
         bucket = int(across) * rows + int(up)
         deepest = -tolerance
         for entry in range(bucket_starts[bucket], bucket_starts[bucket + 1]):

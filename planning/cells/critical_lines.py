@@ -4,7 +4,7 @@ Thesis §3.2.2, with *reflex* corrected to an interior angle above π (the text 
 
 Every ray starts at a reflex vertex and runs through free space to the first wall that stops it. A ray that only grazes
 a vertex, with both of its walls strictly on one side, goes on, as grazing is visible. A ray that meets the end of a
-wall, or runs along a wall, stops at that wall's vertex. Things nearer to a line than the tolerance lie on it. So a ray
+wall, or runs along a wall, stops at that wall's vertex. A point within the tolerance of a line lies on it. So a ray
 that ends at a vertex ends exactly *in* it; the ray back from there is the same segment and counts once.
 
 Coordinates here are the environment's vertices in the arrangement's frame (about unit size); free space is on the left
@@ -21,7 +21,7 @@ from planning.arrays import Floats, Ints
 from planning.kernel import borrowing, callee, kernel
 
 NONE = -1
-"""No vertex, no wall."""
+"""The index that stands for no vertex, or no wall."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,9 +63,9 @@ def find_critical_lines(
         after: (V,) int, the next vertex on the same ring.
         before: (V,) int, the previous one.
         reflex: (r,) int, the reflex vertices.
-        tolerance: length below which things touch.
-        longest_bitangent: pairs farther apart have none: 0 for the inflection decomposition, infinity for the aspect
-            decomposition, else the R of the R-aspect decomposition.
+        tolerance: distance below which two shapes touch.
+        longest_bitangent: vertices that are farther apart have no bitangent: 0 for the inflection decomposition,
+            infinity for the aspect decomposition, else the R of the R-aspect decomposition.
         resolution: greatest rounding of coordinates. Rounding can turn a short wall so far that its ray misses a
             collinear vertex by more than the tolerance; the ray still counts as meeting it.
 
@@ -85,8 +85,7 @@ Lines = tuple[Ints, Floats, Floats, Ints, Ints]
 
 def _distinct(end_vertex: Ints) -> Ints:
     """Rows of (c, 2) whose pair of end vertices, in either order, is new; pairs with `NONE` always are."""
-    low = end_vertex.min(axis=1)
-    high = end_vertex.max(axis=1)
+    low, high = end_vertex.min(axis=1), end_vertex.max(axis=1)
     key = np.where(low == NONE, -1 - np.arange(len(low)), low * (int(end_vertex.max(initial=0)) + 1) + high)
     return np.sort(np.unique(key, return_index=True)[1])
 
@@ -101,31 +100,29 @@ def _shoot(
     Returns:
         Distance, vertex or `NONE`, wall or `NONE`, and whether a wall at that vertex lies along the ray. O(V).
     """
-    ox = vertices[start, 0]
-    oy = vertices[start, 1]
+    ox, oy = vertices[start, 0], vertices[start, 1]
     nearest = np.inf
     vertex = NONE
     wall = NONE
     along_wall = False
+
     for a in range(len(vertices)):
         b = after[a]
-        ax = vertices[a, 0] - ox
-        ay = vertices[a, 1] - oy
-        bx = vertices[b, 0] - ox
-        by = vertices[b, 1] - oy
+        ax, ay = vertices[a, 0] - ox, vertices[a, 1] - oy
+        bx, by = vertices[b, 0] - ox, vertices[b, 1] - oy
         side_a = ux * ay - uy * ax
         side_b = ux * by - uy * bx
         t_a = ux * ax + uy * ay
         t_b = ux * bx + uy * by
         a_on = abs(side_a) <= max(tolerance, tilt * t_a)
         b_on = abs(side_b) <= max(tolerance, tilt * t_b)
+
         if a_on:
             t = t_a
             if t <= tolerance or t >= nearest:
                 continue
             c = before[a]
-            cx = vertices[c, 0] - ox
-            cy = vertices[c, 1] - oy
+            cx, cy = vertices[c, 0] - ox, vertices[c, 1] - oy
             side_c = ux * cy - uy * cx
             c_on = abs(side_c) <= max(tolerance, tilt * (ux * cx + uy * cy))
             if b_on or c_on or (side_b > 0.0) != (side_c > 0.0):
@@ -208,8 +205,7 @@ def _find_bitangents(
 @callee
 def _is_tangent(vertices: Floats, after: Ints, before: Ints, v: int, ux: float, uy: float, tolerance: float) -> bool:
     """Whether both walls of vertex v lie strictly on one side of the line through it along the unit vector u."""
-    x = vertices[v, 0]
-    y = vertices[v, 1]
+    x, y = vertices[v, 0], vertices[v, 1]
     side_b = ux * (vertices[after[v], 1] - y) - uy * (vertices[after[v], 0] - x)
     side_c = ux * (vertices[before[v], 1] - y) - uy * (vertices[before[v], 0] - x)
     return bool((side_b > tolerance and side_c > tolerance) or (side_b < -tolerance and side_c < -tolerance))
@@ -222,10 +218,8 @@ def _blocks(
 ) -> bool:
     """Whether wall a meets the open segment of ``length`` from vertex v along the unit vector u."""
     b = after[a]
-    ax = vertices[a, 0] - vertices[v, 0]
-    ay = vertices[a, 1] - vertices[v, 1]
-    bx = vertices[b, 0] - vertices[v, 0]
-    by = vertices[b, 1] - vertices[v, 1]
+    ax, ay = vertices[a, 0] - vertices[v, 0], vertices[a, 1] - vertices[v, 1]
+    bx, by = vertices[b, 0] - vertices[v, 0], vertices[b, 1] - vertices[v, 1]
     side_a = ux * ay - uy * ax
     side_b = ux * by - uy * bx
     if abs(side_a) <= tolerance:
@@ -257,17 +251,16 @@ def _draw_bitangents(
         v = reflex[i]
         for j in range(i + 1, len(reflex)):
             w = reflex[j]
-            dx = vertices[w, 0] - vertices[v, 0]
-            dy = vertices[w, 1] - vertices[v, 1]
+            dx, dy = vertices[w, 0] - vertices[v, 0], vertices[w, 1] - vertices[v, 1]
             length = np.hypot(dx, dy)
             if length > longest:
                 continue
-            ux = dx / length
-            uy = dy / length
+            ux, uy = dx / length, dy / length
             if not _is_tangent(vertices, after, before, v, ux, uy, tolerance):
                 continue
             if not _is_tangent(vertices, after, before, w, ux, uy, tolerance):
                 continue
+
             blocked = _blocks(vertices, after, last, v, ux, uy, length, tolerance)
             for a in range(len(vertices)):
                 if blocked:
@@ -276,18 +269,15 @@ def _draw_bitangents(
                 last = a if blocked else last
             if blocked:
                 continue
+
             back, back_vertex, back_wall, back_along = _shoot(vertices, after, before, v, -ux, -uy, tolerance, 0.0)
             ahead, ahead_vertex, ahead_wall, ahead_along = _shoot(vertices, after, before, w, ux, uy, tolerance, 0.0)
             if back_along or ahead_along:
                 continue
             if count < len(pairs):
-                pairs[count, 0] = v
-                pairs[count, 1] = w
-                reach[count, 0] = -back
-                reach[count, 1] = length + ahead
-                end_vertex[count, 0] = back_vertex
-                end_vertex[count, 1] = ahead_vertex
-                end_wall[count, 0] = back_wall
-                end_wall[count, 1] = ahead_wall
+                pairs[count, 0], pairs[count, 1] = v, w
+                reach[count, 0], reach[count, 1] = -back, length + ahead
+                end_vertex[count, 0], end_vertex[count, 1] = back_vertex, ahead_vertex
+                end_wall[count, 0], end_wall[count, 1] = back_wall, ahead_wall
             count += 1
     return count

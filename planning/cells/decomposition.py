@@ -120,7 +120,7 @@ class Frame:
 def draw_lines(
     environment: Environment, kind: CellKind, max_bitangent_m: float | None
 ) -> tuple[Frame, Floats, Ints, CriticalLines]:
-    """The lines that part the cells. Kept, because a forecast of the cells needs them, too.
+    """Return the lines that divide the map into cells. They are cached, because a forecast needs them, too.
 
     Returns:
         A frame, the map's vertices (V, 2) in it, the next vertex (V,) of each on its ring, and the lines.
@@ -144,7 +144,7 @@ def decompose(environment: Environment, kind: CellKind = "inflection", max_bitan
 
     Args:
         environment: the map.
-        kind: see above.
+        kind: ``"inflection"`` or ``"aspect"``, as described above.
         max_bitangent_m: aspect only: leave out bitangents of vertices that are farther apart than this, in metres
             (R-aspect). Which of them save relays depends on the map: long ones that look through several doors in
             rooms, short ones among city blocks.
@@ -160,25 +160,27 @@ def decompose(environment: Environment, kind: CellKind = "inflection", max_bitan
         raise ValueError(f'there is no decomposition "{kind}": use "inflection" or "aspect"')
     if max_bitangent_m is not None and not (kind == "aspect" and max_bitangent_m > 0.0):
         raise ValueError(f'max_bitangent_m = {max_bitangent_m} needs the kind "aspect" and a length above 0 m')
+
     frame, vertices, after, lines = draw_lines(environment, kind, max_bitangent_m)
     arrangement = arrange(vertices, after, lines, frame.tolerance)
     unit_corners = arrangement.points[arrangement.corners]
     areas, centroids = measure_cells(unit_corners, arrangement.starts)
     areas *= frame.size_m**2
     _check_tiling(environment, frame, unit_corners, arrangement.starts, areas)
+
     points = frame.leave(arrangement.points)
     points[: len(vertices)] = environment.vertices
     return Cells(
-        environment,
-        kind,
-        _count(environment, lines, arrangement),
-        areas,
-        frame.leave(centroids),
-        _find_adjacency(arrangement),
-        arrangement.starts,
-        points[arrangement.corners],
-        frame,
-        unit_corners,
+        environment=environment,
+        kind=kind,
+        counts=_count(environment, lines, arrangement),
+        areas=areas,
+        centroids=frame.leave(centroids),
+        adjacency=_find_adjacency(arrangement),
+        starts=arrangement.starts,
+        corners=points[arrangement.corners],
+        frame=frame,
+        unit_corners=unit_corners,
     )
 
 
@@ -232,27 +234,22 @@ def measure_cells(corners: Floats, starts: Ints) -> tuple[Floats, Floats]:
     areas = np.zeros(n)
     centroids = np.zeros((n, 2))
     for k in range(n):
-        first = starts[k]
-        end = starts[k + 1]
-        x = corners[first, 0]
-        y = corners[first, 1]
+        first, end = starts[k], starts[k + 1]
+        x, y = corners[first, 0], corners[first, 1]
         weight = 0.0
-        mx = 0.0
-        my = 0.0
+        mx, my = 0.0, 0.0
+
         for c in range(first + 1, end - 1):
-            ax = corners[c, 0] - x
-            ay = corners[c, 1] - y
-            bx = corners[c + 1, 0] - x
-            by = corners[c + 1, 1] - y
+            ax, ay = corners[c, 0] - x, corners[c, 1] - y
+            bx, by = corners[c + 1, 0] - x, corners[c + 1, 1] - y
             area = 0.5 * (ax * by - ay * bx)
             areas[k] += area
             weight += max(area, 0.0)
             mx += max(area, 0.0) * (ax + bx) / 3.0
             my += max(area, 0.0) * (ay + by) / 3.0
+
         if weight > 0.0:
-            centroids[k, 0] = x + mx / weight
-            centroids[k, 1] = y + my / weight
+            centroids[k, 0], centroids[k, 1] = x + mx / weight, y + my / weight
         else:
-            centroids[k, 0] = x
-            centroids[k, 1] = y
+            centroids[k, 0], centroids[k, 1] = x, y
     return areas, centroids

@@ -24,16 +24,17 @@ PAIRS = 100_000
 """Size of the sample: the number of crossings is then right to a few per cent."""
 
 SECONDS_PER_PAIR_OF_CELLS = 2.5e-7
-"""For mutual visibility, measured on maps of 50 to 820 vertices; half as much on some, twice as much on others."""
+"""Time for mutual visibility, measured on maps of 50 to 820 vertices. It is half as much on some maps, and twice as
+much on others."""
 VERTICES_MEASURED = 800
-"""With more vertices it takes longer in proportion."""
+"""Number of vertices above which the time for mutual visibility grows in proportion."""
 
 SECONDS_PER_PAIR_OF_LINES = 4e-8
 SECONDS_PER_CELL = 1e-5
-"""For the decomposition."""
+"""Times for the decomposition."""
 
 BYTES_PER_PAIR_OF_CELLS = 30
-"""For the graph, its weights and their intermediate results."""
+"""Memory for the graph, its weights and their intermediate results."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +46,7 @@ class Forecast:
         cells: approximate number of cells.
         decomposition_s: seconds for the cells, roughly, on one core.
         visibility_s: seconds for the mutual visibility graph.
-        memory_bytes: for the graph and its weights.
+        memory_bytes: memory for the graph and its weights.
     """
 
     lines: int
@@ -56,7 +57,7 @@ class Forecast:
 
     @property
     def seconds(self) -> float:
-        """Everything, in seconds."""
+        """The total time, in seconds."""
         return self.decomposition_s + self.visibility_s
 
 
@@ -80,11 +81,11 @@ def forecast_cells(environment: Environment, kind: CellKind, max_bitangent_m: fl
         + lines.bitangent_count
     )
     return Forecast(
-        number,
-        max(cells, 1),
-        SECONDS_PER_PAIR_OF_LINES * number**2 + SECONDS_PER_CELL * cells,
-        SECONDS_PER_PAIR_OF_CELLS * cells**2 * max(1.0, len(vertices) / VERTICES_MEASURED),
-        BYTES_PER_PAIR_OF_CELLS * float(cells) ** 2,
+        lines=number,
+        cells=max(cells, 1),
+        decomposition_s=SECONDS_PER_PAIR_OF_LINES * number**2 + SECONDS_PER_CELL * cells,
+        visibility_s=SECONDS_PER_PAIR_OF_CELLS * cells**2 * max(1.0, len(vertices) / VERTICES_MEASURED),
+        memory_bytes=BYTES_PER_PAIR_OF_CELLS * float(cells) ** 2,
     )
 
 
@@ -97,11 +98,10 @@ def _estimate_crossings(lines: CriticalLines, vertices: Floats, tolerance: float
     else:
         first, second = np.random.default_rng(0).integers(0, number, (2, PAIRS))
         different = first != second
-        first = first[different]
-        second = second[different]
+        first, second = first[different], second[different]
+
     offset = vertices[lines.base[second]] - vertices[lines.base[first]]
-    u = lines.direction[first]
-    v = lines.direction[second]
+    u, v = lines.direction[first], lines.direction[second]
     sine = u[:, 0] * v[:, 1] - u[:, 1] * v[:, 0]
     with np.errstate(divide="ignore", invalid="ignore"):
         s = (offset[:, 0] * v[:, 1] - offset[:, 1] * v[:, 0]) / sine
@@ -109,6 +109,7 @@ def _estimate_crossings(lines: CriticalLines, vertices: Floats, tolerance: float
         back, ahead = lines.reach[first].T
         back_too, ahead_too = lines.reach[second].T
         crosses = (back <= s) & (s <= ahead) & (back_too <= t) & (t <= ahead_too) & (np.abs(sine) > 1e-14)
+
     places = vertices[lines.base[first[crosses]]] + s[crosses, None] * u[crosses]
     distances, _ = KDTree(vertices).query(places)
     return float(np.count_nonzero(distances > tolerance)) * (pairs / max(len(first), 1))

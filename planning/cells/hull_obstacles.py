@@ -24,7 +24,7 @@ from planning.kernel import borrowing, callee, kernel
 CornerIndices = NDArray[np.int32]
 
 NONE: Final = -1
-"""No wall."""
+"""The index that stands for no wall."""
 
 
 @callee
@@ -34,10 +34,8 @@ def sort_walls(corners: Floats, starts: Ints, walls: Floats) -> tuple[Bools, Boo
     front = np.zeros((n, len(walls)), np.bool_)
     behind = np.zeros((n, len(walls)), np.bool_)
     for w in range(len(walls)):
-        ax = walls[w, 0]
-        ay = walls[w, 1]
-        dx = walls[w, 2] - ax
-        dy = walls[w, 3] - ay
+        ax, ay = walls[w, 0], walls[w, 1]
+        dx, dy = walls[w, 2] - ax, walls[w, 3] - ay
         for i in range(n):
             for k in range(starts[i], starts[i + 1]):
                 side = dx * (corners[k, 1] - ay) - dy * (corners[k, 0] - ax)
@@ -56,10 +54,8 @@ def _side(px: float, py: float, qx: float, qy: float, x: float, y: float) -> flo
 @callee
 def crosses(walls: Floats, w: int, px: float, py: float, qx: float, qy: float) -> bool:
     """Whether the segment from p to q crosses wall w from its front."""
-    ax = walls[w, 0]
-    ay = walls[w, 1]
-    bx = walls[w, 2]
-    by = walls[w, 3]
+    ax, ay = walls[w, 0], walls[w, 1]
+    bx, by = walls[w, 2], walls[w, 3]
     if _side(ax, ay, bx, by, qx, qy) >= 0.0 or _side(ax, ay, bx, by, px, py) <= 0.0:
         return False
     return bool((_side(px, py, qx, qy, ax, ay) > 0.0) != (_side(px, py, qx, qy, bx, by) > 0.0))
@@ -73,8 +69,7 @@ def find_bridges(corners: Floats, p: int, p_end: int, q: int, q_end: int) -> tup
     The search for each bridge starts from the corners farthest to its side, which usually are its ends already.
     O(corners).
     """
-    ux = corners[q, 0] - corners[p, 0]
-    uy = corners[q, 1] - corners[p, 1]
+    ux, uy = corners[q, 0] - corners[p, 0], corners[q, 1] - corners[p, 1]
     p_right, p_left = _find_extremes(corners, p, p_end, ux, uy)
     q_right, q_left = _find_extremes(corners, q, q_end, ux, uy)
     a, b = _find_bridge(corners, p, p_end, q, q_end, p_left, q_left, 1.0)
@@ -110,14 +105,12 @@ def _find_bridge(
     """
     for _ in range(p_end - p_first + q_end - q_first):
         moved = False
-        x = corners[q, 0]
-        y = corners[q, 1]
+        x, y = corners[q, 0], corners[q, 1]
         for k in range(p_first, p_end):
             if side * _side(corners[p, 0], corners[p, 1], x, y, corners[k, 0], corners[k, 1]) > 0.0:
                 p = k
                 moved = True
-        x = corners[p, 0]
-        y = corners[p, 1]
+        x, y = corners[p, 0], corners[p, 1]
         for k in range(q_first, q_end):
             if side * _side(x, y, corners[q, 0], corners[q, 1], corners[k, 0], corners[k, 1]) > 0.0:
                 q = k
@@ -141,19 +134,15 @@ def find_entering(
         The number of walls that enter, and the wall that separates the polygons, or `NONE`.
     """
     a, b, c, d = find_bridges(corners, p, p_end, q, q_end)
-    ax = corners[a, 0]
-    ay = corners[a, 1]
-    bx = corners[b, 0]
-    by = corners[b, 1]
-    cx = corners[c, 0]
-    cy = corners[c, 1]
-    dx = corners[d, 0]
-    dy = corners[d, 1]
+    ax, ay = corners[a, 0], corners[a, 1]
+    bx, by = corners[b, 0], corners[b, 1]
+    cx, cy = corners[c, 0], corners[c, 1]
+    dx, dy = corners[d, 0], corners[d, 1]
+
     found = 0
     for k in range(count):
         w = candidates[k]
-        x = walls[w, 0]
-        y = walls[w, 1]
+        x, y = walls[w, 0], walls[w, 1]
         start_left = _side(ax, ay, bx, by, x, y) > 0.0
         end_left = _side(ax, ay, bx, by, walls[w, 2], walls[w, 3]) > 0.0
         if start_left and end_left:
@@ -162,6 +151,7 @@ def find_entering(
         end_right = _side(cx, cy, dx, dy, walls[w, 2], walls[w, 3]) < 0.0
         if start_right and end_right:
             continue
+
         crosses_left = start_left != end_left and crosses(walls, w, ax, ay, bx, by)
         crosses_right = start_right != end_right and crosses(walls, w, cx, cy, dx, dy)
         if crosses_left and crosses_right:

@@ -36,11 +36,11 @@ from planning.cells.hull_obstacles import (
 from planning.kernel import borrowing, callee, kernel
 
 SHRINKAGE = 1e-6
-"""A smaller value tolerates less rounding: 1e-9 loses edges between slivers."""
+"""Share by which cells are shrunk. A smaller value tolerates less rounding: 1e-9 loses edges between slivers."""
 
 PARENT_SHRINKAGE = 1e-9
-"""Smaller than that of the cells, so that everything that enters the hull of two cells also enters that of their
-parents."""
+"""Share by which parents are shrunk. It is smaller than that of the cells, so that everything that enters the hull of
+two cells also enters the hull of their parents."""
 
 MOST_CELLS = 20_000
 """With more cells the graph alone takes hundreds of megabytes, and the results computed from it gigabytes."""
@@ -68,6 +68,7 @@ def mutual_visibility(cells: Cells) -> csr_array:
             f"{cells.environment.name or 'the map'} has {n} {cells.kind} cells, more than the {MOST_CELLS} that a "
             f"mutual visibility graph is made for: use inflection cells, shorter bitangents or a simpler map"
         )
+
     divided = cells.kind == "aspect"
     parents = decompose(cells.environment, "inflection") if divided else cells
     parent = parents.locate(cells.centroids) if divided else np.arange(n)
@@ -83,6 +84,7 @@ def mutual_visibility(cells: Cells) -> csr_array:
         cells.environment.successors.copy(),  # kernels are compiled for writable arrays
         divided,
     )
+
     columns, starts = _list_true(seen)
     return csr_array((np.ones(len(columns), np.bool_), columns, starts), shape=(n, n))
 
@@ -112,16 +114,16 @@ def _find_visible(
     """`mutual_visibility` as a dense (N, N) array.
 
     Args:
-        parent_corners: of the M shrunk parents, one after the other.
+        parent_corners: the corners of the M shrunk parents, one after the other.
         parent_starts: (M + 1,), where each parent's corners start.
-        parent_centroids: (M, 2).
+        parent_centroids: (M, 2), the centroids of the parents.
         order: (M,), order of the parents in which near ones follow each other.
-        corners: (C, 2), of the N shrunk cells.
+        corners: (C, 2), the corners of the N shrunk cells.
         starts: (N + 1,), where each cell's corners start.
-        centroids: (N, 2), of the cells.
+        centroids: (N, 2), the centroids of the cells.
         members: (N,), the cells, by parent.
         member_starts: (M + 1,), where each parent's cells start.
-        walls: (V, 4).
+        walls: (V, 4), x and y of each wall's start and end.
         after: (V,), the vertex at each wall's end.
         divided: False if the cells are their own parents.
     """
@@ -133,6 +135,7 @@ def _find_visible(
     hides = np.zeros(len(order), np.int64)  # by parent: the wall that last hid it
     entering = np.empty(len(walls), np.int64)
     ends = np.empty(2 * len(walls), np.int64)
+
     for row in range(len(order)):
         i = order[row]
         first = members[member_starts[i] : member_starts[i + 1]]
@@ -144,15 +147,15 @@ def _find_visible(
         for column in range(row + 1, len(order)):
             j = order[column]
             if not divided:
-                px = parent_centroids[i, 0]
-                py = parent_centroids[i, 1]
-                qx = parent_centroids[j, 0]
-                qy = parent_centroids[j, 1]
+                px, py = parent_centroids[i, 0], parent_centroids[i, 1]
+                qx, qy = parent_centroids[j, 0], parent_centroids[j, 1]
                 if crosses(walls, last, px, py, qx, qy):
                     continue
                 if crosses(walls, hides[j], px, py, qx, qy):
                     last = hides[j]
                     continue
+
+            # Find the walls that enter the hull of the two parents.
             number = 0
             for w in facing:
                 entering[number] = w
@@ -174,6 +177,8 @@ def _find_visible(
                 if parting != NONE:
                     last = hides[j] = parting
                     continue
+
+            # Test each pair of their cells against these walls and their ends.
             ends_number = 0
             if number > 0:
                 ends_number = _find_ends(
