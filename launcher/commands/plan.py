@@ -291,7 +291,7 @@ def _answer(request: Request, as_json: bool) -> None:
 
     Raises:
         ScenarioFault: there is no such plan. It is also raised after the answer is printed, if no motion to the plan
-        keeps the network connected.
+            keeps the network connected.
     """
     from launcher.describe.scenario_file.ground import Ground
 

@@ -124,7 +124,7 @@ def _with_options(opened: OpenedScenario, seed: int | None, policy: str | None) 
     from msgspec import structs
 
     from launcher.describe.scenario_file.drivers import checked_policy
-    from launcher.describe.scenario_file.ground import misplanned_in_building
+    from launcher.describe.scenario_file.ground import find_building_fault
     from launcher.describe.scenario_file.scenario import find_contradiction
     from launcher.simulate.evaluation.method_options import ALONE, read_options, split_options
 
@@ -140,7 +140,7 @@ def _with_options(opened: OpenedScenario, seed: int | None, policy: str | None) 
         planning = structs.replace(stated, policy=name, options=options, without="all" if plus else stated.without)
         scenario = structs.replace(scenario, planning=planning)
         has_storeys = opened.ground.environment.building is not None
-        fault = find_contradiction(scenario) or (misplanned_in_building(scenario) if has_storeys else "")
+        fault = find_contradiction(scenario) or (find_building_fault(scenario) if has_storeys else "")
         try:
             checked_policy(opened.file, scenario)
         except ScenarioFault as problem:

@@ -1,4 +1,4 @@
-"""How are logs read that other people's kits and spreadsheets have written?
+"""Reads logs that other people's kits and spreadsheets have written.
 
 Start with :mod:`launcher.describe.logs.csv_columns`.
 """

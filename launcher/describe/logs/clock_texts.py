@@ -22,9 +22,9 @@ _MOMENT: Final = re.compile(
 
 
 def read_moments(cells: Sequence[str]) -> Floats:
-    """(n,) float: seconds since 1970 of dates, or since the first midnight of times of day; NaN for other texts.
+    """Return seconds (n,): since 1970 for dates, or since the first midnight for times of day; NaN for other texts.
 
-    ``01/02/2024`` is read in the order of day and month with which the whole column is valid and shortest.
+    For ``01/02/2024``, the order of day and month is chosen that makes the whole column valid and its span shortest.
     """
     orders = (True, False) if any(re.match(r"\d\d?[-/]\d\d?[-/]", cell) for cell in cells[:1]) else (True,)
     readings = [np.array([_read_moment(cell, day_first) for cell in cells]) for day_first in orders]
@@ -46,17 +46,14 @@ def _read_moment(cell: str, day_first: bool) -> float:
 def _in_iso(found: re.Match[str], day_first: bool) -> str:
     first, _, second, third, hour, minute, seconds, fraction, half, zone = found.groups()
     if first is None:
-        year = "1970"
-        month = "1"
-        day = "1"
+        year, month, day = "1970", "1", "1"
     elif len(first) > 2:
-        year = first
-        month = second
-        day = third
+        year, month, day = first, second, third
     else:
         year, month, day = (third, second, first) if day_first else (third, first, second)
     if seconds is None and fraction is not None:  # spreadsheets shorten times to minutes and seconds
         hour, minute, seconds = "0", hour, minute
     hours = int(hour) if half is None else int(hour) % 12 + 12 * (half.upper() == "PM")
-    date = f"{'20' * (len(year) == 2)}{year}-{month:0>2}-{day:0>2}"
+    century = "20" if len(year) == 2 else ""
+    date = f"{century}{year}-{month:0>2}-{day:0>2}"
     return f"{date}T{hours:02}:{minute:0>2}:{seconds or 0:0>2}.{fraction or 0}{zone or ''}"

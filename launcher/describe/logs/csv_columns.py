@@ -1,4 +1,4 @@
-"""Columns of logs as kits write them: other names, other units, more columns than needed."""
+"""Reads the columns of logs as kits write them: with other names, other units, and more columns than are needed."""
 
 from __future__ import annotations
 
@@ -60,9 +60,9 @@ NAMES: Final = {
         "measured",
     ),
 }
-"""What the columns that are needed may be called, besides a unit at the end, and fields of messages before it.
+"""The names that each needed column may have. A unit may follow the name, and the fields of a message may precede it.
 
-The surer names come first: a filter's log has ``R`` for the variance."""
+The less ambiguous names come first: a filter's log has ``R`` for the variance."""
 
 _RANGE_WORDS: Final = frozenset({"range", "distance", "dist"})
 """A column with one of these words in its name may hold ranges."""
@@ -70,10 +70,10 @@ _RANGE_WORDS: Final = frozenset({"range", "distance", "dist"})
 UNITS: Final = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1.0, "mm": 1e-3, "cm": 1e-2, "m": 1.0}
 
 SILENT: Final = ("", "nan", "-nan", "none", "null", "na", "n/a")
-"""What kits write for a range or a position that they did not get."""
+"""The texts that kits write for a range or a position that they did not get."""
 
 _REMARK: Final = re.compile(r"#(?!N/A|REF!|VALUE!|DIV/0!|NUM!|NAME\?|NULL!)")
-"""What begins a line that says nothing; not the errors of spreadsheets."""
+"""The start of a comment line. It does not match the error values of spreadsheets."""
 
 _NUMBER: Final = re.compile(r"[-+.\d]")
 
@@ -83,7 +83,8 @@ _MINUS: Final = "\u2212"
 DATA_SET: Final = "a data set has path.csv, beacons.csv and ranges.csv"
 
 LONGEST_INTERVAL_S: Final = 3.0
-"""Kits write more often than this, and less than a thousand times as often. So the intervals tell the unit of times."""
+"""Longest usual interval between two lines of a log. Kits write less than a thousand times as often, so the intervals
+show the unit of the times."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -98,54 +99,54 @@ class Table:
     """Each column's name as the file has it."""
     rows: tuple[tuple[str, ...], ...]
     lines: tuple[int, ...]
-    """Where each row is in the file."""
+    """The line number of each row in the file."""
     has_header: bool = True
-    """False if the file names no columns, so that their number has told what they are."""
+    """False if the file names no columns, so that their meaning was guessed from their number."""
 
     def select(self, rows: Sequence[int] | Ints) -> Table:
         """The table with some of its rows, in this order."""
         return replace(self, rows=tuple(self.rows[row] for row in rows), lines=tuple(self.lines[row] for row in rows))
 
     def column(self, index: int) -> list[str]:
-        """The cells of a column. Numbers that a spreadsheet made fractions of, such as 3.0, are whole again."""
+        """The cells of a column. Whole numbers that a spreadsheet wrote with decimals, such as 3.0, lose them again."""
         return [re.sub(r"^(\d+)\.0+$", r"\1", row[index]) for row in self.rows]
 
     def has(self, key: str) -> bool:
-        """Whether a column has one of the names for this."""
+        """Whether a column has one of the names of ``key``."""
         return self._find(key) is not None
 
     def index(self, key: str) -> int:
-        """The index of a column that is there."""
+        """The index of the column of ``key``, which must exist."""
         index = self._find(key)
         assert index is not None, key
         return index
 
     def describe_choice(self, key: str) -> str:
-        """Words on which column is taken for this, if others may hold it too; else empty. The column must be there."""
+        """Say which column is taken for ``key``, if there are other candidates; else empty. The column must exist."""
         taken = self.index(key)
         others = [
             printable(title)
             for index, (title, head) in enumerate(zip(self.titles, self.head, strict=True))
             if index != taken
-            and (_whose(head) in NAMES[key] or (key == "range" and not _RANGE_WORDS.isdisjoint(head.split("_"))))
+            and (_quantity(head) in NAMES[key] or (key == "range" and not _RANGE_WORDS.isdisjoint(head.split("_"))))
         ]
         if not others:
             return ""
         return f"{key} is taken from the column {printable(self.titles[taken])}, and not from {' or '.join(others)}"
 
     def unit(self, key: str) -> str:
-        """The unit in the name of a column that is there; empty if it has none."""
+        """The unit in the name of the column of ``key``, which must exist; empty if the name has none."""
         return _unit(self.head[self.index(key)])
 
     def texts(self, key: str) -> list[str]:
-        """As :meth:`column`, of a column that is there."""
+        """As :meth:`column`, for the column of ``key``, which must exist."""
         return self.column(self.index(key))
 
     def numbers(self, key: str) -> Floats:
-        """(n,) float, in the unit that the column's name says, else as written.
+        """Return the column of ``key`` as (n,) float: converted from the unit in its name, or else as written.
 
         Raises:
-            BadData: a cell is no finite number.
+            BadData: a cell is not a finite number.
         """
         index = self.index(key)
         if key == "t" and self.rows and not _is_number(self.rows[0][index]):
@@ -159,13 +160,13 @@ class Table:
         )
 
     def times(self, path_s: tuple[float, float] | None = None) -> Floats:
-        """(n,) float, seconds: the column t, in the unit of its name, or else in the one that suits best.
+        """Return the column t as (n,) float, seconds. If its name has no unit, the most plausible one is assumed.
 
-        Dates become seconds since 1970, times of day seconds since midnight.
+        Dates become seconds since 1970, and times of day become seconds since midnight.
 
         Args:
-            path_s: begin and end of the path. The unit is the largest with which half of the times are within; without
-                a path, their intervals tell it.
+            path_s: the times at which the path begins and ends. The largest unit is assumed that puts half of the times
+                between them. Without a path, the intervals decide the unit.
         """
         written = self.numbers("t")
         steps = np.diff(np.unique(written))
@@ -185,13 +186,14 @@ class Table:
         return index is not None and (bool(_unit(self.head[index])) or any(":" in row[index] for row in self.rows[:1]))
 
     def by_beacon(self, columns: Mapping[int, str]) -> Table:
-        """The table with a line for each range, out of one with a line for each moment.
+        """Turn a table with a line for each time into a table with a line for each range.
 
         Args:
-            columns: by index, the beacon whose ranges a column holds. Empty, NaN, 0 or less: it did not answer.
+            columns: the beacon whose ranges each column holds, by the column's index. A cell that is empty, NaN, 0 or
+                less means that the beacon did not answer.
 
         Raises:
-            BadData: a range is no number.
+            BadData: a range is not a number.
         """
         others = [index for index in range(len(self.head)) if index not in columns]
         rows = []
@@ -212,7 +214,7 @@ class Table:
         """The table without the lines of beacons that did not answer: their range is empty, NaN, 0 or less.
 
         Raises:
-            BadData: a range is no number.
+            BadData: a range is not a number.
         """
         index = self._find("range")
         if index is None:
@@ -220,14 +222,14 @@ class Table:
         return self.select([i for i, row in enumerate(self.rows) if self._answers(self.lines[i], "range", row[index])])
 
     def place(self, row: int) -> str:
-        """Names a row for people."""
+        """The file and line of a row, for messages."""
         return f"{self.file}, line {self.lines[row]}"
 
     def _find(self, key: str) -> int | None:
         for heads in (self.head, self.fields):
             for name in NAMES[key]:
                 for index, head in enumerate(heads):
-                    if _whose(head) == name:
+                    if _quantity(head) == name:
                         return index
         return None
 
@@ -258,13 +260,13 @@ def _unit(head: str) -> str:
     return found[1] if found else ""
 
 
-def _whose(head: str) -> str:
-    """What a column's name says it holds: neither its unit nor between whom a distance was measured."""
+def _quantity(head: str) -> str:
+    """The quantity that a column's name gives, without its unit and without the ends of a distance."""
     return re.sub(r"_(to|from)_[a-z]+$", "", head.removesuffix(f"_{_unit(head)}"))
 
 
 def plain_name(name: str) -> str:
-    """The name of a column without signs: kits write "Time [ms]", "Distance (mm)" and "distanceFromTag"."""
+    """Normalise the name of a column. Kits write "Time [ms]", "Distance (mm)" and "distanceFromTag"."""
     words = re.sub(r"(?<=[a-z])(?=[A-Z])", "_", name).lower()
     return re.sub(r"[^a-z0-9]+", "_", words).strip("_")
 
@@ -278,7 +280,7 @@ def read_table(file: Path, remedy: str = DATA_SET, unnamed: Sequence[tuple[str, 
         unnamed: the columns that a file without a header may have; their number decides.
 
     Raises:
-        BadData: there is no such file, it is no text, or a line has another number of cells than the header.
+        BadData: there is no such file, it is not text, or a line has another number of cells than the header.
     """
     try:
         text = decode(file.read_bytes()).content
@@ -288,6 +290,7 @@ def read_table(file: Path, remedy: str = DATA_SET, unnamed: Sequence[tuple[str, 
         raise BadData(f"{file}: this cannot be read ({problem.strerror}); name a CSV file") from problem
     except NotText as problem:
         raise BadData(f"{file}: this is no text; save it as CSV in UTF-8") from problem
+
     filled = [
         (number, line)
         for number, line in enumerate(text.splitlines(), start=1)
@@ -300,6 +303,7 @@ def read_table(file: Path, remedy: str = DATA_SET, unnamed: Sequence[tuple[str, 
             lines.insert(0, (before[-1][0], remark))
     while len(lines) > 1 and _is_title(lines[0][1], lines[1][1]):
         del lines[0]
+
     cells = _split([line for _, line in lines])
     while cells and all(len(row) > 1 and not row[-1] for row in cells):  # a separator ends each line
         cells = [row[:-1] for row in cells]
@@ -309,11 +313,13 @@ def read_table(file: Path, remedy: str = DATA_SET, unnamed: Sequence[tuple[str, 
         lines = [(0, ""), *lines]
     named = cells[0] if cells else ()
     head, fields = (tuple(map(plain_name, names)) for names in (named, (re.split(r"[./]", one)[-1] for one in named)))
+
     numbers = tuple(number for number, _ in lines[1:])
     for number, row in zip(numbers, cells[1:], strict=False):  # a cell may have several lines
         if len(row) != len(head):
             is_cut_off = number == numbers[-1] and len(row) < len(head)
-            remedy = f"write {','.join(cells[0])}{', or drop the line if it is cut off' * is_cut_off}"
+            or_drop = ", or drop the line if it is cut off" if is_cut_off else ""
+            remedy = f"write {','.join(cells[0])}{or_drop}"
             raise BadData(f"{file}, line {number}: {len(row)} columns where {len(head)} belong; {remedy}")
     return Table(file, head, fields, named, tuple(cells[1:]), numbers[: len(cells) - 1], has_header)
 
@@ -321,7 +327,7 @@ def read_table(file: Path, remedy: str = DATA_SET, unnamed: Sequence[tuple[str, 
 def _split(lines: list[str]) -> list[tuple[str, ...]]:
     """The cells of each line, with points as decimal signs."""
     first = lines[0] if lines else ""
-    # Where a comma is the decimal sign, a line of numbers has more commas than signs between its columns.
+    # Where a comma is the decimal sign, a line of numbers has more commas than separators.
     signs = ";\t" if _NUMBER.match(first) and re.search(r"[;\t]", first) else ",;\t"
     between = max(signs, key=first.count)
     if between not in first:
@@ -335,7 +341,9 @@ def _split(lines: list[str]) -> list[tuple[str, ...]]:
 
 
 def _has_known_name(cells: Sequence[str]) -> bool:
-    return any(_whose(plain_name(re.split(r"[./]", cell)[-1])) in names for cell in cells for names in NAMES.values())
+    return any(
+        _quantity(plain_name(re.split(r"[./]", cell)[-1])) in names for cell in cells for names in NAMES.values()
+    )
 
 
 def _is_title(line: str, following: str) -> bool:
@@ -343,7 +351,7 @@ def _is_title(line: str, following: str) -> bool:
 
 
 def _name_columns(file: Path, cells: list[tuple[str, ...]], unnamed: Sequence[tuple[str, ...]]) -> tuple[str, ...]:
-    """The names for the columns of a file without a header; none if no file of this kind comes without one."""
+    """Name the columns of a file without a header; empty if ``unnamed`` offers no names."""
     names = next((names for names in unnamed if len(names) == len(cells[0])), ())
     # Data sets of pedestrians have frame, id, x, y, which would pass for t, x, y, z.
     may_have_ids = names == ("t", "x", "y", "z") and all(
@@ -358,7 +366,7 @@ def _name_columns(file: Path, cells: list[tuple[str, ...]], unnamed: Sequence[tu
 
 
 def _filled(line: str) -> int:
-    """Number of cells that hold something."""
+    """Count the cells of a line that are not empty."""
     return sum(bool(cell.strip()) for cell in re.split(r"[,;\t]", line))
 
 

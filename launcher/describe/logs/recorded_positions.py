@@ -1,7 +1,7 @@
 """Reads the positions of one person or vehicle from a log, with the flaws that recordings have.
 
 Lines without a position are dropped, lines are sorted by time, and positions at one time become their mean. Each such
-change is said. Nothing here depends on the units.
+change is reported. Nothing here depends on the units.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ _WHO: Final = re.compile(
 """Names of columns that tell several people apart."""
 
 _JUMP: Final = 10.0
-"""A step that is this many times as long as the usual ones was not walked."""
+"""A step that is this many times as long as the usual steps is a jump of the tracker."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -36,9 +36,9 @@ class Positions:
     """Positions at rising times.
 
     Attributes:
-        table: the first line of the file for each of them.
+        table: the file's first line for each position.
         places: (n, 2) float, in metres if the names of the columns have a unit, else as written.
-        changes: what was dropped, sorted or merged, in a few words each.
+        changes: a few words on each part that was dropped, sorted or merged.
     """
 
     table: Table
@@ -60,14 +60,17 @@ def read_positions(named: Path, remedy: str) -> Positions:
     table = require(read_table(file, remedy, UNNAMED), "t", "x", "y")
     changes = [] if table.has_header else [f"there is no header: the columns are taken as {', '.join(table.head)}"]
     table = _without_lost(_of_one(table, wanted, changes), changes)
+
     times = table.numbers("t")
     places = np.column_stack([table.numbers("x"), table.numbers("y")])
     if len(np.unique(times)) < 2:
         raise BadData(f"{file}: the times must rise, with at least two of them")
+
     order = _order(table, times, places, changes)
     table = table.select(order)
     times = times[order]
     places = places[order]
+
     _, firsts, counts = np.unique(times, return_index=True, return_counts=True)
     means = np.add.reduceat(places, firsts) / counts[:, None]
     if len(firsts) < len(times):
@@ -83,11 +86,12 @@ def read_positions(named: Path, remedy: str) -> Positions:
 
 
 def _of_one(table: Table, wanted: str | None, changes: list[str]) -> Table:
-    """The lines of the person that is chosen, or of the only one."""
+    """Select the lines of the chosen person, or of the only person."""
     columns = {field: table.column(index) for index, field in enumerate(table.fields)}
     columns |= {head: table.column(index) for index, head in enumerate(table.head)}
-    # A column with another value in nearly each line counts lines.
+    # A column with a new value in nearly every line numbers the lines, and not the people.
     telling = [name for name, ids in columns.items() if _WHO.fullmatch(name) and 1 < len(set(ids)) <= len(ids) / 2]
+
     if wanted is None:
         if not telling:
             return table
@@ -99,6 +103,7 @@ def _of_one(table: Table, wanted: str | None, changes: list[str]) -> Table:
         )
     if wanted == "all":
         return table
+
     key, _, value = (part.strip() for part in wanted.rpartition("="))
     name = plain_name(key) or next(iter(telling or filter(_WHO.fullmatch, columns)), "id")
     if name not in columns:
@@ -134,7 +139,7 @@ def _without_lost(table: Table, changes: list[str]) -> Table:
 
 
 def _order(table: Table, times: Floats, places: Floats, changes: list[str]) -> Ints:
-    """(n,) int: the rows by time. Raises BadData if the clock was set back, so that sorting would mix two walks."""
+    """Return the rows (n,) sorted by time. Raises BadData if a clock was set back: sorting would mix two walks."""
     order = np.argsort(times, kind="stable")
     if (back := np.flatnonzero(np.diff(times) < 0)).size:
         if _steps(places[order]).sum() > 1.5 * _steps(places).sum():

@@ -1,4 +1,4 @@
-"""Warns of batteries that a scenario describes to no effect, or that are too small for any work."""
+"""Warns of battery keys that have no effect, and of batteries that are too small for any work."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from agents.mission import Mission
 
 
 def check_batteries(mission: Mission) -> Iterator[str]:
-    """One sentence for each kind of mistake."""
+    """Yield one warning for each kind of mistake."""
     builds = {robot.name: mission.build_of(robot.name) for robot in mission.robots}
     if any(own.charge < 1.0 and own.battery_s is None for own in builds.values()):
         yield "charge is given for a robot without battery_s, which drives for ever: add battery_s"

@@ -11,8 +11,8 @@ from protocol.keys import is_name
 MOST_CHANNELS: Final = 16
 
 
-def misdeclared(channels: Mapping[str, Any]) -> str:
-    """Say what does not fit in the table, and what to do; empty if all does."""
+def find_channels_fault(channels: Mapping[str, Any]) -> str:
+    """Say what is wrong in the table, and what to do; empty if nothing is."""
     if len(channels) > MOST_CHANNELS:
         return f"[channels] has {len(channels)} channels, and at most {MOST_CHANNELS} are allowed; remove some"
     for name, kind in channels.items():
@@ -26,5 +26,5 @@ def misdeclared(channels: Mapping[str, Any]) -> str:
 
 
 def channels_of(channels: Mapping[str, Any]) -> dict[str, ChannelKind]:
-    """The kind of each channel in a table that fits."""
+    """Return the kind of each channel in a table that has been checked."""
     return cast("dict[str, ChannelKind]", dict(channels))

@@ -10,10 +10,10 @@ from planning.world.door_radii import DoorRadii
 
 
 def offer_door_margin(team: Team, clear_m: float, width_m: float) -> str:
-    """Words on the door margin with which robots of a clear radius fit a door of a width; empty if there is none.
+    """Suggest a door margin with which robots of clear radius ``clear_m`` pass a door of ``width_m``.
 
-    It is the margin that a profile would give, rounded up to a centimetre. Robots without a scanner, and those that
-    state a margin, keep theirs.
+    The text is empty if no margin helps. The suggested margin is the one that a profile would give, rounded up to a
+    centimetre. Robots without a scanner, and robots that state a margin, keep their own.
     """
     robots = [*team.robots.values()]
     lacking = [one for one in robots if one.scanner and one.door_margin_m is None and one.clear_radius_m <= clear_m]

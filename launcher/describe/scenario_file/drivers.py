@@ -1,4 +1,4 @@
-"""Checks that drivers and policy of a scenario are there and take what they are given, before anything starts."""
+"""Checks, before anything starts, that a scenario's drivers, policy and estimator load and accept their options."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ from protocol.keys import AGENT
 
 
 def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
-    """Robot, base station or person → its driver, which can be built.
+    """Return the checked driver of each robot, base station or person that has one.
 
     Raises:
         ScenarioFault: a driver cannot be loaded, or does not take its options; or nobody could range a real person.
@@ -50,33 +50,38 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
         drivers[BASE] = radio.driver, radio.options
     elif radio.options:
         raise ScenarioFault(f"{file}: base.options are given and base.driver is not; add driver, or remove them")
+
     real = [table for table, person in scenario.person_tables.items() if not (person.simulated or person.is_robot)]
     somebody_ranges = not (real and scenario.ranging.kit)
     lack = "no driver has ranges()"
     remedy = "add it to a driver"
+
     for peer, (driver, options) in drivers.items():
-        plain = json.decode(json.encode(options))  # as its process will read them
-        choice = choices[peer] = DriverChoice(driver=driver, options=plain, folder=str(file.parent.absolute()))
+        json_options = json.decode(json.encode(options))  # as its process will read them
+        choice = choices[peer] = DriverChoice(driver=driver, options=json_options, folder=str(file.parent.absolute()))
         own = scenario.own.get(peer)
         place = f"robots.{peer}.driver" if own is not None and own.driver is not None else "robots.driver"
         try:
-            made = check(choice, peer, RANGES if peer == BASE else NEEDED)
+            driver_class = check(choice, peer, RANGES if peer == BASE else NEEDED)
         except UnfitPlugIn as problem:
             place = "base.driver" if peer == BASE else place
             raise ScenarioFault(f"{file}: {place} '{driver}' {problem}") from problem
+
         carries = scenario.robots.nodes or any(one.carried_by == peer for one in scenario.routers.values())
-        if carries and peer != BASE and not can_drop(made):
+        if carries and peer != BASE and not can_drop(driver_class):
             raise ScenarioFault(
                 f"{file}: {peer} carries routers, and {place} '{driver}' has no method drop_router; add that method "
                 "(docs/reference/routers.md), or let the person carry them"
             )
-        targets = range_targets(made, choice, peer)
+
+        targets = range_targets(driver_class, choice, peer)
         if targets is None:
-            somebody_ranges = somebody_ranges or can_range(made)
+            somebody_ranges = somebody_ranges or can_range(driver_class)
         else:
             somebody_ranges = _ranges_a_person(file, scenario, peer, targets) or somebody_ranges
             lack = "no driver's option ranges is to a person"
             remedy = 'add options = { ranges = "TOPIC" }'
+
     tags = _checked_tags(file, scenario)
     if not somebody_ranges and not tags and not ranges_persons(scenario, sensors_of(file, scenario)):
         raise ScenarioFault(
@@ -87,7 +92,7 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
 
 
 def _checked_pose_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
-    """Robot agent → the driver that reads it. Raises ScenarioFault if one cannot."""
+    """Return the driver that reads the pose of each robot agent. Raises ScenarioFault if a driver cannot do that."""
     choices = {}
     ports = count(AGENT_PORT, -1)
     for (name, agent), table in zip(scenario.persons.items(), scenario.person_tables, strict=True):
@@ -111,27 +116,27 @@ def _checked_pose_drivers(file: Path, scenario: Scenario) -> dict[str, DriverCho
 
 
 def _checked_tags(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
-    """Person → the driver of their tag. Raises ScenarioFault if one cannot serve a tag."""
+    """Return the driver of each person's tag. Raises ScenarioFault if a driver cannot serve a tag."""
     choices = {}
     for (name, person), table in zip(scenario.persons.items(), scenario.person_tables, strict=True):
         if person.driver is None:
             continue
         place = f"{file}: {table}.driver '{person.driver}'"
-        plain = json.decode(json.encode(person.options))
+        json_options = json.decode(json.encode(person.options))
         if person.driver in (*BUILT_IN, *BUILT_IN.values()):
             raise ScenarioFault(f"{place} is for robots and the base station; name a class of your own for the tag")
-        choices[name] = DriverChoice(driver=person.driver, options=plain, folder=str(file.parent.absolute()))
+        choices[name] = DriverChoice(driver=person.driver, options=json_options, folder=str(file.parent.absolute()))
         try:
-            made = check(choices[name], name, RANGES)
+            driver_class = check(choices[name], name, RANGES)
         except UnfitPlugIn as problem:
             raise ScenarioFault(f"{place} {problem}") from problem
-        if not can_range(made):
+        if not can_range(driver_class):
             raise ScenarioFault(f"{place} has no method ranges; {SOCKET.page}")
     return choices
 
 
 def _ranges_a_person(file: Path, scenario: Scenario, peer: str, targets: Collection[str]) -> bool:
-    """Whether a person is among those to whom a driver ranges. Raises ScenarioFault for a name that nobody has."""
+    """Whether a driver's ``targets`` include a person. Raises ScenarioFault if a target is not in the team."""
     persons = {*scenario.persons, *([AGENT] if len(scenario.persons) == 1 else [])}
     if strangers := set(targets) - persons - set(scenario.radios):
         who = "a person without a name" if min(strangers) == AGENT else f"'{min(strangers)}', who is not in the team"
@@ -141,10 +146,10 @@ def _ranges_a_person(file: Path, scenario: Scenario, peer: str, targets: Collect
 
 
 def checked_policy(file: Path, scenario: Scenario) -> PolicyChoice | None:
-    """The policy of a scenario, which can be built; None if it is Sightline's own.
+    """Return the checked policy of a scenario; None for Sightline's own.
 
     Raises:
-        ScenarioFault: it cannot be loaded, or is none.
+        ScenarioFault: the class cannot be loaded, or is not a policy.
     """
     named = scenario.planning.policy
     options = json.decode(json.encode(scenario.planning.options))  # as a peer's process will read them
@@ -167,10 +172,10 @@ def checked_policy(file: Path, scenario: Scenario) -> PolicyChoice | None:
 
 
 def checked_estimator(file: Path, scenario: Scenario, floor: Environment) -> EstimatorChoice | None:
-    """The estimator of a scenario on its floor; None if it is Sightline's own.
+    """Return the checked estimator of a scenario on its floor; None for Sightline's own.
 
     Raises:
-        ScenarioFault: it cannot be loaded, is no estimator, or would get no ranges.
+        ScenarioFault: the class cannot be loaded, is not an estimator, or would get no ranges.
     """
     named = scenario.ranging.estimator
     options = json.decode(json.encode(scenario.ranging.options))
@@ -199,7 +204,7 @@ def checked_estimator(file: Path, scenario: Scenario, floor: Environment) -> Est
 
 
 def check_virtual(file: Path, mission: Mission) -> None:
-    """Raise ScenarioFault if a driver cannot live in virtual time."""
+    """Raise ScenarioFault if a driver cannot run in virtual time."""
     for robot, choice in mission.drivers.items():
         if not follows_clock(load(choice, ())):
             raise ScenarioFault(
@@ -220,10 +225,10 @@ def check_real_time(scenario: Scenario, place: str = "") -> None:
 
 @contextmanager
 def blaming_policy(mission: Mission) -> Iterator[None]:
-    """Tell in a sentence what goes wrong while a mission's policy is built, and makes its first plan.
+    """Report in one sentence any error that a mission's policy raises while it is built or makes its first plan.
 
     Raises:
-        ScenarioFault: instead of anything else, if the mission has a policy.
+        ScenarioFault: it replaces any other exception, if the mission names a policy.
     """
     try:
         yield

@@ -23,17 +23,17 @@ from protocol.messages import Point
 
 _UNRANGED: Final = "a carried router relays there, but measures no ranges; set steps = true in [{table}]"
 
-LEAST_RADII: Final = 4.0
-"""Least length of a link, in clear radii. Otherwise two robots have no room to move at its ends."""
+LEAST_LINK_RADII: Final = 4.0
+"""Least length of a link, in clear radii. With a shorter link, two robots have no room to move at its ends."""
 
 
 def check_reach(file: Path, mission: Mission) -> None:
     """Raise if links are too short for any chain of these robots."""
-    least_m = LEAST_RADII * mission.clear_radius_m
+    least_m = LEAST_LINK_RADII * mission.clear_radius_m
     if mission.robots and brief(mission).radio.planned_reach_m < least_m:
         raise ScenarioFault(
             f"{file}: {_describe_reach(mission)}, and these robots need {least_m:.1f} m to move at the ends of a "
-            f"link; {_longer(mission)}"
+            f"link; {_suggest_longer_links(mission)}"
         )
 
 
@@ -46,13 +46,13 @@ def check_robots_suffice(
     *,
     explores: bool = False,
 ) -> tuple[str, ...]:
-    """Return a warning if some places need more robots than there are, or ``announce`` that routers make up for them.
+    """Return a warning if some positions need more robots than the team has, or ``announce`` that routers fill in.
 
     A router that a person carries counts as a relay to their goals, if the team locates that person without ranges.
-    If the team ``explores``, nothing is said of places that no chain on the known floor reaches.
+    If the team ``explores``, positions that no chain on the known floor reaches are ignored.
 
     Raises:
-        ScenarioFault: the person's start does, or no chain at all reaches a goal.
+        ScenarioFault: a person's start needs more robots than the team has, or no chain at all reaches a goal.
         ValueError: the map cannot be planned on.
     """
     file = ground.file
@@ -62,7 +62,8 @@ def check_robots_suffice(
     most_relays = count + count_carried(roadmap.team)
     there_are = f"there {'is' if count == 1 else 'are'} {count}"
     is_limited = brief(mission).radio.planned_reach_m < math.inf
-    at_reach, or_longer = (f" ({_describe_reach(mission)})", f", {_longer(mission)}") if is_limited else ("", "")
+    at_reach = f" ({_describe_reach(mission)})" if is_limited else ""
+    or_longer = f", {_suggest_longer_links(mission)}" if is_limited else ""
 
     places: dict[str, Point] = {}
     goals_of: dict[str, str] = {}
@@ -130,13 +131,13 @@ def check_robots_suffice(
         return ()
 
     beyond = beyond or f"some positions on this map need {counted(most, 'robot')}"
-    unless = ", unless carried routers are put down in time" * (most_relays > count)
-    longer = f"; {_longer(mission)}" if is_limited and _is_by_key(mission) else ""
+    unless = ", unless carried routers are put down in time" if most_relays > count else ""
+    longer = f"; {_suggest_longer_links(mission)}" if is_limited and _is_by_key(mission) else ""
     return (f"{beyond}, and {there_are}: {remedy or f'the chain will break there{unless}{longer}'}",)
 
 
 def _count_own_routers(scenario: Scenario, roadmap: Roadmap) -> Counter[str]:
-    """Person → the routers that they carry, will put down when asked, and can have as the last hop to their device."""
+    """Count the routers that each person carries, will put down when asked, and can use as their last hop."""
     carriers = [router.carried_by for router in roadmap.team.routers.values()] if roadmap.has_default_policy else []
     return Counter(
         name
@@ -147,20 +148,21 @@ def _count_own_routers(scenario: Scenario, roadmap: Roadmap) -> Counter[str]:
 
 
 def _needs_no_ranges(roadmap: Roadmap, name: str) -> bool:
-    """Whether the team knows as much of a person's position beyond a router, which measures no ranges, as it needs."""
+    """Whether the team can locate a person well enough without ranges. A router measures none."""
     person = roadmap.team.persons[name]
     return person.announces or person.has_steps or not person.is_located
 
 
 def _count_by_radio(roadmap: Roadmap, points: ArrayLike) -> int:
-    """The relays that the farthest of some positions (n, 2), metres, needs if no relay has to see the person."""
+    """Count the relays that the farthest of some positions (n, 2), metres, needs if none has to see the person."""
     return int(roadmap.relays_needed(points, is_ranged=False).max())
 
 
 def name_barring_door(ground: Ground, mission: Mission, towards: Point | None = None) -> str:
-    """Words on a door that is too narrow for every robot; empty if there is none.
+    """Describe a door that is too narrow for every robot; empty if there is none.
 
-    It is the door before a position (metres, map frame), or else the one that lets a person onto the most floor.
+    The door is the one on the path to ``towards`` (metres, map frame). Without that position, it is the door that lets
+    a person onto the most floor.
     """
     team = brief(mission).team
     clear_m = min(one.clear_radius_m for one in team.robots.values() or [team.envelope])
@@ -194,5 +196,5 @@ def _describe_reach(mission: Mission) -> str:
     return f"with {source} links are planned up to {radio.planned_reach_m:.1f} m{walls}"
 
 
-def _longer(mission: Mission) -> str:
+def _suggest_longer_links(mission: Mission) -> str:
     return f"make radio.{'max_link_m' if _is_by_key(mission) else 'power_dbm'} greater"

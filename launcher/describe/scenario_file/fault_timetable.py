@@ -33,17 +33,18 @@ if TYPE_CHECKING:
     from agents.mission import PersonTraits
 
 LEADER: Final = "leader"
-"""Stands for the peer that leads when the fault is due."""
+"""The role of the peer that leads when the fault is due."""
 
 RELAY: Final = "relay"
+"""The role of the middle robot of the true chain to a person (:mod:`launcher.run.live.true_roles`)."""
+
 ESCORT: Final = "escort"
-"""Stand for the middle robot of the true chain to a person, and for the robot that is nearest to a person
-(:mod:`launcher.run.live.true_roles`)."""
+"""The role of the robot that is nearest to a person."""
 
 ROLES: Final = (LEADER, RELAY, ESCORT)
 
 LOOK_S: Final = 0.05
-"""While no peer has its role, a fault waits. Its timetable looks for such a peer this often."""
+"""Time between two searches for a peer that has a fault's role. The fault waits until there is such a peer."""
 
 Moment = Annotated[float, Meta(ge=0.0, le=86400.0)]
 Duration = Annotated[float, Meta(gt=0.0, le=86400.0)]
@@ -66,7 +67,7 @@ class _Fault(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
 
     @property
     def kind(self) -> str:
-        """The key ``kind`` of the file."""
+        """The value of the key ``kind`` in the file."""
         return str(self.__struct_config__.tag)
 
 
@@ -240,13 +241,13 @@ def checked(
     """Return the timetable if it fits the roster.
 
     Args:
-        timetable: as it was read.
+        timetable: the timetable as it was read.
         peers: the names of the processes.
-        persons: by name, in roster order; None: the persons of faults by role are not checked.
+        persons: the persons by name, in roster order. With None, the persons of faults by role are not checked.
 
     Raises:
-        FaultyTimetable: it names a peer that is not on the roster, pauses one for ever, or names a role that no robot
-            can be found for.
+        FaultyTimetable: the timetable names a peer that is not on the roster, pauses a peer for ever, or names a role
+            for which no robot can be found.
     """
     for place, fault in enumerate(timetable.faults):
         for key, name in _named(fault):
@@ -265,18 +266,18 @@ def checked(
 
 
 def true_role(who: str, peers: Collection[str]) -> str:
-    """``who`` if it stands for the relay or the escort; otherwise empty. A peer of that name goes before the role."""
+    """Return ``who`` if it is the role relay or escort; otherwise empty. A peer of that name takes precedence."""
     return who if who in (RELAY, ESCORT) and who not in peers else ""
 
 
 def why_no_role(role: str, person: str | None, persons: Mapping[str, PersonTraits], key: str) -> str:
-    """Why a role does not fit a person, with the remedy; empty if it does.
+    """Say why a role does not fit a person, with the remedy; empty if it fits.
 
     Args:
         role: a result of :func:`true_role`.
         person: the name that the user has given, if any.
-        persons: by name, in roster order.
-        key: under which the user gives that name.
+        persons: the persons by name, in roster order.
+        key: the key under which the user gives that name.
     """
     if not role:
         return "" if person is None else f"{key} applies only to the roles {RELAY} and {ESCORT}; leave it out"
@@ -306,7 +307,7 @@ def pace_of(fault: BodyFault) -> float:
 
 
 def cut_pairs(fault: Fault, names: Collection[str]) -> tuple[tuple[str, str], ...]:
-    """The pairs among these peers between which a fault lets nothing pass, one way or both."""
+    """The pairs of these peers between which a fault blocks all messages, in one direction or both."""
     if isinstance(fault, DeadRadio):
         speakers = {fault.who}
         hearers = set(names)
@@ -322,11 +323,12 @@ def cut_pairs(fault: Fault, names: Collection[str]) -> tuple[tuple[str, str], ..
 
 
 def describe(fault: Fault, role: str = "") -> str:
-    """What goes wrong, in a few words, without its time. ``role`` is the one by which the fault has found its robot."""
+    """Describe a fault in a few words, without its start time. ``role`` is the role by which it found its robot."""
     if role and isinstance(fault, PeerFault):
         fault = structs.replace(fault, who=f"{fault.who} ({describe_role(role, fault.person)})")
     elif role and isinstance(fault, Partition):
         fault = structs.replace(fault, group=(f"{fault.group[0]} ({describe_role(role, None)})",))
+
     for_s = "" if fault.for_s is None else f" for {fault.for_s:g} s"
     match fault:
         case Kill(who=who, disk=disk):
@@ -374,7 +376,7 @@ def _links(fault: LinkFault) -> str:
 
 
 def _named(fault: Fault) -> Iterator[tuple[str, str]]:
-    """The names in a fault, each with its key."""
+    """Yield the names in a fault, each with its key."""
     for key in ("who", "group", "speakers", "hearers"):
         value = getattr(fault, key, ())
         for name in (value,) if isinstance(value, str) else value:
@@ -389,6 +391,7 @@ def _explain(message: str, raw: dict[str, Any]) -> str:
     number = re.match(r"faults\[(\d+)\]", place)
     entry = raw["faults"][int(number[1])] if number else {}
     kind = kinds.get(str(entry.get("kind")) if isinstance(entry, dict) else "")
+
     if unknown := re.fullmatch(r"Object contains unknown field `(.*)`", what):
         known = ["kind", *kind.__struct_fields__] if kind else ["faults"]
         return f"unknown key '{unknown[1]}' in {place}; the keys there are {', '.join(known)}"

@@ -24,15 +24,17 @@ MOST_DOORS: Final = 5
 
 
 def describe_reach(preparation: Preparation) -> list[str]:
-    """Some lines for each size of robot; none without a map, or if equal robots reach the whole floor."""
+    """Describe the reach of each size of robot. There are no lines without a map, or if equal robots reach all."""
     mission = preparation.mission
     ground = preparation.ground
     if preparation.scenario.map is None:
         return []
+
     sizes: dict[tuple[float, float, float], list[str]] = {}
     team = brief(mission).team
     for name, own in team.robots.items():
         sizes.setdefault((own.radius_m, own.margin_m, own.box.side_m), []).append(name)
+
     base = mission.base_station.start
     radii = mission.door_radii
     lines = []
@@ -49,6 +51,7 @@ def describe_reach(preparation: Preparation) -> list[str]:
         lines += [f"  {_describe_door(ground, team, door, side_m, radius_m + margin_m)}" for door in doors[:MOST_DOORS]]
         if len(doors) > MOST_DOORS:
             lines.append(f"  The floor has {counted(len(doors) - MOST_DOORS, 'more such door')}.")
+
     if len(sizes) > 1 and not abilities_of(brief(mission).planning).fleets:
         lines.append("This scenario's policy plans every robot as if it were the largest.")
     return lines
@@ -73,6 +76,6 @@ def _describe_door(ground: Ground, team: Team, door: NarrowDoor, side_m: float, 
     if offer := offer_door_margin(team, clear_m, door.width_m):
         return f"{blame} At a crawl, {offer}."
     if crawls and door.width_m > 2.0 * (door_m - OUTLINE_M):
-        why = " A grid shows doors too narrow." * (GRID_SOURCE in ground.environment.source)
+        why = " A grid shows doors too narrow." if GRID_SOURCE in ground.environment.source else ""
         return f"{blame}{why} Measure this door, and widen it on the map if it is wider."
     return blame

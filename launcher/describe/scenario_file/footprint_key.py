@@ -11,11 +11,13 @@ import msgspec
 from planning.footprint import Footprint, enclosing_radius_m
 
 LEAST_M: Final = 0.01
+"""Least distance of an outline from the turning centre."""
+
 MOST_M: Final = 5.0
-"""An outline lies between these distances from the turning centre. A larger one is not in metres."""
+"""Greatest distance of a corner from the turning centre. A larger outline is probably not in metres."""
 
 MOST_CORNERS: Final = 1000
-"""The time that it takes to check an outline can grow with the square of its corners."""
+"""Greatest number of corners. The time to check an outline can grow with the square of this number."""
 
 _CORNER: Final = re.compile(r"\[([^\[\]]*)\]")
 
@@ -23,14 +25,14 @@ _EXAMPLE: Final = "[[0.3, 0.2], [-0.3, 0.2], [-0.3, -0.2], [0.3, -0.2]]"
 
 
 class BadFootprint(ValueError):
-    """A footprint cannot be that of a robot. The text names the key and a remedy."""
+    """A footprint is not a valid outline of a robot. The text names the key and a remedy."""
 
 
 def with_footprint(table: Any, name: str) -> Any:
-    """A table as TOML gives it, with its footprint as corners, and with their radius unless it states a larger one.
+    """Return a parsed table with its footprint as corners, and with their radius unless it states a larger one.
 
     Raises:
-        BadFootprint: the footprint is no simple polygon around the origin, or reaches beyond ``radius_m``.
+        BadFootprint: the footprint is not a simple polygon around the origin, or reaches beyond ``radius_m``.
     """
     if not isinstance(table, dict) or "footprint" not in table:
         return table
@@ -59,7 +61,7 @@ def _read_corners(given: object, key: str) -> Footprint:
         raise BadFootprint(f"{key} has fewer than three corners; write it like {_EXAMPLE}")
     if not all(math.hypot(*corner) <= MOST_M for corner in corners):
         raise BadFootprint(f"{key} has a corner that is not within {MOST_M:g} m; give the corners in metres")
-    import shapely  # commands that only print do not load it
+    import shapely  # imported late, so that commands that only print do not load it
 
     if not (outline := shapely.Polygon(corners)).is_valid:
         raise BadFootprint(f"{key} crosses itself; list the corners in their order around the robot")
@@ -69,7 +71,7 @@ def _read_corners(given: object, key: str) -> Footprint:
 
 
 def _parse(text: str) -> list[list[float]]:
-    """The lists of numbers in a string of Nav2, whose parser takes commas and blanks alike, and any number of them.
+    """Parse a footprint string as Nav2 does: any run of commas and blanks separates two numbers.
 
     Raises:
         ValueError: the text is neither blank nor one list of lists of numbers.

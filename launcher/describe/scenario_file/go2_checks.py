@@ -1,4 +1,4 @@
-"""Where a scenario asks more of a Unitree Go2 than the robot gives as it is sold.
+"""Finds where a scenario asks more of a Unitree Go2 than the stock robot can do.
 
 See docs/reference/ros2.md#a-unitree-go2.
 """
@@ -18,8 +18,8 @@ from planning.footprint import Box, enclosing_radius_m
 
 GO2: Final = PROFILES["go2"]
 
-LYING_M: Final = -0.2
-"""The top of a lying person, counted from ``base_link`` in the cloud of go2_ros2_sdk."""
+LYING_PERSON_TOP_M: Final = -0.2
+"""Height of the top of a lying person, relative to ``base_link`` in the cloud of go2_ros2_sdk."""
 
 _NAMESPACED: Final = (
     "the launch file of go2_ros2_sdk gives a Go2's topics no namespace, so the robot would have neither pose nor scan; "
@@ -30,9 +30,10 @@ _Table = TypeVar("_Table", Robots, OwnTable)
 
 
 def list_concessions(scenario: Scenario, *, has_stairs: bool) -> Iterator[tuple[str, Scenario]]:
-    """The scenario with its Go2 as their data sheet has them: smaller, on stairs, or both. Each says what it assumes.
+    """Yield variants of a scenario whose Go2 are as in the data sheet: smaller, able to climb stairs, or both.
 
-    Scenarios that were written for that description stay usable so. No value that a scenario states is changed.
+    Each variant comes with a text that says what it assumes. The variants keep scenarios usable that were written for
+    the data sheet's figures. No value that a scenario states is changed.
     """
     smaller = "has its size at rest"
     climbs = "takes stairs"
@@ -69,7 +70,7 @@ def _climbing(scenario: Scenario) -> Scenario:
 
 
 def check_go2(scenario: Scenario, drivers: Mapping[str, DriverChoice]) -> Iterator[str]:
-    """One warning for each thing that is wrong for a Go2 as it is sold, with the robots that it concerns."""
+    """Yield one warning for each setting that does not suit a stock Go2, with the robots that it concerns."""
     concerned: dict[str, list[str]] = {}
     for name, one in scenario.by_robot.items():
         if one.robots.profile != "go2":
@@ -100,23 +101,25 @@ def _check_body(robots: Robots) -> Iterator[str]:
 
 
 def _check_package(robots: Robots, options: Mapping[str, Any]) -> Iterator[str]:
-    """What does not fit go2_ros2_sdk. The options are checked, and include those of the profile."""
+    """Yield the settings that do not suit go2_ros2_sdk. ``options`` are checked, and include the profile's."""
     cloud, scan = (options.get(key, "").rpartition("/")[2] for key in ("cloud", "scan"))
     if scan == "scan":
         yield (
             "go2_ros2_sdk publishes a scan on the topic scan that misses all below 0.4 m, such as a lying person; "
             "remove the option scan, or give your own scan another topic"
         )
-    if cloud and (lowest_m := options["cloud_heights_m"][0]) > LYING_M:
+    if cloud and (lowest_m := options["cloud_heights_m"][0]) > LYING_PERSON_TOP_M:
         yield (
             f"cloud_heights_m begins at {lowest_m:g} m from base_link, which lies in a Go2's trunk, so the scan can "
             f"miss a lying person; begin at {GO2.ros2['cloud_heights_m'][0]:g}"
         )
+
     if cloud == GO2.ros2["cloud"] and (reach_m := robots.scan_reach_m or 0.0) > GO2.scanner.reach_m:
         yield (
             f"scan_reach_m is {reach_m:g}, and a Go2's own cloud shows {GO2.scanner.reach_m:g} m, so it would drive "
             "too fast to stop for a passer-by; remove scan_reach_m, or name an added lidar as the option cloud or scan"
         )
+
     if options["command_timeout_s"] < GO2_TIMEOUT_S:
         yield (
             f"command_timeout_s is {options['command_timeout_s']:g}, and a Go2 keeps a command for {GO2_TIMEOUT_S:g} s "
@@ -127,6 +130,7 @@ def _check_package(robots: Robots, options: Mapping[str, Any]) -> Iterator[str]:
             "the odometry of go2_ros2_sdk has no velocity, so Nav2's controller turns very slowly; remove the option "
             "command"
         )
+
     if robots.climbs:
         yield (
             "a Go2 is rated for steps of 0.15 m, and go2_ros2_sdk does not switch to a gait for stairs; do that in a "

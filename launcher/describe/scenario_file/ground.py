@@ -26,11 +26,11 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 MOST_CORNERS = 4000
-"""Reflex vertices of the largest map that missions are planned on: ways between all of them are kept."""
+"""Greatest number of reflex vertices of a mission's map. The planner keeps the paths between all of them."""
 
 
 class Ground:
-    """A map, and the scenario or map file whose places are checked on it. Faults begin with ``which``."""
+    """A map, and the scenario or map file whose positions are checked on it. Each fault begins with ``which``."""
 
     def __init__(self, file: Path, environment: Environment, which: str = "") -> None:
         self.file = file
@@ -39,7 +39,7 @@ class Ground:
         self._rooms: dict[tuple[float, Point, DoorRadii], Environment] = {}
 
     def check_inside(self, place: str, point: Point, radius_m: float = 0.0, length: str = "its radius") -> None:
-        """Raise unless a disc at this place lies in free space; ``length`` says what its radius stands for."""
+        """Raise unless a disc at ``point`` lies in free space. ``place`` and ``length`` name its key and radius."""
         building = self.environment.building
         inside = bool(self.environment.contains([point])[0]) and (building is None or building.settle(point) == point)
         clearance = shapely.distance(self.environment.polygon.boundary, shapely.Point(point))
@@ -65,10 +65,10 @@ class Ground:
         """Load the map, or the part of it that holds a point of the file.
 
         Args:
-            file: to be named in faults.
+            file: the file that faults name.
             map_file: polygons or an occupancy grid.
-            place: what the file calls the point.
-            point: metres, map frame.
+            place: the point's key in that file.
+            point: the point, in metres in the map frame.
             tolerance_m: see :func:`load_map`.
             which: names the map in faults, if the file has several.
 
@@ -87,7 +87,7 @@ class Ground:
         return self if unwalled is None else Ground(self.file, unwalled, self._which)
 
     def _remedy(self, point: Point, radius_m: float) -> str:
-        """Suggest a place nearby where the disc fits."""
+        """Suggest a position nearby where the disc fits."""
         from planning.environment.building_floor import BuildingFloor  # loads the kernels
 
         floor = self.environment
@@ -116,7 +116,7 @@ class Ground:
         return [*floor.assumptions, *doubts]
 
     def roughly(self, point: Point) -> str:
-        """The same with one decimal."""
+        """A position as scenario files write it, rounded to one decimal."""
         x, y = point
         return f"[{x:.1f}, {y:.1f}]" if self.environment.building is None else self.text_of((round(x, 1), round(y, 1)))
 
@@ -124,7 +124,7 @@ class Ground:
         """Check that a robot on wheels at a position keeps its distance from the first and last steps.
 
         Raises:
-            ScenarioFault: it does not.
+            ScenarioFault: the robot is too near to the stairs.
         """
         from planning.environment.building_floor import BuildingFloor  # loads the kernels
 
@@ -136,10 +136,10 @@ class Ground:
             )
 
     def check_outside_lifts(self, place: str, point: Point) -> None:
-        """Check that a position is in no lift, nor on other stairs that only persons take.
+        """Check that a position is neither in a lift nor on stairs that only persons take.
 
         Raises:
-            ScenarioFault: it is.
+            ScenarioFault: the position is within the outline of a lift or of such stairs.
         """
         if (building := self.environment.building) is None:
             return
@@ -171,9 +171,9 @@ class Ground:
         origin_place: str,
         doors: DoorRadii = NO_LANES,
     ) -> None:
-        """Raise unless a disc fits at every place, and can go there from ``origin`` or from what this sees.
+        """Raise unless a disc fits at every position, and can get there from ``origin`` or from a point in its sight.
 
-        ``key`` names the radius in the file. A robot's disc goes through the ``doors`` of its team.
+        ``key`` names the radius in the file. A robot's disc may pass the ``doors`` of its team.
         """
         for place, point in places.items():
             self.check_inside(place, point, radius_m)
@@ -186,10 +186,10 @@ class Ground:
                 )
 
     def check_way(self, key: str, places: dict[str, Point], radius_m: float, origin: Point, origin_place: str) -> None:
-        """Check that stairs or lifts lead to some places that :meth:`check_walk` has accepted.
+        """Check that stairs or lifts lead to some positions that :meth:`check_walk` has accepted.
 
         Raises:
-            ScenarioFault: one is on a storey to which there is no way.
+            ScenarioFault: a position is on a storey to which there is no path.
         """
         if self.environment.building is None:
             return
@@ -206,7 +206,7 @@ class Ground:
     def room(
         self, key: str, radius_m: float, origin: Point, origin_place: str, doors: DoorRadii = NO_LANES
     ) -> Environment:
-        """The free space of a disc's centre: the part that holds ``origin``, or else the nearest part that this sees.
+        """The free space of a disc's centre: the part that holds ``origin``, or else the nearest part in its sight.
 
         ``key`` names the radius in the file. A robot's space has the lanes for the ``doors`` of its team. Each
         space is computed once.
@@ -214,7 +214,7 @@ class Ground:
         if (radius_m, origin, doors) in self._rooms:
             return self._rooms[radius_m, origin, doors]
         from planning.environment.inflation import NothingLeft
-        from planning.placements.compiled_map import CompiledMap  # takes a second, and maps that are refused none
+        from planning.placements.compiled_map import CompiledMap  # imported late, because it takes a second
         from planning.world.world import World
 
         lanes = World(self.environment, origin).lanes(doors, radius_m)
@@ -230,7 +230,7 @@ class Ground:
         return room
 
     def check_apart(self, discs: Sequence[tuple[str, Point, float]]) -> None:
-        """Raise if two discs (place, centre, radius in metres) overlap. O(n²)."""
+        """Raise if two discs (key, centre, radius in metres) overlap. O(n²)."""
         for index, (place, point, radius_m) in enumerate(discs):
             for other, taken, other_radius_m in discs[:index]:
                 if math.dist(point, taken) < radius_m + other_radius_m:
@@ -241,9 +241,9 @@ class Ground:
 
 
 def read_with_map(file: Path) -> tuple[Scenario, Ground]:
-    """Read a scenario and its map. Without a map, that is the floor around the starts that the file gives.
+    """Read a scenario and its map. If it has no map, the floor around its starts serves as the map.
 
-    Commands do this first: a map that is refused costs no import of compiled code.
+    Commands call this first, so that they refuse a bad map before the slow import of compiled code.
 
     Raises:
         ScenarioFault: the scenario is wrong, its base station is off the map, or the map is too large for missions.
@@ -252,6 +252,7 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
     scenario = read_scenario(file)
     if scenario.map is None:
         return scenario, start_ground(file, scenario, scenario.robots.starts)
+
     if scenario.storeys:
         ground = Ground(file, read_storeys(file, scenario))
     else:
@@ -260,6 +261,7 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
             ground = Ground(file, join_storeys(file, scenario, read_map(map_file)))
         else:
             ground = Ground.around(file, map_file, "base.position", scenario.base.position, scenario.map_tolerance_m)
+
     if (building := ground.environment.building) is not None:
         routers = tuple(map(building.step_on, scenario.radio.routers))
         tables = {
@@ -268,8 +270,9 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
         }
         scenario = structs.replace(scenario, radio=structs.replace(scenario.radio, routers=routers), routers=tables)
         ground.check_inside("base.position", scenario.base.position)
-        if fault := misplanned_in_building(scenario):
+        if fault := find_building_fault(scenario):
             raise ScenarioFault(f"{file}: {fault}")
+
     for layer in ground.environment.layers:
         check_corners(f"{file}: map: ", layer)
     return scenario, ground
@@ -286,7 +289,7 @@ def check_corners(place: str, environment: Environment) -> None:
 
 
 def start_ground(file: Path, scenario: Scenario, starts: Sequence[Point]) -> Ground:
-    """The map of a team without a plan, whose robots have these starts; metres, map frame."""
+    """The first map of a team that has none: the floor around its robots' ``starts`` (metres, map frame)."""
     from planning.world.start_floor import start_floor
 
     return Ground(file, start_floor([scenario.base.position, *starts], scenario.clear_radius_m))
@@ -296,10 +299,10 @@ def load_map(file: Path, map_file: Path, containing: Point | None, tolerance_m: 
     """Load a map, or the part of it that holds a point.
 
     Args:
-        file: to be named in faults: the scenario, or the map itself.
+        file: the file that faults name: the scenario, or the map itself.
         map_file: polygons or an occupancy grid.
         containing: see :meth:`~planning.environment.Environment.load`.
-        tolerance_m: of the outline of an occupancy grid; None: the reader's own.
+        tolerance_m: the tolerance of an occupancy grid's outline; None for the reader's default.
 
     Raises:
         ScenarioFault: a tolerance is given for a map that is not a grid.
@@ -334,8 +337,8 @@ def named(place: str, points: tuple[Point, ...]) -> dict[str, Point]:
     return {f"{place}[{index}]": point for index, point in enumerate(points)}
 
 
-def misplanned_in_building(scenario: Scenario) -> str:
-    """What a scenario asks for that no building can have, in a sentence; empty if there is nothing."""
+def find_building_fault(scenario: Scenario) -> str:
+    """Say in a sentence what a scenario asks for that works only on a single floor; empty if there is nothing."""
     planning = scenario.planning
     usual = Planning()
     for key in ("motion", "placements", "search", "topology"):

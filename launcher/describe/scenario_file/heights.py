@@ -1,4 +1,4 @@
-"""What follows from the heights of the antennas and tags that a scenario gives."""
+"""Derives the heights of tags and the greatest rise of a range from the heights that a scenario gives."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from agents.mission import Mission
 from agents.slant import USUAL_ANTENNA_M
 
 USUAL_TAG_M: Final = 1.7
-"""Of a person who is real, or has postures, unless the scenario gives the height."""
+"""Default height of the tag of a real person, or of a simulated person with postures."""
 
 
 def with_heights(mission: Mission) -> Mission:
-    """A mission whose simulated persons' tags have heights where that matters, and whose team knows the greatest rise.
+    """Return the mission with the heights of the tags that need one, and the greatest rise from antenna to tag.
 
     The built-in radio ranges a tag at the height of the person's ranging sensor, so a simulation is like a live run.
     """
@@ -29,10 +29,12 @@ def with_heights(mission: Mission) -> Mission:
     }
     if not (highest_m := max(filter(None, tags_m.values()), default=0.0)):
         return mission
+
     antennas_m = [height_m for peer, own_m in stated_m.items() if peer not in persons for height_m in own_m]
     if not antennas_m or any(one.simulated for one in persons.values()):  # the built-in radio may range them
         antennas_m.append(USUAL_ANTENNA_M)
     rise_m = max(max(one_m, highest_m - one_m) for one_m in antennas_m)
+
     return structs.replace(
         mission,
         ranging=structs.replace(mission.ranging, rise_m=rise_m),

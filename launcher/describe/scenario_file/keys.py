@@ -1,4 +1,4 @@
-"""Finds the keys of a team before it starts, and refuses a team without keys that others could reach."""
+"""Finds the credentials of a team before it starts. Refuses a team without them if others could reach it."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from protocol.credentials.holders import LAUNCHER, KeyFault, Office, is_exposed,
 
 
 def offices_of(scenario: Scenario) -> dict[str, Office]:
-    """Each peer of a scenario → the office that its certificate has to name."""
+    """Map each peer of a scenario to the office that its certificate has to name."""
     return {name: "router" if name in scenario.routers else "peer" for name in scenario.processes}
 
 
 def driver_offices_of(scenario: Scenario) -> dict[str, Office]:
-    """The program of each real robot agent → its office. The name alone does not tell it in a crew."""
+    """Map the driver of each real robot agent to its office. In a crew, the name alone does not show the office."""
     return {f"{name}_driver": "driver" for name, one in scenario.persons.items() if one.pose_driver is not None}
 
 
@@ -50,11 +50,11 @@ def make_lacking_keys(file: Path, scenario: Scenario) -> list[str]:
 
 
 def key_folder(file: Path, scenario: Scenario) -> str:
-    """Folder of the keys that a scenario names; empty if it names none. Call it before anything that takes long.
+    """Return the folder of the credentials that a scenario names, or "". Call this before anything that takes long.
 
     Args:
-        file: the scenario.
-        scenario: what it says.
+        file: the scenario's file.
+        scenario: its content.
 
     Raises:
         ScenarioFault: a peer or the launcher has no valid key.
@@ -84,9 +84,9 @@ def with_keys(file: Path, scenario: Scenario, mission: Mission) -> Mission:
     """The mission with the folder of the scenario's keys, if it names one.
 
     Args:
-        file: the scenario.
-        scenario: what it says.
-        mission: with endpoints, as far as they are known.
+        file: the scenario's file.
+        scenario: its content.
+        mission: the mission, with the endpoints that are known so far.
 
     Raises:
         ScenarioFault: a peer or the launcher has no valid key; the team has keys, and a link would not be
@@ -118,7 +118,7 @@ def _check_protected(file: Path, mission: Mission) -> None:
 
 
 def _check_hidden(file: Path, mission: Mission) -> None:
-    """Refuse endpoints of peers and drivers that others could speak to."""
+    """Refuse endpoints of peers and drivers that other machines can reach."""
     listens = [str(choice.options.get("listen", "")) for choice in mission.drivers.values()]
     exposed = next((endpoint for endpoint in (*mission.endpoints, *listens) if is_exposed(endpoint)), "")
     if exposed:

@@ -1,4 +1,4 @@
-"""The file in which what a team has learned of radio in its building is kept for the next mission.
+"""The file that keeps the signal losses that a team has learned in its building, for the next mission.
 
 See docs/reference/radio.md.
 """
@@ -24,15 +24,15 @@ class LearnedFile(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fiel
 
     version: Literal[1]
     frequency_ghz: float
-    """Of the radios that have measured. Walls cost otherwise at another frequency."""
+    """The frequency of the radios that measured the losses. A wall's loss differs at another frequency."""
     learned: LearnedRadio
 
 
 def save_learned(path: Path, learned: LearnedRadio, frequency_ghz: float, space: Space) -> None:
-    """Write the file. In a building, a comment beside each place says where it truly is.
+    """Write the file. In a building, a comment beside each position gives its storey and its coordinates there.
 
     Raises:
-        OSError: it cannot be written.
+        OSError: the file cannot be written.
     """
     values = msgspec.structs.asdict(learned)
     places = "".join(_write_place(x, y, loss_db, space) for x, y, loss_db in values.pop("places"))
@@ -52,10 +52,10 @@ def _write_place(x: float, y: float, loss_db: float, space: Space) -> str:
 
 
 def read_learned(path: Path, frequency_ghz: float, fault: type[ValueError]) -> LearnedRadio:
-    """Read the file for radios of a frequency.
+    """Read the file, and check that it was learned at the given frequency.
 
     Raises:
-        ValueError: as ``fault``, with one sentence: it is no such file, or is about another frequency.
+        ValueError: the file is not valid, or is for another frequency. The exception has the type ``fault``.
     """
     try:
         content = msgspec.convert(read_toml(path, fault), LearnedFile)

@@ -30,7 +30,7 @@ ON_WALL_M: Final = 0.01
 """A point this near a wall is left out, because the wall's inside would be measured as a corridor."""
 
 SHORTEST_M: Final = 1.5
-"""A shorter narrow place is left out. Robots clear it as they do a door."""
+"""Least length of a narrow corridor. Robots clear a shorter narrow place as they do a door."""
 
 MOST_NAMED: Final = 3
 """Greatest number of corridors that a warning names."""
@@ -40,9 +40,9 @@ class NarrowCorridor(NamedTuple):
     """A stretch of corridor that has no room for a person beside a robot. Metres, map frame."""
 
     length_m: float
-    """The diagonal of the box around it."""
+    """The diagonal of the corridor's bounding box."""
     width_m: float
-    """Its median width."""
+    """The corridor's median width."""
     middle: Point
 
 
@@ -77,7 +77,7 @@ def _list_tiles(floor: Environment) -> list[Floats]:
 
 
 def _measure(samples: Floats) -> NarrowCorridor:
-    """The corridor of some samples (n, 3): x, y and width."""
+    """Measure a corridor from its samples (n, 3): x, y and width."""
     places = samples[:, :2]
     x, y = places[np.hypot(*(places - places.mean(axis=0)).T).argmin()].tolist()
     return NarrowCorridor(float(np.hypot(*np.ptp(places, axis=0))), float(np.median(samples[:, 2])), (x, y))
@@ -95,11 +95,11 @@ def warn_of_corridors(preparation: Preparation) -> tuple[str, ...]:
         narrows = roadmap.find_narrows(roadmap.team.robots[name])
         if corridors := find_narrow_corridors(roadmap.world.likely, narrows, roadmap.routes(name).environment):
             robot = "a robot" if len(sizes) == 1 else f"a robot like {name}"
-            warnings.append(_word(corridors, robot, narrows.least_width_m, preparation))
+            warnings.append(_write_warning(corridors, robot, narrows.least_width_m, preparation))
     return tuple(warnings)
 
 
-def _word(corridors: Sequence[NarrowCorridor], robot: str, needs_m: float, preparation: Preparation) -> str:
+def _write_warning(corridors: Sequence[NarrowCorridor], robot: str, needs_m: float, preparation: Preparation) -> str:
     roughly = preparation.ground.roughly
     named = (f"{one.width_m:.2f} m wide at {roughly(one.middle)}" for one in corridors[:MOST_NAMED])
     more = f", and {len(corridors) - MOST_NAMED} more" if len(corridors) > MOST_NAMED else ""

@@ -10,7 +10,7 @@ import msgspec
 from msgspec import Meta
 
 HOSTS_PORT: Final = 17447
-"""First port of a team on several hosts, if none is given: all must know it beforehand."""
+"""Default first port of a team on several hosts. It is fixed, because all hosts must know it beforehand."""
 
 
 class Network(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -30,7 +30,7 @@ class Network(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
 
 def misplaced(network: Network, peers: Collection[str]) -> str:
-    """Say what does not fit in the table, and what to do; empty if all does.
+    """Say what is wrong in the table, and what to do; empty if nothing is.
 
     Args:
         network: the table.

@@ -1,4 +1,4 @@
-"""The two keys that say where north is: ``north_deg``, and ``anchor.bearing_deg``. Each stands in for the other."""
+"""The two keys that say where north is, ``north_deg`` and ``anchor.bearing_deg``. Each implies the other."""
 
 from __future__ import annotations
 
@@ -9,14 +9,14 @@ from msgspec.structs import replace
 
 from agents.mission import GeographicAnchor
 
-AGREE_DEG: Final = 0.5
+TOLERANCE_DEG: Final = 0.5
 """The two keys may differ by this much, as either may be rounded."""
 
 
 def with_north(
     north_deg: float | None, anchor: GeographicAnchor | None, *, has_bearing: bool
 ) -> tuple[float | None, GeographicAnchor | None]:
-    """Both keys, where one that the file leaves out follows from the other. A default bearing tells no north."""
+    """Return both keys, deriving one that the file leaves out from the other. A default bearing implies no north."""
     if anchor is None or has_bearing == (north_deg is not None):
         return north_deg, anchor
     if north_deg is None:
@@ -26,7 +26,11 @@ def with_north(
 
 def find_north_fault(north_deg: float | None, anchor: GeographicAnchor | None) -> str:
     """Say how the two keys contradict each other, and what to do; empty if they do not."""
-    if north_deg is None or anchor is None or abs(math.remainder(north_deg - _north_of(anchor), 360.0)) <= AGREE_DEG:
+    if (
+        north_deg is None
+        or anchor is None
+        or abs(math.remainder(north_deg - _north_of(anchor), 360.0)) <= TOLERANCE_DEG
+    ):
         return ""
     return (
         f"north_deg is {north_deg:g} and anchor.bearing_deg is {anchor.bearing_deg:g}, which puts north at "

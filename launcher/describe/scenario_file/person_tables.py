@@ -18,25 +18,25 @@ from protocol.messages import Point
 PauseSeconds = Annotated[float, Meta(ge=0, le=86400)]
 
 MOST_PERSONS: Final = 8
-"""The exact Steiner tree takes three times as long with each further person."""
+"""Greatest size of a crew. The exact Steiner tree takes three times as long with each further person."""
 
 PERSON_RADIUS_M: Final = 0.2
-"""Unless a scenario gives another."""
+"""Default radius of a person."""
 
 WALKING_M_S: Final = 1.3
-"""An ordinary walk, and the person's speed under field conditions."""
+"""The speed of an ordinary walk, and the person's speed under field conditions."""
 
 REAL_SPEED_M_S: Final = 1.5
-"""The top speed of a real person, unless a scenario gives another."""
+"""Default top speed of a real person."""
 
 REAL_POSE_ERROR_M: Final = 0.3
-"""The bound on the error of a pose that a driver reports, unless a scenario gives another."""
+"""Default bound on the error of a pose that a driver reports."""
 
 RESERVED_NAMES: Final = re.compile(
     r"(base|referee|leader|authority|console|streaming|radio|live_viewer|agent_in_the_way|(launcher|device)(_.*)?"
     r"|(robot|router|bystander)[0-9].*|.*_driver)\Z"
 )
-"""Names that others have in a team or its recording."""
+"""Names that a person cannot have, because other members or the recording use them."""
 
 _SIMULATED_KEYS: Final = (
     "behaviour", "track", "goals", "pause_s", "start_after_s", "around_corner_share", "heeds", "says", "manners",
@@ -155,7 +155,7 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
 
     @property
     def tells_route(self) -> bool:
-        """Whether an agent that announces its position adds its route. A real robot does whenever it has one."""
+        """Whether an agent that announces its position also announces its route. A real robot does if it has one."""
         return not (self.is_robot and self.simulated) or bool(self.announces)
 
 
@@ -169,11 +169,11 @@ def with_implied_keys(table: object) -> object:
 
 
 def tables_of(crew: Mapping[str, Agent], agent: Agent) -> dict[str, Agent]:
-    """The persons of a crew, or else the one agent, by the names of their tables."""
+    """The persons of a crew, or else the single agent, by the names of their tables."""
     return {f"agents.{name}": person for name, person in crew.items()} or {"agent": agent}
 
 
-def misnamed(raw: Mapping[str, Any]) -> str:
+def find_crew_form_fault(raw: Mapping[str, Any]) -> str:
     """Say what is wrong with the form of ``agents`` in a parsed file, and what to do; empty if nothing is."""
     crew = raw["agents"]
     if "agent" in raw:
@@ -193,17 +193,19 @@ def misnamed(raw: Mapping[str, Any]) -> str:
     return ""
 
 
-def miscast(crew: Mapping[str, Agent], agent: Agent, *, ranged_by_drivers: bool, at_tag: bool = False) -> str:
+def find_persons_fault(
+    crew: Mapping[str, Agent], agent: Agent, *, ranged_by_drivers: bool, at_tag: bool = False
+) -> str:
     """Say what contradicts itself in the tables of the persons, and what to do; empty if nothing does."""
     for table, person in tables_of(crew, agent).items():
         if person.is_robot:
             fault = _find_robot_fault(table, person)
         else:
-            fault = _find_pose_key(table, person) or _misdriven(table, person, at_tag=at_tag)
-            fault = fault or _misstepped(table, person)
+            fault = _find_pose_key(table, person) or _find_tag_driver_fault(table, person, at_tag=at_tag)
+            fault = fault or _find_steps_fault(table, person)
             if not fault and not person.simulated:
-                fault = _misreal(table, person, ranged_by_drivers=ranged_by_drivers or at_tag)
-        if fault := fault or _misbehaving(table, person) or _misplaced_in_crew(table, person, crew):
+                fault = _find_real_person_fault(table, person, ranged_by_drivers=ranged_by_drivers or at_tag)
+        if fault := fault or _find_behaviour_fault(table, person) or _find_crew_fault(table, person, crew):
             return fault
     return ""
 
@@ -219,21 +221,24 @@ def _find_pose_key(table: str, person: Agent) -> str:
 
 
 def _find_robot_fault(table: str, robot: Agent) -> str:
-    """What contradicts itself about an agent that is a robot."""
+    """Say what is contradictory in the table of a robot agent; empty if nothing is."""
     if robot.driver is not None:
         return f"{table}.driver is for a person's tag, and {table} is a robot; name its driver by pose_driver"
     if robot.options:
         return f"{table}.options are for a person's tag, and {table} is a robot; write pose_options"
+
     keys = [key for key in _PERSONAL_KEYS if _differs(robot, key)]
     keys += [f"manners.{key}" for key in _PERSONAL_MANNERS if getattr(robot.manners, key)]
     if keys:
         return f"{table}.{keys[0]} is for a person, and {table} is a robot that reports its pose; remove {keys[0]}"
+
     if robot.pose_driver is None:
         if robot.pose_options:
             return f"{table}.pose_options are given and {table}.pose_driver is not; add pose_driver, or remove them"
         if not robot.simulated:
             return f"{table} is a real robot, and nothing reads its pose; add {_POSE_DRIVERS}"
         return ""
+
     if robot.simulated or not robot.device:
         said = "simulated is true" if robot.simulated else "device is false"
         return f"{table}.pose_driver reads a real robot in that robot's peer, and {table}.{said}; remove one of the two"
@@ -243,8 +248,8 @@ def _find_robot_fault(table: str, robot: Agent) -> str:
     return key and f"{table}.{key} is for a simulated agent, and {table}.pose_driver reads a real one; remove {key}"
 
 
-def _misdriven(table: str, person: Agent, *, at_tag: bool) -> str:
-    """What contradicts itself about the driver of a person's tag."""
+def _find_tag_driver_fault(table: str, person: Agent, *, at_tag: bool) -> str:
+    """Say what is contradictory about the driver of a person's tag; empty if nothing is."""
     if person.driver is None:
         if person.options:
             return f"{table}.options are given and {table}.driver is not; add driver, or remove them"
@@ -261,8 +266,8 @@ def _misdriven(table: str, person: Agent, *, at_tag: bool) -> str:
     return ""
 
 
-def _misstepped(table: str, person: Agent) -> str:
-    """What contradicts a person's steps."""
+def _find_steps_fault(table: str, person: Agent) -> str:
+    """Say which key contradicts a person's ``steps``; empty if none does."""
     if person.steps and person.announces:
         return (
             f"{table}.steps and {table}.announces are both true, and a person who announces their position needs no "
@@ -273,8 +278,8 @@ def _misstepped(table: str, person: Agent) -> str:
     return ""
 
 
-def _misreal(table: str, person: Agent, *, ranged_by_drivers: bool) -> str:
-    """What contradicts itself about a person without a program."""
+def _find_real_person_fault(table: str, person: Agent, *, ranged_by_drivers: bool) -> str:
+    """Say what is contradictory in the table of a real person; empty if nothing is."""
     if person.announces:
         return (
             f"{table}.announces is true and {table}.simulated is false, and a real person announces no route; for a "
@@ -294,7 +299,7 @@ def _misreal(table: str, person: Agent, *, ranged_by_drivers: bool) -> str:
     return ""
 
 
-def _misbehaving(table: str, person: Agent) -> str:
+def _find_behaviour_fault(table: str, person: Agent) -> str:
     if person.behaviour == "script" and not person.goals:
         return f"{table}.behaviour is 'script' and there are no goals; add goals = [[x, y], ...] to [{table}]"
     if (person.behaviour == "replay") != bool(person.track):
@@ -312,19 +317,22 @@ def _misbehaving(table: str, person: Agent) -> str:
     return ""
 
 
-def _misplaced_in_crew(table: str, person: Agent, crew: Mapping[str, Agent]) -> str:
-    """What contradicts itself in the keys that only a crew has."""
+def _find_crew_fault(table: str, person: Agent, crew: Mapping[str, Agent]) -> str:
+    """Say what is contradictory in the keys that only a crew has; empty if nothing is."""
     if not crew:
         key = next((key for key in ("stays_with", "priority", "enters_s", "leaves_s") if _differs(person, key)), "")
         return key and f"agent.{key} is for the persons of a crew; remove it, or write [agents.anna] instead of [agent]"
+
     if person.leaves_s is not None and person.leaves_s <= person.enters_s:
         return f"{table}.leaves_s is {person.leaves_s:g} and enters_s is {person.enters_s:g}; make leaves_s later"
     if person.track and (person.enters_s or person.leaves_s is not None):
         return f"{table} replays a track, whose times say where the person is; remove enters_s and leaves_s"
+
     if not person.stays_with:
         return ""
     if _differs(person, "behaviour"):
         return f"{table}.stays_with and {table}.behaviour both say where the person walks; remove one of the two"
+
     ahead = person
     passed = 0
     while ahead.stays_with in crew and passed <= len(crew):

@@ -13,7 +13,7 @@ from agents.plug_ins import FORESIGHT
 from launcher.describe.scenario_file.robot_tables import Metres
 
 ALWAYS_ON: Final = ("guard", "reserved areas", "ground", "plausibility", "operator", "orders", "battery", "policy")
-"""Words for what no scenario can switch off."""
+"""Names of the functions that no scenario can switch off."""
 
 
 class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -76,7 +76,7 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
         return tuple(name for name in OPTIONAL_PLANNERS if self.without == ALL or name in self.without)
 
 
-def misplanned(planning: Planning) -> str:
+def find_planning_fault(planning: Planning) -> str:
     """Say what contradicts itself in the table, and what to do; empty if nothing does."""
     if planning.topology == "auction" and planning.search in ("exact", "fixed"):
         return (
@@ -118,7 +118,7 @@ def _find_fault_in_without(planning: Planning) -> str:
 
 
 def _refuse_name(name: str) -> str:
-    """The sentence for a name in ``without`` that is no optional planner's."""
+    """The sentence that refuses a name in ``without`` that is not an optional planner."""
     near = difflib.get_close_matches(name.lower(), (*OPTIONAL_PLANNERS, ALL, *ALWAYS_ON), n=1)
     if near and near[0] in ALWAYS_ON:
         return (

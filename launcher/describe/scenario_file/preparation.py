@@ -75,14 +75,14 @@ from planning.world.world import World
 from protocol.keys import AGENT
 from protocol.messages import Point
 
-MOST_FOR_EXACT = 10
-"""With more robots the exact search takes half a second and more."""
+MOST_ROBOTS_FOR_EXACT = 10
+"""With more robots than this, the exact search takes at least half a second."""
 
-VERY_LARGE = 1500
-"""Reflex vertices of a map that takes minutes to prepare."""
+VERY_LARGE_REFLEX_VERTICES = 1500
+"""A map with more reflex vertices than this takes minutes to prepare."""
 
-LARGE = 250
-"""A map with more vertices takes more than a second to prepare for planning."""
+LARGE_VERTICES = 250
+"""A map with more vertices than this takes more than a second to prepare for planning."""
 
 
 @dataclass(frozen=True)
@@ -90,12 +90,12 @@ class Preparation:
     """A checked scenario, and everything that the check has built."""
 
     scenario: Scenario
-    """Its faults name only peers on the roster."""
+    """The scenario. Its faults name only peers on the roster."""
     ground: Ground
     mission: Mission
-    """Without endpoints, and with mission time beginning in 1970: the launcher fills both in."""
+    """The mission. It has no endpoints yet, and its time begins in 1970: the launcher fills both in."""
     casting: Casting
-    """Gives all peers their roles and bodies."""
+    """The factory of all peers' roles and bodies."""
     warnings: tuple[str, ...]
     awaits_policy: bool = False
     """Whether the first plan of a user's policy is left to the process that runs the mission."""
@@ -112,7 +112,7 @@ class Preparation:
 
     @property
     def open_ground(self) -> Ground:
-        """Where a robot may be put down during the mission. A team that explores outgrows its map."""
+        """The map on which a robot may be put down during the mission. A team that explores outgrows its first map."""
         if not explores(self.scenario, self.ground):
             return self.ground
         true_floor = self.casting.true_floor
@@ -129,11 +129,11 @@ def prepare(
     """Read a scenario file and check it against its map.
 
     Args:
-        file: the scenario.
-        announce: is told what was taken for granted about the map, before anything that takes long, and how many votes
-            are a majority if the robots need one, and the team can split into halves.
+        file: the scenario's file.
+        announce: receives the assumptions about the map, and a message before anything that takes long. It also
+            receives the size of a majority, if the robots need one and the team can split into halves.
         read: the scenario and its map, if they have been read.
-        asks_policy: whether a user's policy makes its first plan in this process, which it might end.
+        asks_policy: whether a user's policy makes its first plan in this process. A faulty policy can end the process.
 
     Raises:
         ScenarioFault: the scenario, or a place in it, does not fit.
@@ -161,27 +161,31 @@ def _prepare(
     scenario = scenario.with_discs([name for name, choice in drivers.items() if takes_only_paths(load(choice, ()))])
     sensors = sensors_of(file, scenario)
     warm_up(announce, _kernel_parts_of_scenario(scenario))
+
     for caveat in ground.describe_caveats():
         announce(caveat if scenario.storeys else f"{Path(scenario.map or '').name}: {caveat}")
     truth = read_true_floor(file, scenario)
     check_same_building(ground, truth)
     ground, starts = checked_starts(scenario, ground, truth)
     environment = ground.environment
+
     replay = _checked_replays(scenario, truth or ground, announce)
     mission = make_mission(scenario, starts, replay, drivers, policy)
     estimator = checked_estimator(file, scenario, environment)
     mission = with_heights(structs.replace(mission, sensors=sensors, estimator=estimator))
     check_sensor_options(file, scenario, mission)
-    warm_up(announce, kernel_parts(mission, environment))  # those of a reference policy are left
+    warm_up(announce, kernel_parts(mission, environment))  # adds the kernels of a reference policy
     _check_faults(file, scenario, mission)
     check_reach(file, mission)
+
     true_floor = None if truth is None else truth.environment
     casting = Casting(mission, environment, true_floor=true_floor, scenery=scenery_of(file, scenario, mission))
     check_scenery(file, mission, casting.truth)
     if casting.scenery.traces_radio:
         trace_radio(file, mission, casting.truth, announce)
-    if len(environment.vertices) > LARGE:
-        slowly = ", for minutes the first time" if len(environment.reflex_vertices) > VERY_LARGE else ""
+
+    if len(environment.vertices) > LARGE_VERTICES:
+        slowly = ", for minutes the first time" if len(environment.reflex_vertices) > VERY_LARGE_REFLEX_VERTICES else ""
         announce(f"Preparing the planner for a map of {len(environment.vertices)} vertices{slowly} ...")
     if mission.placements == "cells":
         _check_cells(file, mission, casting.certain_sight)
@@ -193,6 +197,7 @@ def _prepare(
         raise ScenarioFault(f"{file}: map: {problem}") from problem
     except UnfitSpacing as problem:
         raise ScenarioFault(f"{file}: planning.spacing_m: {problem}") from problem
+
     awaits_policy = has_users_policy(mission) and not asks_policy and mission.motion != "stages"
     with blaming_policy(mission):
         failure = "" if awaits_policy else rehearse_planning(mission, casting)
@@ -200,6 +205,7 @@ def _prepare(
         raise ScenarioFault(f"{file}: robots.starts: the robots cannot start from there: {failure}")
     if len(mission.voters.voters) % 2 == 0 and not brief(mission).drives_in_parts:
         announce(f"{mission.voters.describe_majority()}.")
+
     warnings += (
         *check_openings(ground, truth, casting.scenery.things),
         *check_storeys(scenario, casting.roadmap),
@@ -262,7 +268,7 @@ def _check_faults(file: Path, scenario: Scenario, mission: Mission) -> None:
 
 
 def has_users_policy(mission: Mission) -> bool:
-    """Whether the mission's policy is no part of Sightline."""
+    """Whether the mission's policy is a user's class."""
     return mission.policy is not None and is_users(mission.policy.policy)
 
 
@@ -278,7 +284,7 @@ def rehearse_policy(ready: Preparation) -> None:
 
 
 def rehearse_planning(mission: Mission, casting: Casting) -> str:
-    """Plan the first motion. Return why the robots cannot set out from their places, or nothing.
+    """Plan the first motion. Return why the robots cannot leave their starts; empty if they can.
 
     This also loads what planning needs, before mission time begins.
     """
@@ -328,6 +334,7 @@ def make_mission(
     agent = scenario.agent
     shared = structs.asdict(_build_of(scenario, scenario.by_robot, drivers))
     del shared["ranging_errors_m"]
+
     roster = [
         RosterEntry(name=BASE, role="base_station", start=scenario.base.position),
         *(RosterEntry(name=name, role="tracked_agent", start=one.start) for name, one in scenario.persons.items()),
@@ -338,8 +345,10 @@ def make_mission(
     for name, router in scenario.routers.items():
         start = router.position or starts_of.get(carriers[name], scenario.base.position)  # robots may have no start yet
         roster.append(RosterEntry(name=name, role="router", start=start))
+
     replays = replay if isinstance(replay, Mapping) else {} if replay is None else {AGENT: replay}
     crew = {name: _traits_of(person, replays.get(name)) for name, person in scenario.persons.items()}
+
     mission = Mission(
         team=scenario.name,
         map_path="map.json",
@@ -389,6 +398,7 @@ def make_mission(
         drivers=drivers,
         **shared,
     )
+
     if scenario.is_mixed:
         mission = mission.with_fleet(_fleet_of(scenario, drivers))
     return mission.with_crew(crew) if scenario.agents else mission
@@ -423,6 +433,7 @@ def _build_of(scenario: Scenario, names: Iterable[str], drivers: Mapping[str, Dr
     robots = scenario.robots
     driven_by = [drivers[name] for name in names if name in drivers]
     brakes_s, brakes_m = braking(robots, inert=scenario.body == "differential")
+
     return RobotBuild(
         robot_radius_m=robots.radius_m,
         robot_speed_m_s=robots.speed_m_s,
@@ -487,17 +498,17 @@ def _behaviour_of(person: Agent) -> Behaviour:
 
 
 def _ranging(scenario: Scenario, *, is_built_in: bool) -> RangingModel:
-    """What the team is told of its radios, and what these really do.
+    """The ranging model: what the team is told of its radios, and what the simulated radios really do.
 
-    Built-in ranges travel as messages. So a team that is told that its radio ends at walls knows that ranges do.
+    Built-in ranges travel as messages. So if the team is told that walls stop messages, it knows that they stop ranges.
     """
     told = scenario.ranging
     radio = scenario.ranging.simulated
     passes_walls = told.through_walls or told.tag is not None
     ends_at_walls = is_built_in and scenario.radio.model == "sight" and radio.model == "uniform"
 
-    def by_peer(said: Readings, usual: float) -> dict[str, float]:
-        every = said if isinstance(said, dict) else dict.fromkeys(scenario.radios, said)
+    def by_peer(readings: Readings, usual: float) -> dict[str, float]:
+        every = readings if isinstance(readings, dict) else dict.fromkeys(scenario.radios, readings)
         return {peer: value for peer, value in every.items() if value != usual}
 
     return RangingModel(
@@ -533,8 +544,8 @@ def _noise_m(told: Ranging) -> float:
 
 
 def _check_yaw(environment: Environment, drivers: dict[str, DriverChoice]) -> tuple[str, ...]:
-    """Warn if robots that run ROS 2 have the grid in another frame than the team."""
-    is_turned = any(TURNED in said for said in (*environment.assumptions, environment.source))  # a saved map's source
+    """Warn if ROS 2 robots place the occupancy grid in another frame than the team does."""
+    is_turned = any(TURNED in text for text in (*environment.assumptions, environment.source))  # a saved map's source
     if not is_turned or not any("ros2" in choice.driver for choice in drivers.values()):
         return ()
     return (
@@ -544,7 +555,7 @@ def _check_yaw(environment: Environment, drivers: dict[str, DriverChoice]) -> tu
 
 
 def _check_times(mission: Mission) -> Iterator[str]:
-    """Warn of keys that have no effect."""
+    """Warn of each person who would enter only after the mission has ended."""
     for name, person in mission.person_traits.items():
         if mission.duration_s is not None and person.enters_s >= mission.duration_s:
             yield f"agents.{name}.enters_s is {person.enters_s:g}, and the mission ends before: {name} never comes in"
@@ -564,7 +575,7 @@ def _check_speeds(scenario: Scenario) -> Iterator[str]:
 
 
 def _check_real_speeds(scenario: Scenario) -> Iterator[str]:
-    """Warn of each real person who is said to be slower than a walk. Nothing holds a real person to that."""
+    """Warn of each real person whose stated speed is below a walk. Nothing makes a real person keep to it."""
     for table, person in scenario.person_tables.items():
         if scenario.ranging.kit and not (person.simulated or person.is_robot) and person.speed_m_s < WALKING_M_S:
             yield (
@@ -575,7 +586,7 @@ def _check_real_speeds(scenario: Scenario) -> Iterator[str]:
 
 
 def _check_real_tags(scenario: Scenario) -> Iterator[str]:
-    """Warn if a real person's ranges are taken to err evenly. Those of most radios on a person do not."""
+    """Warn if a real person's range errors are taken to be symmetric. Most worn radios read too long."""
     real = [table for table, person in scenario.person_tables.items() if not (person.simulated or person.is_robot)]
     if real and scenario.ranging.kit and scenario.ranging.tag is None:
         yield (
@@ -589,7 +600,7 @@ def _check_pace(scenario: Scenario) -> tuple[str, ...]:
     """Warn if planning takes longer than its period."""
     count = scenario.robot_count
     planning = scenario.planning
-    if planning.search != "exact" or count <= MOST_FOR_EXACT or planning.period_s >= 1.0:
+    if planning.search != "exact" or count <= MOST_ROBOTS_FOR_EXACT or planning.period_s >= 1.0:
         return ()
     return (
         f'planning.search = "exact" can take longer with {count} robots than planning.period_s = '

@@ -17,7 +17,7 @@ from protocol.messages import LearnedRadio, Point
 USUAL = RadioModel()
 
 MOST_ROUTERS: Final = 20
-"""A motion names every robot and router, and has room for 64."""
+"""Greatest number of routers. A motion message names every robot and router, and has room for 64."""
 
 
 Gigahertz = Annotated[float, Meta(ge=2.4, le=7.2)]
@@ -27,7 +27,7 @@ Loss = Annotated[float, Meta(ge=0, le=100)]
 Shadowing = Annotated[float, Meta(ge=0, le=20)]
 
 LOSS_KEYS: Final = ("frequency_ghz", "power_dbm", "sensitivity_dbm", "wall_db", "floor_db", "shadowing_db")
-"""The keys of the path loss."""
+"""The keys of the path-loss model."""
 
 
 class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -74,10 +74,12 @@ def radio_model(table: Radio) -> RadioModel:
 
 
 def with_learned(raw: object, file: Path, fault: type[ValueError]) -> object:
-    """The table as TOML gives it, with the content of the file that ``learned`` names beside the scenario's file.
+    """Return the parsed table, with the path in ``learned`` replaced by that file's content.
+
+    The path is relative to the scenario's ``file``.
 
     Raises:
-        ValueError: as ``fault``, with one sentence.
+        ValueError: ``learned`` or its file is not valid. The exception has the type ``fault``.
     """
     if not isinstance(raw, dict) or "learned" not in raw:
         return raw
@@ -92,13 +94,13 @@ def with_learned(raw: object, file: Path, fault: type[ValueError]) -> object:
     return {**raw, "learned": msgspec.to_builtins(learned)}
 
 
-def misheard(radio: Radio, *, through_walls: bool, weighed: bool) -> str:
+def find_radio_fault(radio: Radio, *, through_walls: bool, weighed: bool) -> str:
     """Say what contradicts itself in the table, and what to do; empty if nothing does.
 
     Args:
         radio: the table.
         through_walls: whether simulated ranges are to pass walls.
-        weighed: whether links cost what radio makes of them, whatever the model.
+        weighed: whether the costs of links come from the path loss, whatever the model.
     """
     if radio.links == "radio" and radio.model != "path-loss":
         return (
@@ -121,7 +123,7 @@ def misheard(radio: Radio, *, through_walls: bool, weighed: bool) -> str:
     return ""
 
 
-def mislinked(radio: Radio, planning: Planning) -> str:
+def find_links_fault(radio: Radio, planning: Planning) -> str:
     """Say what in ``[planning]`` needs lines of sight although links are by radio; empty if nothing does."""
     for key, value in (("motion", "stages"), ("placements", "cells")):
         if radio.links == "radio" and getattr(planning, key) == value:

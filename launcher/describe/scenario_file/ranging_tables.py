@@ -15,7 +15,7 @@ from agents.briefing import SHORTEST_M, Tag
 from agents.plug_ins import TRACK
 
 Readings = Annotated[float, Meta(ge=-100, le=100)] | dict[str, Annotated[float, Meta(ge=-100, le=100)]]
-"""One number for all radios, or one for each that differs, by peer."""
+"""One number for all radios, or a number for each peer whose radio differs."""
 
 
 class SimulatedRanging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -94,7 +94,7 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     simulated: SimulatedRanging = SimulatedRanging()
 
 
-_DRAWN: Final = ("noise_m", "through_walls", "wall_m", "outliers", "outlier_m")
+_REPLACED_KEYS: Final = ("noise_m", "through_walls", "wall_m", "outliers", "outlier_m")
 """The keys of ``[ranging.simulated]`` that the building's model replaces."""
 
 
@@ -115,17 +115,18 @@ def denies_walls(table: object) -> str:
     return ""
 
 
-def misread(ranging: Ranging, radios: Sequence[str], persons: Sequence[str] = ("agent",)) -> str:
+def find_ranging_fault(ranging: Ranging, radios: Sequence[str], persons: Sequence[str] = ("agent",)) -> str:
     """Say what is wrong in these tables, and what to do; empty if nothing is.
 
     Args:
         ranging: the tables.
-        radios: names of the peers that have one.
-        persons: names of the persons.
+        radios: the names of the peers that have a ranging radio.
+        persons: the names of the persons.
     """
     simulated = ranging.simulated
-    if fault := _mistagged(ranging) or _misbuilt(ranging):
+    if fault := _find_tag_fault(ranging) or _find_building_model_fault(ranging):
         return fault
+
     if ranging.noise_m is not None and ranging.noise_m > ranging.bound_m:
         return (
             f"ranging.noise_m ({ranging.noise_m:g}) is more than ranging.bound_m ({ranging.bound_m:g}), and the "
@@ -137,12 +138,13 @@ def misread(ranging: Ranging, radios: Sequence[str], persons: Sequence[str] = ("
         return "ranging.needs_sight and ranging.through_walls contradict each other; remove one"
     if simulated.wall_m and not simulated.through_walls:
         return "ranging.simulated.wall_m is given, and no range passes a wall; add through_walls = true there"
+
     for name, (from_s, to_s) in simulated.unplugged_s.items():
         if name not in (*radios, *persons) or not from_s < to_s:
             return f"ranging.simulated.unplugged_s.{name} needs a peer and two rising times, such as robot1 = [20, 25]"
     for place, table in (("ranging", ranging), ("ranging.simulated", simulated)):
-        for key, said in (("bias_m", table.bias_m), ("scale", table.scale)):
-            for name, value in (said if isinstance(said, dict) else {"": said}).items():
+        for key, readings in (("bias_m", table.bias_m), ("scale", table.scale)):
+            for name, value in (readings if isinstance(readings, dict) else {"": readings}).items():
                 known = (*radios, *persons) if key == "bias_m" else radios
                 if name and name not in known:
                     return f"{place}.{key} names '{name}', which has no radio; choose among {', '.join(known)}"
@@ -151,8 +153,8 @@ def misread(ranging: Ranging, radios: Sequence[str], persons: Sequence[str] = ("
     return ""
 
 
-def _mistagged(ranging: Ranging) -> str:
-    """What contradicts ``tag``."""
+def _find_tag_fault(ranging: Ranging) -> str:
+    """Say which key contradicts ``tag``; empty if none does."""
     if ranging.radios_at_once is not None and not ranging.at_tag:
         return "ranging.radios_at_once is for a tag that measures the ranges itself; add at_tag = true, or remove it"
     if ranging.at_tag and ranging.tag is None:
@@ -166,13 +168,15 @@ def _mistagged(ranging: Ranging) -> str:
     return ""
 
 
-def _misbuilt(ranging: Ranging) -> str:
-    """What contradicts the building's model."""
+def _find_building_model_fault(ranging: Ranging) -> str:
+    """Say which key contradicts the simulated model ``"building"``; empty if none does."""
     simulated = ranging.simulated
     model = "ranging.simulated.model is 'building'"
     if simulated.model != "building":
         return ""
-    given = [f"simulated.{key}" for key in _DRAWN if getattr(simulated, key) != getattr(SimulatedRanging(), key)]
+    given = [
+        f"simulated.{key}" for key in _REPLACED_KEYS if getattr(simulated, key) != getattr(SimulatedRanging(), key)
+    ]
     if key := "noise_m" if ranging.noise_m is not None else next(iter(given), ""):
         return f"ranging.{key} is given and {model}, which draws the errors itself; remove one of the two"
     if ranging.needs_sight:

@@ -1,7 +1,7 @@
 """Recorded tracks that the person walks again: logs with the columns t, x, y.
 
 :mod:`launcher.describe.logs.recorded_positions` reads the log, and :mod:`launcher.describe.scenario_file.track_repair`
-makes it walkable. Whatever they change is said in one line.
+makes it walkable. All their changes are reported in one line.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ from planning.arrays import Floats
 from planning.environment import Environment
 
 CRAWL_M_S: Final = 0.02
-"""A person who is hardly ever faster has a track with times in a smaller unit."""
+"""Least plausible walking speed. If a track is hardly ever faster, its times are in a smaller unit than seconds."""
 
 IN_WALL_M: Final = 0.15
 """Depth to which a track may lie within a wall, as neither maps nor trackers are exact."""
@@ -39,7 +39,7 @@ class RecordedTrack:
 
     Attributes:
         rows: (n, 4) float: t [s], x, y [m], and the line of the file.
-        changes: what was dropped or converted, in a few words each.
+        changes: a few words on each part that was dropped or converted.
     """
 
     rows: Floats
@@ -50,12 +50,12 @@ def read_track(scenario: Path, name: str, fit: Callable[[Floats], float] = lambd
     """Read a track beside a scenario.
 
     Args:
-        scenario: the file that names it.
-        name: of its file, and what chooses a person in it.
-        fit: how well positions (n, 2) in metres suit the scenario. It decides on a unit that the file does not name.
+        scenario: the scenario's file.
+        name: the name of the track's file, with the suffix that chooses a person in it.
+        fit: rates how well positions (n, 2) in metres suit the scenario. It chooses the unit if the file names none.
 
     Raises:
-        ScenarioFault: the file cannot be read, or is no track.
+        ScenarioFault: the file cannot be read, or is not a track.
     """
     try:
         positions = read_positions(scenario.parent / name, "write the columns t, x, y to it, or correct agent.track")
@@ -65,8 +65,8 @@ def read_track(scenario: Path, name: str, fit: Callable[[Floats], float] = lambd
     except BadData as problem:
         raise ScenarioFault(f"{scenario}: agent.track: {problem}") from problem
     kept = repair.without_spikes(rows)
-    if wild := sorted(set(rows[:, 3]) - set(kept[:, 3])):
-        changes.append(f"{counted(len(wild), 'outlier')} dropped, from line {wild[0]:.0f} on")
+    if outlier_lines := sorted(set(rows[:, 3]) - set(kept[:, 3])):
+        changes.append(f"{counted(len(outlier_lines), 'outlier')} dropped, from line {outlier_lines[0]:.0f} on")
     return RecordedTrack(kept, tuple(changes))
 
 
@@ -80,9 +80,10 @@ def _in_metres(positions: Positions, fit: Callable[[Floats], float], changes: li
 
 
 def _in_seconds(table: Table, places: Floats, changes: list[str]) -> Floats:
-    """(n,) float: times in the unit that the column names, or else in the largest with which the person gets on.
+    """Return the times (n,) in seconds.
 
-    Unlike intervals, speeds tell this of tracks by hand, too, which have a position every few seconds.
+    If the column names no unit, the largest unit is taken that gives a plausible walking speed. The intervals would not
+    show the unit, because a track that was written by hand has a position only every few seconds.
     """
     written = table.numbers("t")
     steps_m = np.hypot(*np.diff(places, axis=0).T)
@@ -102,7 +103,7 @@ def checked_replay(ground: Ground, agent: Agent, announce: Callable[[str], None]
     Args:
         ground: the scenario's file and map.
         agent: the scenario's table.
-        announce: is told in one line what was changed in the track, if anything.
+        announce: receives one line on the changes to the track, if there are any.
 
     Raises:
         ScenarioFault: the track cannot be read, begins elsewhere, leads through a wall, or is too fast. The sentence
@@ -122,12 +123,14 @@ def checked_replay(ground: Ground, agent: Agent, announce: Callable[[str], None]
     rows = recorded.rows.copy()
     rows[:, 1:3] = space.project_all(rows[:, 1:3], agent.start)
     _check_start(ground.file, agent, rows[0, 1:3], free, reach_m)
+
     smooth, window_s = repair.smoothed(rows, agent.speed_m_s)
     if window_s:
         moved_m = np.hypot(*(smooth - rows)[:, 1:3].T).max()
         changes.append(f"jitter smoothed over {window_s:g} s, which moves positions by up to {moved_m:.2f} m")
     walked = repair.thinned(smooth)
     _check_speed(ground.file, agent, walked, repair.SPRINT_M_S)
+
     begun = walked.copy()
     if not free.contains(begun[:1, 1:3])[0]:
         begun[0, 1:3] = agent.start
@@ -142,6 +145,7 @@ def checked_replay(ground: Ground, agent: Agent, announce: Callable[[str], None]
             f"{y:.2f}]; bring it into the frame of the map, or make agent.radius_m smaller (up to line {line:.0f})"
         ) from None
     _check_speed(ground.file, agent, walked, 0.0)
+
     clear[:, 0] -= clear[0, 0]
     if moved_m := max(moved_m, math.dist(begun[0, 1:3], walked[0, 1:3])):
         timely = clear
@@ -149,6 +153,7 @@ def checked_replay(ground: Ground, agent: Agent, announce: Callable[[str], None]
         late_s = (clear - timely)[:, 0].max()
         late = f", which delays it by up to {late_s:.2f} s" if late_s >= 0.005 else ""
         changes.append(f"moved by up to {moved_m:.2f} m to keep agent.radius_m from walls{late}")
+
     if changes:
         announce(f"{Path(agent.track).name}: {'; '.join(changes)}")
     return Replay(track=tuple((t + agent.start_after_s, x, y) for t, x, y, _ in clear.tolist()))
@@ -164,7 +169,7 @@ def _check_start(file: Path, agent: Agent, first: Floats, free: Environment, rea
 
 
 def _check_speed(file: Path, agent: Agent, track: Floats, above_m_s: float) -> None:
-    """Raise if a track is faster than ``agent.speed_m_s`` and than another speed."""
+    """Raise if a track is faster than both ``agent.speed_m_s`` and ``above_m_s``."""
     speeds = repair.speeds(track)
     if (fast := np.flatnonzero(speeds > max(agent.speed_m_s * (1.0 + 1e-6), above_m_s))).size:
         first = int(fast[0])

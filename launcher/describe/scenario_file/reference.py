@@ -43,7 +43,7 @@ from planning.map_files.storeys.drawn_building import DrawnLift, DrawnStairs
 from protocol.docstrings import as_markdown, declared_fields, markdown_table
 
 ROOT: Final = Path(__file__).parents[3]
-"""Of the repository. A link to a section of the manual bears that section's heading."""
+"""The root of the repository. The manual is read there, because a link to a section bears that section's heading."""
 
 OPENING: Final = """\
 # Scenario keys
@@ -88,7 +88,7 @@ SECTIONS: Final[dict[str, type]] = {
 """Heading → the class that reads such a table."""
 
 REPEATS: Final[dict[type, type]] = {OwnTable: Robots, TrueRadio: Radio}
-"""A table → another whose keys it repeats. Only the keys that have their own docstrings are listed again."""
+"""A table → the table whose keys it repeats. Only the keys that have their own docstrings are listed again."""
 
 NO_KEYS: Final = {(Ros2Options, "name"), (Ros2PoseOptions, "name")}
 """Fields that Sightline fills in."""
@@ -124,7 +124,7 @@ def _rows(table: type) -> Iterator[tuple[str, ...]]:
 
 
 def _docstrings(table: type) -> dict[str, str]:
-    """Field → docstring, with the inherited fields."""
+    """Return the docstring of each field, inherited fields included."""
     parts = (
         part for part in reversed(table.__mro__) if part.__module__.partition(".")[0] not in ("builtins", "msgspec")
     )
@@ -159,7 +159,7 @@ def _has_section(kind: types.Type) -> bool:
 
 
 def _value(kind: types.Type, *, limits: bool = True) -> str:
-    """What a key takes, in the words of TOML."""
+    """Describe the values that a key takes, in the words of TOML."""
     match kind:
         case types.Metadata(type=inner):
             return _value(inner, limits=limits)
@@ -168,7 +168,8 @@ def _value(kind: types.Type, *, limits: bool = True) -> str:
         case types.LiteralType(values=values):
             return ", ".join(f"`{json.dumps(value)}`" for value in values)
         case types.IntType() | types.FloatType():
-            return ("integer" if isinstance(kind, types.IntType) else "number") + _range(kind) * limits
+            noun = "integer" if isinstance(kind, types.IntType) else "number"
+            return noun + _range(kind) if limits else noun
         case types.TupleType(item_types=parts):
             return f"[{', '.join(_value(part, limits=False) for part in parts)}]"
         case types.CollectionType(item_type=part, max_length=most):

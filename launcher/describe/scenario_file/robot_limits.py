@@ -12,12 +12,12 @@ from agents.plug_ins import DriverChoice
 from agents.scanner_limits import ScannerLimits
 from launcher.describe.scenario_file.robot_tables import ROS_2, Robots, wheel_speed_m_s
 
-FOLLOWER_S: Final = 0.55
+PATH_CANCEL_S: Final = 0.55
 """Nav2 follows a path for this long after Sightline has died, until ``examples/ros2_follow_path.py`` cancels it."""
 
 
 def wheel_limits_of(robots: Robots, drivers: Sequence[DriverChoice]) -> WheelLimits:
-    """What robots on wheels can do that have these drivers. The built-in body's values stand in for missing keys."""
+    """The limits of wheeled robots with these drivers. Missing keys take the values of the built-in body."""
     usual_s = robots.usual_latency_s
     wheel_m_s = wheel_speed_m_s(robots)
     if robots.latency_s is not None and (usual_s is None or usual_s > robots.latency_s):
@@ -27,7 +27,7 @@ def wheel_limits_of(robots: Robots, drivers: Sequence[DriverChoice]) -> WheelLim
         turning_rad_s=robots.turning_rad_s,
         turn_gain_rad_s2=robots.turning_rad_s2,
         latency_s=usual_s,
-        wheel_m_s=wheel_m_s and max(wheel_m_s, robots.speed_m_s),  # a stated speed goes before the profile's wheels
+        wheel_m_s=wheel_m_s and max(wheel_m_s, robots.speed_m_s),  # a stated speed overrides the profile's wheels
         axle_m=robots.axle_m,
         timeout_s=max((_timeout_s(robots, one) for one in drivers), default=_timeout_s(robots, None)),
     )
@@ -35,17 +35,17 @@ def wheel_limits_of(robots: Robots, drivers: Sequence[DriverChoice]) -> WheelLim
 
 
 def scanner_limits_of(robots: Robots) -> ScannerLimits | None:
-    """What a robot's scanner sees; None if it has none, or the table says nothing about it."""
+    """The limits of a robot's scanner; None if it has no scanner, or the table says nothing about it."""
     field_deg = None if robots.body == "disc" else robots.scan_field_deg  # a disc has no heading
     stated = _stated(rate_hz=robots.scan_hz, reach_m=robots.scan_reach_m, field_deg=field_deg, model=robots.scan_model)
     return ScannerLimits(**stated) if robots.scanner and stated else None
 
 
 def _timeout_s(robots: Robots, driver: DriverChoice | None) -> float:
-    """A real robot is taken to be as it is sold, unless the scenario says that its owner has shortened the timeout."""
+    """How long a robot keeps its last command. A real robot has its stock timeout, unless the scenario states one."""
     if driver is not None and driver.driver in ROS_2:
         timeout_s = float(driver.options.get("command_timeout_s", robots.command_timeout_s or ROS_TIMEOUT_S))
-        return max(timeout_s, FOLLOWER_S) if driver.options.get("command") == "path" else timeout_s
+        return max(timeout_s, PATH_CANCEL_S) if driver.options.get("command") == "path" else timeout_s
     if robots.command_timeout_s is not None or robots.profile is None:
         return robots.command_timeout_s or 0.0
     configured_s = PROFILES[robots.profile].configured_timeout_s

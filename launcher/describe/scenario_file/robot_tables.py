@@ -41,7 +41,7 @@ BatterySeconds = Annotated[float, Meta(ge=1, le=1e6)]
 ChargeShare = Annotated[float, Meta(gt=0, le=1)]
 
 MOST_ROBOTS = 40
-"""Every peer is connected to every other. That works for about this many."""
+"""Greatest number of robots. Every peer is connected to every other, which works for about this many."""
 
 ROS_2 = ("ros2", ROS_2_DRIVER)
 """The names of the ROS 2 driver."""
@@ -111,7 +111,7 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
 
     @property
     def differences(self) -> dict[str, Any]:
-        """The values that this table gives instead of those of ``[robots]``, but for the driver and the sensors."""
+        """The values that this table gives instead of those of ``[robots]``, except for the driver and the sensors."""
         given = {key: value for key, value in msgspec.structs.asdict(self).items() if value is not None}
         if self.profile is not None:  # a model without this limit must not inherit that of another model
             given |= {"wheel_m_s": self.wheel_m_s, "axle_m": self.axle_m}
@@ -232,16 +232,16 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
 
     @property
     def pose_bound_m(self) -> float:
-        """``pose_error_m``, or else a jump and three standard deviations of the noise: 99 % of it lie within."""
+        """``pose_error_m``, or else a jump plus three standard deviations of the noise, which bound 99 % of it."""
         return self.pose_jump_m + 3.0 * self.pose_noise_m if self.pose_error_m is None else self.pose_error_m
 
 
 def with_profile(table: Any, team: Mapping[str, Any] | None = None) -> Any:
-    """A table of robots as TOML gives it, with the keys of its profile where it has none of its own.
+    """Return a parsed table of robots, with its profile's values for the keys that it leaves out.
 
     Args:
         table: ``[robots]``, or the table of one robot.
-        team: for the table of one robot, ``[robots]`` as TOML gives it.
+        team: the parsed table ``[robots]``, if ``table`` is that of one robot.
     """
     if not isinstance(table, dict):
         return table
@@ -267,7 +267,7 @@ def _find_profile(name: object) -> RobotProfile | None:
 
 
 def _added_lidar_m_s(name: object, reach_m: object) -> float | None:
-    """The top speed of a model whose own scanner slows it, if a longer reach is stated; otherwise None."""
+    """The top speed of a model that its own scanner slows, if a longer scan reach is stated; otherwise None."""
     profile = _find_profile(name)
     if profile is None or not isinstance(reach_m, int | float) or reach_m <= profile.scanner.reach_m:
         return None
@@ -297,12 +297,12 @@ def _keys_of(name: object) -> dict[str, Any]:
 
 
 def _is_given(table: Robots | OwnTable, key: str) -> bool:
-    """Whether a key has a value other than that of the table's profile, which fits robots with and without drivers."""
+    """Whether a key has another value than the table's profile gives. A profile's values suit any robot."""
     return getattr(table, key) not in (None, _keys_of(table.profile).get(key))
 
 
 def wheel_speed_m_s(robots: Robots) -> float | None:
-    """The limit of each wheel; None without one. An owner who states more than the model's speed has unlocked it."""
+    """The speed limit of each wheel, or None. A speed above the model's means that the owner has unlocked it."""
     if robots.profile is None or _is_given(robots, "wheel_m_s"):
         return robots.wheel_m_s
     profile = PROFILES[robots.profile]
@@ -315,7 +315,7 @@ def is_outpaced(robot_m_s: float, person_m_s: float) -> bool:
 
 
 def drivers_of(robots: Robots, own: Mapping[str, OwnTable]) -> dict[str, tuple[str, dict[str, Any]]]:
-    """Robot → name and options of its driver; robots with built-in bodies are left out."""
+    """Return the name and options of each robot's driver. Robots with built-in bodies are left out."""
     drivers: dict[str, tuple[str, dict[str, Any]]] = {}
     for robot in (f"robot{number}" for number in range(1, robots.number + 1)):
         table = own.get(robot, OwnTable())
@@ -350,7 +350,7 @@ def _stock_options(robot: Robots, *, alone: bool) -> dict[str, Any]:
 
     Args:
         robot: ``[robots]`` with the values of that robot.
-        alone: whether no other robot is in its ROS domain. It then needs no namespace, and is sold without one.
+        alone: whether no other robot is in its ROS domain. It then needs no namespace, and a stock robot has none.
     """
     options: dict[str, Any] = {} if robot.reverses else {"reverses": False}
     limits = {key: getattr(robot, key) for key in TURNING_KEYS}
@@ -364,11 +364,11 @@ def _stock_options(robot: Robots, *, alone: bool) -> dict[str, Any]:
 
 
 def braking(robots: Robots, *, inert: bool) -> tuple[float, float]:
-    """Longest time and way, seconds and metres, that a robot needs to stand.
+    """Return the longest time (seconds) and distance (metres) that a robot needs to stop.
 
     Args:
         robots: the table.
-        inert: whether bodies do not stand at once.
+        inert: whether the bodies have inertia. Without it they stop at once.
     """
     if not inert:
         return 0.0, 0.0
@@ -378,13 +378,13 @@ def braking(robots: Robots, *, inert: bool) -> tuple[float, float]:
 
 
 def door_margin(robots: Robots, margin_m: float) -> float | None:
-    """A robot's margin in narrow doors, metres; None without a scanner, or with neither that key nor a profile.
+    """A robot's margin in narrow doors, metres. None without a scanner, or without both that key and a profile.
 
     A profile gives :func:`least_door_margin_m`.
 
     Args:
         robots: the table.
-        margin_m: the whole margin that follows from it.
+        margin_m: the robot's full margin, which follows from the table.
     """
     if not robots.scanner:
         return None
@@ -394,11 +394,11 @@ def door_margin(robots: Robots, margin_m: float) -> float | None:
 
 
 def least_door_margin_m(margin_m: float) -> float:
-    """The door margin for a whole margin, metres. What a robot's errors add to the usual margin, they add here, too."""
+    """The door margin for a robot's full margin, in metres. Errors beyond the usual ones add to both margins."""
     return DOOR_MARGIN_M + max(margin_m - (MATCHED_M + OFF_M), 0.0)
 
 
-def misfitting(robots: Robots, own: Mapping[str, OwnTable], tracking_error_m: float) -> str:
+def find_robots_fault(robots: Robots, own: Mapping[str, OwnTable], tracking_error_m: float) -> str:
     """Say what contradicts itself in these tables, and what to do; empty if nothing does."""
     if robots.count is None and not robots.starts:
         return "[robots] has neither count nor starts; add count = 4, or starts = [[x, y], ...]"
@@ -411,17 +411,19 @@ def misfitting(robots: Robots, own: Mapping[str, OwnTable], tracking_error_m: fl
         return f"robots.starts has {len(robots.starts)} positions; a team has at most {MOST_ROBOTS} robots"
     if robots.door_margin_m is not None and not (robots.scanner or any(one.scanner for one in own.values())):
         return _NO_SCANNER.format(table="robots")
-    return _misbounded("robots", robots, tracking_error_m) or _misdriven(robots, own, drivers_of(robots, own))
+    return _find_error_bound_fault("robots", robots, tracking_error_m) or _find_driver_fault(
+        robots, own, drivers_of(robots, own)
+    )
 
 
-def misfitting_robot(name: str, own: OwnTable, robots: Robots, tracking_error_m: float) -> str:
+def find_own_table_fault(name: str, own: OwnTable, robots: Robots, tracking_error_m: float) -> str:
     """Say what contradicts itself about one robot that has a table, and what to do; empty if nothing does.
 
     Args:
-        name: the robot.
+        name: the robot's name.
         own: its table.
         robots: ``[robots]`` with the values of that table.
-        tracking_error_m: what follows from them.
+        tracking_error_m: the tracking error that follows from those values.
     """
     table = f"robots.{name}"
     has_driver = bool(own.driver or robots.driver)
@@ -432,16 +434,16 @@ def misfitting_robot(name: str, own: OwnTable, robots: Robots, tracking_error_m:
         return _NO_SCANNER.format(table=table)
     if own.range_bound_m is not None and not robots.ranges:
         return f"{table}.range_bound_m is given and {name} has no ranging radio; remove it, or set ranges = true"
-    return _misbounded(table, robots, tracking_error_m) or misfitting_limits(table, own, robots)
+    return _find_error_bound_fault(table, robots, tracking_error_m) or find_limits_fault(table, own, robots)
 
 
-def misfitting_limits(table: str, given: Robots | OwnTable, robots: Robots) -> str:
+def find_limits_fault(table: str, given: Robots | OwnTable, robots: Robots) -> str:
     """Say which limit of wheels or scanner cannot hold, and what to do; empty if all can.
 
     Args:
         table: the name of a table.
-        given: its keys.
-        robots: all values that follow, with the kind of body.
+        given: the keys of that table.
+        robots: all resulting values, including the kind of body.
     """
     for key in _NEED_WHEELS if robots.body == "disc" else ():
         if _is_given(given, key):
@@ -460,8 +462,8 @@ def misfitting_limits(table: str, given: Robots | OwnTable, robots: Robots) -> s
     return ""
 
 
-def _misbounded(table: str, robots: Robots, tracking_error_m: float) -> str:
-    """What contradicts itself about the errors in a table."""
+def _find_error_bound_fault(table: str, robots: Robots, tracking_error_m: float) -> str:
+    """Say what is contradictory about the error bounds in a table; empty if nothing is."""
     if robots.pose_bound_m > 0.0 and robots.tracking_error_m == 0.0:
         return (
             f"{table}.pose_error_m is {robots.pose_bound_m:g} and {table}.tracking_error_m is 0, and no robot could "
@@ -480,8 +482,8 @@ def _misbounded(table: str, robots: Robots, tracking_error_m: float) -> str:
     return ""
 
 
-def _misdriven(robots: Robots, own: Mapping[str, OwnTable], drivers: Mapping[str, object]) -> str:
-    """What contradicts itself about drivers."""
+def _find_driver_fault(robots: Robots, own: Mapping[str, OwnTable], drivers: Mapping[str, object]) -> str:
+    """Say what is contradictory about the robots' own tables and drivers; empty if nothing is."""
     for robot, table in own.items():
         if not 0 < int(robot.removeprefix("robot")) <= robots.number:
             return (

@@ -1,4 +1,4 @@
-"""What a run leaves behind, and where: ``runs/<name>/``.
+"""The folder ``runs/<name>/``, which holds the files that a run leaves behind.
 
 =================  =====================================================================
 ``scenario.toml``  the scenario as it was given, or as it was chosen for a bare map
@@ -11,7 +11,7 @@
 ``promises/``      the votes that each voter must remember after a restart
 ``clocks/``        when mission time began, by each machine's clock (:mod:`agents.peer.mission_clock`)
 ``bodies``         where each body stands (:mod:`agents.simulated.body_places`)
-``links``          what the links lose on purpose (:mod:`protocol.buses.link_faults`)
+``links``          the injected faults of the links (:mod:`protocol.buses.link_faults`)
 ``control``        socket for ``sightline fault``, while the run lasts
 ``console``        address of the console, if one was asked for (:mod:`launcher.watch.console`)
 ``run.rrd``        the recordings in one file
@@ -49,7 +49,7 @@ if TYPE_CHECKING:
 RUNS = Path("runs")
 LATEST = "latest"
 RECORDINGS = "recordings"
-"""Holds one file per process."""
+"""The subfolder that holds one recording for each process."""
 _LIBRARIES = ("eclipse-zenoh", "rerun-sdk", "numpy", "scipy", "numba", "shapely", "networkx", "msgspec")
 
 
@@ -76,16 +76,16 @@ class RunFolder:
 
     @property
     def console(self) -> Path:
-        """Address of the operator's screen. Whoever reads it may give orders."""
+        """The file with the console's address. Anybody who reads it can give orders."""
         return self.path / "console"
 
     @property
     def device(self) -> Path:
-        """Folder beside the runs with the addresses of the persons' pages. Its reader may speak as them."""
+        """The folder beside the runs with the addresses of the persons' pages. Its reader can speak as a person."""
         return self.path.resolve().parent / ".device"
 
     def owns(self, recording: Path) -> bool:
-        """Whether this is the folder of a run, and the file its merged recording."""
+        """Whether this is the folder of a run, and ``recording`` is its merged recording."""
         return recording == self.recording and self.mission_file.is_file()
 
     @classmethod
@@ -93,7 +93,7 @@ class RunFolder:
         """Make the folder of a new run in ``runs`` of the current folder.
 
         Args:
-            name: of the run; None: the team's name and the time of day.
+            name: the run's name. With None, the team's name and the time of day are used.
             team: the team's name.
 
         Raises:
@@ -156,6 +156,7 @@ class RunFolder:
         for library in _LIBRARIES:
             with contextlib.suppress(PackageNotFoundError):  # a router lacks some
                 versions[library] = version(library)
+
         try:
             scenario = scenario_file.read_bytes() if scenario_text is None else scenario_text.encode()
             (self.path / "scenario.toml").write_bytes(scenario)
@@ -168,16 +169,17 @@ class RunFolder:
             raise ScenarioFault(
                 f"{self.path} cannot be written ({problem.strerror}); free disk space, or change to another folder"
             ) from problem
+
         latest = RUNS / LATEST
         with contextlib.suppress(OSError):  # for convenience: some file systems have no links
             latest.unlink(missing_ok=True)
             latest.symlink_to(self.path.name)
 
     def take_in(self, other: RunFolder) -> int:
-        """Copy the recordings and logs of another host's folder of this run. Return how many were new.
+        """Copy the recordings and logs of this run from another host's folder. Return the number of new recordings.
 
         Raises:
-            ScenarioFault: it is the folder of another run, or copying failed.
+            ScenarioFault: ``other`` is the folder of another run, or copying failed.
         """
         if other.read_mission().recording_id != self.read_mission().recording_id:
             raise ScenarioFault(

@@ -23,16 +23,21 @@ from agents.hardware.wheel_limits import OFF_M
 from agents.mission import GeographicAnchor, Remark, margin_of
 from agents.naming import Naming
 from agents.plug_ins import FORESIGHT
-from launcher.describe.scenario_file.channels_table import misdeclared
+from launcher.describe.scenario_file.channels_table import find_channels_fault
 from launcher.describe.scenario_file.fault_timetable import Duration, Fault, FaultyTimetable, timetable_of
 from launcher.describe.scenario_file.footprint_key import BadFootprint, with_footprint
 from launcher.describe.scenario_file.network_table import Network, misplaced
 from launcher.describe.scenario_file.north import find_north_fault, with_north
 from launcher.describe.scenario_file.person_tables import Agent as Agent
-from launcher.describe.scenario_file.person_tables import miscast, misnamed, tables_of, with_implied_keys
-from launcher.describe.scenario_file.planning_table import Planning, misplanned
-from launcher.describe.scenario_file.radio_table import Radio, misheard, mislinked, with_learned
-from launcher.describe.scenario_file.ranging_tables import Ranging, denies_walls, misread, with_tag_bound
+from launcher.describe.scenario_file.person_tables import (
+    find_crew_form_fault,
+    find_persons_fault,
+    tables_of,
+    with_implied_keys,
+)
+from launcher.describe.scenario_file.planning_table import Planning, find_planning_fault
+from launcher.describe.scenario_file.radio_table import Radio, find_links_fault, find_radio_fault, with_learned
+from launcher.describe.scenario_file.ranging_tables import Ranging, denies_walls, find_ranging_fault, with_tag_bound
 from launcher.describe.scenario_file.robot_tables import (
     Metres,
     OwnTable,
@@ -40,15 +45,15 @@ from launcher.describe.scenario_file.robot_tables import (
     asks_for_paths,
     door_margin,
     drivers_of,
-    misfitting,
-    misfitting_limits,
-    misfitting_robot,
+    find_limits_fault,
+    find_own_table_fault,
+    find_robots_fault,
     with_profile,
 )
 from launcher.describe.scenario_file.router_tables import RouterTable, find_form_fault, find_router_fault
 from launcher.describe.scenario_file.storey_tables import StoreyTable, with_storeys
 from launcher.describe.scenario_file.toml_file import read_toml
-from launcher.describe.scenario_file.world_table import ThingTable, TrueWorld, misbuilt, mistuned
+from launcher.describe.scenario_file.world_table import ThingTable, TrueWorld, find_true_radio_fault, find_world_fault
 from launcher.wording import counted, misfit
 from planning.footprint import Box, Footprint
 from planning.map_files.other_kinds import kind_by_name
@@ -111,7 +116,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
     do without a map (docs/reference/scenario.md#without-a-map)."""
     base: Base
     agent: Agent
-    """With ``[agents.NAME]``: the first of them."""
+    """The single agent, or the first person of ``[agents.NAME]``."""
     robots: Robots = Robots(count=0)
     map_tolerance_m: Metres | None = None
     """How far the outline of an occupancy grid may deviate from its walls. A coarser outline makes planning faster.
@@ -124,7 +129,8 @@ class Scenario(_Table, frozen=True, kw_only=True):
     seed: Annotated[int, Meta(ge=0, le=2**53)] = 0
     """The seed of all random choices."""
     storeys: dict[str, StoreyTable] = {}
-    """If there are any, ``map`` is that of the first, and positions hold their storey (:mod:`planning.space`)."""
+    """The storeys by name. If there are any, ``map`` is the first storey's map, and positions encode their storey
+    (:mod:`planning.space`)."""
     stairs: tuple[DrawnStairs, ...] = ()
     lifts: tuple[DrawnLift, ...] = ()
     world: TrueWorld = TrueWorld()
@@ -144,11 +150,11 @@ class Scenario(_Table, frozen=True, kw_only=True):
     faults: tuple[Fault, ...] = ()
     """``[[faults]]``: what goes wrong on purpose, see :mod:`launcher.describe.scenario_file.fault_timetable`."""
     own: dict[str, OwnTable] = {}
-    """By robot: ``[robots.robot1]``, ``[robots.robot2]`` …"""
+    """The tables of single robots by name: ``[robots.robot1]``, ``[robots.robot2]`` …"""
     agents: dict[str, Agent] = {}
-    """By name, the persons of a crew: ``[agents.anna]``, ``[agents.ben]`` …; empty with ``[agent]``."""
+    """The persons of a crew by name: ``[agents.anna]``, ``[agents.ben]`` …; empty with ``[agent]``."""
     routers: dict[str, RouterTable] = {}
-    """By name, the routers that run Sightline: ``[routers.hall]`` …"""
+    """The routers that run Sightline, by name: ``[routers.hall]`` …"""
 
     @property
     def placed_routers(self) -> dict[str, Point]:
@@ -163,17 +169,17 @@ class Scenario(_Table, frozen=True, kw_only=True):
 
     @property
     def naming(self) -> Naming:
-        """What sentences call the agents."""
+        """The words by which messages refer to the agents."""
         return Naming.of(self.persons)
 
     @property
     def person_tables(self) -> dict[str, Agent]:
-        """The same by the names of their tables, such as ``agent`` or ``agents.anna``."""
+        """Each person by the name of their table, such as ``agent`` or ``agents.anna``."""
         return tables_of(self.agents, self.agent)
 
     @property
     def tracking_error_m(self) -> float:
-        """How far a body may be off its way, besides the pose error."""
+        """How far a body may be off its path, besides the pose error."""
         robots = self.robots
         if robots.tracking_error_m is not None:
             return robots.tracking_error_m
@@ -181,7 +187,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
 
     @property
     def body(self) -> Literal["disc", "differential"]:
-        """The kind of built-in bodies. Next to robots with drivers, and in a simulator, none stands at once."""
+        """The kind of built-in bodies. Beside robots with drivers, and in a simulator, they have inertia."""
         has_inertia = drivers_of(self.robots, self.own) or self.world.simulator is not None
         return self.robots.body or ("differential" if has_inertia or self.robots.footprint else "disc")
 
@@ -191,7 +197,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
         return self.robots.footprint if self.body == "differential" and self.planning.motion != "stages" else ()
 
     def with_discs(self, names: Collection[str]) -> Scenario:
-        """The same with the enclosing discs for some robots. A robot that is handed paths may turn anywhere on them."""
+        """Return the scenario with discs for the named robots' footprints. A robot given paths may turn anywhere."""
         replace = msgspec.structs.replace
         robots = self.robots
         own = dict(self.own)
@@ -209,7 +215,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
 
     @property
     def clear_radius_m(self) -> float:
-        """Radius that is kept clear about a robot's place; in a mixed fleet, the greatest."""
+        """Radius that is kept clear around a robot's position; in a mixed fleet, the greatest."""
         return max(one.robots.radius_m + one.margin_m for one in self.by_robot.values() or [self])
 
     @property
@@ -235,12 +241,12 @@ class Scenario(_Table, frozen=True, kw_only=True):
 
     @property
     def door_margin_m(self) -> float | None:
-        """The margin in narrow doors; None: the robot needs its whole margin. In a mixed fleet, as above."""
+        """The margin in narrow doors; None if the full margin is needed. In a mixed fleet, ask :attr:`by_robot`."""
         return door_margin(self.robots, self.margin_m)
 
     @property
     def by_robot(self) -> dict[str, Scenario]:
-        """Each robot → the scenario as if all robots were like this one."""
+        """For each robot, the scenario as if all robots were like that one."""
         replace = msgspec.structs.replace
         alike = {}
         for name in self.radios[1:]:
@@ -278,7 +284,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
 
 
 MOST_MEMBERS = 60
-"""Robots, nodes and routers; a motion names them all, and has room for 64."""
+"""Greatest number of robots, nodes and routers together. A motion message names them all, and has room for 64."""
 
 BASE = "base"
 """Name of the base station."""
@@ -327,7 +333,7 @@ def find_scenario(name_or_path: str) -> Path:
 
 
 def _mode(path: Path) -> int:
-    """The mode by which :mod:`stat` tells kinds of files; 0 if there is no such file, or the name cannot be one."""
+    """Return a file's ``st_mode``; 0 if there is no such file, or the path cannot be a file's name."""
     try:
         return path.stat().st_mode
     except (FileNotFoundError, NotADirectoryError, ValueError):
@@ -368,7 +374,7 @@ def read_scenario(path: Path) -> Scenario:
 
 
 def parse_scenario(text: str, path: Path) -> Scenario:
-    """As :func:`read_scenario`, for valid TOML that is in no file. Faults and the team's name are from ``path``."""
+    """As :func:`read_scenario`, for valid TOML text. ``path`` is named in faults, and gives the team's name."""
     return _convert(tomllib.loads(text), path)
 
 
@@ -376,9 +382,10 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
     place = ""
     try:
         raw = with_storeys(raw, lambda: _name_storeys(raw.get("map"), path))
-        faults = timetable_of({"faults": raw.pop("faults", [])}).faults  # has its own sentences
+        faults = timetable_of({"faults": raw.pop("faults", [])}).faults  # words its own faults
         if "own" in raw:
             raise ScenarioFault(f"{path}: {_unknown_key('own', '')}")
+
         own = {}
         robots = with_footprint(raw.get("robots", {}), "robots")
         for name in sorted(robots) if isinstance(robots, dict) else ():
@@ -389,25 +396,29 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
             raw["robots"] = with_profile(robots)
         if "radio" in raw:
             raw["radio"] = with_learned(raw["radio"], path, ScenarioFault)
+
         agents = {}
         if "agents" in raw:
-            if fault := misnamed(raw):
+            if fault := find_crew_form_fault(raw):
                 raise ScenarioFault(f"{path}: {fault}")
             for name, table in raw.pop("agents").items():
                 place = f"agents.{name}"
                 agents[name] = msgspec.convert(with_implied_keys(table), Agent)
                 raw.setdefault("agent", table)
+
         if fault := find_form_fault(raw.get("routers", {})):
             raise ScenarioFault(f"{path}: {fault}")
         for name, table in raw.get("routers", {}).items():
             place = f"routers.{name}"
             msgspec.convert(table, RouterTable)  # converted with the whole file, a fault would not name its router
+
         if "agent" in raw:
             raw["agent"] = with_implied_keys(raw["agent"])
         if "ranging" in raw:
             if fault := denies_walls(raw["ranging"]):
                 raise ScenarioFault(f"{path}: {fault}")
             raw["ranging"] = with_tag_bound(raw["ranging"])
+
         place = ""
         scenario = msgspec.structs.replace(msgspec.convert(raw, Scenario), faults=faults, own=own, agents=agents)
     except msgspec.ValidationError as problem:
@@ -416,11 +427,13 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
         # A misspelt table, such as [stories.ground], is the cause of what seems to be missing.
         unknown = [key for key in raw if key not in Scenario.__struct_fields__]
         raise ScenarioFault(f"{path}: {_unknown_key(unknown[0], '') if unknown else problem}") from problem
+
     north_deg, anchor = with_north(
         scenario.north_deg, scenario.anchor, has_bearing="bearing_deg" in raw.get("anchor", ())
     )
     scenario = msgspec.structs.replace(scenario, north_deg=north_deg, anchor=anchor)
     scenario = scenario if scenario.ranging.kit else _without_announcements(scenario)
+
     fault = find_contradiction(scenario)
     if fault:
         raise ScenarioFault(f"{path}: {fault}")
@@ -430,7 +443,7 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
 
 
 def _without_announcements(scenario: Scenario) -> Scenario:
-    """The same with persons who announce nothing unless their tables say so."""
+    """Return the scenario with persons who announce nothing, unless their tables say so."""
     replace = msgspec.structs.replace
     persons = {
         name: one if one.is_robot else replace(one, announces=bool(one.announces))
@@ -448,7 +461,7 @@ def _name_storeys(name: object, path: Path) -> list[str]:
 
 
 def _name_of(path: Path) -> str:
-    """Make a name from the file's: lower case, underscores, a letter first."""
+    """Make a team's name from the file's name: lower case, underscores, a letter first."""
     name = re.sub(r"[^a-z0-9_]+", "_", path.stem.lower())[:32]
     return name if is_name(name) else f"run_{name}"[:32]
 
@@ -467,31 +480,38 @@ def find_contradiction(scenario: Scenario) -> str:
             f"planning.motion is 'stages', which is for one person and equal robots on a map as drawn, and the "
             f"scenario has {what}; remove motion, so that the robots steer themselves"
         )
-    if scenario.map is None and (fault := _mapless(scenario)):
+    if scenario.map is None and (fault := _find_fault_without_map(scenario)):
         return fault
-    if not scenario.ranging.kit and (fault := _kitless(scenario)):
+    if not scenario.ranging.kit and (fault := _find_fault_without_kit(scenario)):
         return fault
+
     has_sensors = any(person.sensors for person in scenario.persons.values()) or robots.sensors or scenario.base.sensors
     has_drivers = bool(scenario.base.driver or drivers_of(robots, scenario.own) or has_sensors)
     is_equipped = has_drivers or not scenario.ranging.kit
-    if fault := miscast(scenario.agents, agent, ranged_by_drivers=is_equipped, at_tag=scenario.ranging.at_tag):
+    if fault := find_persons_fault(
+        scenario.agents, agent, ranged_by_drivers=is_equipped, at_tag=scenario.ranging.at_tag
+    ):
         return fault
-    if fault := _misled(scenario) or _miscrewed(scenario):
+    if fault := _find_device_fault(scenario) or _find_crew_fault(scenario):
         return fault
-    if fault := misfitting(robots, scenario.own, scenario.tracking_error_m) or _mismatched(scenario):
+    if fault := find_robots_fault(robots, scenario.own, scenario.tracking_error_m) or _find_own_robot_fault(scenario):
         return fault
+
     has_scanner = robots.scanner or any(one.scanner for one in scenario.own.values())
     usual = msgspec.structs.replace(robots, body=scenario.body, scanner=has_scanner)
-    if fault := misfitting_limits("robots", robots, usual):
+    if fault := find_limits_fault("robots", robots, usual):
         return fault
-    if fault := misread(scenario.ranging, scenario.radios, tuple(scenario.persons)):
+    if fault := find_ranging_fault(scenario.ranging, scenario.radios, tuple(scenario.persons)):
         return fault
     through_walls = scenario.ranging.simulated.through_walls
     weighed = scenario.planning.weights == "radio"
-    if fault := misheard(scenario.radio, through_walls=through_walls, weighed=weighed):
+    if fault := find_radio_fault(scenario.radio, through_walls=through_walls, weighed=weighed):
         return fault
-    if fault := mislinked(scenario.radio, scenario.planning) or mistuned(scenario.world, scenario.radio):
+    if fault := find_links_fault(scenario.radio, scenario.planning) or find_true_radio_fault(
+        scenario.world, scenario.radio
+    ):
         return fault
+
     for name, router in scenario.routers.items():
         if (carrier := scenario.persons.get(router.carried_by or "")) is not None and carrier.is_robot:
             return (
@@ -501,14 +521,15 @@ def find_contradiction(scenario: Scenario) -> str:
     carriers = (*scenario.persons, *scenario.radios[1:])
     if fault := find_router_fault(scenario.routers, carriers, len(scenario.radio.routers)):
         return fault
-    if fault := misplaced(scenario.network, scenario.processes) or misdeclared(scenario.channels):
+    if fault := misplaced(scenario.network, scenario.processes) or find_channels_fault(scenario.channels):
         return fault
     if (
-        fault := misbuilt(scenario.world)
-        or _missimulated(scenario)
+        fault := find_world_fault(scenario.world)
+        or _find_simulator_fault(scenario)
         or find_north_fault(scenario.north_deg, scenario.anchor)
     ):
         return fault
+
     planning = scenario.planning
     nodes = robots.nodes
     if nodes and (planning.policy != FORESIGHT or planning.topology == "auction"):
@@ -522,11 +543,11 @@ def find_contradiction(scenario: Scenario) -> str:
         return (
             f"{robots.number} robots with {nodes} nodes each and the routers are more than {MOST_MEMBERS}; remove some"
         )
-    return misplanned(planning)
+    return find_planning_fault(planning)
 
 
 def _beyond_stages(scenario: Scenario) -> str:
-    """What the scenario has that robots which drive in stages cannot do; empty if it has nothing of that kind."""
+    """Name a feature of the scenario that the staged motion does not support; empty if there is none."""
     robots = scenario.robots
     world = scenario.world
     has = {
@@ -545,13 +566,13 @@ def _beyond_stages(scenario: Scenario) -> str:
     return next((what for what, value in has.items() if value), "")
 
 
-def _mismatched(scenario: Scenario) -> str:
-    """What contradicts itself about a robot that differs."""
+def _find_own_robot_fault(scenario: Scenario) -> str:
+    """Say what is contradictory about a robot that has its own table; empty if nothing is."""
     noise_m = scenario.ranging.noise_m
     for name, one in scenario.by_robot.items():
         own = scenario.own.get(name, OwnTable())
         if (own.differences or own.range_bound_m is not None) and (
-            fault := misfitting_robot(name, own, one.robots, one.tracking_error_m)
+            fault := find_own_table_fault(name, own, one.robots, one.tracking_error_m)
         ):
             return fault
         if own.range_bound_m is not None and noise_m is not None and noise_m > own.range_bound_m:
@@ -566,13 +587,14 @@ def _mismatched(scenario: Scenario) -> str:
     return ""
 
 
-def _kitless(scenario: Scenario) -> str:
-    """What contradicts a team without a ranging kit."""
+def _find_fault_without_kit(scenario: Scenario) -> str:
+    """Say which key contradicts ``ranging.kit = false``; empty if none does."""
     said = "ranging.kit is false"
     ranging = scenario.ranging
     usual = Ranging(kit=False, clock_bound_s=ranging.clock_bound_s)
     if keys := [key for key in Ranging.__struct_fields__ if getattr(ranging, key) != getattr(usual, key)]:
         return f"{said} and ranging.{keys[-1]} describes a kit; remove one of the two"
+
     persons = {table: one for table, one in scenario.person_tables.items() if not one.is_robot}
     if not persons:
         return ""
@@ -580,6 +602,7 @@ def _kitless(scenario: Scenario) -> str:
         return f"{said}, and robots need the person's position to follow and avoid them; remove [robots], or kit"
     if scenario.radio.links != "radio":
         return f'{said}, so only signals tell of the person; add model = "path-loss" and links = "radio" to [radio]'
+
     for table, person in persons.items():
         if key := next((key for key in ("announces", "leaves_s") if getattr(person, key)), ""):
             return f"{said}, and {table}.{key} is for a team with a kit; remove one of the two"
@@ -593,8 +616,8 @@ def _kitless(scenario: Scenario) -> str:
     return ""
 
 
-def _mapless(scenario: Scenario) -> str:
-    """What a team without a plan lacks."""
+def _find_fault_without_map(scenario: Scenario) -> str:
+    """Say what a team without a map lacks; empty if it lacks nothing."""
     robots = scenario.robots
     if robots.count == 0:
         return 'map is missing, and the team has no robots to explore; add a floor plan, such as map = "office"'
@@ -613,8 +636,8 @@ def _mapless(scenario: Scenario) -> str:
     return ""
 
 
-def _missimulated(scenario: Scenario) -> str:
-    """What contradicts somebody else's simulator."""
+def _find_simulator_fault(scenario: Scenario) -> str:
+    """Say which key contradicts an external simulator; empty if none does."""
     if scenario.world.simulator is None:
         return ""
     if scenario.base.driver or drivers_of(scenario.robots, scenario.own):
@@ -624,23 +647,22 @@ def _missimulated(scenario: Scenario) -> str:
     return ""
 
 
-def _misled(scenario: Scenario) -> str:
-    """What contradicts the device of a real person."""
+def _find_device_fault(scenario: Scenario) -> str:
+    """Say which key contradicts the device of a real person; empty if none does."""
     for table, person in scenario.person_tables.items():
         is_unknown = not (person.simulated or person.is_robot)
         if is_unknown and person.device and scenario.radio.model != "ideal" and not scenario.network.hosts:
-            # A team without a kit needs [radio].
+            or_remove = ", or remove [radio]" if scenario.ranging.kit else ""  # a team without a kit needs [radio]
             return (
                 f"{table}.device is true and radio.model is '{scenario.radio.model}', but the radio of a real person "
                 "cannot be modelled, as their true position is unknown; name the device's host in network.hosts"
-                + ", or remove [radio]"
-                * scenario.ranging.kit
+                f"{or_remove}"
             )
     return ""
 
 
-def _miscrewed(scenario: Scenario) -> str:
-    """What is made for one person, in a scenario with a crew."""
+def _find_crew_fault(scenario: Scenario) -> str:
+    """Say which key of a scenario with a crew works only for one person; empty if none does."""
     planning = scenario.planning
     if not scenario.agents:
         return ""
@@ -658,17 +680,19 @@ def _explain(message: str, table: str) -> str:
     """Put a message of msgspec about a table, or the whole file, into a sentence with place and remedy."""
     what, _, where = message.partition(" - at `$")
     place = f"{table}{where.rstrip('`')}".lstrip(".")
+
     if unknown := re.fullmatch(r"Object contains unknown field `(.*)`", what):
         return _unknown_key(unknown[1], place)
     if missing := re.fullmatch(r"Object missing required field `(.*)`", what):
         key = f"{place}.{missing[1]}" if place else missing[1]
         return f"{key} is missing; add {_EXAMPLES[_as_for_one(key).partition('[')[0]]}"
+
     if place == "agent" and what.endswith("got `array`"):
         return "agent is a list; give each person a table with a name, such as [agents.anna] and [agents.ben]"
     if place.endswith("].text") and "length" in what:
         return f"{place} is empty or too long; write 1 to 500 characters"
     if wrong := misfit(what):
-        return f"{place} {wrong}{'' if 'out of range' in wrong else _like(place)}"
+        return f"{place} {wrong}{'' if 'out of range' in wrong else _give_example(place)}"
     if place.startswith("stairs") and ".ends" in place:
         return f"{place} is not two positions with their storeys; write {_EXAMPLES['stairs']}"
     if length := re.fullmatch(r"Expected `array` of length 2, got (\d+)", what):
@@ -681,8 +705,8 @@ def _explain(message: str, table: str) -> str:
     return f"{place or 'the file'} is invalid: {what[:1].lower()}{what[1:]}"
 
 
-def _like(place: str) -> str:
-    """An example for a place or a list of places."""
+def _give_example(place: str) -> str:
+    """An example of a valid value for the key at ``place``, as the end of a sentence; empty if there is none."""
     if place.startswith("ranging"):
         return ""
     if _as_for_one(place).startswith("agent.says"):
@@ -697,12 +721,12 @@ def _like(place: str) -> str:
 
 
 def _as_for_one(place: str) -> str:
-    """A place in the table of a crew's person as the same place in ``[agent]``; any other stays as it is."""
+    """Turn the key of a crew's person into the same key in ``[agent]``. Any other key stays as it is."""
     return re.sub(r"\Aagents\.[^.]+", "agent", place)
 
 
 def _table_at(place: str) -> type[msgspec.Struct]:
-    """The struct of the table at a place."""
+    """The struct that reads the table at a dotted key."""
     if place.startswith("routers."):
         return RouterTable
     table: type[msgspec.Struct] = Scenario

@@ -25,7 +25,7 @@ from planning.radio.loss_table import LARGEST_M2, LONGEST_M
 
 
 def scenery_of(file: Path, scenario: Scenario, mission: Mission) -> Scenery:
-    """The things, bystanders and simulator of a scenario, whose mission has the starts."""
+    """The things, bystanders and simulator of a scenario. The starts are taken from its mission."""
     world = scenario.world
     simulator = None
     if world.simulator is not None:
@@ -47,7 +47,7 @@ def scenery_of(file: Path, scenario: Scenario, mission: Mission) -> Scenery:
 def check_scenery(file: Path, mission: Mission, truth: GroundTruth) -> None:
     """Raise unless the things stand on the floor and leave room for everybody, and the simulator can be built.
 
-    This builds the floors of all times, so that no peer has to do that while it drives.
+    This builds the floor for every set of things that occurs, so that no peer has to do that while it drives.
     """
     floor = truth.changing
     building = floor.bare.building
@@ -59,6 +59,7 @@ def check_scenery(file: Path, mission: Mission, truth: GroundTruth) -> None:
         crossings = (_crossed(name, person, thing, shape) for name, person in mission.person_traits.items())
         if fault := _covered(mission, thing, shape, building) or next(filter(None, crossings), ""):
             raise ScenarioFault(f"{place} {fault}")
+
     try:
         for time_s in (0.0, *floor.changes_s) if floor.things else ():
             _ = floor.sight(time_s).triangles, floor.among(floor.present(time_s))
@@ -71,6 +72,7 @@ def check_scenery(file: Path, mission: Mission, truth: GroundTruth) -> None:
             f"{file}: world.bystanders have no room near base.position, as they keep clear of all obstacles; move the "
             "obstacles there, or remove the bystanders"
         ) from problem
+
     if truth.scenery.simulator is not None:
         _check_simulator(file, truth.scenery.simulator.simulator, mission, truth)
 

@@ -1,4 +1,4 @@
-"""The lines ``sensors.NAME = { ... }`` of all members of a team: read, and checked."""
+"""Reads and checks the lines ``sensors.NAME = { ... }`` of all members of a team."""
 
 from __future__ import annotations
 
@@ -22,10 +22,9 @@ from launcher.describe.scenario_file.scenario import BASE, Scenario, ScenarioFau
 
 
 class SensorLine(msgspec.Struct, frozen=True):
-    """Each sensor has a line ``sensors.NAME = { ...
+    """Each sensor has a line ``sensors.NAME = { ... }`` (docs/reference/sensors.md).
 
-    }`` (docs/reference/sensors.md). Sightline reads these keys of the line itself, and hands all others to the sensor
-    as its options.
+    Sightline reads these keys of the line itself, and hands all others to the sensor as its options.
     """
 
     driver: str = ""
@@ -49,7 +48,7 @@ _WANTED: Final = {
 
 
 def sensors_of(file: Path, scenario: Scenario) -> dict[str, dict[str, SensorChoice]]:
-    """Peer or person → name → each of its sensors, whose class can be loaded.
+    """Return the checked sensors of each peer or person, by name.
 
     Raises:
         ScenarioFault: a line is malformed, its class is missing, or the ends of a range do not fit together.
@@ -59,18 +58,18 @@ def sensors_of(file: Path, scenario: Scenario) -> dict[str, dict[str, SensorChoi
         place = f"{file}: {_place(scenario, peer, name)}"
         choice = sensors.setdefault(peer, {})[name] = _choice(place, name, line, file.parent)
         try:
-            made = load_sensor(choice)
+            sensor_class = load_sensor(choice)
         except UnfitPlugIn as problem:
             raise ScenarioFault(f"{place} '{choice.driver}' {problem}") from problem
-        if offers(made, "ranges") and peer in scenario.routers:
+        if offers(sensor_class, "ranges") and peer in scenario.routers:
             raise ScenarioFault(f"{place} measures ranges, and a router locates nobody; remove that line")
-        if offers(made, "ranges") and not scenario.ranging.kit:
+        if offers(sensor_class, "ranges") and not scenario.ranging.kit:
             raise ScenarioFault(f"{place} measures ranges, and ranging.kit is false; remove one of the two")
-        if offers(made, "ranges") and choice.height_m is None:
+        if offers(sensor_class, "ranges") and choice.height_m is None:
             raise ScenarioFault(f"{place} measures distances in space and lacks height_m; {_WANTED['height_m']}")
-        for key in () if offers(made, "ranges") else sorted(line.keys() & {"height_m", "offset_m"}):
+        for key in () if offers(sensor_class, "ranges") else sorted(line.keys() & {"height_m", "offset_m"}):
             raise ScenarioFault(f"{place}.{key} is given and that sensor measures no ranges; remove {key}")
-    for check in _unheard, _unpaired, _lone_barometer, _idle_imu, _ambiguous:
+    for check in _unread, _unpaired, _lone_barometer, _idle_imu, _ambiguous:
         if fault := check(scenario, sensors):
             raise ScenarioFault(f"{file}: {fault}")
     return sensors
@@ -100,10 +99,10 @@ def check_choosing_tags(scenario: Scenario, mission: Mission) -> Iterator[str]:
             radios = sum(name in mission.sensors.get(radio, {}) for radio in scenario.radios)
             tags += [(load_sensor(line), at_once, radios)] if line.height_m is not None else []
         if scenario.persons[person].driver is not None:
-            made = cast(type[Any], load(mission.drivers[person], ()))
-            tags.append((made, scenario.ranging.radios_at_once, len(brief(mission).team.radios)))
-        for made, at_once, radios in tags:
-            obeys = getattr(made, "range_only", None) not in (None, Sensor.range_only, Driver.range_only)
+            tag_class = cast(type[Any], load(mission.drivers[person], ()))
+            tags.append((tag_class, scenario.ranging.radios_at_once, len(brief(mission).team.radios)))
+        for tag_class, at_once, radios in tags:
+            obeys = getattr(tag_class, "range_only", None) not in (None, Sensor.range_only, Driver.range_only)
             if at_once is not None and radios > at_once and not obeys:
                 yield (
                     f"the tag of [{table}] ranges {at_once} of {radios} radios and chooses them itself, so the nearest "
@@ -113,7 +112,7 @@ def check_choosing_tags(scenario: Scenario, mission: Mission) -> Iterator[str]:
 
 
 def _lines(file: Path, scenario: Scenario) -> Iterator[tuple[str, str, dict[str, Any]]]:
-    """Carrier, name and keys of each sensor. A robot's own line adds to that of ``[robots]``, or removes it."""
+    """Yield each sensor's carrier, name and keys. A robot's own line extends that of ``[robots]``, or removes it."""
     tables = [(BASE, scenario.base.sensors)]
     for robot in scenario.radios[1:]:
         tables.append((robot, scenario.robots.sensors))
@@ -134,7 +133,7 @@ def _lines(file: Path, scenario: Scenario) -> Iterator[tuple[str, str, dict[str,
 
 
 def _place(scenario: Scenario, peer: str, name: str) -> str:
-    """Where the scenario has the line of a peer's sensor, or would have it."""
+    """The dotted key at which the scenario has the line of a peer's sensor, or would have it."""
     persons = dict(zip(scenario.persons, scenario.person_tables, strict=True))
     if peer in scenario.routers:
         return f"routers.{peer}.sensors.{name}"
@@ -164,8 +163,8 @@ def _choice(place: str, name: str, line: Mapping[str, Any], folder: Path) -> Sen
     )
 
 
-def _unheard(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]]) -> str:
-    """Which sensor of a person nothing would read. The line of a tag needs no device, as it describes the far end."""
+def _unread(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]]) -> str:
+    """Name a person's sensor that nothing would read. A tag's line needs no device: it describes the far end."""
     at_tag = scenario.ranging.at_tag
     for (name, person), table in zip(scenario.persons.items(), scenario.person_tables, strict=True):
         lines = sensors.get(name, {})
@@ -179,7 +178,7 @@ def _unheard(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice
 
 
 def _unpaired(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]]) -> str:
-    """Which ranging radio lacks its other end."""
+    """Name a ranging radio that lacks its other end; empty if there is none."""
     for peer, lines in sensors.items():
         for name, line in lines.items():
             ends = scenario.radios if peer in scenario.persons else scenario.persons
@@ -193,7 +192,7 @@ def _unpaired(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoic
 
 
 def _lone_barometer(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]]) -> str:
-    """Which real person's barometer lacks the one at the base station."""
+    """Name a real person's barometer that has no counterpart at the base station; empty if there is none."""
 
     def barometers(peer: str) -> list[str]:
         return [name for name, line in sensors.get(peer, {}).items() if offers(load_sensor(line), "air_pressure")]
@@ -209,7 +208,7 @@ def _lone_barometer(scenario: Scenario, sensors: Mapping[str, Mapping[str, Senso
 
 
 def _idle_imu(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]]) -> str:
-    """Which sensor's ``motion()`` no step detector would read."""
+    """Name a sensor whose ``motion()`` no step detector would read; empty if there is none."""
     tables = dict(zip(scenario.persons, scenario.person_tables, strict=True))
     for peer, lines in sensors.items():
         imus = [name for name, line in lines.items() if offers(load_sensor(line), "motion")]
@@ -225,7 +224,7 @@ def _idle_imu(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoic
 
 
 def _ambiguous(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]]) -> str:
-    """Which address two peers claim."""
+    """Name an address that two peers claim; empty if there is none."""
     owners: dict[str, str] = {}
     for peer, lines in sensors.items():
         for name, line in lines.items():

@@ -16,6 +16,7 @@ def describe_split_rule(mission: Mission) -> list[str]:
             "  Robots of different partitions are then kept apart by their scanners alone, so each scanner must see "
             "the other robots. If one does not, set needs_majority = true in [planning].",
         ]
+
     voters = mission.voters
     count = len(voters.voters)
     cost = "The robots stop whenever the leader loses its majority."

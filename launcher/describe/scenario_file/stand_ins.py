@@ -14,10 +14,10 @@ from launcher.describe.scenario_file.sensor_lines import sensors_of
 
 
 def with_stand_ins(file: Path, scenario: Scenario, announce: Callable[[str], None]) -> Scenario:
-    """The scenario with a simulated person who tours for each real one, and ``announce`` that.
+    """Return the scenario with a simulated person on a tour in place of each real one, and ``announce`` that.
 
-    A simulation opens no sensor and joins no host. So a real person stays only if drivers alone follow them, which may
-    be those of a simulator.
+    A simulation opens no sensor and joins no host. So a real person is kept only if drivers alone track them, because
+    those drivers may belong to a simulator.
 
     Raises:
         ScenarioFault: a sensor's line is faulty.

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 RADIUS: Final = "robots.radius_m"
-"""Names the radius that robots keep clear, which includes their errors."""
+"""The key that faults name for the radius that robots keep clear. That radius includes their errors."""
 
 OWN_PLANNING: Final = (FORESIGHT, "points", "chain", "optimum")
 """Policy, placements, search and topology with which Sightline's own policy plans."""
@@ -38,8 +38,8 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
     """The team's map, and the starts of the robots in metres in its frame.
 
     Args:
-        scenario: says where everybody is.
-        ground: the team's map. Without a plan it is replaced by the floor around the starts.
+        scenario: the scenario with all positions.
+        ground: the team's map. If the scenario names none, the floor around the starts replaces it.
         truth: the true floor, if the scenario names one.
 
     Raises:
@@ -53,18 +53,21 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
     drawn = ground if has_plan else truth or ground
     possible = ground.unwalled if explores(scenario, ground) else ground
     margin_m = max(one.margin_m for one in scenario.by_robot.values() or [scenario])
+
     if has_plan:
         ground.check_inside("base.position", base, margin_m, "the robots' margin")
     else:
         drawn.check_inside("base.position", base, clear_m, "the radius that a team without a map takes to be free")
     for place, router in scenario.placed_routers.items():
         possible.check_inside(place, router, margin_m, "the robots' margin")
+
     for table, person in scenario.person_tables.items():
         walk = {f"{table}.start": person.start} | named(f"{table}.goals", person.goals)
         # The person walks on the true floor, and the team has to be able to plan for where the person starts and goes.
         for floor in filter(None, (ground if truth is None and person.simulated else possible, truth)):
             floor.check_walk(f"{table}.radius_m", walk, person.radius_m, person.start, f"{table}.start")
             floor.check_way(f"{table}.radius_m", walk, person.radius_m, person.start, f"{table}.start")
+
     sizes = _sizes(scenario)
     for (place, start), (key, radius_m) in zip(named("robots.starts", robots.starts).items(), sizes, strict=False):
         ground.check_outside_lifts(place, start)
@@ -74,6 +77,7 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
     ):
         if not own.robots.climbs:
             drawn.check_before_stairs(place, start, own.clear_radius_m)
+
     starts = robots.starts or _automatic_starts(drawn, scenario)
     if truth is not None:
         _check_bodies(truth, scenario, starts)
@@ -82,16 +86,17 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
             f"{ground.file}: a wall or an obstacle lies between base.position and robots.starts, and a team without a "
             "map takes the floor between them to be free; move them into one open space"
         )
+
     robot_discs = [(*start, size[1]) for start, size in zip(named("robots.starts", starts).items(), sizes, strict=True)]
-    persons = [
-        (f"{table}.start", one.start, one.radius_m, one.enters_s) for table, one in scenario.person_tables.items()
-    ]
-    ground.check_apart([*(disc[:3] for disc in persons if not disc[3]), *robot_discs])  # latecomers wait for room
+    persons = scenario.person_tables.items()
+    # A person who enters later waits for room.
+    person_discs = [(f"{table}.start", one.start, one.radius_m) for table, one in persons if not one.enters_s]
+    ground.check_apart([*person_discs, *robot_discs])
     return ground if has_plan else start_ground(ground.file, scenario, starts), starts
 
 
 def _sizes(scenario: Scenario) -> list[tuple[str, float]]:
-    """For each robot, the key of its radius and the radius that is kept clear. Other policies take the greatest."""
+    """Each robot's key for its radius, and its clear radius. Policies other than ours take the greatest for all."""
     sizes = [(_key_of(scenario, name), one.clear_radius_m) for name, one in scenario.by_robot.items()]
     planning = scenario.planning
     tells_apart = (planning.policy, planning.placements, planning.search, planning.topology) == OWN_PLANNING
@@ -114,7 +119,7 @@ def _check_bodies(truth: Ground, scenario: Scenario, starts: tuple[Point, ...]) 
 
 
 def _is_open(ground: Ground, scenario: Scenario, positions: list[Point]) -> bool:
-    """Whether no wall is in the convex hull of some positions, and at the start no thing that stops sight."""
+    """Whether the convex hull of some positions holds no wall, and at the start no thing that stops sight."""
     hull = shapely.MultiPoint(positions).convex_hull
     things = (table.thing for table in scenario.world.things if table.from_s == 0.0 and table.stops_sight)
     return ground.environment.polygon.covers(hull) and not any(
@@ -123,7 +128,7 @@ def _is_open(ground: Ground, scenario: Scenario, positions: list[Point]) -> bool
 
 
 def _automatic_starts(ground: Ground, scenario: Scenario) -> tuple[Point, ...]:
-    """The first candidates, one for each robot."""
+    """Choose a start for each robot: the first of the candidate positions."""
     count = scenario.robots.count or 0
     radius = scenario.clear_radius_m
     if not count:
@@ -139,7 +144,7 @@ def _automatic_starts(ground: Ground, scenario: Scenario) -> tuple[Point, ...]:
 
 
 def _in_the_open(ground: Ground, scenario: Scenario, places: Iterator[Point]) -> Iterator[Point]:
-    """Those of some places that leave no wall between the base station and the places taken before."""
+    """Yield each position that has no wall between it, the base station and the positions yielded before."""
     taken = [scenario.base.position]
     for place in places:
         if _is_open(ground, scenario, [*taken, place]):
@@ -148,7 +153,7 @@ def _in_the_open(ground: Ground, scenario: Scenario, places: Iterator[Point]) ->
 
 
 def _candidates(ground: Ground, scenario: Scenario) -> Floats:
-    """Places (g, 2) in sight of the base station, nearest first, apart from each other, the person and things."""
+    """Positions (g, 2) in sight of the base station, nearest first, apart from each other, persons and things."""
     base = scenario.base.position
     radius = scenario.clear_radius_m
     free = ground.room(max(_sizes(scenario), key=lambda size: size[1])[0], radius, base, "base.position")
@@ -169,21 +174,22 @@ def places_around(floor: Environment, free: Environment, base: Point, radius_m: 
 
     Args:
         floor: the map as drawn.
-        free: where the centre of a robot can be.
-        base: metres, map frame.
-        radius_m: that a robot keeps clear.
-        count: of the robots; the grid reaches farther for more.
+        free: the space in which the centre of a robot can be.
+        base: the base station's position, in metres in the map frame.
+        radius_m: the radius that a robot keeps clear.
+        count: the number of robots. The grid reaches farther for more robots.
     """
     from planning.environment.building_floor import BuildingFloor  # loads the kernels
 
-    pitch = (2 + GAP) * radius_m
+    spacing_m = (2 + GAP) * radius_m
     x0, y0, x1, y1 = floor.bounds
-    reach = min(float(np.hypot(x1 - x0, y1 - y0)), pitch * (6 + 2 * count**0.5))
-    steps = np.arange(-np.floor(reach / pitch), np.floor(reach / pitch) + 1) * pitch
+    reach = min(float(np.hypot(x1 - x0, y1 - y0)), spacing_m * (6 + 2 * count**0.5))
+    steps = np.arange(-np.floor(reach / spacing_m), np.floor(reach / spacing_m) + 1) * spacing_m
     offsets = np.stack(np.meshgrid(steps, steps, indexing="ij"), axis=-1).reshape(-1, 2)
     distances = np.hypot(offsets[:, 0], offsets[:, 1])
     order = np.lexsort((offsets[:, 1], offsets[:, 0], distances.round(6)))
-    places: Floats = np.array(base) + offsets[order][distances[order] > pitch / 2]
+    places: Floats = np.array(base) + offsets[order][distances[order] > spacing_m / 2]
+
     places = places[free.contains(places)]
     if isinstance(free, BuildingFloor):  # no robot starts at the stairs, or in a lift
         places = places[free.without_flights(2.0 * radius_m).contains(places)]

@@ -20,8 +20,8 @@ if TYPE_CHECKING:
     from planning.arrays import Floats
     from planning.environment import Environment
 
-BEFORE_M: Final = 0.6
-"""Of a map in several parts, a storey is the part that lies this far in front of its first stairs."""
+BEFORE_STAIRS_M: Final = 0.6
+"""If a storey's map has several parts, the part is taken that lies this far in front of the storey's first stairs."""
 
 
 def read_storeys(file: Path, scenario: Scenario) -> Environment:
@@ -41,7 +41,7 @@ def read_storeys(file: Path, scenario: Scenario) -> Environment:
         tolerance_m = scenario.map_tolerance_m if is_grid else None
         try:
             floor = read_map(map_file, _find_inside(scenario, name, number), tolerance_m)
-        except BadGrid:  # the position is in a wall, which is said later; any other fault is raised again
+        except BadGrid:  # a position in a wall is reported later; any other fault is raised again
             floor = read_map(map_file, None, tolerance_m)
         if floor.building is not None:
             raise ScenarioFault(f"{file}: storeys.{name}.map has several storeys; name a map of one, or use it as map")
@@ -70,7 +70,7 @@ def join_storeys(file: Path, scenario: Scenario, floor: Environment) -> Environm
 
 
 def _stack(file: Path, drawn: DrawnBuilding) -> Environment:
-    from planning.map_files.storeys.stacking import stack  # takes a second, and scenarios that are refused none
+    from planning.map_files.storeys.stacking import stack  # imported late, because it takes a second
 
     try:
         return stack(drawn)
@@ -79,10 +79,10 @@ def _stack(file: Path, drawn: DrawnBuilding) -> Environment:
 
 
 def _find_inside(scenario: Scenario, name: str, number: int) -> Floats | None:
-    """A point (2,) of the part of a storey's map that counts, metres, building's frame; None: the largest part."""
+    """A point (2,) in the part of a storey's map to keep, metres, building's frame; None to keep the largest part."""
     for stairs in scenario.stairs:
         path = [stairs.ends[0][:2], *stairs.turns, stairs.ends[1][:2]]
         for end, (first, second) in zip(stairs.ends, (path[:2], path[:-3:-1]), strict=True):
             if end[2] == name and first != second:
-                return np.asarray(first + np.subtract(first, second) * BEFORE_M / math.dist(first, second))
+                return np.asarray(first + np.subtract(first, second) * BEFORE_STAIRS_M / math.dist(first, second))
     return np.array(scenario.base.position) if number == 0 else None

@@ -1,4 +1,4 @@
-"""Which storeys of a building the robots can get to, which their links reach, and what would help."""
+"""Finds the storeys of a building that robots or links cannot reach, and the remedies that would help."""
 
 from __future__ import annotations
 
@@ -29,13 +29,14 @@ _BY_RADIO: Final = 'set radio.model = "path-loss" and radio.links = "radio"'
 
 
 def check_storeys(scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
-    """Warnings of storeys that no robot or no link can reach, and of keys that need a building on a single floor."""
+    """Warn of storeys that no robot or no link can reach. On a single floor, warn of keys that need a building."""
     building = roadmap.world.free.building
     team = roadmap.team
     links = roadmap.links.strained
     if building is None:
         given = [f"{table}.barometer" for table, person in scenario.person_tables.items() if person.barometer]
         return tuple(f"{key} is true, and the map is one floor: it has no effect" for key in given)
+
     reach = _StoreyReach(scenario, roadmap, building)
     warnings = [
         f"robots do not take the {one.kind} at {text_of(one.middle)}, and {scenario.naming.a} may; "
@@ -43,6 +44,7 @@ def check_storeys(scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
         for one in building.lifts
         if one.kind != "lift"
     ]
+
     if team.robots and (storeys := reach.without(reach.driven)):
         warnings.append(f"no robot can get to {_name(building, storeys)}; {', or '.join(reach.bring_robots(storeys))}")
     if storeys := reach.unlinked(range(len(building.storeys)), links, reach.driven):
@@ -50,6 +52,7 @@ def check_storeys(scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
             f"no link reaches {_name(building, storeys)}, so {scenario.naming.a} there is out of contact; "
             + ", or ".join(reach.bring_links(storeys))
         )
+
     if stranded := [
         robot
         for robot, kind in roadmap.fleet.items()
@@ -60,6 +63,7 @@ def check_storeys(scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
             f"no path leads {', '.join(stranded)} to the base station to charge, so the battery has to last for the "
             "whole mission"
         )
+
     starts = np.array([team.base_position, *(team.starts[robot] for robot in team.robots)])
     hops = count_links(links.linked(starts, starts), np.arange(len(starts)) == 0)
     cut_off = [robot for robot, count in zip(team.robots, hops[1:], strict=True) if count < 0]
@@ -72,12 +76,12 @@ def check_storeys(scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
 
 
 def are_reached(graph: PlacementGraph, starts: Iterable[Point | Floats]) -> Bools:
-    """To which placements a path leads from any of some positions, metres: (N,) bool."""
+    """Whether a path leads to each placement from any of the ``starts`` (metres): (N,) bool."""
     return np.asarray(np.isfinite([graph.distances_from(graph.geodesics.nearest(one)) for one in starts]).any(axis=0))
 
 
 def are_driven(roadmap: Roadmap, robots: Iterable[str]) -> Bools:
-    """To which placements any of some robots can get from its start: (N,) bool."""
+    """Whether any of these robots can drive from its start to each placement: (N,) bool."""
     driven = np.zeros(len(roadmap.graph.positions), dtype=np.bool_)
     for robot in robots:
         driven |= are_reached(roadmap.fleet[robot].graph, [roadmap.team.starts[robot]])
@@ -85,7 +89,7 @@ def are_driven(roadmap: Roadmap, robots: Iterable[str]) -> Bools:
 
 
 class _StoreyReach:
-    """Tries remedies on the placements of a team, so that only those are named that help on all storeys in question."""
+    """Tries remedies on a team's placements, so that a warning names only those that help on all its storeys."""
 
     def __init__(self, scenario: Scenario, roadmap: Roadmap, building: Building) -> None:
         self._scenario = scenario
@@ -98,11 +102,11 @@ class _StoreyReach:
         """The placements that a robot can get to."""
 
     def without(self, placements: Bools) -> list[int]:
-        """The storeys that have none of some placements (N,)."""
+        """The storeys that have none of the selected placements (N,)."""
         return [storey for storey in range(len(self._building.storeys)) if storey not in self._layers[placements]]
 
     def unlinked(self, storeys: Iterable[int], links: LinkModel, members: Bools) -> list[int]:
-        """Those of some storeys that no chain from the base station reaches, with relays at some placements (N,)."""
+        """The given storeys that no chain from the base station reaches, with relays at the ``members`` (N,)."""
         left = members.copy()
         last = np.array([self._roadmap.team.base_position])
         goals = np.isin(self._layers, storeys := [*storeys])
@@ -111,20 +115,22 @@ class _StoreyReach:
             goals &= ~np.isin(self._layers, linked)
             if storeys := [storey for storey in storeys if storey not in linked]:
                 joined = np.flatnonzero(left)[links.linked(last, self._positions[left]).any(axis=0)]
-                left[joined], last = False, self._positions[joined]
+                left[joined] = False
+                last = self._positions[joined]
         return storeys
 
     def bring_robots(self, storeys: Sequence[int]) -> list[str]:
-        """What gives robots to some storeys. A robot that starts there is of use only if a link can reach it."""
-        remedies = [_CLIMB] * (not self._climbs and set(storeys).isdisjoint(self.without(self._climbed)))
+        """The remedies that bring robots to some storeys. A robot that starts there helps only if a link reaches it."""
+        climbing_helps = not self._climbs and set(storeys).isdisjoint(self.without(self._climbed))
+        remedies = [_CLIMB] if climbing_helps else []
         if not self.unlinked(storeys, self._links, self._carried):
             remedies.append("let robots start there")
         elif self._by_radio and not self.unlinked(storeys, self._by_radio, self._carried):
             remedies.append(f"{_BY_RADIO} and let robots start there")
-        return remedies or [self._build]
+        return remedies or [self._stairs_remedy]
 
     def bring_links(self, storeys: Sequence[int]) -> list[str]:
-        """What lets links reach some storeys."""
+        """The remedies that let links reach some storeys."""
         on_stairs = self._layers >= len(self._building.storeys)
         changes = {
             _CLIMB: (None if self._climbs else self._links, self._climbed),
@@ -135,14 +141,14 @@ class _StoreyReach:
         remedies = [name for name, (links, at) in changes.items() if links and not self.unlinked(storeys, links, at)]
         if not remedies and self._by_radio and not self.unlinked(storeys, self._by_radio, self._carried):
             return [f"{_BY_RADIO} and let robots start on each storey"]
-        return remedies or [self._build]
+        return remedies or [self._stairs_remedy]
 
     @property
     def _climbs(self) -> bool:
         return all(one.climb_m_s for one in self._roadmap.team.robots.values())
 
     @property
-    def _build(self) -> str:
+    def _stairs_remedy(self) -> str:
         return "add stairs that are wide enough" + ("" if self._climbs else f" and {_CLIMB}")
 
     @cached_property
@@ -160,7 +166,7 @@ class _StoreyReach:
 
     @cached_property
     def _by_radio(self) -> LinkModel | None:
-        """The links that the team would have by radio; None if it has these."""
+        """The links that the team would have by radio; None if its links are by radio already."""
         if self._links.radio is not None:
             return None
         model = radio_model(structs.replace(self._scenario.radio, model="path-loss", links="radio"))

@@ -11,7 +11,7 @@ from msgspec import Meta
 from planning.map_files.storeys.drawn_building import BadBuilding
 
 _WITHOUT_POSITIONS = frozenset({"storeys", "stairs", "lifts", "options", "channels"})
-"""Stairs name their storeys themselves, and the options of a driver are its own."""
+"""Keys that are not searched for positions. Stairs name their storeys themselves, and options belong to a driver."""
 
 
 class StoreyTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -24,10 +24,10 @@ class StoreyTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fiel
 
 
 def with_storeys(raw: dict[str, Any], names_in_map: Callable[[], Sequence[str]]) -> dict[str, Any]:
-    """The keys of a file with each position that names its storey moved into that storey's layer of the plane.
+    """Return a parsed file in which each position that names a storey is moved into that storey's layer of the plane.
 
     Args:
-        raw: as TOML gives them.
+        raw: the parsed file.
         names_in_map: reads the names of the storeys from the scenario's ``map``.
 
     Raises:

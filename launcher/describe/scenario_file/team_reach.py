@@ -31,26 +31,26 @@ SPOTS: Final = 2000
 """Approximate number of positions that stand for the floor."""
 
 MOST_DRAWN: Final = 400_000
-"""Positions in the floor's bounding box, of which those on the floor become spots."""
+"""Greatest number of positions that are drawn in the floor's bounding box. Those on the floor become spots."""
 
 SQUARES: Final = 6400
 """Approximate number of points at which the bounding box of the floor is judged for a picture."""
 
 _STRIDES: Final = (0.7548776662466927, 0.5698402909980532)
-"""Of Roberts' R2 sequence, which spreads points evenly and, unlike a grid, never lines up with walls."""
+"""The strides of Roberts' R2 sequence. It spreads points evenly and, unlike a grid, never lines up with walls."""
 
 
 def count_carried(team: Team) -> int:
-    """The routers that the robots and the persons of a team carry at the start."""
+    """Count the routers that the robots and the persons of a team carry at the start."""
     return len(team.robots) * team.nodes_per_robot + sum(one.position is None for one in team.routers.values())
 
 
 def are_in_reach(
     roadmap: Roadmap, robots: Collection[str], points: Floats, carried: int = 0, *, is_ranged: bool = False
 ) -> Bools:
-    """Which positions (n, 2), metres, map frame, a chain of some of the team's robots reaches: (n,) bool.
+    """Whether a chain of the given robots reaches each position (n, 2), metres, map frame: (n,) bool.
 
-    The chain may also have some ``carried`` routers. A relay may stand wherever any of these robots gets to from its
+    The chain may also have ``carried`` routers. A relay may stand wherever one of these robots can drive from its
     start, or anywhere if a person carries routers. If the person ``is_ranged``, or carries no peer, the chain's last
     member has to see a person who announces nothing.
 
@@ -67,7 +67,7 @@ def are_in_reach(
 def find_unreached(
     mission: Mission, plan: Environment, robots: Collection[str], learned: LearnedRadio | None
 ) -> Strips:
-    """The person's floor that no chain of some robots reaches, by a learned radio or else by the mission's.
+    """The part of the person's floor that no chain of these robots reaches, by ``learned`` or the mission's radio.
 
     Raises:
         ValueError: the map cannot be planned on.
@@ -103,8 +103,9 @@ def describe_share(roadmap: Roadmap) -> str:
 
 def explain_share(radio: Radio, robots: int) -> str:
     """A sentence on how :func:`describe_share` differs from the expected coverage; empty if it does not."""
-    reasons = ["counts only links with a reserve"] * (radio.links == "radio")
-    reasons += ["assumes that the robots have arrived"] * (robots > 0)
+    reasons = ["counts only links with a reserve"] if radio.links == "radio" else []
+    if robots > 0:
+        reasons.append("assumes that the robots have arrived")
     return f"Unlike coverage, reach {', and '.join(reasons)}." if reasons else ""
 
 
@@ -114,10 +115,12 @@ def describe_carried(roadmap: Roadmap) -> str:
         return ""
     spots = spread_spots(roadmap.destinations.geodesics.environment)
     without, at_best = (_in_words(are_in_reach(roadmap, roadmap.team.robots, spots, more)) for more in (0, carried))
+    if at_best == without:
+        return ""
     return (
         f"With {counted(carried, 'carried router')}, the first walk out can at best reach {at_best}. A router stays "
         "where it is put down, and may be of no use for the next goal."
-    ) * (at_best != without)
+    )
 
 
 def _in_words(reached: Bools) -> str:

@@ -9,17 +9,17 @@ from typing import Any, Final
 
 from planning.map_files.text_file import NotText, decode
 
-DEEPEST: Final = 8
-"""Most tables and lists within each other; no key of these files needs as many."""
+MOST_DEPTH: Final = 8
+"""Greatest depth of nested tables and lists. No key of these files needs that depth."""
 
 _TOO_DEEP: Final = "is nested too deeply; a position is [x, y], and no key takes more than a list of positions"
 
 
 def read_toml(path: Path, fault: type[ValueError]) -> dict[str, Any]:
-    """Read a file. All its numbers are finite.
+    """Read a TOML file, and check that all its numbers are finite.
 
     Args:
-        path: of the file.
+        path: the file.
         fault: the exception to raise; its text names file, place and remedy in one sentence.
     """
     try:
@@ -53,6 +53,6 @@ def _find_problem(value: Any, place: str, depth: int) -> str:
         items = [(f"{place}.{key}" if place else key, item) for key, item in value.items()]
     elif isinstance(value, list):
         items = [(f"{place}[{index}]", item) for index, item in enumerate(value)]
-    if items and depth == DEEPEST:
+    if items and depth == MOST_DEPTH:
         return _TOO_DEEP
     return next(filter(None, (_find_problem(item, where, depth + 1) for where, item in items)), "")

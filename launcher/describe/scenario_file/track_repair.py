@@ -1,4 +1,4 @@
-"""Makes a recorded track walkable: without wild positions and jitter, and clear of walls.
+"""Makes a recorded track walkable: without outliers and jitter, and clear of walls.
 
 A track is (n, 4) float: t [s], x, y [m] in the map frame, and the line of the file that the position is from.
 """
@@ -16,25 +16,25 @@ from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 
 STRAY_M: Final = 0.01
-"""Positions are left out if the person is no farther than this from them at their time."""
+"""A position is left out if the thinned track passes within this distance of it at its time."""
 
-LONGEST: Final = 256
-"""Most positions in a row that are left out."""
+MOST_SKIPPED: Final = 256
+"""Greatest number of positions in a row that are left out."""
 
 JITTER_M: Final = 0.5
-"""Smoothing moves no position farther."""
+"""Greatest distance by which smoothing moves a position."""
 
 WINDOWS_S: Final = (0.1, 0.2, 0.3, 0.5, 0.7, 1.0)
 """Lengths of time over which a track may be smoothed. A longer one would hide how fast the person walks."""
 
 SPRINT_M_S: Final = 12.0
-"""Nobody is faster."""
+"""The speed of a sprint. No person is faster."""
 
 _CLEAR_M: Final = 1e-3
 
 
 class Blocked(ValueError):
-    """A track that leads through a wall; ``place`` is (4,) float, where it leaves free space."""
+    """A track leads through a wall. ``place`` is the row (4,) at which it leaves free space."""
 
     def __init__(self, place: Floats) -> None:
         super().__init__()
@@ -42,7 +42,7 @@ class Blocked(ValueError):
 
 
 def speeds(track: Floats) -> Floats:
-    """(n - 1,) float, m/s."""
+    """The speed on each piece of a track: (n - 1,) float, m/s."""
     return np.asarray(np.hypot(*np.diff(track[:, 1:3], axis=0).T) / np.diff(track[:, 0]))
 
 
@@ -56,9 +56,10 @@ def without_spikes(track: Floats) -> Floats:
 
 
 def smoothed(track: Floats, speed_m_s: float) -> tuple[Floats, float]:
-    """The track, smoothed as little as keeps it within a speed, or else as much as is allowed; and the window, s.
+    """Return the smoothed track, and the window that was used, in seconds.
 
-    The window is 0 if the track is as it was. Both ends stay where they are.
+    The window is the shortest that keeps the track within ``speed_m_s``, or else the longest that is allowed. It is 0
+    if the track is unchanged. Both ends stay where they are.
     """
     best = track
     used_s = 0.0
@@ -76,7 +77,7 @@ def smoothed(track: Floats, speed_m_s: float) -> tuple[Floats, float]:
 
 def _averaged(track: Floats, window_s: float) -> Floats:
     """The mean position over a window around each time; exact for straight pieces, so times need not be even."""
-    # Mirrored through each end, the track has its end as the mean there.
+    # The track is mirrored through each end, so that the mean at an end is that end.
     own = track[:, :3] - track[0, :3]
     times, *axes = np.concatenate([-own[:0:-1], own, 2 * own[-1] - own[-2::-1]]).T
     ends = np.clip(own[:, :1] + [-window_s / 2, window_s / 2], times[0], times[-1])
@@ -90,36 +91,38 @@ def _averaged(track: Floats, window_s: float) -> Floats:
 
 
 def thinned(track: Floats) -> Floats:
-    """The track without positions that an even walk passes anyway. O(n) times the longest straight."""
+    """Drop the positions that a straight walk at constant speed passes anyway. O(n) times the longest straight."""
     kept = [0]
     begin = 0
     for end in range(2, len(track)):
         between = track[begin + 1 : end]
         share = (between[:, 0] - track[begin, 0]) / (track[end, 0] - track[begin, 0])
         even = track[begin, 1:3] + share[:, None] * (track[end, 1:3] - track[begin, 1:3])
-        if end - begin > LONGEST or np.hypot(*(between[:, 1:3] - even).T).max() > STRAY_M:
+        if end - begin > MOST_SKIPPED or np.hypot(*(between[:, 1:3] - even).T).max() > STRAY_M:
             begin = end - 1
             kept.append(begin)
     return np.asarray(track[[*kept, len(track) - 1]])
 
 
 def clear_of_walls(track: Floats, free: Environment, reach_m: float) -> tuple[Floats, float]:
-    """The track within free space, and how far it was moved for that, metres. It may be faster than before.
+    """Move a track into free space. Return it, and how far it was moved, in metres. It may be faster than before.
 
     Args:
-        track: begins in free space.
-        free: where the person's centre can be.
+        track: a track that begins in free space.
+        free: the space in which the person's centre can be.
         reach_m: how far the track may be moved.
 
     Raises:
-        Blocked: it would have to be moved farther.
+        Blocked: the track would have to be moved farther.
     """
     if np.all(free.line_of_sight(track[:-1, 1:3], track[1:, 1:3])):
         return track, 0.0
+
     moved = track.copy()
     outside = ~free.contains(track[:, 1:3])
     nearest = shapely.shortest_line(free.polygon.buffer(-_CLEAR_M), shapely.points(track[outside, 1:3]))
     moved[outside, 1:3] = shapely.get_coordinates(nearest)[::2]
+
     paths = GeodesicMap(free)
     pieces = [moved[:1]]
     farthest_m = 0.0
@@ -135,12 +138,13 @@ def clear_of_walls(track: Floats, free: Environment, reach_m: float) -> tuple[Fl
         pieces.append(
             np.column_stack([before[0] + share * (after[0] - before[0]), path[1:], np.full(len(share), after[3])])
         )
+
     cleared = np.concatenate(pieces)
     return cleared[np.diff(cleared[:, 0], prepend=-np.inf) > 0.0], farthest_m
 
 
 def _last_free(before: Floats, after: Floats, free: Environment) -> Floats:
-    """(4,) float: where a straight piece of a track first leaves free space, with the line of the piece's end."""
+    """The row (4,) at which a straight piece of a track first leaves free space, with the line of the piece's end."""
     near = 0.0
     far = 1.0
     for _ in range(20):
@@ -153,6 +157,6 @@ def _last_free(before: Floats, after: Floats, free: Environment) -> Floats:
 
 
 def within_speed(track: Floats, speed_m_s: float) -> Floats:
-    """The track with each position reached as soon after its time as a speed allows."""
+    """Delay each position of a track as little as keeps the track within ``speed_m_s``."""
     least_s = np.concatenate([[0.0], np.cumsum(np.hypot(*np.diff(track[:, 1:3], axis=0).T))]) / speed_m_s
     return np.column_stack([least_s + np.maximum.accumulate(track[:, 0] - least_s), track[:, 1:]])

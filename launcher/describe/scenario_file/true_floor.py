@@ -17,7 +17,7 @@ from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault, fi
 ON_TRUE_FLOOR: Final = "on the true floor (world.map), "
 
 SAME_WALL_M: Final = 0.02
-"""Walls of the two floors that are no farther apart are the same."""
+"""Walls of the two floors count as the same if they are at most this far apart."""
 
 OPENING_M2: Final = 0.02
 """The smallest opening that is worth a warning: about a door in a thin wall."""
@@ -62,7 +62,7 @@ def check_same_building(plan: Ground, truth: Ground | None) -> None:
     """Check that the true floor has the storeys, stairs and lifts of the plan, so that positions agree.
 
     Raises:
-        ScenarioFault: it has others.
+        ScenarioFault: the storeys, stairs or lifts differ.
     """
     if truth is None:
         return

@@ -14,7 +14,7 @@ from protocol.messages import Point
 MOST_THINGS: Final = 1000
 MOST_CORNERS: Final = 100
 MOST_CHANGES: Final = 200
-"""Moments at which things come or go. Each costs a floor of its own."""
+"""Greatest number of times at which things come or go. A floor has to be built for each."""
 
 FARTHEST_M: Final = 1e7
 LEAST_AREA_M2: Final = 1e-4
@@ -51,7 +51,7 @@ class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
 
     @property
     def thing(self) -> Thing:
-        """The thing of a table that has been checked."""
+        """The thing that a checked table describes."""
         outline = self.outline
         if self.box:
             x0, y0, x1, y1 = self.box
@@ -113,14 +113,14 @@ class TrueWorld(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     """The options of the external simulator."""
 
 
-def misbuilt(world: TrueWorld) -> str:
-    """Say what is wrong with the table, as far as no map is needed; empty if nothing is."""
+def find_world_fault(world: TrueWorld) -> str:
+    """Say what is wrong with the table, as far as that shows without a map; empty if nothing is."""
     if world.options and world.simulator is None:
         return "world.options are given and world.simulator is not; add simulator, or remove them"
     if len(world.things) > MOST_THINGS:
         return f"world.things has {len(world.things)} entries; give at most {MOST_THINGS}, and draw others in world.map"
     for index, table in enumerate(world.things):
-        if fault := _misshapen(table):
+        if fault := _find_thing_fault(table):
             return f"world.things[{index}]{fault}"
     changes = len({time_s for table in world.things for time_s in (table.from_s, table.until_s) if time_s})
     if changes > MOST_CHANGES:
@@ -128,8 +128,8 @@ def misbuilt(world: TrueWorld) -> str:
     return ""
 
 
-def mistuned(world: TrueWorld, radio: Radio) -> str:
-    """Say what the table gives of the true radio that the model of ``[radio]`` cannot show; empty if nothing."""
+def find_true_radio_fault(world: TrueWorld, radio: Radio) -> str:
+    """Say which key of the true radio the model in ``[radio]`` cannot simulate; empty if there is none."""
     if not world.radio.gives_signal and radio.links != "radio":
         return 'world.radio.gives_signal has no effect on links by sight; set links = "radio" in [radio], or remove it'
     lossy = [f"things[{index}].loss_db" for index, table in enumerate(world.things) if table.loss_db is not None]
@@ -143,8 +143,8 @@ def mistuned(world: TrueWorld, radio: Radio) -> str:
     return ""
 
 
-def _misshapen(table: ThingTable) -> str:
-    """The rest of a sentence that begins with the thing's place in the file; empty if the thing is sound."""
+def _find_thing_fault(table: ThingTable) -> str:
+    """Say what is wrong with a thing, as the rest of a sentence that begins with its key; empty if nothing is."""
     if bool(table.outline) == bool(table.box):
         return " needs one shape; give either box = [x0, y0, x1, y1] or outline = [[x, y], [x, y], [x, y]]"
     if table.box and len(table.box) != 4:
@@ -155,7 +155,7 @@ def _misshapen(table: ThingTable) -> str:
     outline = table.thing.outline
     if any(abs(value) > FARTHEST_M for corner in outline for value in corner):
         return f".{key} is far off any map; give metres in the frame of the map"
-    import shapely  # slow, and `--help` loads this module
+    import shapely  # imported late, because it is slow and `--help` loads this module
 
     shape = shapely.Polygon(outline)
     if shape.convex_hull.area >= LEAST_AREA_M2 and not shape.is_valid:

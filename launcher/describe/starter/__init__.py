@@ -1,4 +1,4 @@
-"""Which scenario suits a map for which the user has written none?
+"""Makes a first scenario for a map that has none.
 
 Start with :mod:`launcher.describe.starter.first_scenario`. It takes the robots from
 :mod:`launcher.describe.starter.kinds`, the positions from :mod:`launcher.describe.starter.places`, and the file's text

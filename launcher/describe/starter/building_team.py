@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 def draft_scenario(
     ground: Ground, base: Point, start: Point, kind: OfferedKind, radio: OfferedRadio, count: int = 1
 ) -> Scenario:
-    """The first scenario with ``count`` robots. Its map is not read, so positions may be on a building's plane."""
+    """The first scenario with ``count`` robots. No map is read, so positions may be in a building's plane."""
     text = write_scenario(str(ground.file), base, start, kind, count, radio=radio)
     scenario = parse_scenario(text, split_level(ground.file)[0])
     agent = structs.replace(scenario.agent, barometer=ground.environment.building is not None)
@@ -37,11 +37,12 @@ def settle_team(
 
     Args:
         ground: the building.
-        base: of the base station; metres, in the plane.
-        start: of the person, likewise.
-        kind: of the robots.
-        count: of the robots. None: what the storeys want if they are on wheels; else six, or the longest chain.
-        radio: of all peers.
+        base: the base station's position; metres, in the building's plane.
+        start: the person's start, in the same plane.
+        kind: the kind of the robots.
+        count: the number of robots. With None, robots on wheels are as many as the storeys need. Robots that climb are
+            six, or as many as the longest chain needs.
+        radio: the radio of all peers.
 
     Raises:
         ScenarioFault: there is no room for the robots.

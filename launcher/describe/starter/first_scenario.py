@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 
 
 _MISTAKEN_SUFFIXES: Final = (".pgm", ".ppm", ".pbm", ".pnm", ".dwg", ".shp", ".gpkg", ".kml", *BY_SUFFIX)
-"""Of files that are meant as maps. The reader of maps says what to do with them."""
+"""Suffixes of unsupported files that users mean as maps. The map reader says what to do with them."""
 
 SPARE_ROOM: Final = 12
 """Where it can, a first scenario has room for this many robots, so that the user can raise their number."""
@@ -56,9 +56,9 @@ class OpenedScenario:
     scenario: Scenario
     ground: Ground
     text: str | None = None
-    """For a bare map: the scenario as a file would say it."""
+    """The text of the scenario that was made for a bare map; None for a scenario file."""
     chosen: tuple[str, ...] = ()
-    """For a bare map: what was chosen, in sentences for the user."""
+    """Sentences that tell the user what was chosen for a bare map."""
 
     @property
     def read(self) -> tuple[Scenario, Ground]:
@@ -77,10 +77,10 @@ def open_scenario(
 
     Args:
         named: a file, with ``#`` and options if it is a map, or the name of a packaged scenario or map.
-        kind: of the robots on a bare map.
-        count: of these robots. None: six as under field conditions, fewer if the floor has no room for six, and more
-            if its longest chain needs more.
-        radio: of the team on a bare map.
+        kind: the kind of the robots on a bare map.
+        count: the number of these robots. With None it is six, as under field conditions. It is less if the floor has
+            no room for six, and more if its longest chain needs more.
+        radio: the radio of the team on a bare map.
         containing: a position in the part of a bare map that is to be the floor; metres, map frame.
 
     Raises:
@@ -97,7 +97,7 @@ def is_bare_map(named: str) -> bool:
     """Whether a name on the command line stands for a map. Any file that is not named like a map is a scenario."""
     if is_packaged(named):
         return False
-    with contextlib.suppress(OSError, ValueError):  # what cannot be a file's name is refused as a scenario
+    with contextlib.suppress(OSError, ValueError):  # an impossible file name is refused later, as a scenario
         file = split_level(Path(named))[0]
         if file.is_dir():
             return bool(find_map(named, Path()))
@@ -107,7 +107,7 @@ def is_bare_map(named: str) -> bool:
 
 
 def read_bare_map(named: str, base: Point | None = None) -> Environment:
-    """Read a map that a command line names: the part in which the base station stands, or else its reader's choice.
+    """Read a map that a command line names. Keep the part that holds ``base``, or else the reader's default part.
 
     Raises:
         ScenarioFault: there is no such map, or it is too large for missions.
@@ -133,9 +133,9 @@ def start_scenario(
 ) -> OpenedScenario:
     """The first scenario on a floor whose map is ``named``. Its agent is ``robot``, or else a person.
 
-    ``base`` is the position of the base station as ``--base`` gives it; None: Sightline chooses one. Unless the
-    agent ``tours``, the caller gives it another behaviour, so the choices name only its start. The other arguments
-    are those of :func:`open_scenario`, but ``count`` may be 0 if the radio passes walls.
+    ``base`` is the position of the base station as ``--base`` gives it; with None, Sightline chooses one. If ``tours``
+    is false, the caller gives the agent another behaviour, so the sentences on the choices name only its start. The
+    other arguments are those of :func:`open_scenario`, but ``count`` may be 0 if the radio passes walls.
     """
     from launcher.describe.scenario_file.preparation import count_relays
 
@@ -162,10 +162,10 @@ def start_scenario(
 
 
 def on_storey_of(floor: Environment, base: Point, other: Point) -> Point:
-    """The position that ``--base`` gives in the frame of a building, on the storey of another position of its plane.
+    """Place the position that ``--base`` gives in a building's frame on the storey of ``other``, in the plane.
 
     Raises:
-        ScenarioFault: it is off the map.
+        ScenarioFault: the position is off the map.
     """
     if (building := floor.building) is None:
         return base
@@ -201,6 +201,7 @@ def _start_in_building(
         scenario = structs.replace(scenario, base=structs.replace(scenario.base, suggested=scenario.base.position))
     if robot is not None:
         scenario = structs.replace(scenario, agent=robot.starting_at(scenario.agent.start))
+
     starts = scenario.robots.starts
     text = write_scenario(
         named,
@@ -214,10 +215,11 @@ def _start_in_building(
         starts=starts,
         robot=robot,
     )
+
     chosen = _describe_choices(scenario, floor, kind, radio, "", robot, tours=tours)
     if starts and chains is not None:
         shares = describe_shares(count_starts(floor.building, starts))
-        climbing = " With --climbs, size and new choose ones that do." * (len(chains.by_stairs) > 1)
+        climbing = " With --climbs, size and new choose ones that do." if len(chains.by_stairs) > 1 else ""
         chosen += (f"The robots take no stairs, and start {shares}.{climbing}",)
         chosen += (left_out,) if (left_out := describe_left_out(scenario, ground, chains)) else ()
     return OpenedScenario(Path(named), scenario, ground, text, chosen)
@@ -233,26 +235,31 @@ def _describe_choices(
     *,
     tours: bool,
 ) -> tuple[str, ...]:
-    """What a first scenario has; ``why`` follows the number of its robots."""
+    """Sentences on what was chosen for a first scenario. ``why`` is the reason that follows the number of robots."""
     from agents.wording import describe_position
     from launcher.describe.starter.in_the_way import describe_obstruction
 
     base, start = (describe_position(one, floor.rooms) for one in (scenario.base.position, scenario.agent.start))
     toured = "floor" if floor.building is None else "building"
-    waits = f", and waits for the robots when told to: at {kind.speed_m_s:.2g} m/s they cannot keep up" * kind.is_slow
+    waits = ""
+    if kind.is_slow:
+        waits = f", and waits for the robots when told to: at {kind.speed_m_s:.2g} m/s they cannot keep up"
     walks = f"tours the {toured} at {WALKING_M_S:g} m/s{waits or ' and tells no route'}"
     agent = f"The {'agent' if robot else 'person'} starts {start}"
     if tours:
         agent += f", {robot.describe(toured) if robot else walks}"
+
     walls = ""
     if scenario.radio.links == "radio":
         walls = (
             f" Each wall is assumed to take {scenario.radio.wall_db:g} dB; a scenario states yours as radio.wall_db."
         )
+
     robots = f"{counted(scenario.robot_count, 'robot')}{why} ({kind.label})" if scenario.robot_count else "no robots"
+    sees_far = ", where it sees far" if scenario.base.is_suggested else ""
     return (
         f"Chosen: {robots}, and {radio.words}.{walls}",
-        f"The base station stands {base}{', where it sees far' * scenario.base.is_suggested}. {agent}.",
+        f"The base station stands {base}{sees_far}. {agent}.",
         *filter(None, [describe_obstruction(floor, scenario.base.position)]),
     )
 
@@ -270,25 +277,26 @@ def place_team(
     """Where a team starts on a floor, and how many robots it has.
 
     Args:
-        named: the map, for faults.
+        named: the map's name, for faults.
         floor: the map as drawn. In a building, the team sets out on one storey.
         clear_radius_m: a robot's radius and margin.
-        count: of the robots; None: as under field conditions, or as many as have room.
+        count: the number of robots. With None it is that of field conditions, or as many as have room.
         remote: see :func:`launcher.describe.starter.places.choose_places`.
         base: the position of the base station, if that is given.
         near: in a building, a position on the storey that the base station is to stand on.
 
     Raises:
-        ScenarioFault: the floor has no room for them.
+        ScenarioFault: the floor has no room for the robots.
     """
     from launcher.describe.starter.in_the_way import describe_obstruction
-    from launcher.describe.starter.places import (  # loads compiled code, which a scenario file does not
+    from launcher.describe.starter.places import (  # imported late, because it loads compiled code
         NoRoom,
         choose_places,
     )
 
     if count == 0:
         return place_team(named, floor, clear_radius_m, None, remote=remote, base=base, near=near)[0], 0
+
     wanted = count or FIELD_COUNT
     lack = ""
     in_the_way = None

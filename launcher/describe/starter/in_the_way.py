@@ -1,4 +1,4 @@
-"""Where somebody who stands would be in the way: of a door, or of those who take the stairs or a lift."""
+"""Finds the positions at which a base station or a robot would block a door, stairs or a lift."""
 
 from __future__ import annotations
 
@@ -17,16 +17,16 @@ SWING_M: Final = 1.0
 """A door sweeps the floor within this distance of its posts. Any corner that juts out may be such a post."""
 
 LANDING_M: Final = 1.0
-"""Depth of the floor in front of a flight, and around a lift, that is left to those who take it."""
+"""Depth of the floor that is kept free in front of a flight, and around a lift."""
 
 
 def are_in_swing(floor: Environment, positions: Floats) -> Bools:
-    """Which of some positions (n, 2), metres, a door may sweep over: (n,) bool."""
+    """Whether a door may sweep over each position (n, 2), metres: (n,) bool."""
     return np.asarray(shapely.dwithin(shapely.MultiPoint(floor.reflex_vertices), shapely.points(positions), SWING_M))
 
 
 def are_on_landing(building: Building, positions: Floats, radius_m: float = 0.0) -> Bools:
-    """Which of some discs around positions (n, 2), metres, reach the landing of a flight or of a lift: (n,) bool."""
+    """Whether a disc around each position (n, 2), metres, reaches the landing of a flight or a lift: (n,) bool."""
     landings = [
         *(gate.strip(gate.storey, -LANDING_M, LANDING_M) for gate in building.gates),
         *(cabin.buffer(LANDING_M) for lift in building.lifts for cabin in building.cabins(lift)),
@@ -35,7 +35,7 @@ def are_on_landing(building: Building, positions: Floats, radius_m: float = 0.0)
 
 
 def are_in_the_way(floor: Environment, positions: Floats) -> Bools:
-    """At which of some positions (n, 2), metres, a base station is in a door's swing or on a landing: (n,) bool."""
+    """Whether a base station at each position (n, 2), metres, is in a door's swing or on a landing: (n,) bool."""
     in_swing = are_in_swing(floor, positions)
     return in_swing if floor.building is None else in_swing | are_on_landing(floor.building, positions)
 

@@ -26,11 +26,11 @@ class OfferedKind:
     """A kind of robot, as a scenario describes it."""
 
     name: str
-    """As the command line names it."""
+    """The kind's name on the command line."""
     model: str
-    """Its name in a sentence."""
+    """The kind's name in a sentence."""
     table: dict[str, Any]
-    """Its keys in ``[robots]``."""
+    """The kind's keys in ``[robots]``."""
 
     @cached_property
     def _scenario(self) -> Scenario:
@@ -39,22 +39,22 @@ class OfferedKind:
 
     @property
     def radius_m(self) -> float:
-        """The radius of its body."""
+        """The radius of the robot's body."""
         return self._scenario.robots.radius_m
 
     @property
     def speed_m_s(self) -> float:
-        """Its top speed."""
+        """The robot's top speed."""
         return self._scenario.robots.speed_m_s
 
     @property
     def margin_m(self) -> float:
-        """What it keeps clear around its body, for the errors of pose and tracking."""
+        """The distance that the robot keeps clear around its body, for the errors of pose and tracking."""
         return self._scenario.margin_m
 
     @property
     def clear_radius_m(self) -> float:
-        """Radius and margin."""
+        """The robot's radius plus its margin."""
         return self._scenario.clear_radius_m
 
     @property
@@ -64,12 +64,12 @@ class OfferedKind:
 
     @property
     def door_width_m(self) -> float:
-        """It passes doors that are wider than this."""
+        """The robot passes doors that are wider than this."""
         return self._scenario.door_width_m
 
     @property
     def is_slow(self) -> bool:
-        """Whether a walking person has to wait for it."""
+        """Whether a walking person has to wait for the robot."""
         return is_outpaced(self.speed_m_s, WALKING_M_S)
 
     @cached_property
@@ -80,7 +80,7 @@ class OfferedKind:
 
     @property
     def climbs(self) -> bool:
-        """Whether it takes stairs."""
+        """Whether the robot takes stairs."""
         return bool(self._scenario.robots.climbs)
 
     @property
@@ -100,4 +100,4 @@ KINDS: Final = {GENERIC.name: GENERIC} | {
     name: OfferedKind(name, profile.model, {"profile": name, "scanner": True, "pose_noise_m": POSE_NOISE_M})
     for name, profile in PROFILES.items()
 }
-"""By name, the default first. Real robots have the scanner that their localisation needs."""
+"""All kinds by name, the default first. Real robots have the scanner that their localisation needs."""

@@ -1,4 +1,4 @@
-"""Keeps what the reader of a plan has assumed, for those who later see only the saved map or a report."""
+"""Keeps the assumptions that were made in reading a floor plan, for readers of the saved map or of a report."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def describe_origin(floor: Environment) -> str:
 
 
 def to_save(floor: Environment, name: str) -> Environment:
-    """A floor under a name, with its origin, rooms, plan, doubts and see-through areas."""
+    """Return a floor to save under ``name``, with its origin, rooms, plan, doubts and see-through areas."""
     from planning.environment import Environment  # slow to import
 
     if floor.building is not None:

@@ -29,11 +29,11 @@ class NewFiles:
     scenario_file: Path
     map_file: Path
     is_original: bool
-    """Whether the user's own map lies there. It then stays as it is, and ``map_file`` has its ``#`` options."""
+    """Whether ``map_file`` is the user's own map. It is then not overwritten, and the path keeps its ``#`` options."""
 
     @classmethod
     def choose(cls, named: str, folder: Path, further: Iterable[str] = ()) -> NewFiles:
-        """The files in a folder for the map that a command line names. Nothing is written yet.
+        """Choose the files in a folder for the map that a command line names. Nothing is written yet.
 
         ``further`` are the endings of other files that are to lie :meth:`beside` the scenario.
 
@@ -46,6 +46,7 @@ class NewFiles:
         scenario_file = folder / f"{stem}.toml"
         map_file = folder / f"{stem}.json"
         is_original = map_file.exists() and map_file.samefile(original)
+
         taken = [scenario_file] if is_original else [scenario_file, map_file, map_file.with_suffix(".plan.webp")]
         if not is_original:  # the plans of a building's storeys
             taken += [folder / f"{stem}.{number}.plan.webp" for number in range(MOST_STOREYS)]
@@ -79,6 +80,7 @@ class NewFiles:
         folder.mkdir(parents=True, exist_ok=True)
         if not self.is_original:
             to_save(floor, floor.name).save(self.map_file)
+
         map_name = str(self.map_file.relative_to(folder))
         places = scenario.base.position, scenario.agent.start
         radio = RADIOS[name_radio(scenario.radio)]
@@ -99,5 +101,6 @@ class NewFiles:
             duration_s=math.ceil(scenario.duration_s) if scenario.duration_s else None,
             north_deg=scenario.north_deg,
         )
+
         with self.scenario_file.open("x", encoding="utf-8") as file:
             file.write(text)

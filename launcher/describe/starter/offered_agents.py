@@ -11,7 +11,7 @@ from launcher.describe.scenario_file.person_tables import PERSON_RADIUS_M, REAL_
 from protocol.messages import Point
 
 ROBOT_M_S: Final = 1.0
-"""The top speed of such a robot."""
+"""The top speed of an agent that is a robot."""
 
 
 @dataclass(frozen=True)
@@ -19,11 +19,11 @@ class RobotAgent:
     """A tracked agent that is a robot."""
 
     pose_driver: Literal["zenoh", "ros2"] | None = None
-    """None: it is simulated."""
+    """The driver that reads the real robot's pose; None for a simulated robot."""
 
     @property
     def lines(self) -> list[tuple[str, Any, str]]:
-        """The keys of its table besides ``start``, each with its value and a comment."""
+        """The keys of the agent's table besides ``start``, each with its value and a comment."""
         body = [
             ("speed_m_s", ROBOT_M_S, "its top speed, on which the safety distance of the team's robots relies"),
             ("radius_m", PERSON_RADIUS_M, "of a disc that covers it"),
@@ -43,11 +43,11 @@ class RobotAgent:
         ]
 
     def starting_at(self, start: Point) -> Agent:
-        """Its table, as a scenario file gives it."""
+        """The agent's table, as reading a scenario file would give it."""
         return msgspec.convert(with_implied_keys({"start": start} | {key: one for key, one, _ in self.lines}), Agent)
 
     def describe(self, toured: str) -> str:
-        """What it does on a floor or in a building, without a subject."""
+        """Say what the robot does on a floor or in a building, as a sentence without its subject."""
         if self.pose_driver is None:
             return f"tours the {toured} at {ROBOT_M_S:g} m/s, reports its pose, and obeys the team's advice"
         return (

@@ -32,22 +32,23 @@ if TYPE_CHECKING:
     from launcher.describe.starter.kinds import OfferedKind
     from planning.environment import Environment
 
-AROUND_M: Final = 4.0
+ROOMY_RADIUS_M: Final = 4.0
 """A remote position is preferred if it sees :data:`ROOM_M2` of floor within this distance, as in a lobby."""
 
 ROOM_M2: Final = 16.0
+"""Least area of floor in sight that makes a position roomy."""
 
-AWAY_M: Final = 3.0
-"""About how far from the base station the person starts, unless the robots reach farther."""
+START_DISTANCE_M: Final = 3.0
+"""The person's preferred distance from the base station at the start, unless the robots reach farther."""
 
 APART_M: Final = 0.5
-"""Between the person's body and the circle that a robot keeps clear."""
+"""Least gap between the person's body and the circle that a robot keeps clear."""
 
 OPEN_SHARE: Final = 0.5
 """A person is hemmed in if the robots at their starts cut off more than this share of the floor."""
 
 MOST_TRIED: Final = 40
-"""Number of the best positions that are tried for the base station, and of others from all over the floor."""
+"""Number of the best positions that are tried for the base station. As many more come from all over the floor."""
 
 SAMPLES: Final = 1000
 """Approximate number of evenly spread points that stand for the floor when views are compared."""
@@ -61,11 +62,11 @@ class NoRoom(ValueError):
 
 
 class StartPlaces(NamedTuple):
-    """Where a mission begins."""
+    """The positions at which a mission begins."""
 
     base: Point
     start: Point
-    """Of the person."""
+    """The person's start."""
 
 
 def choose_places(
@@ -79,12 +80,12 @@ def choose_places(
 ) -> StartPlaces:
     """Positions with room for the robots around the base station, and the person in its sight, ahead of the robots.
 
-    They are as sound for any smaller team.
+    The positions also suit any smaller team.
 
     Args:
         floor: the map as drawn. In a building, the team sets out on one storey.
         clear_radius_m: a robot's radius and margin.
-        count: of the robots.
+        count: the number of robots.
         base: the position of the base station, if the user has chosen it.
         remote: whether the base station takes the most remote position instead of the longest view.
         near: in a building, a position on the storey that the base station is to stand on.
@@ -133,7 +134,7 @@ def _find_main_part(floor: Environment, radius_m: float) -> Point | None:
 
 
 def _far_sighted(compiled: CompiledMap) -> Floats:
-    """Positions (n, 2) for the base station, by the sum of the distances to all floor in sight."""
+    """Positions (n, 2) for the base station, best first: by the sum of the distances to all floor in sight."""
     free = compiled.free
     x0, y0, x1, y1 = free.bounds
     # The second bound keeps the grid small around a thin floor that runs diagonally.
@@ -146,26 +147,26 @@ def _far_sighted(compiled: CompiledMap) -> Floats:
 
 
 def _remote_first(compiled: CompiledMap) -> Floats:
-    """Positions (n, 2) for the base station, by the mean length of the paths to all others."""
+    """Positions (n, 2) for the base station, most remote first: by the mean length of the paths to all others."""
     graph = compiled.point_placements()
     return np.asarray(graph.positions[np.argsort(-graph.distances.mean(axis=1), kind="stable")].round(3))
 
 
 def _shortlist(floor: Environment, ranked: Floats, *, remote: bool) -> Iterator[Point]:
-    """The best of some positions (n, 2), roomy ones if they are remote, and then others from all over the floor."""
+    """Yield the best of the ranked positions (n, 2), only roomy ones if ``remote``, then others from everywhere."""
     positions = [(x, y) for x, y in ranked.tolist()]
     yield from islice((one for one in positions if not remote or _is_roomy(floor, one)), MOST_TRIED)
     yield from positions[:: len(positions) // MOST_TRIED + 1]
 
 
 def _is_roomy(floor: Environment, position: Point) -> bool:
-    around = shapely.intersection(visible_region(floor, position), shapely.Point(position).buffer(AROUND_M))
+    around = shapely.intersection(visible_region(floor, position), shapely.Point(position).buffer(ROOMY_RADIUS_M))
     return bool(shapely.area(around) >= ROOM_M2)
 
 
 def _choose_start(floor: Environment, free: Environment, base: Point, robots: Floats, radius_m: float) -> Point | None:
     """A start in sight of the base station from which the person can leave without passing the robots (n, 2)."""
-    reach_m = AWAY_M + float(np.linalg.norm(robots - base, axis=1).max())
+    reach_m = START_DISTANCE_M + float(np.linalg.norm(robots - base, axis=1).max())
     steps = np.arange(-np.ceil(reach_m / _STEP_M), np.ceil(reach_m / _STEP_M) + 1) * _STEP_M
     starts = (np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2) + base).round(2)
     starts = starts[free.contains(starts)]
@@ -177,7 +178,7 @@ def _choose_start(floor: Environment, free: Environment, base: Point, robots: Fl
         return None
     # A person who keeps away from the walls is seen by most of the robots.
     off_wall_m = np.minimum(shapely.distance(free.polygon.boundary, shapely.points(starts)), 1.0)
-    x, y = starts[np.argmin(np.abs(np.linalg.norm(starts - base, axis=1) - AWAY_M) - off_wall_m)].tolist()
+    x, y = starts[np.argmin(np.abs(np.linalg.norm(starts - base, axis=1) - START_DISTANCE_M) - off_wall_m)].tolist()
     return x, y
 
 
@@ -186,9 +187,10 @@ def _describe_lack(floor: Environment, radius_m: float, count: int, base: Point 
     if base is not None:
         return f"there is no room for {team} in sight of the base station; move it into a larger room"
     x0, y0, x1, y1 = floor.bounds
+    fewer = "fewer or " if count > 1 else ""
     return (
         f"the floor of {x1 - x0:.3g} m by {y1 - y0:.3g} m has no room for {team}, where a robot needs a width of "
-        f"{2.0 * radius_m:.2f} m; check the map's scale, or take {'fewer or ' * (count > 1)}smaller robots"
+        f"{2.0 * radius_m:.2f} m; check the map's scale, or take {fewer}smaller robots"
     )
 
 

@@ -18,15 +18,15 @@ class OfferedRadio:
 
     name: RadioName
     words: str
-    """What it is, in a sentence."""
+    """The radio's name in a sentence."""
     label: str
-    """A title, a colon, and who should choose it."""
+    """The radio's entry in a list of choices: a title, a colon, and the cases that it suits."""
     lines: tuple[tuple[str, str | float, str], ...]
     """Key, value and comment of each line of ``[radio]``."""
 
     @property
     def table(self) -> Radio:
-        """What these lines say."""
+        """The table ``[radio]`` that the lines give."""
         return msgspec.convert({key: value for key, value, _ in self.lines}, Radio)
 
 

@@ -20,7 +20,7 @@ DURATION_S: Final = 90
 """The length of a mission under field conditions."""
 
 SLOW_DURATION_S: Final = 300
-"""A person who waits for slow robots needs longer to see a few rooms."""
+"""The length of a mission with slow robots. A person who waits for them needs longer to see a few rooms."""
 
 _COMMENT_AT: Final = 26
 """The column of comments."""
@@ -60,21 +60,23 @@ def write_scenario(
     Args:
         map_name: the value of ``map``: a packaged map, or a file relative to the scenario, with its ``#`` options.
             Or else the map of each storey by its name; the scenario then also states the stairs and lifts.
-        base: of the base station; metres, map frame. It is rounded to millimetres.
-        start: of the person, likewise.
-        kind: of the robots. If they are slow, the person heeds the team's advice.
-        count: of the robots. A team without any has no ranging kit, and measures the signals of its links.
+        base: the base station's position; metres, map frame. It is rounded to millimetres.
+        start: the person's start, in the same form.
+        kind: the kind of the robots. If they are slow, the person heeds the team's advice.
+        count: the number of robots. A team without any has no ranging kit, and measures the signals of its links.
         suggested: whether Sightline chose the position of the base station.
         heeds: whether the person heeds the advice even if the robots are fast.
-        radio: of all peers.
-        building: if the floor is one. Positions are then those of its plane, and are written with their storeys.
-        starts: of the robots; none: they start around the base station.
-        robot: the agent; None: a person.
+        radio: the radio of all peers.
+        building: the building, if the map has storeys. Positions are then in its plane, and are written with their
+            storeys.
+        starts: the robots' starts. If there are none, the robots start around the base station.
+        robot: the agent, if it is a robot; None for a person.
         routers: the position of each placed router, by its name.
-        goals: the agent walks to these weak places, instead of a tour.
-        duration_s: instead of the usual length of a mission.
+        goals: weak places to which the agent walks, instead of making a tour.
+        duration_s: replaces the usual length of a mission.
         hosts: whether the person is real, and each peer has its own computer. The mission then has no end.
-        north_deg: counter-clockwise from the map's x axis. None: a comment asks for it, if the agent is a person.
+        north_deg: the direction of north, counter-clockwise from the map's x axis. With None, a comment asks for it if
+            the agent is a person.
     """
 
     def placed(position: Point) -> Sequence[float | str]:
@@ -85,6 +87,7 @@ def write_scenario(
     if starts:
         rows = (f"    {_spell(placed(one))}," for one in starts)
         team = ["starts = [  # robots on wheels serve the storey on which they start", *rows, "]"]
+
     form = "[x, y] in metres, in the frame of the map" if building is None else '[x, y, "storey"] in metres'
     why = (
         f"waits when told to: robots at {kind.speed_m_s:.2g} m/s cannot keep up otherwise"
@@ -95,22 +98,24 @@ def write_scenario(
     if goals and not hosts:
         walk = [("behaviour", "script", "walks to the goals"), ("goals", [*map(placed, goals)], "the weakest rooms")]
         agent = [new for line in agent for new in (walk if line[0] == "behaviour" else [line])]
+
     moves = "Your robot drives" if robot else "A person walks"
     relays = "routers" if not count else "robots and routers" if routers else "robots"
     links = "lines of sight" if radio is BY_SIGHT else "radio links"
-    wifi = [_line("sensors.wifi", {}, "measures the signals of its links")] * (not count and robot is None)
+    wifi = [_line("sensors.wifi", {}, "measures the signals of its links")] if not count and robot is None else []
+    length_s = duration_s or (SLOW_DURATION_S if kind.is_slow else DURATION_S)
+    why_suggested = "while the position is this one, `sightline size` also tries others"
     lines = [
         f"# {moves} from room to room, and {relays} keep a chain of {links} to the base station.",
         f"# Positions are {form}. docs/reference/scenario_keys.md lists all scenario keys.",
         *([_line("map", map_name)] if isinstance(map_name, str) else []),
-        *[_line("duration_s", duration_s or (SLOW_DURATION_S if kind.is_slow else DURATION_S))] * (not hosts),
+        *([] if hosts else [_line("duration_s", length_s)]),
         *_north_lines(north_deg, has_phone=robot is None),
         *([] if building is None or isinstance(map_name, str) else _building_lines(building, map_name)),
         "",
         "[base]",
         _line("position", placed(base)),
-        *[_line("suggested", placed(base), "while the position is this one, `sightline size` also tries others")]
-        * suggested,
+        *([_line("suggested", placed(base), why_suggested)] if suggested else []),
         *wifi,
         "",
         f"[agent]  # {'your robot, which Sightline never drives' if robot else 'the person'}",
@@ -118,6 +123,7 @@ def write_scenario(
         *(_line(*line) for line in agent),
         *wifi,
     ]
+
     if count:
         lines += ["", "[robots]", *team, *(_line(key, one, _COMMENTS.get(key, "")) for key, one in kind.table.items())]
     lines += ["", "[radio]", *(_line(*line) for line in radio.lines)]
@@ -133,13 +139,13 @@ def write_scenario(
 def _north_lines(north_deg: float | None, *, has_phone: bool) -> list[str]:
     if north_deg is not None:
         return [_line("north_deg", north_deg, _NORTH)]
-    return [_line("# north_deg", 90, f"state {_NORTH}")] * has_phone
+    return [_line("# north_deg", 90, f"state {_NORTH}")] if has_phone else []
 
 
 def _person_lines(
     robots: int, heeds: bool, why: str, building: Building | None, *, is_real: bool
 ) -> list[tuple[str, Any, str]]:
-    """The keys of a person besides ``start``, each with its value and a comment. ``why`` is that of ``heeds``."""
+    """The keys of a person besides ``start``, each with its value and a comment. ``why`` comments ``heeds``."""
     steps = ("steps", True, "the team locates the person by the steps that their phone counts")
     if is_real:
         return [("simulated", False, ""), ("device", True, "carries a computer, which serves the phone's page"), steps]
@@ -147,12 +153,13 @@ def _person_lines(
         ("announces", False, "tells no route, so the team relies on ranges"),
         ("steps", True, "and on the steps that the person's phone counts"),
     ]
+    barometer = ("barometer", True, "tells the storey, with another one at the base station")
     return [
         ("behaviour", "tour", "visits far rooms at random"),
         ("speed_m_s", WALKING_M_S, ""),
         *(ranged if robots else [steps]),
         ("heeds", heeds, why),
-        *[("barometer", True, "tells the storey, with another one at the base station")] * (building is not None),
+        *([] if building is None else [barometer]),
     ]
 
 
@@ -186,16 +193,23 @@ def _building_lines(building: Building, maps: Mapping[str, str]) -> list[str]:
     for storey in building.storeys:
         key = storey.name if re.fullmatch(r"[A-Za-z0-9_-]+", storey.name) else _spell(storey.name)
         lines += ["", f"[storeys.{key}]", _line("map", maps[storey.name]), _line("elevation_m", storey.elevation_m)]
+
     for flight in building.flights:
         ends = (*flight.path[0], names[flight.foot]), (*flight.path[-1], names[flight.head])
         lines += ["", "[[stairs]]", _line("ends", ends, "the middle of the first and of the last step")]
-        lines += [_line("turns", flight.path[1:-1])] * (len(flight.path) > 2) + [_line("width_m", flight.width_m)]
-        lines += [_line("landings", flight.landings_m, "level from and to, along the middle")] * bool(flight.landings_m)
-        lines += [_line("ramp", True)] * flight.is_ramp
+        if len(flight.path) > 2:
+            lines.append(_line("turns", flight.path[1:-1]))
+        lines.append(_line("width_m", flight.width_m))
+        if flight.landings_m:
+            lines.append(_line("landings", flight.landings_m, "level from and to, along the middle"))
+        if flight.is_ramp:
+            lines.append(_line("ramp", True))
+
     for lift in building.lifts:
         stops = [names[stop] for stop in lift.storeys]
         lines += ["", "[[lifts]]", _line("outline", lift.outline), _line("storeys", stops)]
-        lines += [_line("kind", lift.kind, "closed to robots")] * (lift.kind != "lift")
+        if lift.kind != "lift":
+            lines.append(_line("kind", lift.kind, "closed to robots"))
     return lines
 
 
@@ -205,7 +219,7 @@ def _line(key: str, value: Any, comment: str = "") -> str:
 
 
 def _spell(value: Any) -> str:
-    """A text, a truth value, a number, a list of such, or an empty table in TOML. Lists are rounded to 1 mm."""
+    """Write a string, a boolean, a number, a list of these, or an empty table as TOML. Lists are rounded to 1 mm."""
     if value == {}:
         return "{}"
     if isinstance(value, str):

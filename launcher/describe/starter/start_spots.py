@@ -32,30 +32,30 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 APART_M: Final = 0.3
-"""Between a person's body and the circle that a robot keeps clear."""
+"""Least gap between a person's body and the circle that a robot keeps clear."""
 
 SPREAD: Final = 150
 """Approximate number of spots that are spread evenly over each storey."""
 
 SLACK_M: Final = 0.002
-"""A start keeps this much more room than it needs, because a file has millimetres."""
+"""A start keeps this much more room than it needs, because a file rounds positions to millimetres."""
 
 LANDING_COST: Final = 0.6
-"""What a relay on a landing costs more than another, in robots. So it stands there only if that saves a robot."""
+"""Extra cost of a relay on a landing, in robots. So a relay stands there only if that saves a robot."""
 
 SWING_COST: Final = 0.1
-"""Likewise for a relay that a door may sweep over."""
+"""Extra cost of a relay that a door may sweep over, in robots."""
 
 METRE_COST: Final = 0.002
-"""Likewise for each metre between a relay and the place where a person arrives on its storey."""
+"""Extra cost, in robots, of each metre between a relay and the position at which a person arrives on its storey."""
 
 
 class StartSpots:
     """The spots at which the robots of a scenario may start, so far apart that a robot fits on each.
 
     Args:
-        scenario: gives the base station, the persons, the robots' size and the radio. Their number does not count.
-        ground: its building.
+        scenario: gives the base station, the persons, the robots' size and the radio. The number of robots is ignored.
+        ground: the scenario's building.
     """
 
     def __init__(self, scenario: Scenario, ground: Ground) -> None:
@@ -74,24 +74,24 @@ class StartSpots:
         self._links = radio.planned_links(World(floor, base).sight(radio.margin_m))
 
     def at_arrival(self, storey: int) -> list[Point]:
-        """Starts near the base station, or else near the place where a person from there arrives; nearest first."""
+        """Starts near the position at which a person arrives on a storey, or near the base station; nearest first."""
         places = places_around(self._floor, self._free, self._arrivals[storey], self._radius_m, MOST_ROBOTS)
         places = places[self._have_room(storey, places) & ~are_on_landing(self._building, places, self._radius_m)]
         return [(x, y) for x, y in places[:MOST_ROBOTS].round(3).tolist()]
 
     def are_linked(self, starts: Sequence[Point]) -> bool:
-        """Whether links join robots at all of some starts to the base station, as ``sightline check`` asks."""
+        """Whether links join robots at all these starts to the base station, as ``sightline check`` requires."""
         peers = np.array([self._base, *starts])
         return bool((count_links(self._links.strained.linked(peers, peers), np.arange(len(peers)) == 0) >= 0).all())
 
     def count_needed(self, storeys: Sequence[int]) -> int | None:
-        """The robots with which :meth:`choose` puts one on each of some storeys; None if no links reach them all."""
+        """Count the robots that :meth:`choose` needs to put one on each storey; None if links do not reach them all."""
         return len(self._join(storeys)) if set(storeys) <= self._reached else None
 
     def choose(self, at_base: int, shared: int, wanted: Mapping[int, int]) -> list[Point]:
-        """Starts that are all linked to the base station. They are fewer than asked for if there is no room.
+        """Choose starts that are all linked to the base station. They are fewer than requested if there is no room.
 
-        As many storeys get a robot as chains of these robots reach, the earlier ones of ``wanted`` first.
+        Each storey gets a robot if chains of these robots reach it. The earlier storeys of ``wanted`` are served first.
 
         Args:
             at_base: the number of robots that start around the base station. Their starts come first.
@@ -104,6 +104,7 @@ class StartSpots:
         joined = (self._join(reached[:number]) for number in range(len(reached), 0, -1))
         taken = next((relays for relays in joined if len(relays) <= shared), [])
         gathered = self._find_free(taken, self._home)[:at_base]
+
         while len(taken) < shared:
             counts = Counter(storeys[spot] for spot in taken)
             found = []
@@ -113,11 +114,12 @@ class StartSpots:
             else:
                 break
             taken.append(found[0])
+
         taken.sort(key=lambda spot: (reached.index(storeys[spot]) if storeys[spot] in reached else len(reached), spot))
         return [(x, y) for x, y in spots[gathered + taken].tolist()]
 
     def _find_free(self, taken: list[int], storey: int) -> list[int]:
-        """The other spots of a storey that are linked to the base station or to a spot that is taken, best first."""
+        """The free spots of a storey that are linked to the base station or to a taken spot, best first."""
         linked = np.flatnonzero(self._linked[[0, *taken]].any(axis=0)).tolist()
         return [spot for spot in linked if spot and spot not in taken and self._storeys[spot] == storey]
 
@@ -149,7 +151,7 @@ class StartSpots:
 
     @cached_property
     def _graph(self) -> csr_array[np.float64, tuple[int, int]]:
-        """A link costs as much as the robot at its far end."""
+        """The graph of the links between spots. A link costs as much as the robot at its far end."""
         return csr_array(self._linked * self._cost(self._spots))
 
     @cached_property
@@ -158,7 +160,7 @@ class StartSpots:
 
     @cached_property
     def _spots(self) -> Floats:
-        """(n, 2): the base station, and then the spots, the cheapest first."""
+        """The positions (n, 2) of the base station, and then of the spots, the cheapest first."""
         spots = np.vstack([self._base, *map(self._propose, self._arrivals)])
         tree = shapely.STRtree(np.asarray(shapely.points(spots)))
         is_kept = np.ones(len(spots), dtype=np.bool_)
@@ -190,7 +192,7 @@ class StartSpots:
         return self._floor.without_flights(self._radius_m + SLACK_M)
 
     def _have_room(self, storey: int, places: Floats) -> Bools:
-        """Which places (n, 2) of a storey leave walls, lifts, persons and things alone."""
+        """Whether a robot at each position (n, 2) of a storey is clear of walls, lifts, persons and things."""
         scenario = self._scenario
         building = self._building
         taken = [
@@ -202,7 +204,7 @@ class StartSpots:
         return np.asarray(self._free.contains(places) & level_floor(self._floor, storey).contains(places) & ~is_taken)
 
     def _cost(self, spots: Floats) -> Floats:
-        """What a robot at each of some spots (n, 2) costs, in robots."""
+        """The cost of a robot at each spot (n, 2), in robots."""
         arrivals = [self._arrivals[self._building.storey_of((x, y))] for x, y in spots.tolist()]
         away_m = np.linalg.norm(spots - np.reshape(arrivals, (-1, 2)), axis=1)
         on_landing = are_on_landing(self._building, spots, self._radius_m)

@@ -22,20 +22,20 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 AHEAD_ON_STOREY: Final = 1
-"""A rule of thumb: the robots on wheels that each storey has besides its part of the chain."""
+"""Number of robots on wheels that each storey gets besides its part of the chain. This is a rule of thumb."""
 
 
 class StoreyChains:
     """The shortest chains from the base station, over the placements that the robots can get to.
 
-    Robots on wheels are taken to have been carried to their storeys. A team in which some climb is taken to climb.
+    Robots on wheels are assumed to have been carried to their storeys. If some robots climb, all are assumed to.
 
     Args:
-        scenario: gives the base station, the robots and the radio. The number of its robots does not count.
-        floor: its building.
+        scenario: gives the base station, the robots and the radio. The number of robots is ignored.
+        floor: the scenario's building.
 
     Attributes:
-        climbs: whether any robot does.
+        climbs: whether any robot takes stairs.
         storeys: the numbers of the storeys that the person can get to, that of the base station first.
     """
 
@@ -45,17 +45,20 @@ class StoreyChains:
         self._base = np.array(scenario.base.position)
         self.climbs = len(on_wheels(scenario)) < scenario.robot_count
         self.storeys = [*find_arrivals(floor.building, scenario.base.position)]
+
         roadmap = roadmap_of(scenario, World(floor, scenario.base.position))
         self._graph = roadmap.graph
         self._sight = roadmap.links.sight
         graph = roadmap.linked_graph
         self._last = roadmap.sighted_graph if roadmap.ends_in_sight else graph
+
         left = self._find_open(scenario, floor, graph.positions)
         own = np.eye(len(floor.building.storeys), dtype=np.int64)[
             [floor.building.storey_of((x, y)) for x, y in graph.positions.tolist()]
         ]
         self._relays = np.zeros_like(own)
         """(placements, storeys): the relays on each storey of the chain that ends at each placement."""
+
         reached = np.flatnonzero(left & np.isfinite(graph.sight.weights(self._base)))
         rounds = [reached]
         while len(reached):
@@ -74,7 +77,7 @@ class StoreyChains:
 
     @cached_property
     def needs(self) -> dict[int, int]:
-        """Each of :attr:`storeys` → the most robots that any chain has there, and at least one.
+        """For each of the :attr:`storeys`, the most robots that any chain has there, and at least one.
 
         A storey is absent if no link reaches a robot on wheels there.
         """
@@ -104,7 +107,7 @@ class StoreyChains:
         return probes[np.isin([self._building.storey_of((x, y)) for x, y in probes.tolist()], self.storeys)]
 
     def _find_open(self, scenario: Scenario, floor: BuildingFloor, positions: Floats) -> Bools:
-        """At which placements (n, 2) a robot can be."""
+        """Whether a robot can be at each placement (n, 2)."""
         storeys = find_arrivals(floor.building, scenario.base.position, by_lift=False) if self.climbs else self.storeys
         is_open = np.zeros(len(positions), dtype=np.bool_)
         for storey in storeys:
@@ -112,7 +115,7 @@ class StoreyChains:
         return is_open if self.climbs else is_open & floor.without_flights(scenario.clear_radius_m).contains(positions)
 
     def _by_storey(self, points: Floats) -> tuple[Ints, Bools]:
-        """The relays (n, storeys) of the chains to some positions (n, 2), and which of these any chain reaches."""
+        """Count the relays (n, storeys) of the chain to each position (n, 2), and say whether a chain reaches it."""
         points = pulled_inside(self._sight, points)
         last = self._last.first_to_see(points, self._fewest_first)
         is_direct = np.isfinite(self._last.direct_weights(self._base, points))

@@ -1,4 +1,4 @@
-"""Tells a scenario that lists the maps of its storeys from other files."""
+"""Recognises a scenario that lists the maps of its storeys."""
 
 from __future__ import annotations
 

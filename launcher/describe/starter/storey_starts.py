@@ -1,4 +1,4 @@
-"""Shares robots on wheels among the storeys of a building, and chooses their starts. Positions are of the plane."""
+"""Shares robots on wheels among a building's storeys, and chooses their starts in the building's plane."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ if TYPE_CHECKING:
 
 
 def share_robots(count: int, wanted: Mapping[int, int]) -> list[int]:
-    """The storey of each of ``count`` robots, in the ratio of what the storeys want.
+    """Return the storey of each of ``count`` robots, in proportion to the weights in ``wanted``.
 
-    Each storey gets one before any gets two, and a further robot moves no other. Of equals, the earlier comes first.
+    Each storey gets one robot before any gets two, and adding a robot moves no other. The earlier storey wins a tie.
     """
     storeys: list[int] = []
     for _ in range(count):
@@ -32,9 +32,9 @@ def share_robots(count: int, wanted: Mapping[int, int]) -> list[int]:
 def with_starts(scenario: Scenario, ground: Ground, wanted: Mapping[int, int]) -> Scenario:
     """A scenario in a building with starts for its robots, if any of them is on wheels.
 
-    Those that climb start around the base station, and so do those on wheels that serve its storey. The others start
-    where a person from there arrives on their storey. If that would cut a robot off from the base station, the robots
-    start as chains to the storeys instead, and a storey that they cannot reach gets none.
+    Robots that climb start around the base station, and so do the robots on wheels that serve its storey. The others
+    start where a person from the base station arrives on their storey. If that would cut a robot off from the base
+    station, the robots start as chains to the storeys instead. A storey that the chains cannot reach gets no robot.
 
     Args:
         scenario: gives the number of robots, and no starts.
@@ -51,11 +51,13 @@ def with_starts(scenario: Scenario, ground: Ground, wanted: Mapping[int, int]) -
     wheeled = on_wheels(scenario)
     if building is None or not wheeled:
         return scenario
+
     shared = dict(zip(wheeled, share_robots(len(wheeled), wanted), strict=True))
     storeys = [shared.get(name, building.storey_of(base)) for name in scenario.by_robot]
     spots = StartSpots(scenario, ground)
     places = {storey: spots.at_arrival(storey) for storey in set(storeys)}
     starts = [places[storey].pop(0) for storey in storeys if places[storey]]
+
     if len(starts) < len(storeys) or not spots.are_linked(starts):
         climbing = [name for name in scenario.by_robot if name not in shared]
         starts = spots.choose(len(climbing), len(wheeled), wanted)
@@ -70,12 +72,12 @@ def with_starts(scenario: Scenario, ground: Ground, wanted: Mapping[int, int]) -
 
 
 def describe_shares(counts: Mapping[str, int]) -> str:
-    """Robots by the names of their storeys: ``3 on ground and 2 on first``."""
+    """Describe the number of robots on each storey, such as ``3 on ground and 2 on first``."""
     *others, last = (f"{count or 'none'} on {name}" for name, count in counts.items())
     return f"{', '.join(others)} and {last}" if others else last
 
 
 def count_starts(building: Building, starts: tuple[Point, ...]) -> dict[str, int]:
-    """The name of each storey → the number of some starts that are on it."""
+    """Count the starts on each storey, by the storey's name."""
     storeys = [building.storey_of(start) for start in starts]
     return {storey.name: storeys.count(number) for number, storey in enumerate(building.storeys)}

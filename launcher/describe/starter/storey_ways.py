@@ -1,4 +1,4 @@
-"""Which storeys can be reached from the base station, and where one arrives on each. Positions are of the plane."""
+"""Finds the storeys that can be reached from the base station, and the arrival on each, in the building's plane."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ ARRIVED_M: Final = 0.5
 
 
 def find_arrivals(building: Building, base: Point, *, by_lift: bool = True) -> dict[int, Point]:
-    """Each storey that can be reached from a position → where one arrives on it, by stairs if any lead there.
+    """Map each storey that can be reached from ``base`` to the position of arrival, by stairs if any lead there.
 
-    The storey of that position comes first, and nearer storeys before farther ones.
+    The storey of ``base`` comes first, and nearer storeys come before farther ones.
     """
     flights = [
         (one.storey, other.storey, other.at(other.storey, -ARRIVED_M))
@@ -29,7 +29,7 @@ def find_arrivals(building: Building, base: Point, *, by_lift: bool = True) -> d
     ]
     rides = [
         (one, other, building.place(lift.middle, other))
-        for lift in building.lifts * by_lift
+        for lift in (building.lifts if by_lift else ())
         for one in lift.storeys
         for other in lift.storeys
     ]
@@ -59,6 +59,6 @@ def storey_around(floor: Environment, position: Point | None) -> Environment:
 
 @lru_cache(maxsize=16)
 def level_floor(floor: BuildingFloor, storey: int) -> Environment:
-    """Where robots on wheels may be on a storey."""
+    """The floor of a storey on which robots on wheels may be."""
     own = floor.layers[storey]
     return BuildingFloor([own], floor.building).without_lifts().without_flights().layer(storey) or own

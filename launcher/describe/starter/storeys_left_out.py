@@ -22,12 +22,12 @@ _FARTHEST: Final = RADIOS["2.4ghz"]
 
 
 def describe_left_out(scenario: Scenario, ground: Ground, chains: StoreyChains) -> str:
-    """One sentence if the person can get to storeys on which no robot on wheels starts; else empty.
+    """Say in one sentence which storeys the person can reach that have no robot on wheels; empty if there is none.
 
     Args:
-        scenario: a first one, with the starts of :func:`launcher.describe.starter.storey_starts.with_starts`.
+        scenario: a first scenario, with the starts of :func:`launcher.describe.starter.storey_starts.with_starts`.
         ground: its building.
-        chains: of that scenario.
+        chains: the chains that its team can make.
     """
     building = ground.environment.building
     starts = scenario.robots.starts
@@ -35,10 +35,12 @@ def describe_left_out(scenario: Scenario, ground: Ground, chains: StoreyChains) 
     served = {building.storey_of(start) for start in starts}
     if not starts or not (left_out := [storey for storey in chains.storeys if storey not in served]):
         return ""
+
     *others, last = (building.storeys[storey].name for storey in sorted(left_out))
     names = f"{', '.join(others)} or {last}" if others else last
     remedies = [*_find_teams(scenario, ground, chains)]
-    remedies += ["robots that climb"] * (set(left_out) <= chains.by_stairs)
+    if set(left_out) <= chains.by_stairs:
+        remedies.append("robots that climb")
     advice = f"; to serve every storey, take {', or '.join(remedies)}" if remedies else ""
     return f"No robot starts on {names}, because this team could not link one there to the base station{advice}."
 
@@ -52,4 +54,5 @@ def _find_teams(scenario: Scenario, ground: Ground, chains: StoreyChains) -> Ite
     if scenario.radio != _FARTHEST.table and fewer_than > len(chains.storeys):
         needed = StartSpots(structs.replace(scenario, radio=_FARTHEST.table), ground).count_needed(chains.storeys)
         if needed is not None and needed < fewer_than:
-            yield f"{counted(needed, 'robot')} with " * (needed > scenario.robot_count) + _FARTHEST.words
+            more_robots = f"{counted(needed, 'robot')} with " if needed > scenario.robot_count else ""
+            yield more_robots + _FARTHEST.words
