@@ -1,4 +1,4 @@
-"""How would a team stand and move on a map, without a mission?
+"""Plans where a team would stand and how it would move on a map, without a mission.
 
-``sightline plan`` and ``sightline map`` ask this. Start with :mod:`launcher.plan.make_plan`.
+``sightline plan`` and ``sightline map`` use this package. Start with :mod:`launcher.plan.make_plan`.
 """

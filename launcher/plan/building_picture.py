@@ -28,7 +28,7 @@ def draw_building(floor: BuildingFloor, file: Path, title: str) -> None:
     """Draw each storey in the building's frame, from the lowest up.
 
     Raises:
-        BadPicture: the file is no PNG, PDF or SVG by its suffix, or cannot be written.
+        BadPicture: the file's suffix is not that of a PNG, PDF or SVG, or the file cannot be written.
     """
     from matplotlib.patches import Patch
 
@@ -53,6 +53,7 @@ def draw_storeys(floor: BuildingFloor, file: Path, title: str) -> tuple[Figure, 
     columns = min(max(round(math.sqrt(1.6 * count * height_in / width_in)), 1), count)
     rows = math.ceil(count / columns)
     figure = Figure(figsize=(columns * width_in, rows * height_in + 0.6), layout="constrained")
+
     panels = {}
     for place, number in enumerate(sorted(range(count), key=lambda it: building.storeys[it].elevation_m), 1):
         axes = figure.add_subplot(rows, columns, place)

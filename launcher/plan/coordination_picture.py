@@ -1,8 +1,8 @@
-"""Pictures of coordination diagrams: how far two members are on their paths, and which pairs of places they must avoid.
+"""Pictures of coordination diagrams: how far two members are along their paths, and which pairs they must avoid.
 
-Each axis is metres of one path. The picture shows where the two discs overlap (thesis §4.3.1), the bounding boxes
-that planners avoid, where the two do not see each other, and the schedule: its line if no robot is late, and the region
-in which the two can be if either is late.
+Each axis is the distance along one path, in metres. The picture shows where the two discs overlap (thesis §4.3.1), the
+bounding boxes that planners avoid, and where the two members do not see each other. It shows the schedule as a line if
+no robot is late, and as the region in which the two can be if either is late.
 """
 
 from __future__ import annotations
@@ -32,9 +32,9 @@ _COLLISION = "#b3262e"
 _HIDDEN = "#d5dae0"
 _PROGRESS = "#16856b"
 _ROWS = 240
-"""Number of places on the second path for which sight along the first is found."""
+"""Number of positions on the second path for which the sight along the first path is computed."""
 _SECTIONS = 65
-"""Sections of each region in which discs overlap."""
+"""Number of sections from which each region of overlap is drawn."""
 _LONG_SIDE_IN = 6.0
 _SHORT_SIDE_IN = 2.6
 
@@ -46,9 +46,9 @@ def draw_coordination(
 
     Args:
         environment: the map as drawn, metres.
-        schedule: of the whole team.
-        pair: rows of the two members; the first goes across, the second up.
-        labels: names of the two.
+        schedule: the schedule of the whole team.
+        pair: the rows of the two members. The first is on the horizontal axis, and the second on the vertical one.
+        labels: the names of the two members.
         file: a PNG, PDF or SVG, by its suffix.
         title: one line above the picture.
 
@@ -77,6 +77,7 @@ def draw_coordination(
         region = progress_region(schedule, pair)
         axes.fill(*region.T, facecolor=_PROGRESS, alpha=0.25, zorder=2)
         axes.plot(*region.T, color=_PROGRESS, linewidth=1.0, zorder=2.2)
+
     separation = float(schedule.radii_m[i] + schedule.radii_m[j])
     near = False
     if min(schedule.radii_m[i], schedule.radii_m[j]) > 0.0:
@@ -105,7 +106,7 @@ def draw_coordination(
 
 
 def hidden_strips(environment: Environment, path_i: Floats, path_j: Floats) -> Iterator[Floats]:
-    """Where the two do not see each other: rectangles (4, 2) in metres of path, one row high."""
+    """Yield where two members do not see each other: rectangles (4, 2) in metres of path, one row high."""
     covered_i = cover_path(path_i)
     covered_j = cover_path(path_j)
     borders = np.linspace(0.0, covered_j[-1], _ROWS + 1)
@@ -137,10 +138,10 @@ def collision_outlines(path_i: Floats, path_j: Floats, separation_m: float) -> I
 
 
 def progress_region(schedule: Schedule, pair: tuple[int, int]) -> Floats:
-    """Where the two can be if both keep to their stages: a closed ring (n, 2) in metres of path.
+    """The region in which two members can be if both keep to their stages: a closed ring (n, 2) in metres of path.
 
-    Neither is more than one stage ahead of the other, and neither goes back. So the region lies between two flights of
-    steps. It is the whole diagram if one of the two is not scheduled.
+    Neither is more than one stage ahead of the other, and neither goes back. So the region lies between two staircase
+    lines. It is the whole diagram if one of the two members is not scheduled.
     """
     ahead, behind = (_borders(schedule, member) for member in pair)
     if {schedule.members[member] for member in pair} & schedule.unscheduled:
@@ -148,7 +149,7 @@ def progress_region(schedule: Schedule, pair: tuple[int, int]) -> Floats:
     stages = len(ahead) - 1
     flights = []
     for first, second in ((ahead, behind), (behind, ahead)):
-        # the first as slow, and the second as fast, as possible
+        # The first member is as slow as possible, and the second as fast as possible.
         steps = [(first[0], second[0])]
         for stage in range(stages):
             limit = second[min(stage + 2, stages)]

@@ -1,4 +1,4 @@
-"""Makes a plan without a mission: from a request to everything that is told and drawn of it."""
+"""Makes a plan without a mission: from a request to everything that is printed and drawn."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ class OfflinePlan:
     demand: RelayDemand
     facts: TreeFacts | RedeploymentFacts
     motion: CertifiedMotion | None
-    """None if only a tree was asked for."""
+    """The motion to the plan; None if only a tree was requested."""
     environment: Environment
     polygons: Sequence[Floats] | None
     """Cells, each (m, 2) metres; None if placements are points."""
@@ -45,9 +45,9 @@ def make_plan(request: Request, ground: Ground, announce: Callable[[str], None])
     """Make the plan that is asked for.
 
     Args:
-        request: without contradictions.
+        request: a request that has been checked.
         ground: its map.
-        announce: is told what was taken for granted about the map, and before anything that takes long.
+        announce: receives the assumptions about the map, and a message before anything that takes long.
 
     Raises:
         ScenarioFault: there is no such plan.
@@ -57,14 +57,16 @@ def make_plan(request: Request, ground: Ground, announce: Callable[[str], None])
     check_places(request, ground)
     for assumption in (*ground.environment.assumptions, *ground.environment.describe_doubts()):
         announce(f"{file.name}: {assumption}")
+
     plain, cells, in_sight = find_placements(request, ground.environment, announce)
     persons = request.agents
     if request.team is not None:  # a person may be nearer to a wall than the team plans its links
         persons = tuple((x, y) for x, y in pulled_inside(plain.environment, np.array(persons)).tolist())
     usual = request.placements.weighting == Weighting() and request.placements.budget_db is None
-    robot = NORMALISED_PENALTY if usual else 0.0
-    graph = link_over_routers(plain, request.routers, robot) if request.routers else plain
+    robot_penalty = NORMALISED_PENALTY if usual else 0.0
+    graph = link_over_routers(plain, request.routers, robot_penalty) if request.routers else plain
     terminals = Terminals(graph, [request.base, *persons], in_sight)
+
     if lost := terminals.unreachable():
         x, y = request.agents[lost[0]]
         clear_m = plain.radius_m if request.team is None else request.team.clear_radius_m
@@ -78,6 +80,7 @@ def make_plan(request: Request, ground: Ground, announce: Callable[[str], None])
             f"{file}: no chain of robots joins --agent {x:g},{y:g} to --base; move it, make --radius smaller, or "
             "choose other placements"
         )
+
     try:
         need = _count_relays(request, terminals)
         check_robots(request, need)
@@ -86,22 +89,23 @@ def make_plan(request: Request, ground: Ground, announce: Callable[[str], None])
         if request.moves.robots:
             facts, motion = _redeploy(request, terminals, graph, cells)
         elif request.redundancy > 1:
-            ways = plan_two_ways(plain, request.base, request.agents[0], request.routers, robot)
+            ways = plan_two_ways(plain, request.base, request.agents[0], request.routers, robot_penalty)
             check_two_ways(request, len(ways.relays))
             facts = _state_tree(request, ways)
         else:
             facts = _state_tree(request, terminals.tree(request.method, request.vertices, request.robots))
     except NoPlan as problem:
         raise ScenarioFault(f"{file}: {problem}") from problem
+
     polygons = None if cells is None else cells.polygons
     return OfflinePlan(_state_demand(request, need, graph), facts, motion, ground.environment, polygons)
 
 
 def check_places(request: Request, ground: Ground) -> None:
-    """Check that everybody can be where the request has them.
+    """Check that everybody can be at the position that the request gives.
 
     Raises:
-        ScenarioFault: somebody stands in a wall, cannot go where it is sent, or overlaps another.
+        ScenarioFault: a member stands in a wall, cannot reach its goal, or overlaps another.
         ValueError: the map has no room for such robots.
     """
     radius_m = request.placements.radius_m
@@ -110,7 +114,7 @@ def check_places(request: Request, ground: Ground) -> None:
         ground.check_inside("--agent", agent)
     for router in request.routers:
         ground.check_inside("--router", router)
-    walkers = [("--robot", robot) for robot in request.moves.robots]
+    walkers = [("--robot", start) for start in request.moves.robots]
     walkers += [("--agent-from", agent) for agent in request.moves.agents]
     for option, start in walkers:
         ground.check_walk("--radius", {option: start}, radius_m, base, "--base")
@@ -125,7 +129,7 @@ def _count_relays(request: Request, terminals: Terminals) -> Need:
     try:
         return terminals.need(request.method)
     except NoPlan:
-        # A plan that does not need a tree by this method does not fail for want of the exact count.
+        # If the plan needs no tree by this method, an approximate count will do.
         if request.vertices is None and (not request.moves.robots or request.moves.search == "tree"):
             raise
         return terminals.need("takahashi-matsuyama")
@@ -167,6 +171,7 @@ def _redeploy(
     plan, ways = send_robots(request, terminals, graph, cells)
     present = present_tree(request)
     motion = move_team(request, plan, terminals, graph)
+
     relays = [(f"robot {number}", target) for number, target in enumerate(plan.targets, 1) if target is not None]
     facts = RedeploymentFacts(
         robots=tuple(

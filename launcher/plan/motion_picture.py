@@ -39,7 +39,7 @@ PATHS = ("#16856b", "#7b3fa0", "#1478c8", "#a8541c", "#c2187f", "#5d7a12", "#0f8
 
 _LINKS_BEFORE = "#c4a27a"
 _LEAST_PT = 13.0
-"""Stages are written beside pieces of path of at least this length."""
+"""Least length of a piece of path, in points, beside which its stages are written."""
 _HEAD_PT = 16.0
 """Length of path that gives the arrowhead its direction."""
 _ROW_IN = 0.24
@@ -59,9 +59,9 @@ def draw_motion(
     """Draw the paths of a schedule, its stages, and their order.
 
     Args:
-        environment: metres.
+        environment: the map, in metres.
         polygons: cells, each (m, 2) float, metres; None draws none.
-        schedule: of the whole team.
+        schedule: the schedule of the whole team.
         markers: text on each member: "B" for the base station, "A" or "A1" for agents, numbers for robots, none for
             routers.
         links: both ends of each line of sight when all have arrived.
@@ -80,6 +80,7 @@ def draw_motion(
     moving = list(dict.fromkeys(sorted(move.member for move in moves)))
     robots = [member for member in moving if not markers[schedule.members[member]].startswith("A")]
     colours = dict.fromkeys(moving, AGENT) | {member: PATHS[place % len(PATHS)] for place, member in enumerate(robots)}
+
     figure, axes = draw_floor(environment, polygons, file, title)
     for ends, colour, style, width, label in (
         (links_before, _LINKS_BEFORE, (0, (1.5, 1.5)), 1.4, "links before"),
@@ -90,9 +91,11 @@ def draw_motion(
                 LineCollection(list(ends), colors=colour, linewidths=width, linestyles=[style], zorder=4)
             )
             axes.plot([], [], color=colour, linewidth=width, linestyle=style, label=label)
+
     for member in moving:
         _draw_path(axes, schedule, member, [move for move in moves if move.member == member], colours[member])
     _draw_members(axes, schedule, markers, colours)
+
     height_in = figure.get_figheight()
     axes.legend(loc="upper center", bbox_to_anchor=(0.5, -0.45 / height_in), ncols=6, frameon=False, fontsize=8)
     if moves:
@@ -125,6 +128,7 @@ def _draw_path(axes: Axes, schedule: Schedule, member: int, moves: Sequence[Move
             zorder=4.5,
             arrowprops={"arrowstyle": "-|>", "color": colour, "linewidth": 1.8, "shrinkA": 0, "shrinkB": 6},
         )
+
     for move in moves:
         middle = move.from_m + 0.5 * move.length_m
         end = move.from_m + move.length_m
@@ -137,7 +141,7 @@ def _draw_path(axes: Axes, schedule: Schedule, member: int, moves: Sequence[Move
             )
         if move.length_m * points_per_m >= _LEAST_PT:
             before = int(np.searchsorted(covered, middle)) - 1
-            aside = 6.5 if member % 2 else -6.5  # keeps members on the same way distinguishable
+            aside = 6.5 if member % 2 else -6.5  # keeps members on the same path distinguishable
             dx, dy = aside * (path[before + 1] - path[before]) / (covered[before + 1] - covered[before])
             axes.annotate(
                 _name_stages(move),
@@ -227,6 +231,7 @@ def _draw_order(axes: Axes, schedule: Schedule, moves: Sequence[Move], colours: 
                 ha="center",
                 va="center_baseline",
             )
+
     axes.set_xlim(schedule.start_s, schedule.end_s + 0.01 * span)
     axes.set_ylim(len(row) - 0.45, -0.55)
     axes.set_yticks(range(len(row)), [schedule.members[member] for member in row])

@@ -10,10 +10,10 @@ from planning.arrays import Floats
 from planning.motion_plan import Schedule
 
 SHORT_S = 0.1
-"""A shorter wait does not end a move."""
+"""Shortest wait that ends a move."""
 
 _AT_ONCE_S = 1e-6
-"""Times that differ by less are equal."""
+"""Times that differ by less than this count as equal."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,14 +21,14 @@ class Move:
     """A drive of one member without a longer stop.
 
     Attributes:
-        member: row in the schedule.
-        stages: first and last stage of the move, counted from 1.
-        length_m: of the move.
-        from_m: length of the path driven before.
-        begin_s: start, if nobody is late.
-        end_s: arrival, if nobody is late.
-        waits_s: wait since the move before, or since the schedule's start.
-        waits_for: rows of the members that end the wait by arriving last; empty without a wait.
+        member: the member's row in the schedule.
+        stages: the first and the last stage of the move, counted from 1.
+        length_m: the length of the move.
+        from_m: the length of the path that was driven before the move.
+        begin_s: the time of departure, if nobody is late.
+        end_s: the time of arrival, if nobody is late.
+        waits_s: the wait since the previous move, or since the schedule's start.
+        waits_for: the rows of the members that end the wait by arriving last; empty without a wait.
     """
 
     member: int
@@ -61,6 +61,7 @@ def order_moves(schedule: Schedule) -> list[Move]:
     begins, ends, lengths = _measure_stages(schedule, count)
     # When each member has finished its moves up to each stage. A member that stands still has finished at the start.
     finished = np.maximum.accumulate(np.where(lengths > 0.0, ends, schedule.start_s), axis=1)
+
     moves: list[Move] = []
     for member in range(len(schedule)):
         last: Move | None = None
@@ -76,7 +77,16 @@ def order_moves(schedule: Schedule) -> list[Move]:
                     before = finished[:, stage - 2]
                     others = tuple(np.flatnonzero(before >= before.max() - _AT_ONCE_S).tolist())
                 driven = 0.0 if last is None else last.from_m + last.length_m
-                last = Move(member, (stage + 1, stage + 1), length, driven, begin, end, max(waits, 0.0), others)
+                last = Move(
+                    member=member,
+                    stages=(stage + 1, stage + 1),
+                    length_m=length,
+                    from_m=driven,
+                    begin_s=begin,
+                    end_s=end,
+                    waits_s=max(waits, 0.0),
+                    waits_for=others,
+                )
             moves.append(last)
     return sorted(moves, key=lambda move: (move.begin_s, move.member))
 

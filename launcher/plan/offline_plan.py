@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 
 EXACT_COUNT = 8
-"""Up to this many terminals, the fewest relays are counted exactly by any method. That takes milliseconds."""
+"""Up to this many terminals, the fewest relays are counted exactly, whatever the method. That takes milliseconds."""
 
 
 class NoPlan(ValueError):
@@ -40,8 +40,8 @@ class Need:
     """How many relays join all terminals.
 
     Attributes:
-        relays: this many suffice.
-        least: whether fewer do not.
+        relays: a number of relays that suffices.
+        least: whether that number is proven to be the least.
     """
 
     relays: int
@@ -53,9 +53,9 @@ class TreePlan:
     """A tree of lines of sight.
 
     Attributes:
-        relays: places of the relays, from the base station outwards.
+        relays: the positions of the relays, from the base station outwards.
         links: both ends of each line of sight, the one nearer to the base station first.
-        cost: virtual, without unit.
+        cost: the virtual cost of the links, without unit.
     """
 
     relays: tuple[Point, ...]
@@ -65,18 +65,18 @@ class TreePlan:
 
 @dataclass(frozen=True)
 class MovePlan:
-    """Who goes where.
+    """The assignment of robots to placements, with its tree and its costs.
 
     Attributes:
-        placements: of each robot; None if it idles.
-        targets: places of those placements.
+        placements: the placement of each robot; None if it idles.
+        targets: the positions of those placements.
         tree: pairs of members that are to see each other. Base station, agents and robots are numbered from 0, in
             this order.
         links: both ends of each line of sight.
-        movement: cost of going there, in metres or seconds.
-        virtual: cost of the links, without unit.
+        movement: the cost of driving to the targets, in metres or seconds.
+        virtual: the cost of the links, without unit.
         cost: ``movement`` + μ ``virtual``.
-        lower_bound: no plan of this kind costs less; None if the search promises nothing.
+        lower_bound: a lower bound on the cost of any plan of this kind; None if the search gives none.
     """
 
     placements: tuple[int | None, ...]
@@ -138,7 +138,7 @@ class Terminals:
         """Find a tree of low cost that joins all terminals.
 
         Args:
-            method: of the search.
+            method: the method of the search.
             vertices: exact number of nodes, terminals included; None: any.
             robots: greatest number of robots; None: any.
 
@@ -168,14 +168,14 @@ class Terminals:
         )
 
     def place_of(self, node: int) -> Point:
-        """The place of a node."""
+        """The position of a node."""
         if node >= len(self._graph):
             return self._places[node - len(self._graph)]
         x, y = self._graph.positions[node]
         return float(x), float(y)
 
     def routers_between(self, here: Point, there: Point) -> tuple[int, ...]:
-        """The routers that a link between two places runs over, numbered from 0; none if they see each other."""
+        """The routers that a link between two positions runs over, numbered from 0; none if they see each other."""
         sight = self._graph.sight
         return sight.between(here, there) if isinstance(sight, RoutedSight) else ()
 
@@ -210,9 +210,9 @@ class Terminals:
         """Find the cheapest tree, then assign a robot to each of its relays (thesis §3.4, eq. 38).
 
         Args:
-            movement: (k, N) float: cost of each robot's way to each placement.
-            mu: weight of virtual costs relative to that.
-            method: of the search for the tree.
+            movement: (k, N) float: the cost of each robot's path to each placement.
+            mu: the weight of virtual costs relative to those of movement.
+            method: the method of the search for the tree.
 
         Raises:
             NoPlan: too many terminals for an exact tree.
@@ -222,16 +222,27 @@ class Terminals:
             tree = steiner_tree(self.weights, self.nodes, method, None, self._standing)
         except InvalidRequest as problem:
             raise self._too_many("use --method takahashi-matsuyama or --method mst") from problem
+
         relays = tree.nodes[tree.nodes < len(self._graph)]
         chosen = identify_robots(movement[:, relays])
         placements: list[int | None] = [None] * len(movement)
         for robot, node in zip(chosen, relays, strict=True):
             placements[robot] = int(node)
+
         moved = float(movement[chosen, relays].sum())
         links = self._ordered(tree).links
         cost = moved + mu * tree.cost
         labelled = self._labelled(tree, chosen, relays)
-        return MovePlan(tuple(placements), self._places_of(placements), labelled, links, moved, tree.cost, cost, None)
+        return MovePlan(
+            placements=tuple(placements),
+            targets=self._places_of(placements),
+            tree=labelled,
+            links=links,
+            movement=moved,
+            virtual=tree.cost,
+            cost=cost,
+            lower_bound=None,
+        )
 
     def redeploy(
         self,
@@ -247,18 +258,19 @@ class Terminals:
             movement: as for :meth:`assign`.
             mu: as for :meth:`assign`.
             search: see :mod:`planning.trees.redeployment`.
-            tree: the present tree: pairs of terminals and robots, numbered in this order. ``exact`` does without.
+            tree: the present tree: pairs of terminals and robots, numbered in this order. ``exact`` needs none.
             idle: whether robots may be left out.
 
         Raises:
-            NoPlan: the search finds none.
-            InvalidRedeployment: a chain to several agents.
+            NoPlan: the search finds no plan.
+            InvalidRedeployment: a chain is requested for several agents.
         """
         t = len(self.nodes)
         k = len(movement)
         move = np.full((t + k, len(self.weights)), np.inf)
         move[np.arange(t), self.nodes] = 0.0
         move[t:, : len(self._graph)] = movement
+
         if tree is None and search == "exact":
             tree = self._joining_tree(movement)
         found = redeploy(move, self.weights, mu, search, tree, tuple(range(t)), idle)
@@ -270,6 +282,7 @@ class Terminals:
                 f"from where the {k} robots are, --search {search} finds no tree that joins all persons to the base; "
                 f"{remedy}"
             )
+
         cells = [None if cell < 0 else int(cell) for cell in found.cells]
         places = self._places_of(cells)
         links = [(places[u], places[v]) for u, v in found.tree.tolist()]
@@ -278,20 +291,20 @@ class Terminals:
         ends = found.cells[found.tree]
         virtual = float(self.weights[ends[:, 0], ends[:, 1]].sum())
         return MovePlan(
-            tuple(cells[t:]),
-            places[t:],
-            tuple((u, v) for u, v in found.tree.tolist()),
-            self._lines((here, there) for here, there in links if here is not None and there is not None),
-            moved,
-            virtual,
-            found.cost,
-            found.lower_bound,
+            placements=tuple(cells[t:]),
+            targets=places[t:],
+            tree=tuple((u, v) for u, v in found.tree.tolist()),
+            links=self._lines((here, there) for here, there in links if here is not None and there is not None),
+            movement=moved,
+            virtual=virtual,
+            cost=found.cost,
+            lower_bound=found.lower_bound,
         )
 
     def _joining_tree(self, movement: Floats) -> TreeEdges | None:
-        """A start for an exact search that cannot cover everything; None if robots do not get to its places in time.
+        """A first tree for an exact search that cannot try all trees; None if robots do not reach its nodes in time.
 
-        It is a tree of low cost with the nearest robots on it, and the others beside the base station.
+        It is a tree of low cost with the nearest robots on it. The other robots are linked to the base station.
         """
         tree = steiner_tree(self.weights, self.nodes, "takahashi-matsuyama", None, self._standing)
         relays = tree.nodes[tree.nodes < len(self._graph)]

@@ -39,7 +39,7 @@ IDLE = "#7a828c"
 ROUTER = "#55606e"
 
 _APART_PT = 11.0
-"""Distance between the centres of two markers."""
+"""Least distance between the centres of two markers, in points."""
 _PUSHES = 100
 
 
@@ -51,7 +51,7 @@ def draw_map(environment: Environment, polygons: Sequence[Floats] | None, file: 
     """Draw a map and, faintly, its cells.
 
     Args:
-        environment: metres.
+        environment: the map, in metres.
         polygons: cells, each (m, 2) float, metres; None draws none.
         file: a PNG, PDF or SVG, by its suffix.
         title: one line above the picture.
@@ -79,19 +79,19 @@ def draw_plan(
     """Draw who stands where, and the links between them.
 
     Args:
-        environment: metres.
+        environment: the map, in metres.
         polygons: cells, each (m, 2) float, metres; None draws none.
-        base: place of the base station.
-        agents: place of each agent.
-        relays: place of each relay, numbered from 1 in this order.
-        links: both ends of each.
+        base: the position of the base station.
+        agents: the position of each agent.
+        relays: the position of each relay, numbered from 1 in this order.
+        links: both ends of each link.
         file: a PNG, PDF or SVG, by its suffix.
         title: one line above the picture.
-        routers: place of each router.
-        names: of the agents, for the legend; empty if they have none.
+        routers: the position of each router.
+        names: the names of the agents, for the legend; empty if they have none.
         by_radio: whether the links pass walls.
 
-    Peers at one place are drawn side by side, each joined to its place by a thin line.
+    Peers at one position are drawn side by side, each joined to that position by a thin line.
 
     Raises:
         BadPicture: the file has another suffix or cannot be written.
@@ -101,6 +101,7 @@ def draw_plan(
     figure, axes = draw_floor(environment, polygons, file, title)
     axes.add_collection(LineCollection(list(links), colors=SIGHT, linewidths=2, zorder=4))
     axes.plot([], [], color=SIGHT, linewidth=2, label="radio link" if by_radio else "line of sight")
+
     signs = ["A"] if len(agents) == 1 else [f"A{number}" for number in range(1, len(agents) + 1)]
     persons = ", ".join(f"{sign} {name}" for sign, name in zip(signs, names, strict=False)) or "person"
     kinds = [
@@ -109,6 +110,7 @@ def draw_plan(
         ("D", AGENT, persons, agents, signs),
         ("^", ROUTER, "router", routers, [""] * len(routers)),
     ]
+
     places = np.array([place for *_, these, _ in kinds for place in these], dtype=float)
     shown = spread_markers(axes, places)
     axes.add_collection(
@@ -118,6 +120,7 @@ def draw_plan(
     for marker, colour, kind, these, labels in kinds:
         draw_markers(axes, shown[begin : begin + len(these)], marker, colour, kind, labels)
         begin += len(these)
+
     legend = axes.legend(
         loc="upper center", bbox_to_anchor=(0.5, -0.5 / figure.get_figheight()), ncols=6, frameon=False, fontsize=8
     )
@@ -139,7 +142,7 @@ def check_format(file: Path) -> None:
 def draw_floor(
     environment: Environment, polygons: Sequence[Floats] | None, file: Path, title: str, *, hatches: bool = True
 ) -> tuple[Figure, Axes]:
-    """Make a figure with the map to scale. All that is not free is solid, but it ``hatches`` unexplored space."""
+    """Make a figure with the map to scale. Obstacles are solid, and with ``hatches`` unexplored space is hatched."""
     check_format(file)
     from matplotlib.collections import PolyCollection
     from matplotlib.figure import Figure
@@ -178,7 +181,7 @@ def spread_markers(axes: Axes, places: Floats) -> Floats:
     """Move markers (n, 2) apart until none covers another."""
     scale = 72 / (_APART_PT * axes.figure.dpi)  # 1 is the distance that two markers need
     turns = 2.4 * np.arange(len(places))
-    # Markers at one place leave it in different directions.
+    # Markers at one position leave it in different directions.
     shown = scale * axes.transData.transform(places) + 1e-3 * np.stack([np.cos(turns), np.sin(turns)], axis=1)
     pushed = np.zeros(len(places), dtype=np.bool_)
     for _ in range(_PUSHES):

@@ -21,8 +21,8 @@ if TYPE_CHECKING:
     from planning.placements.placement_graph import PlacementGraph
     from protocol.messages import Point
 
-LONG_S = 5.0
-"""Work that takes longer is announced."""
+ANNOUNCE_ABOVE_S = 5.0
+"""Work that takes longer than this is announced."""
 
 
 @dataclass(frozen=True)
@@ -38,7 +38,7 @@ class Weighting:
 
 @dataclass(frozen=True)
 class PlacementOptions:
-    """What kind of placements, and for which robots."""
+    """The kind of placements, and the robots and links that they are for."""
 
     kind: Literal["cells", "points"]
     radius_m: float
@@ -47,14 +47,15 @@ class PlacementOptions:
     spacing_m: float | None = None
     weighting: Weighting = Weighting()
     budget_db: float | None = None
-    """Loss between two radios at which 1/e of the packets arrives: links cost transmissions. None: they do not."""
+    """The loss between two radios at which 1/e of the packets arrives. If it is given, a link costs its expected number
+    of transmissions."""
     radio: RadioModel | None = None
-    """Decides on links in the place of sight; None: a link needs a line of sight."""
+    """The radio model that decides which links exist; None if a link needs a line of sight."""
     lanes: tuple[LaneSize, ...] = ()
     """The sizes of the lanes on which robots pass doors that are narrower than their discs."""
 
     def links_by_radio(self, environment: Environment) -> LinkModel | None:
-        """The links that plans on a map rely on; None if they are its lines of sight."""
+        """The radio links that plans on a map rely on; None if links are lines of sight."""
         if (radio := self.radio) is None:
             return None
         from planning.links.link_model import LinkModel
@@ -94,14 +95,14 @@ def place(
     *,
     parks: bool = False,
 ) -> tuple[PlacementGraph, Cells | None]:
-    """Make the placements, and the cells that they stand for; None for points. `CompiledMap` keeps both on disk.
+    """Make the placements, and the cells that they stand for (None for points). `CompiledMap` keeps both on disk.
 
     Args:
-        file: of the map, to be named in faults.
+        file: the map's file, which faults name.
         environment: the map.
-        options: without contradictions.
-        containing: robots are in the part of the map at this point; None: in the largest.
-        announce: is told before anything that takes long, and if results cannot be kept.
+        options: options that have been checked.
+        containing: a point in the part of the map that holds the robots; None for the largest part.
+        announce: receives a message before anything that takes long, and if results cannot be kept.
         parks: whether robots are to stay at the points, which then lie outside the mouths of doors.
 
     Raises:
@@ -127,6 +128,7 @@ def place(
         else:
             points = compiled.point_placements(options.spacing_m)
         return _link_points(points, options), None
+
     from planning.cells.forecast import forecast_cells
     from planning.cells.mutual_visibility import MOST_CELLS
     from planning.placements.edge_weights import virtual_weights
@@ -138,8 +140,9 @@ def place(
             f"{file}: about {forecast.cells:,} {options.decomposition} cells would be more than the {MOST_CELLS:,} "
             "that a mutual visibility graph is made for; use --placements points, inflection cells or --max-bitangent"
         )
-    if forecast.seconds > LONG_S:
+    if forecast.seconds > ANNOUNCE_ABOVE_S:
         announce(f"{price(forecast)} ...")
+
     weighting = options.weighting
     if weighting == Weighting():
         return compiled.cell_placements, compiled.cells
@@ -159,7 +162,7 @@ def place(
 
 
 def _link_points(points: PlacementGraph, options: PlacementOptions) -> PlacementGraph:
-    """Placements that are linked by sight, with the links and weights of the options."""
+    """Give placements that are linked by sight the links and weights that the options ask for."""
     if (links := options.links_by_radio(points.environment)) is not None:
         from planning.placements.limited_links import limit_links
 
@@ -172,7 +175,7 @@ def _link_points(points: PlacementGraph, options: PlacementOptions) -> Placement
 
 
 def price(forecast: Forecast) -> str:
-    """Say what cells will cost."""
+    """Say how much time and memory the cells will take."""
     seconds = forecast.seconds
     gibibytes = forecast.memory_bytes / 2**30
     time = "less than 1 s"

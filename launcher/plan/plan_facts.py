@@ -1,6 +1,6 @@
-"""What ``plan`` answers: who is to be joined, then either a tree or a redeployment of robots.
+"""The result of ``plan``: the members to join, and then either a tree or a redeployment of robots.
 
-``--json`` has the fields of both parts as keys, one after the other. Places are in metres, map frame.
+``--json`` has the fields of both parts as keys, one after the other. Positions are in metres, map frame.
 """
 
 from __future__ import annotations
@@ -16,14 +16,14 @@ from protocol.messages import Point
 
 
 class RelayDemand(Struct, frozen=True, kw_only=True):
-    """Who is to be joined on which map, and how many relays that takes."""
+    """The members to join, their map, and the number of relays that this takes."""
 
     map: str
     """Path of the map file."""
     base: Point
     agents: tuple[Point, ...]
     agent_names: tuple[str, ...] = ()
-    """In the same order; empty if the persons have no names."""
+    """The persons' names, in the order of ``agents``; empty if they have none."""
     routers: tuple[Point, ...] = ()
     placements: Literal["cells", "points"]
     decomposition: Literal["inflection", "aspect"] | None
@@ -32,7 +32,7 @@ class RelayDemand(Struct, frozen=True, kw_only=True):
     relays_needed: int
     """This many relays join all agents to the base station."""
     relays_needed_is_least: bool
-    """Whether fewer do not."""
+    """Whether ``relays_needed`` is proven to be the least number."""
     most_relays_needed: int
     """The most relays that an agent at any of the placements needs."""
     links_by: Literal["sight", "radio"] = "sight"
@@ -42,15 +42,15 @@ class TreeFacts(Struct, frozen=True, kw_only=True):
     """Where relays are to stand."""
 
     relays: tuple[Point, ...]
-    """From the base station outwards."""
+    """The relays' positions, from the base station outwards."""
     links: tuple[tuple[Point, Point], ...]
     """Both ends of each line of sight."""
     cost: float
-    """Virtual, without unit."""
+    """The virtual cost of the links, without unit."""
     spares: int | None
-    """Robots that the tree does not need; None if their number is not given."""
+    """Number of robots that the tree does not need; None if the number of robots is not given."""
     crowds: tuple[tuple[str, ...], ...]
-    """Names of those who share a place, or stand too near to each other."""
+    """Groups of names of members that share a position, or stand too near to each other."""
 
 
 class SentRobot(Struct, frozen=True, kw_only=True, rename={"start": "from", "end": "to"}):
@@ -58,7 +58,7 @@ class SentRobot(Struct, frozen=True, kw_only=True, rename={"start": "from", "end
 
     start: Point
     end: Point | None
-    """None if it idles."""
+    """The robot's goal; None if it idles."""
     way: tuple[Point, ...]
 
 
@@ -87,7 +87,7 @@ class PathFacts(Struct, frozen=True, kw_only=True):
 
 
 class MotionFacts(Struct, frozen=True, kw_only=True):
-    """How the team gets there; see :class:`planning.motion.Motion`."""
+    """The team's motion to its goals; see :class:`planning.motion.Motion`."""
 
     way: Literal["direct", "detour", "stepwise", "bridge", "parted"]
     arrives: bool
@@ -123,7 +123,7 @@ class RedeploymentFacts(Struct, frozen=True, kw_only=True):
     links: tuple[tuple[Point, Point], ...]
     """Both ends of each line of sight."""
     movement: float
-    """Cost of going there, in ``unit``."""
+    """Cost of driving to the goals, in ``unit``."""
     virtual: float
     """Cost of the links, without unit."""
     cost: float
@@ -131,17 +131,17 @@ class RedeploymentFacts(Struct, frozen=True, kw_only=True):
     mu: float
     unit: Literal["m", "s"]
     lower_bound: float | None
-    """No plan of this kind costs less; None if the search promises nothing."""
+    """A lower bound on the cost of any plan of this kind; None if the search gives none."""
     search: SearchOption
     present_tree: list[str] | None
     """Links of the tree from which the search starts, as ``A-B``."""
     motion: MotionFacts
     crowds: tuple[tuple[str, ...], ...]
-    """Names of those who share a place, or stand too near to each other."""
+    """Groups of names of members that share a position, or stand too near to each other."""
 
 
 def name_agents(agents: Sequence[Point], names: Sequence[str] = ()) -> list[tuple[str, Point]]:
-    """The name of each agent in answers, with its place."""
+    """The name of each agent in the output, with its position."""
     if names:
         return list(zip(names, agents, strict=True))
     if len(agents) == 1:
@@ -150,7 +150,7 @@ def name_agents(agents: Sequence[Point], names: Sequence[str] = ()) -> list[tupl
 
 
 def name_routers(routers: Sequence[Point]) -> list[tuple[str, Point]]:
-    """The name of each router in answers, with its place."""
+    """The name of each router in the output, with its position."""
     return [(f"router {number}", place) for number, place in enumerate(routers, 1)]
 
 
@@ -159,8 +159,8 @@ def find_crowds(
 ) -> tuple[tuple[str, ...], ...]:
     """Find groups of names whose discs would overlap. Each group has a robot in it.
 
-    Placements may be shared, or lie where somebody stands already: a plan counts robots and says what they see, and
-    leaves it to them to keep apart. The base station takes no room.
+    Placements may be shared, or lie where somebody stands already. A plan only counts robots and says what they see,
+    and leaves it to the robots to keep apart. The base station takes no room.
 
     Complexity: O((a + r)²) for a agents and r robots.
     """

@@ -1,4 +1,4 @@
-"""Draws what was taken for floor over the printed plan that it was read from."""
+"""Draws the floor that was recognised over the printed plan that it was read from."""
 
 from __future__ import annotations
 
@@ -32,12 +32,14 @@ def draw_over_plan(environment: Environment, plan: OriginalPlan, file: Path) -> 
 
     left, bottom, right, top = plan.bounds
     title = f"{environment.name}: blue is floor, {environment.area:.0f} m²"
-    title += "; orange is in doubt" * bool(environment.doubts)
+    if environment.doubts:
+        title += "; orange is in doubt"
     figure, axes = draw_floor(environment, None, file, title, hatches=False)  # the plan would hide the hatching
     axes.imshow(np.asarray(open_underlay(plan)), extent=(left, right, bottom, top), zorder=3.2)
     rings = [Outline(np.vstack([ring, ring[:1]]), closed=True) for ring in environment.rings]
     floor = Outline.make_compound_path(*rings)
     axes.add_patch(PathPatch(floor, facecolor=(_TINT, 0.3), edgecolor=AGENT, linewidth=0.7, zorder=3.3))
+
     for number, doubt in enumerate(environment.doubts, 1):
         borders = shapely.get_rings(shapely.get_parts(shapely.orient_polygons(doubt.shape)))
         area = Outline.make_compound_path(*(Outline(shapely.get_coordinates(ring), closed=True) for ring in borders))

@@ -29,25 +29,25 @@ from protocol.messages import Point
 
 @dataclass(frozen=True)
 class PlanPlaces:
-    """Who is to be joined on which map. Positions are in metres, map frame."""
+    """The members to join, and their map. Positions are in metres, map frame."""
 
     file: Path
-    """Of the map."""
+    """The map's file."""
     base: Point
     agents: tuple[Point, ...]
     names: tuple[str, ...]
-    """Of the persons, in the same order; empty if they have none."""
+    """The persons' names, in the order of ``agents``; empty if they have none."""
     radio: Radio = field(default_factory=Radio)
-    """The scenario's, like the robots' radius and the map's tolerance."""
+    """The scenario's radio. The robots' radius and the map's tolerance are also the scenario's."""
     radius_m: float = Robots().radius_m
     tolerance_m: float | None = None
     lanes: tuple[LaneSize, ...] = ()
-    """Of the scenario's robots, if their footprints pass doors that stop their discs."""
+    """The lanes of the scenario's robots, if their footprints pass doors that stop their discs."""
     scenario: Scenario | None = None
 
 
 def read_places(named: str, base: str | None, agents: Sequence[str]) -> PlanPlaces:
-    """Read the argument and the options ``--base`` and ``--agent``, which go before a scenario's positions.
+    """Read the argument and the options ``--base`` and ``--agent``, which override a scenario's positions.
 
     A name of both a map and a scenario means the map if both options are given.
 
@@ -62,12 +62,14 @@ def read_places(named: str, base: str | None, agents: Sequence[str]) -> PlanPlac
             missing = "--base" if base is None else "--agent"
             raise ScenarioFault(f"{missing} is missing; give {missing} X,Y, or name a scenario instead of the map")
         return _places(file, read_point(base, "--base"), given)
+
     file = find_scenario(named)
     scenario = read_scenario(file)
     if scenario.map is None:
         raise ScenarioFault(f"{file}: the scenario has no map to plan on; name a map instead")
     if scenario.storeys or scenario.stairs or scenario.lifts:
         raise refuse_building(file)
+
     position = scenario.base.position if base is None else read_point(base, "--base")
     if not given or given[0][0]:
         if unknown := [name for name, _ in given if name not in scenario.agents]:
@@ -75,6 +77,7 @@ def read_places(named: str, base: str | None, agents: Sequence[str]) -> PlanPlac
             raise ScenarioFault(f"--agent {unknown[0]}=...: {file} has no such person; {remedy}")
         found = [(name, _farthest(name, scenario.persons, position, dict(given))) for name in scenario.persons]
         given = found if scenario.agents else [("", found[0][1])]
+
     places = _places(find_map(scenario.map, file.parent, f"{file}: map: "), position, given)
     if scenario.door_width_m < 2.0 * scenario.robot_radius_m:
         places = replace(places, lanes=scenario.door_radii.lanes(scenario.clear_radius_m))
@@ -110,7 +113,7 @@ def _read_agents(texts: Sequence[str]) -> list[tuple[str, Point]]:
 
 
 def _farthest(name: str, persons: Mapping[str, Agent], base: Point, given: Mapping[str, Point]) -> Point:
-    """A person's start or goal that is farthest from the base station, as the crow flies; or the companion's."""
+    """A person's start or goal that is farthest from the base station in a straight line, or their companion's."""
     person = persons[name]
     if name in given:
         return given[name]

@@ -1,4 +1,4 @@
-"""What ``plan`` is asked, and whether its options fit each other and the map."""
+"""The request to ``plan``, and the checks that its options fit each other and the map."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 # Copies of types in planning, whose import would delay the help by a second.
 TreeMethodOption: TypeAlias = Literal["exact", "mst", "takahashi-matsuyama"]
 SearchOption: TypeAlias = Literal["tree", "exact", "one-edge", "fixed", "chain"]
-"""``tree``: find the cheapest tree first, then assign robots to its places (thesis §3.4)."""
+"""The searches. ``tree`` finds the cheapest tree first, then assigns robots to its nodes (thesis §3.4)."""
 Movement: TypeAlias = Literal["geodesic", "euclidean", "adjacency"]
 
 
@@ -41,14 +41,10 @@ class Moves:
     links: TreeEdges = ()
     """The present tree, numbered as in :mod:`launcher.plan.present_tree`; empty if it is not given."""
     agents: tuple[Point, ...] = ()
-    """Where agents come from; empty if they are there already."""
+    """The agents' starts; empty if they are at their goals already."""
 
     def check(self, agents: int) -> None:
-        """Raise if options contradict each other.
-
-        Raises:
-            ScenarioFault: they do.
-        """
+        """Raise ScenarioFault if options contradict each other. ``agents`` is the number of agents."""
         if not self.robots and self != Moves():
             raise ScenarioFault(
                 "options for movement need the robots' start positions: give --robot X,Y for each of them"
@@ -58,6 +54,7 @@ class Moves:
                 f"--agent-from is given {counted(len(self.agents), 'time')} for {counted(agents, 'person')}: give it "
                 "once for each, in their order, or not at all"
             )
+
         if self.deadline_s is not None and self.speed_m_s is None:
             raise ScenarioFault("--deadline needs to know how fast robots are: give --speed, too")
         if self.jump_penalty_m and self.movement != "adjacency":
@@ -75,7 +72,7 @@ class Moves:
 
 @dataclass(frozen=True)
 class Request:
-    """Everything that ``plan`` is asked."""
+    """All arguments and options of ``plan``."""
 
     file: Path
     base: Point
@@ -90,20 +87,16 @@ class Request:
     diagram: tuple[tuple[int, int], Path] | None = None
     """Two members, numbered as in :mod:`launcher.plan.present_tree`, and the file of their coordination diagram."""
     routers: tuple[Point, ...] = ()
-    """Relays that are no robots."""
+    """The positions of fixed relays."""
     redundancy: int = 1
-    """Number of ways to the agent that share no relay: 1 or 2."""
+    """Number of chains to the agent that share no relay: 1 or 2."""
     names: tuple[str, ...] = ()
-    """Of the persons, in the order of ``agents``; empty if they have none."""
+    """The persons' names, in the order of ``agents``; empty if they have none."""
     team: Scenario | None = None
-    """The scenario whose own placements and links count, instead of those of ``placements``."""
+    """The scenario whose own placements and links are used instead of ``placements``."""
 
     def check(self) -> None:
-        """Raise if options contradict each other.
-
-        Raises:
-            ScenarioFault: they do.
-        """
+        """Raise ScenarioFault if options contradict each other."""
         self.placements.check()
         self.moves.check(len(self.agents))
         if self.redundancy > 1 and (len(self.agents) > 1 or self.moves.robots or self.vertices is not None):
@@ -127,8 +120,8 @@ def check_robots(request: Request, need: Need) -> None:
     """Raise if there are certainly too few robots.
 
     Args:
-        request: what is asked.
-        need: number of relays that join all terminals.
+        request: the request with the number of robots.
+        need: the number of relays that join all terminals.
 
     Raises:
         ScenarioFault: the robots do not suffice.
@@ -156,7 +149,7 @@ def check_robots(request: Request, need: Need) -> None:
 
 
 def check_two_ways(request: Request, needed: int) -> None:
-    """Raise if there are fewer robots than two ways need.
+    """Raise if there are fewer robots than two chains need.
 
     Raises:
         ScenarioFault: the robots do not suffice.

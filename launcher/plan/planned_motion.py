@@ -28,12 +28,12 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, eq=False)
 class StandingTeam:
-    """Where everybody stands, and is sent: the base station, agents, robots and routers, in this order.
+    """The starts and goals of all k members: the base station, agents, robots and routers, in this order.
 
     Attributes:
-        names: of all k.
+        names: the members' names.
         starts: (k, 2) float, metres, map frame.
-        goals: (k, 2) float, metres; the start of those who stay.
+        goals: (k, 2) float, metres. The goal of a member that stays is its start.
         radii_m: (k,) float, metres.
         tree: pairs of rows that are to see each other in the end.
     """
@@ -59,19 +59,19 @@ class StandingTeam:
     ) -> StandingTeam:
         """Make the team of a plan.
 
-        Base station and routers take no room. The size of agents is unknown: they count as large as robots, or as
-        large as walls and others permit. Robots that are sent to one place stand beside each other.
+        Base station and routers take no room. The size of agents is unknown, so they count as large as robots, or as
+        large as walls and other members permit. Robots that are sent to one position stand beside each other.
 
         Args:
-            base: place of the base station, metres.
+            base: the position of the base station, metres.
             agents: start and goal of each agent.
             robots: start and goal of each robot; the goal is None if it idles.
             tree: as in :class:`StandingTeam`.
-            radius_m: of robots.
+            radius_m: the robots' radius.
             environment: the map as drawn.
-            free: free space of robots' centres.
-            routers: their places.
-            by_radio: decides on links in the place of sight.
+            free: the free space of robots' centres.
+            routers: the routers' positions.
+            by_radio: the radio's link model; None if a link needs a line of sight.
         """
         fixed = 1 + len(agents)
         starts = np.array([base, *(start for start, _ in (*agents, *robots)), *routers], dtype=np.float64)
@@ -117,13 +117,13 @@ class CertifiedMotion:
     """How a team gets to its deployment, judged by a certificate.
 
     Attributes:
-        team: who goes where.
+        team: the starts and goals.
         motion: the schedule, and how it was found.
-        certificate: judges the schedule.
-        joined: names of members that stay in one network throughout, perhaps over others: those of the tree that
-            are joined to the base station at the start. With fewer than two, no sight is asked for.
-        links_before: lines of sight that join them at the start.
-        speed_m_s: of robots.
+        certificate: the result of checking the schedule.
+        joined: the names of the members that stay in one network throughout, perhaps over other members. They are the
+            tree's members that are joined to the base station at the start. With fewer than two, no sight is required.
+        links_before: the lines of sight that join those members at the start.
+        speed_m_s: the robots' speed.
     """
 
     team: StandingTeam
@@ -146,11 +146,11 @@ class CertifiedMotion:
         """Plan the motion of a team, and certify it.
 
         Args:
-            team: who goes where.
+            team: the starts and goals.
             environment: the map as drawn.
             geodesics: shortest paths of robots' centres.
-            speed_m_s: of robots.
-            by_sight: whether links are lines of sight. The motion keeps only those.
+            speed_m_s: the robots' speed.
+            by_sight: whether links are lines of sight. The motion can keep only such links.
         """
         links = team.links_at_start(environment) if by_sight else ()
         wanted = {0, *(row for link in team.tree for row in link)} & {0, *(row for link in links for row in link)}
@@ -177,7 +177,7 @@ class CertifiedMotion:
         return self.motion.schedule.paths[row].length_m <= 0.0
 
     def facts(self) -> MotionFacts:
-        """The motion as ``plan`` answers it."""
+        """The motion as ``plan`` prints it."""
         motion = self.motion
         schedule = self.motion.schedule
         names = self.team.names

@@ -18,29 +18,29 @@ def read_links(texts: Sequence[str], agents: int, robots: int, idle: bool) -> Tr
     """Read the tree of all ``--link A-B``.
 
     Args:
-        texts: of the options.
-        agents: their number.
-        robots: their number.
+        texts: the values of the options.
+        agents: the number of agents.
+        robots: the number of robots.
         idle: whether robots may be missing in the tree.
 
     Raises:
         ScenarioFault: a name is unknown, or the links do not form a tree.
     """
     names = {name: node for node, name in enumerate(name_nodes(agents, robots))}
-    part = list(range(len(names)))  # the least node in the same part of the tree
+    part = list(range(len(names)))  # for each node, the least node in its component
     links = []
     for text in texts:
         first, _, second = (word.strip() for word in text.partition("-"))
         for name in (first, second):
             if name not in names:
                 raise ScenarioFault(f"--link: '{text}' is not a link; write A-B with two of {', '.join(names)}")
-        u = names[first]
-        v = names[second]
+        u, v = names[first], names[second]
         if part[u] == part[v]:
             raise ScenarioFault(f"--link {text} joins what is joined already, and a tree has no cycles; leave it out")
         joined, gone = sorted((part[u], part[v]))
         part = [joined if number == gone else number for number in part]
         links.append((u, v))
+
     linked = {node for link in links for node in link}
     for name, node in names.items():
         if part[node] != 0 and (node <= agents or not idle or node in linked):

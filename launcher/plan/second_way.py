@@ -1,4 +1,4 @@
-"""Plans two ways from the base station to an agent that share no relay, so that the chain outlives any one of them."""
+"""Plans two chains from the base station to an agent that share no relay, so that any one relay may fail."""
 
 from __future__ import annotations
 
@@ -18,17 +18,17 @@ if TYPE_CHECKING:
 
 
 def plan_two_ways(graph: PlacementGraph, base: Point, agent: Point, routers: Sequence[Point], robot: float) -> TreePlan:
-    """The cheapest two ways that share neither robot nor router; a single line of sight needs no second.
+    """Find the cheapest two chains that share neither robot nor router. A direct line of sight needs no second chain.
 
     Args:
         graph: the placements, linked by sight.
-        base: place of the base station.
-        agent: place of the agent.
-        routers: relays that are no robots.
-        robot: what the weight of each link contains for a robot.
+        base: the position of the base station.
+        agent: the position of the agent.
+        routers: the positions of fixed relays.
+        robot: the penalty for a robot that the weight of each link contains.
 
     Raises:
-        NoPlan: there are no two such ways.
+        NoPlan: there are no two such chains.
     """
     places = [base, agent, *routers]
     direct = np.array([graph.direct_weights(place, places) for place in places])
@@ -36,9 +36,10 @@ def plan_two_ways(graph: PlacementGraph, base: Point, agent: Point, routers: Seq
         graph.weights, np.array([graph.link_weights(place) for place in places]), np.minimum(direct, direct.T)
     )
     first = len(graph)
-    for router in range(first + 2, len(weights)):  # half of the price belongs to each end of a link
+    for router in range(first + 2, len(weights)):  # half of the penalty belongs to each end of a link
         weights[router] = np.maximum(weights[router] - 0.5 * robot, 0.0)
         weights[:, router] = np.maximum(weights[:, router] - 0.5 * robot, 0.0)
+
     ways: tuple[tuple[int, ...], ...] | None = ((first, first + 1),)
     if np.isinf(weights[first, first + 1]):
         ways = two_ways(weights, first, first + 1)
@@ -47,6 +48,7 @@ def plan_two_ways(graph: PlacementGraph, base: Point, agent: Point, routers: Seq
             "every chain to the person passes the same position, so two chains would share a relay; leave "
             "out --redundancy, give a --router, or a finer --spacing"
         )
+
     stops: list[Point] = [(x, y) for x, y in graph.positions.tolist()] + places
     return TreePlan(
         relays=tuple(stops[node] for way in ways for node in way if node < first),

@@ -1,4 +1,4 @@
-"""What ``sightline plan`` finds for robots that stand somewhere already: who goes where, and how all get there."""
+"""Assigns robots with given starts to the positions of a plan, and plans the team's motion there."""
 
 from __future__ import annotations
 
@@ -25,16 +25,16 @@ def present_tree(request: Request) -> TreeEdges | None:
 def send_robots(
     request: Request, terminals: Terminals, graph: PlacementGraph, cells: Cells | None
 ) -> tuple[MovePlan, tuple[Polyline, ...]]:
-    """Find who goes where, and along which way. The way of an idle robot is its place.
+    """Find each robot's goal and its path there. The path of an idle robot is only its start.
 
     Args:
-        request: with robots.
+        request: a request that gives the robots' starts.
         terminals: base station and agents on the placements.
         graph: the placements.
-        cells: the cells that they stand for, if they do.
+        cells: the cells that the placements stand for; None for points.
 
     Raises:
-        ValueError: these robots cannot do it.
+        ValueError: these robots cannot join the terminals.
     """
     moves = request.moves
     ways = Ways(moves.robots, graph, moves.movement, cells, moves.jump_penalty_m)
@@ -53,34 +53,35 @@ def send_robots(
 
 
 def move_team(request: Request, plan: MovePlan, terminals: Terminals, graph: PlacementGraph) -> CertifiedMotion:
-    """Plan how the team gets there, by ways around walls however movement was counted.
+    """Plan the team's motion to its goals. The paths lead around walls, however the cost of movement was measured.
 
     Raises:
-        ScenarioFault: a diagram is asked for of a member that does not move.
+        ScenarioFault: a diagram is requested for a member that does not move.
     """
     moves = request.moves
     places = (request.base, *request.agents, *plan.targets)
     tree: list[tuple[int, int]] = []
     for one, other in plan.tree:
-        here = places[one]
-        there = places[other]
+        here, there = places[one], places[other]
         routers = () if here is None or there is None else terminals.routers_between(here, there)
         tree += pairwise((one, *(len(places) + router for router in routers), other))
+
     by_radio = request.placements.links_by_radio(graph.environment)
     team = StandingTeam.sent(
-        request.base,
-        list(zip(moves.agents or request.agents, request.agents, strict=True)),
-        list(zip(moves.robots, plan.targets, strict=True)),
-        tuple(dict.fromkeys(tree)),
-        graph.radius_m,
-        graph.environment,
-        graph.free,
-        request.routers,
-        by_radio,
+        base=request.base,
+        agents=list(zip(moves.agents or request.agents, request.agents, strict=True)),
+        robots=list(zip(moves.robots, plan.targets, strict=True)),
+        tree=tuple(dict.fromkeys(tree)),
+        radius_m=graph.radius_m,
+        environment=graph.environment,
+        free=graph.free,
+        routers=request.routers,
+        by_radio=by_radio,
     )
     planned = CertifiedMotion.of(
         team, graph.environment, graph.geodesics, moves.speed_m_s or SPEED_M_S, by_sight=by_radio is None
     )
+
     still = [] if request.diagram is None else [team.names[row] for row in request.diagram[0] if planned.stays(row)]
     if still:
         movers = [name for row, name in enumerate(team.names) if not planned.stays(row)]

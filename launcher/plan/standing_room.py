@@ -1,4 +1,4 @@
-"""Finds places side by side for members that a plan sends to one place, or to where somebody stands."""
+"""Finds positions side by side for members that a plan sends to one position, or to where somebody stands."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from numpy.typing import ArrayLike
 from planning.arrays import Floats
 
 REACH = 4
-"""Number of steps in each direction within which a free place is sought. A step is a little more than two discs need.
-"""
+"""Number of grid steps in each direction within which a free position is sought. A step is a little more than two discs
+need."""
 
 _AROUND = np.stack(np.meshgrid(*2 * [np.arange(-REACH, REACH + 1)]), axis=-1).reshape(-1, 2)
 _NEAREST_FIRST = _AROUND[np.argsort(np.hypot(*_AROUND.T), kind="stable")]
@@ -21,17 +21,17 @@ _NEAREST_FIRST = _AROUND[np.argsort(np.hypot(*_AROUND.T), kind="stable")]
 def stand_apart(
     places: ArrayLike, settled: Iterable[int], radii_m: ArrayLike, fits: Callable[[int, Floats, Floats], bool]
 ) -> Floats:
-    """Move those who would overlap beside each other.
+    """Move members that would overlap to positions beside each other.
 
     Args:
-        places: (k, 2) float, metres, map frame: where all are sent.
+        places: (k, 2) float, metres, map frame: the goals of all members.
         settled: rows that must not move.
         radii_m: (k,) float, metres; 0 takes no room.
-        fits: whether a row can stand at a place (2,), given all places (k, 2). Not asked about the place where it
-            is sent.
+        fits: whether a row can stand at a position (2,), given all positions (k, 2). It is not called for the row's own
+            goal.
 
     Returns:
-        (k, 2) float. A member without a free place nearby stays where it is sent.
+        (k, 2) float. A member without a free position nearby keeps its goal.
 
     Complexity: O(k²) calls of ``fits`` at most.
     """
@@ -60,6 +60,6 @@ def overlapping(places: Floats, radii_m: Floats) -> Iterator[tuple[int, int]]:
 
 
 def _look_around(place: Floats, step_m: float) -> Floats:
-    """The place itself and those around it, nearest first: (n, 2)."""
+    """A position and the grid around it, nearest first: (n, 2)."""
     around: Floats = place + step_m * _NEAREST_FIRST
     return around

@@ -1,4 +1,4 @@
-"""How many robots hold an agent on a map whatever it does, and where too few cannot be proven to."""
+"""Finds how many robots keep an agent in contact wherever it goes, and where that is not proven for fewer."""
 
 from __future__ import annotations
 
@@ -19,44 +19,44 @@ if TYPE_CHECKING:
     from planning.placements.placement_graph import PlacementGraph
 
 MOST_SIZES = 2
-"""Team sizes whose weak places are told and drawn; JSON has all."""
+"""Greatest number of team sizes whose weak places are printed and drawn. The JSON has all."""
 
 MOST_NAMED = 4
-"""Weak places of a team size that are named; a picture has all."""
+"""Greatest number of weak places that are named for a team size. A picture has all."""
 
 
 class WeakPlaces(Struct, frozen=True, kw_only=True):
-    """Where a team of some size is not proven to hold the agent, largest area first."""
+    """The places at which a team of some size is not proven to keep contact, largest area first."""
 
     robots: int
     places: tuple[Point, ...]
 
 
 class TeamDemand(Struct, frozen=True, kw_only=True):
-    """What teams are worth against an agent that goes wherever it likes."""
+    """The numbers of robots that keep contact with an agent that goes wherever it likes."""
 
     base: Point
     agent_speed_m_s: float
     robot_speed_m_s: float
     needed: int
-    """Fewer robots cannot join every place to the base station."""
+    """Least number of robots that can join every position to the base station."""
     enough: int | None
-    """Number of robots that hold the agent, if they know where it is; None if no number is proven."""
+    """Number of robots that keep contact, if they know where the agent is; None if no number is proven."""
     standing: int | None
-    """Number of robots that hold the agent without moving, however fast it is; None if no number is proven."""
+    """Number of robots that keep contact without moving, however fast the agent is; None if no number is proven."""
     weak: tuple[WeakPlaces, ...]
-    """For each number from ``needed`` to ``enough`` less one."""
+    """The weak places of each team size from ``needed`` to ``enough`` − 1."""
 
 
 @dataclass(frozen=True)
 class TeamAnswer:
-    """How many robots hold the agent, in words and in shapes."""
+    """The team sizes that keep contact, as figures to print and as shapes to draw."""
 
     demand: TeamDemand
     sizes: TeamSizes
 
     def draw(self, environment: Environment, file: Path, name: str) -> None:
-        """Draw the lookouts, each with the number of the robot that mans it, and shade what small teams may lose.
+        """Draw the lookouts, each with the number of its robot, and shade where small teams may lose contact.
 
         Raises:
             BadPicture: the file has another suffix or cannot be written.
@@ -65,7 +65,7 @@ class TeamAnswer:
 
 
 def ask_team(graph: PlacementGraph, base: Point, agent_speed_m_s: float, robot_speed_m_s: float) -> TeamAnswer:
-    """Find how many robots hold an agent whatever it does. Speeds are above 0."""
+    """Find how many robots keep an agent in contact wherever it goes. Both speeds must be above 0."""
     sizes = find_team_sizes(graph, base, robot_speed_m_s / agent_speed_m_s)
     demand = TeamDemand(
         base=base,
@@ -74,13 +74,15 @@ def ask_team(graph: PlacementGraph, base: Point, agent_speed_m_s: float, robot_s
         needed=sizes.needed,
         enough=sizes.enough,
         standing=sizes.standing,
-        weak=tuple(WeakPlaces(robots=robots, places=_name(sizes, left)) for robots, left in sizes.left_out.items()),
+        weak=tuple(
+            WeakPlaces(robots=robots, places=_locate_zones(sizes, left)) for robots, left in sizes.left_out.items()
+        ),
     )
     return TeamAnswer(demand, sizes)
 
 
-def _name(sizes: TeamSizes, lookouts: list[int]) -> tuple[Point, ...]:
-    """A place in the largest piece of each zone."""
+def _locate_zones(sizes: TeamSizes, lookouts: list[int]) -> tuple[Point, ...]:
+    """Return a position in the largest piece of each lookout's zone, the largest pieces first."""
     pieces = [max(shapely.get_parts(sizes.zones[lookout]), key=shapely.area, default=None) for lookout in lookouts]
     largest = sorted((piece for piece in pieces if piece is not None), key=shapely.area, reverse=True)
     points = [shapely.point_on_surface(piece) for piece in largest]
@@ -88,7 +90,7 @@ def _name(sizes: TeamSizes, lookouts: list[int]) -> tuple[Point, ...]:
 
 
 def describe_team(demand: TeamDemand) -> list[tuple[str, str]]:
-    """Lines for people, each with its heading."""
+    """Describe the team sizes as lines of text, each with its heading."""
     if demand.enough == 0:
         return [("team", "the base station sees the whole map: no robot is needed")]
     lines = [("team", f"at least {counted(demand.needed, 'robot')}: fewer cannot connect every position")]

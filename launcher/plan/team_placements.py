@@ -1,4 +1,4 @@
-"""The placements on which ``plan`` works. A scenario's are those on which ``check`` and ``size`` count, too."""
+"""The placements on which ``plan`` works. For a scenario, they are the same that ``check`` and ``size`` use."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ class TeamPlacements(NamedTuple):
 
     graph: PlacementGraph
     cells: Cells | None = None
-    """That the placements stand for; None for points."""
+    """The cells that the placements stand for; None for points."""
     in_sight: PlacementGraph | None = None
     """The same placements with the links that can end at a person; None if every link can."""
 
@@ -36,7 +36,7 @@ def find_placements(request: Request, floor: Environment, announce: Callable[[st
     """
     if (team := request.team) is None:
         return TeamPlacements(*place(request.file, floor, request.placements, request.base, announce, parks=True))
-    from launcher.describe.scenario_file.preparation import roadmap_of  # a bare map does without the peers' code
+    from launcher.describe.scenario_file.preparation import roadmap_of  # late: a bare map needs none of the peers' code
 
     base = structs.replace(team.base, position=request.base)
     radio = structs.replace(team.radio, routers=request.routers)

@@ -1,4 +1,4 @@
-"""The ways of robots to placements, and their lengths, for each kind of movement."""
+"""The paths of robots to placements, and their lengths, for each kind of movement."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ Polyline: TypeAlias = tuple["Point", ...]
 
 
 class Ways:
-    """Ways of robots to the placements of a graph.
+    """Paths of robots to the placements of a graph.
 
     Args:
-        robots: their places, metres.
+        robots: the robots' positions, metres.
         graph: the placements.
-        movement: around walls, straight through them, or through adjacent cells.
-        cells: that the placements stand for; needed for ``adjacency``.
-        jump_penalty_m: for ``adjacency``, metres.
+        movement: whether paths lead around walls, straight through them, or through adjacent cells.
+        cells: the cells that the placements stand for; needed for ``adjacency``.
+        jump_penalty_m: for ``adjacency``: the detour that one jump less is worth, metres.
     """
 
     def __init__(
@@ -46,10 +46,10 @@ class Ways:
             self._adjacency = AdjacencyPaths(cells, graph.free, jump_penalty_m)
 
     def lengths(self) -> NDArray[np.float64]:
-        """Lengths of all ways: (k, N) float, metres; inf if a robot cannot get there.
+        """Lengths of all paths: (k, N) float, metres; inf if a robot cannot get there.
 
-        Through adjacent cells, a way is measured from the stop of the robot's cell, wherever in it the robot is (thesis
-        §3.4.1).
+        A path through adjacent cells is measured from the stop of the robot's cell, wherever the robot is in that cell
+        (thesis §3.4.1).
         """
         if self._adjacency is not None:
             return adjacency_path_weights(self._adjacency, self._robots)[:, self._graph.cells]
@@ -58,7 +58,7 @@ class Ways:
         return geodesic_weights(self._graph.geodesics, self._robots, self._graph.positions)
 
     def line(self, robot: int, placement: int) -> Polyline:
-        """The way of a robot to a placement that it can reach, both ends included."""
+        """The path of a robot to a placement that it can reach, both ends included."""
         start = self._robots[robot]
         end = self._graph.positions[placement]
         if self._adjacency is not None:
