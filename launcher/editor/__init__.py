@@ -1,4 +1,4 @@
-"""How does a picture of a floor become a map and a scenario, in a browser?
+"""The editor, which turns a picture of a floor into a map and a scenario, in a browser.
 
 A :class:`~launcher.editor.draft.PlanDraft` is an immutable record of the user's choices. The floor, the rooms and the
 team are derived from it by pure functions (``survey``, ``team_choice``), and ``editing`` makes the next draft. All of

@@ -13,14 +13,15 @@ from typing import Final
 from launcher.run.live.lifeline import tie_group
 
 _LONGEST_LINE: Final = 1 << 26
-"""Bytes. A line may hold a map of the greatest size."""
+"""Greatest length of a line, in bytes. A line may hold a map of the greatest size."""
 
 _NICER: Final = 5
-"""Gives a process a third of the share of others. More would starve it on a busy machine."""
+"""The niceness that is added to a background process, which leaves it a third of another process's share. More would
+starve it on a busy machine."""
 
 
 class ChildProcess:
-    """A Python module that runs in a process group of its own, and talks in lines. See :meth:`start`."""
+    """A Python module that runs in its own process group, and exchanges lines of text. See :meth:`start`."""
 
     def __init__(self, process: asyncio.subprocess.Process, lifeline: int) -> None:
         assert process.stdin is not None and process.stdout is not None and process.stderr is not None
@@ -36,6 +37,7 @@ class ChildProcess:
         # Without a display the child opens no browser of its own.
         variables = {key: value for key, value in os.environ.items() if key not in ("DISPLAY", "WAYLAND_DISPLAY")}
         variables |= {"TMPDIR": str(scratch), "OPENBLAS_NUM_THREADS": "1", "PYTHONUNBUFFERED": "1", "TERM": "dumb"}
+
         held, lifeline = os.pipe()
         pipe = asyncio.subprocess.PIPE
         try:
@@ -60,7 +62,7 @@ class ChildProcess:
         return cls(process, lifeline)
 
     def give_way(self) -> None:
-        """Let other processes go first, also before the forks that the child makes from now on."""
+        """Lower the priority of the child, and of the processes that it forks from now on."""
         with contextlib.suppress(OSError):
             os.setpriority(os.PRIO_PGRP, self._process.pid, os.getpriority(os.PRIO_PROCESS, 0) + _NICER)
 

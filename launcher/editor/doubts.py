@@ -1,4 +1,4 @@
-"""Turns the user's answers to the reader's doubts into corrections, and tells which doubts are still open."""
+"""Turns the user's answers to the map reader's doubts into corrections, and finds the doubts that are still open."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from shapely.geometry.base import BaseGeometry
 from launcher.editor.draft import FloorCorrection, Ruling
 from planning.environment.plan_doubts import PlanDoubt
 
-_COVERED: Final = 0.7
-"""A correction settles a doubt if it covers this share of its area."""
+_SETTLING_SHARE: Final = 0.7
+"""A correction settles a doubt if it covers this share of the doubt's area."""
 
-_OF_JOINTS: Final = ("storey", "flight", "entrance", "lift")
-"""Corrections of the floor do not settle these doubts, and their own answers do."""
+_JOINT_KINDS: Final = ("storey", "flight", "entrance", "lift")
+"""The kinds of doubts about storeys, stairs and lifts. Only an answer settles them, and no drawing on the floor."""
 
 
 def rule_on(doubts: Sequence[PlanDoubt], answer: Literal["wall", "floor", "clear"]) -> Ruling:
@@ -39,11 +39,11 @@ def open_doubts(
     """The doubts that the user has neither answered nor drawn over.
 
     Args:
-        doubts: of the reader.
-        corrections: of the user.
-        shapes: what each correction covers; metres, map frame.
-        free: all floor after them.
-        floor: the part of it that is taken.
+        doubts: the map reader's doubts.
+        corrections: the user's corrections.
+        shapes: the area that each correction covers; metres, map frame.
+        free: all free space after the corrections.
+        floor: the part of that space that becomes the map.
     """
     if not corrections:
         return list(doubts)
@@ -54,11 +54,11 @@ def open_doubts(
     ]
 
     def is_open(doubt: PlanDoubt) -> bool:
-        if doubt.kind in _OF_JOINTS:
+        if doubt.kind in _JOINT_KINDS:
             return not any(area.equals(part) for area in answered for part in shapely.get_parts(doubt.shape))
         if doubt.kind == "door" and len(parts.query(doubt.shape, "intersects")) < 2:  # it has another door
             return False
         settling = shapely.union(covered, floor) if doubt.kind == "apart" else covered
-        return bool(doubt.shape.intersection(settling).area < _COVERED * doubt.shape.area)
+        return bool(doubt.shape.intersection(settling).area < _SETTLING_SHARE * doubt.shape.area)
 
     return [doubt for doubt in doubts if is_open(doubt)]

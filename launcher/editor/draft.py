@@ -1,4 +1,4 @@
-"""What the user has chosen so far. Positions are in metres, in the map frame."""
+"""The draft, which holds the user's choices so far. Positions are in metres, in the map frame."""
 
 from __future__ import annotations
 
@@ -45,33 +45,33 @@ class PlanDraft(Struct, frozen=True, kw_only=True, tag=True):
     """A plan and the user's choices. Sightline suggests a value for each choice that is None."""
 
     file: str
-    """Of the plan."""
+    """The plan's file."""
     levels: tuple[str, ...] = ()
     """The levels or pages among which the user chooses; empty if the file has only one."""
     level: str = ""
     options: tuple[tuple[str, str], ...] = ()
-    """Keys and values behind ``#``. The value of the empty key is passed on as it is."""
+    """The keys and values after ``#`` in the file's name. The value of the empty key is passed on as it is."""
     storey: int | None = None
     """If the file is read as a building: the number of the storey that this draft is about."""
     ruler: tuple[Point, Point] | None = None
     """The two points by which the scale was set."""
     strokes: tuple[FloorCorrection, ...] = ()
     names: tuple[RoomName, ...] = ()
-    """Later names replace earlier ones, and those of the file."""
+    """The user's names of rooms. Later names replace earlier ones, and those of the file."""
     base: Point | None = None
     start: Point | None = None
-    """Of the person."""
+    """The person's start."""
     robot: str | None = None
-    """The name of a kind."""
+    """The name of the robots' kind."""
     count: int | None = None
     heeds: bool = False
     """Whether the person waits when told to. With slow robots, the person always does."""
     radio: RadioName | None = None
-    """None: one that walls block."""
+    """The team's radio; None for one that walls block."""
     climbs: bool = False
     """Whether the robots take stairs. It counts only in a building."""
     north_deg: float | None = None
-    """Counter-clockwise from the x axis of the map, or of the building's frame; None: unknown."""
+    """The direction of north, counter-clockwise from the x axis of the map or of the building; None if unknown."""
 
 
 def rescaled(draft: PlanDraft, factor: float) -> PlanDraft:

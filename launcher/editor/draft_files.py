@@ -21,11 +21,11 @@ from planning.map_files.text_file import is_plan
 
 
 def make_files(draft: PlanDraft, name: str, picture: Path) -> dict[str, bytes]:
-    """The scenario, the map and the map's original plan, by their names.
+    """Return the contents of the scenario, the map and the map's original plan, by file name.
 
     Args:
-        draft: what is saved.
-        name: of the files, before their endings.
+        draft: the draft to save.
+        name: the name of the files, without their suffixes.
         picture: the file of the plan as the page shows it, if the draft has one.
 
     Raises:
@@ -46,23 +46,25 @@ def make_files(draft: PlanDraft, name: str, picture: Path) -> dict[str, bytes]:
 
 
 def needs_numbers(draft: PlanDraft) -> bool:
-    """Whether a draft is of a picture in which no name could be read. The rooms that the user leaves get numbers."""
+    """Whether a draft is of a picture without readable room names. Rooms that the user does not name get numbers."""
     read = read_draft(draft).floor
     return is_plan(Path(draft.file)) and not (read and read.rooms)
 
 
 def _scenario_text(draft: PlanDraft, floor: Environment, map_name: str) -> bytes:
-    """A scenario that came with the map keeps the user's own edits, unless the draft has another team."""
+    """The scenario's text. A scenario that came with the map is kept as it is, unless the draft has another team."""
     team = complete_team(draft, floor)
     file = Path(draft.file)
     if team.fault or team.base is None or team.start is None:
         raise EditRefused(team.fault)
+
     if file.name == map_name and (old := scenario_beside(file)) is not None:
         had = old.base.position, old.agent.start, old.robots.profile or GENERIC.name, old.robot_count
         is_kept = old.base.is_suggested == (draft.base is None) and (team.is_slow or old.agent.heeds == team.heeds)
         is_kept = is_kept and old.north_deg == draft.north_deg
         if is_kept and name_radio(old.radio) == team.radio and had == (team.base, team.start, team.robot, team.count):
             return file.with_suffix(".toml").read_bytes()
+
     chosen = team.base, team.start, kind_of(draft), team.count
     radio = RADIOS[team.radio]
     return write_scenario(

@@ -85,5 +85,5 @@ def rings_of(shape: shapely.Geometry) -> Rings:
 
 
 def _is_mended(reading: PlanReading, survey: FloorSurvey | None) -> bool:
-    """Whether the user's corrections have outdated a warning that the floor is too small: they have doubled it."""
+    """Whether the user's corrections have doubled the floor, so that a warning that it is too small is outdated."""
     return survey is not None and reading.floor is not None and survey.floor.area > 2 * reading.floor.area

@@ -107,6 +107,7 @@ def edit_draft(draft: PlanDraft, edit: DraftEdit) -> PlanDraft:
         if fault := complete_team(taken, floor_of(taken)).fault:
             raise EditRefused(fault)
         return taken
+
     if edit.robot not in (None, *KINDS):
         raise EditRefused(f"There is no such kind of robot. Choose one of {', '.join(KINDS)}.")
     heeds = draft.heeds if edit.heeds is None else edit.heeds

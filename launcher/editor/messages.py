@@ -1,4 +1,4 @@
-"""What page and server send each other; ``page/drafts.d.ts`` has the same types. Metres, map frame.
+"""The messages between page and server; ``page/drafts.d.ts`` has the same types. Metres, map frame.
 
 In a building, the map frame is that of the shown storey's plan, unless the building's frame is named.
 
@@ -26,11 +26,11 @@ _Text: TypeAlias = Annotated[str, Meta(max_length=1000)]
 _Number: TypeAlias = Annotated[int, Meta(ge=0)]
 
 Rings: TypeAlias = list[list[Point]]
-"""An area: what lies within an odd number of these rings."""
+"""An area, given as all points that lie within an odd number of these rings."""
 
 
 class PageRequest(Struct, frozen=True, kw_only=True, tag_field="kind"):
-    """What all requests have."""
+    """The base of all requests."""
 
     id: int = 0
 
@@ -56,7 +56,7 @@ class AddStroke(PageRequest, frozen=True, tag="stroke"):
 
 
 class SettleDoubts(PageRequest, frozen=True, tag="doubts"):
-    """Answer some doubts alike. ``clear`` is what stops wheels but not sight."""
+    """Give some doubts the same answer. ``clear`` is an obstacle that stops wheels but not sight."""
 
     numbers: tuple[int, ...]
     answer: Literal["wall", "floor", "clear"]
@@ -89,13 +89,13 @@ class SetNorth(PageRequest, frozen=True, tag="north"):
     """Say where north is on the plan that is shown."""
 
     north_deg: Annotated[float, Meta(ge=-360, le=360)] | None
-    """Counter-clockwise from the plan's x axis; None: unknown."""
+    """The direction of north, counter-clockwise from the plan's x axis; None if unknown."""
 
 
 class TakeAnswer(PageRequest, frozen=True, tag="answer"):
     """Take the number of robots that the search recommends, with the positions that it has chosen.
 
-    In a building, they are in the building's frame, whichever storey is shown.
+    In a building, the positions are in the building's frame, whichever storey is shown.
     """
 
     count: Annotated[int, Meta(ge=1, le=MOST_ROBOTS)]
@@ -117,7 +117,7 @@ DraftEdit: TypeAlias = (
 
 
 class ShowStorey(PageRequest, frozen=True, tag="show"):
-    """Show another storey. Further edits are about that one."""
+    """Show another storey. Further edits apply to that storey."""
 
     number: _Number
 
@@ -134,7 +134,7 @@ class RemoveStorey(PageRequest, frozen=True, tag="remove"):
 
 
 class LayStorey(PageRequest, frozen=True, tag="lay"):
-    """Shift the storey, or turn it around the point of the last shift, until a point of it lies on another."""
+    """Shift the storey until its point ``own`` lies on ``to``, or turn it so around the point of the last shift."""
 
     how: Literal["shift", "turn"]
     own: Corner
@@ -146,7 +146,7 @@ class AddStairs(PageRequest, frozen=True, tag="stairs"):
 
     storeys: tuple[_Number, _Number]
     path: Annotated[tuple[Corner, ...], Meta(min_length=2, max_length=2 + MOST_TURNS)]
-    """From the step on the first of them over any bends to the step on the second; building's frame."""
+    """The line from the step on the first storey over any bends to the step on the second; building's frame."""
     width_m: Annotated[float, Meta(ge=0.5, le=10.0)]
     form: Literal["stairs", "winders", "ramp"] = "stairs"
     """Stairs and ramps have a level landing at each bend, and winders do not."""
@@ -162,7 +162,7 @@ class AddLift(PageRequest, frozen=True, tag="lift"):
     """Add a lift or another way that only persons take. It stops on each storey whose floor it reaches."""
 
     corners: tuple[Corner, Corner]
-    """Of the box around its cabin and its doorway."""
+    """Two opposite corners of the box around the lift's cabin and its doorway."""
     form: LiftKind = "lift"
 
 
@@ -196,7 +196,7 @@ class SaveDraft(PageRequest, frozen=True, tag="save"):
     name: _Text
     then: Literal["watch", "size"] | None = None
     time_s: Annotated[int, Meta(ge=0, le=86400)] = 120
-    """To spend on the search for the team's size."""
+    """The time to spend on the search for the team's size."""
     replaces: tuple[_Text, ...] = ()
     """The foreign files that the user has agreed to replace."""
 
@@ -238,9 +238,9 @@ class ReadingView(Struct, frozen=True, kw_only=True):
 
     label: str
     options: tuple[tuple[str, str], ...]
-    """Those that select it, besides the present ones."""
+    """The options that select this reading, besides the present ones."""
     rings: Rings
-    """Its floor, roughly."""
+    """The rough outline of this reading's floor."""
 
 
 class RoomView(Struct, frozen=True, kw_only=True):
@@ -268,15 +268,15 @@ class DraftTeam(Struct, frozen=True, kw_only=True):
     """The number that the shape of the floor suggests."""
     base: Point | None
     start: Point | None
-    """None if the floor has no room, or if they are on another storey."""
+    """The person's start. Like ``base``, it is None if the floor has no room, or if it is on another storey."""
     fault: str = ""
     """Why this team cannot be saved."""
     warnings: tuple[str, ...] = ()
     north_deg: float | None = None
-    """Counter-clockwise from the x axis of the plan that is shown; None: unknown."""
+    """The direction of north, counter-clockwise from the x axis of the shown plan; None if unknown."""
     climbs: bool = False
     storey: str = ""
-    """In a building: that of base station and person."""
+    """In a building, the name of the storey of base station and person."""
     shares: str = ""
     """How many robots on wheels start on each storey, in words."""
 
@@ -288,7 +288,7 @@ class StoreyView(Struct, frozen=True, kw_only=True):
     elevation_m: float
     pose: StoreyPose
     doubts: int
-    """The number of those that are open."""
+    """The number of the storey's open doubts."""
 
 
 class StairsView(Struct, frozen=True, kw_only=True):
@@ -297,7 +297,7 @@ class StairsView(Struct, frozen=True, kw_only=True):
     path: list[Point]
     rings: Rings
     storeys: tuple[int, int]
-    """At the first and at the last point of its path."""
+    """The numbers of the storeys at the first and at the last point of the path."""
     is_ramp: bool
 
 
@@ -308,18 +308,18 @@ class BuildingView(Struct, frozen=True, kw_only=True):
     storeys: list[StoreyView]
     shown: int
     pin: Point | None
-    """The point around which that storey turns."""
+    """The point around which the shown storey turns."""
     beneath: str
-    """The storey on which it is laid; empty for the first one."""
+    """The name of the storey on which the shown one is laid; empty for the first storey."""
     floor_beneath: Rings
-    """Building's frame."""
+    """The floor of the storey beneath, in the building's frame."""
     stairs: list[StairsView]
     lifts: Rings
     """The cabins on the shown storey; building's frame."""
     stops: list[tuple[str, ...]]
     """The storeys of each lift of the building."""
     kinds: list[LiftKind]
-    """What each of these is."""
+    """The kind of each lift of the building."""
     apart: list[str]
     """The storeys that nothing joins to the first one."""
     fault: str
@@ -338,20 +338,20 @@ class DraftView(Struct, frozen=True, kw_only=True):
     picture: str
     """The address of the original plan; empty if there is none."""
     bounds: tuple[float, float, float, float] | None
-    """Of that picture."""
+    """The bounds of the original plan's picture."""
     needs_scale: bool
     ruler: tuple[Point, Point] | None
     refusal: str
     assumptions: list[str]
     floor: FloorView | None
     doubts: list[DoubtView]
-    """The weightiest first."""
+    """The open doubts, the most important first."""
     readings: list[ReadingView]
     strokes: list[tuple[str, Rings]]
-    """The tool and the area of each."""
+    """The tool and the area of each correction."""
     rooms: list[RoomView]
     team: DraftTeam | None
-    """None until the page asks for it, because it takes long on a large floor."""
+    """The team. It is None until the page asks for it, because it takes long to compute on a large floor."""
     building: BuildingView | None = None
 
 
@@ -367,7 +367,7 @@ class WeakSpot(Struct, frozen=True):
 
     number: int
     position: Point
-    """With a storey: in the building's frame."""
+    """The spot's position. If it has a storey, that is in the building's frame."""
     storey: str = ""
 
 
@@ -386,15 +386,15 @@ class SizingLine(Struct, frozen=True):
 
 
 class WorkFrame(Struct, frozen=True, kw_only=True, tag_field="kind", tag="work"):
-    """What the server does, and what came of the saved scenario."""
+    """The server's current work, and the results of trying the saved scenario."""
 
     busy: str = ""
-    """What the user is waiting for."""
+    """The work that the user is waiting for; empty if there is none."""
     compiling: bool = False
     """Whether the kernels of missions are being compiled, as they are once after an installation."""
     folder: str
     name: str = ""
-    """Under which the draft was saved last."""
+    """The name under which the draft was last saved."""
     saved: tuple[str, ...] = ()
     """The files that hold the present draft."""
     in_the_way: tuple[str, ...] = ()

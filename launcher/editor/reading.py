@@ -1,4 +1,4 @@
-"""Reads the plan of a draft. A reader's refusal is a result here, because the user goes on from it."""
+"""Reads the plan of a draft. A map reader's refusal is a result and no exception, because the user can go on."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ SCALE_KEYS: Final = ("resolution", "scale", "length")
 """The options that give a picture its scale."""
 
 KEPT: Final = MOST_STOREYS + 3
-"""Results that are kept of each slow step: one for each storey, and a few for undoing."""
+"""Number of results that are cached for each slow step: one for each storey, and a few for undoing."""
 
 _UNSCALED_M: Final = 40.0
 """A picture without a scale is shown as if it were this long."""
@@ -41,16 +41,17 @@ class PlanPicture:
 
 @dataclass(frozen=True, eq=False)
 class PlanReading:
-    """What a file gave."""
+    """The result of reading a file."""
 
     floor: Environment | None = None
     refusal: str = ""
     """Why there is no floor, or why the reader doubts this one."""
     levels: tuple[str, ...] = ()
-    """Among which the user has to choose, with ``all`` for the building; or the pages of a PDF that has several."""
+    """The levels among which the user has to choose, with ``all`` for the building; or a PDF's pages, if it has
+    several."""
     picture: PlanPicture | None = None
     bounds: tuple[float, float, float, float] | None = None
-    """Of the picture: (x_min, y_min, x_max, y_max), metres, map frame."""
+    """The picture's bounds: (x_min, y_min, x_max, y_max), metres, map frame."""
     needs_scale: bool = False
     others: tuple[OtherReading, ...] = ()
 
@@ -78,6 +79,7 @@ def _read(file: Path, level: str, options: tuple[tuple[str, str], ...]) -> PlanR
     entries = [f"{key}={value}" if key else value for key, value in options]
     if not is_plan(file):
         return _with_picture(_load(file, [level, *entries] if level else entries), file)
+
     page = int(level) if level.isdecimal() else 1
     try:
         picture = _open_picture(file, page)
@@ -86,6 +88,7 @@ def _read(file: Path, level: str, options: tuple[tuple[str, str], ...]) -> PlanR
     pages = _list_pages(file) if file.suffix.lower() == ".pdf" else ()
     has_scale = any(key in SCALE_KEYS for key, _ in options)
     found = _load_picture(file, [*entries, f"page={page}"] if pages else entries) if has_scale else PlanReading()
+
     width, height = picture.sides
     try:
         unit_m = float(dict(options)[scale_key(file)].removeprefix("1:"))
@@ -96,7 +99,15 @@ def _read(file: Path, level: str, options: tuple[tuple[str, str], ...]) -> PlanR
     needs_scale = not 0.0 < unit_m * width < 1e6
     unit_m = _UNSCALED_M / max(width, height) if needs_scale else unit_m
     bounds = (0.0, 0.0, unit_m * width, unit_m * height)
-    return PlanReading(found.floor, found.refusal, pages, picture, bounds, needs_scale, found.others)
+    return PlanReading(
+        floor=found.floor,
+        refusal=found.refusal,
+        levels=pages,
+        picture=picture,
+        bounds=bounds,
+        needs_scale=needs_scale,
+        others=found.others,
+    )
 
 
 def _with_picture(found: PlanReading, file: Path) -> PlanReading:
@@ -107,11 +118,11 @@ def _with_picture(found: PlanReading, file: Path) -> PlanReading:
         picture = open_underlay(plan)
     except UnreadableMap as problem:
         return PlanReading(found.floor, _without_folder(problem, file))
-    return PlanReading(found.floor, found.refusal, (), _for_page(picture, 1.0), plan.bounds)
+    return PlanReading(found.floor, found.refusal, picture=_for_page(picture, 1.0), bounds=plan.bounds)
 
 
 def _load_picture(file: Path, entries: list[str]) -> PlanReading:
-    """A floor in grave doubt is taken all the same, since the user sees it and can correct it."""
+    """Read a picture. A floor in grave doubt is accepted, because the user sees it and can correct it."""
     try:
         reading = read_picture(file, ",".join(entries))
     except ValueError as problem:
@@ -121,7 +132,7 @@ def _load_picture(file: Path, entries: list[str]) -> PlanReading:
 
 
 def _load(file: Path, entries: list[str]) -> PlanReading:
-    """A floor that the reader only doubts is taken all the same, since the user sees it and can correct it."""
+    """Read a map file. A floor that the reader only doubts is accepted, because the user can correct it."""
     refusal = ""
     for chosen in (entries, [*entries, "part=largest"]):
         try:
@@ -155,5 +166,5 @@ def _for_page(picture: Image.Image, unit: float) -> PlanPicture:
 
 
 def _without_folder(problem: ValueError, file: Path) -> str:
-    """The user does not know the folder of an upload."""
+    """An error's text without the file's folder, because the user does not know the folder of an upload."""
     return str(problem).replace(f"{file.parent}/", "")

@@ -14,7 +14,7 @@ class SavedFiles:
         self._written: dict[str, bytes] = {}
 
     def is_foreign(self, name: str) -> bool:
-        """Whether something has this name that the editor has not written, or that was changed since."""
+        """Whether a file of this name exists that the editor has not written, or that was changed since."""
         file = self.folder / name
         return (file.exists() or file.is_symlink()) and not self._holds(name, self._written.get(name))
 
@@ -23,7 +23,7 @@ class SavedFiles:
         return [name for name in self._changed(files) if self.is_foreign(name)]
 
     def write(self, files: Mapping[str, bytes]) -> None:
-        """Write contents by name. A file keeps the user's own edits as long as its content here is the same as before.
+        """Write contents by file name. A file that the user has edited is kept if its content here has not changed.
 
         Raises:
             OSError: the folder cannot be written to.

@@ -1,4 +1,4 @@
-"""Serves the editor's page on this machine alone, with the console's door and safeguards."""
+"""Serves the editor's page to this machine only, with the console's access control and safeguards."""
 
 from __future__ import annotations
 
@@ -31,16 +31,17 @@ from launcher.watch.console.serving import set_by_signals
 from launcher.watch.console.site import file_response, open_site
 
 FOLDERS: Final = (Path(__file__).resolve().parent / "page", PAGE)
-"""Where the page's files are looked for."""
+"""The folders that are searched for the page's files."""
 
 MOST_BYTES: Final = 1 << 21
-"""Of a request. The page sends files in pieces of 1 MB, in Base64."""
+"""Greatest size of a request. The page sends files in pieces of 1 MB, in Base64."""
 
 REPORT_POLICY: Final = (
     "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'; "
     "frame-ancestors 'none'; sandbox"
 )
-"""The report is one file with its styles and pictures in it. It runs no script, and loads nothing."""
+"""The report's content security policy. The report is one file with its styles and pictures. It runs no script, and
+loads nothing."""
 
 
 def serve_editor(
@@ -53,16 +54,17 @@ def serve_editor(
     climbs: bool = False,
     north_deg: float | None = None,
 ) -> None:
-    """Print the address of the editor, and serve it until Ctrl-C.
+    """Print the address of the editor, and serve it until Ctrl-C. The user can change all choices in the page.
 
     Args:
         plan: a file with its ``#`` options, a packaged map, or a scenario with storeys; None: the user drops one.
         folder: where map, scenario and report are saved.
-        kind: of the robots, until the user chooses another.
-        count: of the robots, likewise; None: the rough answer for the floor.
-        radio: likewise; None: that of the scenario beside a saved map, or one that walls block.
-        climbs: whether the robots take stairs, likewise.
-        north_deg: counter-clockwise from the map's x axis, likewise; None: that of such a scenario, or unknown.
+        kind: the kind of the robots.
+        count: the number of robots; None for the rough answer for the floor.
+        radio: the team's radio. None takes that of the scenario beside a saved map, or else one that walls block.
+        climbs: whether the robots take stairs.
+        north_deg: the direction of north, counter-clockwise from the map's x axis. None takes that of the scenario
+            beside a saved map, or else leaves it unknown.
 
     Raises:
         ScenarioFault: there is no such plan.
@@ -90,14 +92,16 @@ class EditorServer:
         self._scratch = scratch
         self._pages: set[ServerConnection] = set()
         self._jobs: set[asyncio.Task[None]] = set()
-        self._session = EditorSession(named, folder, scratch, lambda frame: broadcast(self._pages, _written(frame)))
+        self._session = EditorSession(named, folder, scratch, lambda frame: broadcast(self._pages, _encode(frame)))
 
     async def run(self, door: Door, listener: socket.socket, ended: asyncio.Event) -> None:
         """Serve on a bound socket until an event is set, and then end all child processes."""
         self._start(self._begin())
         self._start(self._session.compile_kernels())
         try:
-            async with open_site(door, listener, FOLDERS, self._accompany, most_bytes=MOST_BYTES, made=self._made):
+            async with open_site(
+                door, listener, FOLDERS, self._serve_page, most_bytes=MOST_BYTES, made=self._serve_generated
+            ):
                 await ended.wait()
         finally:
             for job in self._jobs:
@@ -105,8 +109,8 @@ class EditorServer:
             await asyncio.gather(*self._jobs, return_exceptions=True)
             await self._session.close()
 
-    def _made(self, name: str) -> Response | None:
-        """The picture of the plan, or the report."""
+    def _serve_generated(self, name: str) -> Response | None:
+        """The response with the plan's picture or the report; None for any other name."""
         with contextlib.suppress(FileNotFoundError):
             if re.fullmatch(r"plan-[0-9a-f]{8}\.png", name):
                 return file_response((self._scratch / name).read_bytes(), ".png")
@@ -114,10 +118,10 @@ class EditorServer:
                 return file_response((self._scratch / name).read_bytes(), ".html", REPORT_POLICY)
         return None
 
-    async def _accompany(self, page: ServerConnection) -> None:
+    async def _serve_page(self, page: ServerConnection) -> None:
         self._pages.add(page)
         for frame in (self._session.work, self._session.shown):
-            broadcast([page], _written(frame))
+            broadcast([page], _encode(frame))
         try:
             with contextlib.suppress(ConnectionClosed):
                 async for message in page:
@@ -146,8 +150,8 @@ class EditorServer:
             refusal = f"invalid request: {problem}"
         except OSError as problem:
             refusal = f"{problem.filename2 or problem.filename or 'A file'} cannot be written: {problem.strerror}"
-        broadcast([page], _written(AnswerFrame(id=number_of(message), accepted=not refusal, text=refusal)))
+        broadcast([page], _encode(AnswerFrame(id=number_of(message), accepted=not refusal, text=refusal)))
 
 
-def _written(frame: msgspec.Struct) -> str:
+def _encode(frame: msgspec.Struct) -> str:
     return msgspec.json.encode(frame).decode()

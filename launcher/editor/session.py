@@ -54,14 +54,14 @@ class EditorSession:
     """The state behind the page.
 
     Args:
-        named: what the command line says. Its file may be empty, and its robots count for dropped plans, too.
+        named: the draft from the command line. Its file may be empty, and its robots also apply to dropped plans.
         folder: where map and scenario are saved.
         scratch: a private folder for uploads, pictures and the report.
         publish: sends a frame to all pages.
 
     Attributes:
         shown: the present draft.
-        work: all else that a page shows.
+        work: everything else that a page shows.
     """
 
     def __init__(
@@ -88,7 +88,7 @@ class EditorSession:
                 self._show(await self._ask(WorkerTask(draft=None, opens=self._named)))
 
     async def compile_kernels(self) -> None:
-        """Get ready for the trials, and let the page say so while that lasts."""
+        """Compile the kernels for the trials, and let the page say so meanwhile."""
         await self._trials.compile_kernels(lambda: self._tell(compiling=True))
         self._tell(compiling=False)
 
@@ -96,13 +96,13 @@ class EditorSession:
         """Carry out a request, after those that came before it.
 
         Raises:
-            EditRefused: it cannot be done.
+            EditRefused: the request cannot be carried out.
             OSError: a file cannot be written.
         """
         if isinstance(request, BeginUpload):
             if self._upload is not None:
                 shutil.rmtree(self._upload.folder)
-            self._upload = None  # stays so if the new one is refused
+            self._upload = None  # stays None if the new upload is refused
             self._upload = Upload(self._scratch, request.files)
         elif isinstance(request, UploadPiece):
             self._begun_upload().add(request.file, request.content)
@@ -147,7 +147,7 @@ class EditorSession:
             self._show(result)
 
     async def _show_storey(self, request: ShowStorey) -> None:
-        """Showing is no edit: it is not undone, and what was saved or found stays."""
+        """Show another storey. This is not an edit: undo skips it, and saved files and search results stay."""
         async with self._busy("Working"):
             with_team = self.shown.draft is not None and self.shown.draft.team is not None
             result = await self._ask(WorkerTask(draft=self._draft(), edit=request, with_team=with_team))
@@ -183,6 +183,7 @@ class EditorSession:
             if not set(in_the_way) <= set(request.replaces):
                 self._tell(in_the_way=tuple(in_the_way))
                 raise EditRefused("Nothing was saved, because other files have this name.")
+
             self._files.write(result.files)
             self._tell(name=name, saved=tuple(result.files))
             scenario = self._files.folder / f"{name}.toml"
@@ -208,7 +209,7 @@ class EditorSession:
             self._tell(sizing=self.work.sizing if self.work.report else None, sizing_fault=str(problem))
 
     async def _forget_search(self) -> None:
-        """An answer holds only for the floor and the robots that it was found with."""
+        """Cancel the search and drop its answer, which holds only for the floor and robots that it was found with."""
         if self._search is not None:
             self._search.cancel()
             await asyncio.wait([self._search])
@@ -264,5 +265,5 @@ class EditorSession:
 
 
 def _is_dead_end(view: DraftView) -> bool:
-    """Whether a file gave nothing to go on from: no floor, no picture, no levels, and no option to try."""
+    """Whether a file gave nothing to work with: no floor, no picture, no levels, and no option to try."""
     return not (view.floor or view.bounds or view.levels or f"{view.file}#" in view.refusal)

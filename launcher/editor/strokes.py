@@ -21,7 +21,7 @@ DOOR_M: Final = 1.0
 """The width of a door, unless it is drawn wider."""
 
 THICKEST_M: Final = 1.0
-"""A door opens no thicker wall."""
+"""Greatest thickness of a wall that a door can open."""
 
 _OVERLAP_M: Final = 0.05
 """Shapes reach this far into what they are to join, because traced walls are not quite straight."""
@@ -49,7 +49,7 @@ def with_stroke(space: BaseGeometry, stroke: FloorCorrection, shape: BaseGeometr
 
 
 def _extended(space: BaseGeometry, start: Floats, end: Floats) -> Floats:
-    """The end (2,) of a wall, moved on to the next wall if only a gap would be left that nobody has meant."""
+    """The end (2,) of a drawn wall, extended to the next wall if only a small, unintended gap would be left."""
     length_m = float(np.linalg.norm(end - start))
     if not length_m or not shapely.contains_xy(space, *end):
         return end
@@ -65,6 +65,7 @@ def _door(space: BaseGeometry, middle: Floats, width_m: float) -> BaseGeometry:
     rings = shapely.get_rings(shapely.get_parts(shapely.orient_polygons(space)))
     if not len(rings):
         return shapely.Polygon()
+
     corners = shapely.get_coordinates(rings[shapely.distance(rings, click).argmin()])
     edges = np.asarray(shapely.linestrings(np.stack([corners[:-1], corners[1:]], axis=1)))
     # The end face of a wall is shorter than a door, and runs across the wall.
@@ -73,6 +74,7 @@ def _door(space: BaseGeometry, middle: Floats, width_m: float) -> BaseGeometry:
     along = (corners[nearest + 1] - corners[nearest]) / edges[nearest].length
     into = np.array([along[1], -along[0]])  # the floor lies to the left of each edge
     foot = shapely.get_coordinates(shapely.shortest_line(edges[nearest], click))[0]
+
     beyond = shapely.LineString([foot + 1e-4 * into, foot + THICKEST_M * into]).intersection(space)
     if beyond.is_empty or (edges[nearest].distance(click) > SNAP_M and space.covers(click)):
         return shapely.Polygon()

@@ -21,7 +21,7 @@ from planning.environment.space_parts import NoSpace, find_part
 from protocol.messages import Point
 
 _LEAST_M2: Final = 0.5
-"""A smaller piece that is cut off is a nook, and is not marked."""
+"""Least area of a cut-off part that is marked. A smaller part is only a nook."""
 
 _LEAST_SEE_THROUGH_M2: Final = 1e-3
 
@@ -33,13 +33,13 @@ class DrawnSpace:
     """Free space after some strokes."""
 
     free: BaseGeometry
-    """All floor, joined or not."""
+    """All free space, connected or not."""
     unwalled: BaseGeometry | None
-    """The same with unexplored space; None if the map has none."""
+    """The free space together with the unexplored space; None if the map has no unexplored space."""
     see_through: BaseGeometry
-    """What stops wheels but not sight."""
+    """The obstacles that stop wheels but not sight."""
     shapes: tuple[BaseGeometry, ...] = ()
-    """What each stroke covers."""
+    """The area that each stroke covers."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -49,7 +49,7 @@ class FloorSurvey:
     floor: Environment
     """The part that holds the base station, or else the largest. It has the file's rooms and the open doubts."""
     cut_off: tuple[BaseGeometry, ...]
-    """The other parts."""
+    """The parts of the free space that are cut off from the floor."""
 
 
 @lru_cache(maxsize=KEPT)
@@ -117,7 +117,7 @@ def _survey(reading: PlanReading, strokes: tuple[FloorCorrection, ...], base: Po
 
 
 def _part_of(space: DrawnSpace, base: Point | None, read: Environment | None) -> Environment:
-    """A part of the space as a map, with all else that was read. Raises NoSpace."""
+    """Make a map of one part of the space, with the name, source and rooms that were read. Raises NoSpace."""
     if base is None and read is not None and any(other.area > read.area for other in read.cut_off):
         reached = read.polygon.representative_point()  # the reader has taken the part that stairs reach
         base = reached.x, reached.y

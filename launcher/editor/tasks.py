@@ -1,4 +1,4 @@
-"""What the server and its worker send each other, as lines of JSON."""
+"""The messages between the server and its worker, which are sent as lines of JSON."""
 
 from __future__ import annotations
 
@@ -13,19 +13,19 @@ class WorkerTask(Struct, frozen=True, kw_only=True):
     """Edit a draft if there is an edit, and describe the result."""
 
     draft: AnyDraft | None
-    """None before the first plan."""
+    """The present draft; None before the first plan."""
     opens: PlanDraft | None = None
-    """What the user has named of a file that is to be read first."""
+    """A file to open first, with the user's choices for it."""
     adds: bool = False
-    """Whether that file is a further storey."""
+    """Whether the file of ``opens`` is a further storey."""
     edit: DraftEdit | StoreyEdit | None = None
     with_team: bool = False
     save_as: str = ""
-    """Also make the files of the draft, with this name before their endings."""
+    """If this is not empty, the worker also makes the draft's files, with this name before their suffixes."""
 
 
 class WorkerResult(Struct, frozen=True, kw_only=True):
-    """What came of a task."""
+    """The draft that results from a task, with its view and its files."""
 
     draft: AnyDraft
     view: DraftView

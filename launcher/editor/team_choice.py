@@ -25,7 +25,7 @@ from planning.environment import Environment
 from protocol.messages import Point
 
 _NAME: Final = "plan"
-"""Stands for the files, which are not written yet."""
+"""A placeholder for the names of the files, which are not written yet."""
 
 
 def kind_of(draft: PlanDraft) -> OfferedKind:
@@ -52,6 +52,7 @@ def _complete(
     fault = ""
     warnings = list[str]()
     rough = None
+
     try:
         check_corners("", floor)
         if base is None:
@@ -68,6 +69,7 @@ def _complete(
         warnings += describe_doors(floor, base, kind), describe_obstruction(floor, base)
     except (NoRoom, ScenarioFault) as problem:
         fault = str(problem).removeprefix(f"{_NAME}: ")
+
     team = offer_team(kind, radio, count or rough or FIELD_COUNT, fault=fault, warnings=warnings)
     return replace(team, rough_count=rough, base=base, start=start)
 
@@ -76,7 +78,9 @@ def offer_team(
     kind: OfferedKind, radio: OfferedRadio, count: int, *, fault: str, warnings: Sequence[str] = ()
 ) -> DraftTeam:
     """A team that has no positions yet, with all that the user can choose from."""
-    slow = f"These robots cannot keep up with {WALKING_M_S:g} m/s, so the person will often be told to wait."
+    slow = ""
+    if kind.is_slow:
+        slow = f"These robots cannot keep up with {WALKING_M_S:g} m/s, so the person will often be told to wait."
     return DraftTeam(
         kinds=[(name, one.label) for name, one in KINDS.items()],
         robot=kind.name,
@@ -86,7 +90,7 @@ def offer_team(
         base=None,
         start=None,
         fault=fault,
-        warnings=tuple(filter(None, (*warnings, slow * kind.is_slow))),
+        warnings=tuple(filter(None, (*warnings, slow))),
     )
 
 

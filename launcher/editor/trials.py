@@ -14,7 +14,7 @@ from launcher.editor.messages import SizingLine
 
 
 class ScenarioTrials:
-    """At most one mission and one search at a time; ``scratch`` is a private folder."""
+    """Runs at most one mission and one search at a time; ``scratch`` is a private folder."""
 
     def __init__(self, scratch: Path) -> None:
         self._scratch = scratch
@@ -50,7 +50,7 @@ class ScenarioTrials:
         raise EditRefused(await child.last_words())
 
     async def size(self, scenario: Path, report: Path, time_s: int) -> AsyncIterator[SizingLine]:
-        """Search for the number of robots, and yield each better answer. The report exists before the last one.
+        """Search for the number of robots, and yield each better answer. The report is written before the last answer.
 
         Raises:
             EditRefused: the command has refused the scenario.
@@ -72,11 +72,11 @@ class ScenarioTrials:
             self._search.interrupt()
 
     async def close(self) -> None:
-        """End both."""
+        """End the mission and the search."""
         for child in filter(None, (self._mission, self._search)):
             await child.end()
 
     async def _start(self, command: str, scenario: Path, *options: str) -> ChildProcess:
-        """The report repeats the command for a colleague, so the command names no folder of this machine."""
+        """Start a command in the scenario's folder. The report repeats the command, so it must name no local folder."""
         words = command, scenario.name, *options
         return await ChildProcess.start(self._scratch, "launcher.cli", *words, within=scenario.parent)

@@ -1,4 +1,4 @@
-"""Receives dropped files in a private folder. The page suggests their names, and never their place."""
+"""Receives dropped files in a private folder. The page suggests their names, but never their folder."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from planning.map_files.pictures.sheet import MOST_FILE_BYTES
 from planning.map_files.text_file import MOST_BYTES, is_plan
 
 MOST_FILES: Final = 40
-"""A venue in IMDF has up to 17."""
+"""Greatest number of files in an upload. A venue in IMDF has up to 17."""
 
 _GRID_IMAGES: Final = (".pgm", ".ppm", ".pbm", ".pnm")
 
@@ -32,10 +32,10 @@ class Upload:
 
     Args:
         within: an existing folder. The files get a new folder in it.
-        files: the name and the size in bytes of each.
+        files: the name and the size in bytes of each file.
 
     Raises:
-        EditRefused: they are too many or too large, or two have the same name.
+        EditRefused: the files are too many or too large, or two have the same name.
     """
 
     def __init__(self, within: Path, files: Sequence[tuple[str, int]]) -> None:
@@ -44,6 +44,7 @@ class Upload:
         names = [file_name(name) for name, _ in files]
         if len(set(names)) < len(names):
             raise EditRefused("Two of these files have the same name. Rename one of them.")
+
         for name, (_, size) in zip(names, files, strict=True):
             if kind := BY_SUFFIX.get(Path(name).suffix.lower()):
                 raise EditRefused(f"{name} is {kind}.")
@@ -56,6 +57,7 @@ class Upload:
                 )
         if sum(size for _, size in files) > MOST_FILE_BYTES + MOST_BYTES:
             raise EditRefused("These files are too large together. Drop only one plan.")
+
         self.folder = Path(tempfile.mkdtemp(dir=within))
         self._missing = {self.folder / name: size for name, (_, size) in zip(names, files, strict=True)}
         for file in self._missing:

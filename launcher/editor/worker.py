@@ -23,7 +23,7 @@ from launcher.editor.tasks import WorkerResult, WorkerTask
 
 
 def carry_out(task: WorkerTask, pictures: Path) -> WorkerResult:
-    """Do a task, and see to it that the picture of its draft is in a folder.
+    """Carry out a task, and write the picture of its draft into the folder ``pictures`` if it is not there yet.
 
     Raises:
         ValueError: the edit is refused, or the draft cannot be saved. The text is a sentence for the user.

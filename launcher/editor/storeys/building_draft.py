@@ -1,4 +1,4 @@
-"""What the user has chosen so far about a building. Positions are in metres."""
+"""The draft of a building, which holds the user's choices so far. Positions are in metres."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from protocol.messages import Point
 
 
 class StoreyPose(Struct, frozen=True):
-    """Where the frame of a plan lies in that of the building. It is turned counter-clockwise, and then moved."""
+    """The pose of a plan's frame in the building's frame. The plan is turned counter-clockwise, and then moved."""
 
     x: float = 0.0
     y: float = 0.0
@@ -22,8 +22,7 @@ class StoreyPose(Struct, frozen=True):
 
     def to_building(self, point: Point) -> Point:
         """A point of the plan in the building's frame."""
-        cos = math.cos(self.angle_rad)
-        sin = math.sin(self.angle_rad)
+        cos, sin = math.cos(self.angle_rad), math.sin(self.angle_rad)
         return self.x + cos * point[0] - sin * point[1], self.y + sin * point[0] + cos * point[1]
 
     def to_plan(self, point: Point) -> Point:
@@ -42,7 +41,7 @@ def turn_north(north_deg: float | None, angle_rad: float) -> float | None:
 
 
 class StoreyDraft(Struct, frozen=True, kw_only=True):
-    """One storey."""
+    """One storey's plan, and its place in the building."""
 
     name: str
     elevation_m: float
@@ -56,7 +55,7 @@ class BuildingDraft(Struct, frozen=True, kw_only=True, tag=True):
     """Storeys and what joins them. The first storey's plan has the choice of robots, and one plan has the positions."""
 
     name: str
-    """Suggested for the files."""
+    """The name that is suggested for the files."""
     storeys: tuple[StoreyDraft, ...]
     shown: int = 0
     """The number of the storey that the page shows, and that edits are about."""
@@ -65,18 +64,18 @@ class BuildingDraft(Struct, frozen=True, kw_only=True, tag=True):
 
     @property
     def storey(self) -> StoreyDraft:
-        """The one that is shown."""
+        """The storey that is shown."""
         return self.storeys[self.shown]
 
     @property
     def beneath(self) -> StoreyDraft | None:
-        """The storey that the shown one is laid on: of those before it, the nearest at another height."""
+        """The storey that the shown one is laid on: the nearest earlier storey at another elevation."""
         before = self.storeys[: self.shown]
         own_m = self.storey.elevation_m
         return min(before, key=lambda other: abs(other.elevation_m - own_m) or math.inf, default=None)
 
     def with_storey(self, storey: StoreyDraft, number: int | None = None) -> BuildingDraft:
-        """The draft with another storey instead of the one with a number, or else of the shown one."""
+        """Return the draft with ``storey`` in place of the storey ``number``, or else of the shown storey."""
         number = self.shown if number is None else number
         return replace(self, storeys=(*self.storeys[:number], storey, *self.storeys[number + 1 :]))
 

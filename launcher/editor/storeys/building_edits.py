@@ -42,10 +42,11 @@ LEAST_ARM_M: Final = 2.0
 LEAST_CABIN_M: Final = 0.7
 
 MOST_STRETCH: Final = 0.05
-"""If that distance differs by a greater share on the two storeys, a scale or a click is wrong."""
+"""Greatest relative difference between a point's distances from the pin on the two storeys. Beyond it, a scale or a
+click is wrong."""
 
 SQUARE_RAD: Final = math.radians(0.5)
-"""An angle that is this near to a right one, or to none, is taken for it. No click is more exact."""
+"""An angle that is this near to a multiple of 90° is rounded to that multiple. No click is more exact."""
 
 
 def edit_any(draft: AnyDraft, edit: DraftEdit | StoreyEdit) -> AnyDraft:
@@ -58,6 +59,7 @@ def edit_any(draft: AnyDraft, edit: DraftEdit | StoreyEdit) -> AnyDraft:
         if isinstance(edit, StoreyEdit):
             raise EditRefused("This plan is a single floor. Add another storey first.")
         return spread_storeys(edit_draft(draft, edit))
+
     if isinstance(edit, ShowStorey):
         return replace(draft, shown=_known(edit.number, len(draft.storeys), "storey"))
     if isinstance(edit, NameStorey):
@@ -76,6 +78,7 @@ def edit_any(draft: AnyDraft, edit: DraftEdit | StoreyEdit) -> AnyDraft:
     if isinstance(edit, RemoveLift):
         number = _known(edit.number, len(draft.lifts), "lift")
         return replace(draft, lifts=draft.lifts[:number] + draft.lifts[number + 1 :])
+
     if isinstance(edit, PlaceSomebody):
         return _place(draft, edit)
     if isinstance(edit, ChooseRobots):
@@ -130,7 +133,7 @@ def _name_storey(draft: BuildingDraft, edit: NameStorey) -> BuildingDraft:
 
 
 def _remove_storey(draft: BuildingDraft) -> AnyDraft:
-    """Its stairs go with it. A single storey that is left is a single floor again."""
+    """Remove the shown storey with its stairs. If only one storey is left, the draft is a single floor again."""
     if not draft.shown:
         raise EditRefused("The other storeys are laid on this one. Choose another file for it instead.")
     gone = draft.storey
@@ -150,12 +153,14 @@ def _lay_storey(draft: BuildingDraft, edit: LayStorey) -> BuildingDraft:
         raise EditRefused("The first storey stays where it is. Lay the others on it.")
     if read_draft(storey.plan).needs_scale:
         raise EditRefused("Set the scale first.")
+
     pose = storey.pose
     pin = storey.pin
     if edit.how == "shift":
         return draft.with_storey(replace(storey, pose=pose.pinned(edit.own, pose.to_building(edit.to)), pin=edit.own))
     if pin is None:
         raise EditRefused("Shift the storey first. It then turns around that point.")
+
     here_m = math.dist(edit.own, pin)
     there_m = math.dist(edit.to, pin)
     if here_m < LEAST_ARM_M:
@@ -165,6 +170,7 @@ def _lay_storey(draft: BuildingDraft, edit: LayStorey) -> BuildingDraft:
             f"This point is {here_m:.1f} m from the first one here, and {there_m:.1f} m on “{beneath.name}”. Click the "
             "same point on both, or check their scales."
         )
+
     was_rad, is_rad = (math.atan2(y - pin[1], x - pin[0]) for x, y in (edit.own, edit.to))
     angle_rad = math.remainder(pose.angle_rad + is_rad - was_rad, math.tau)
     if abs(askew_rad := math.remainder(angle_rad, math.pi / 2)) < SQUARE_RAD:
@@ -217,14 +223,14 @@ def _choose_robots(draft: BuildingDraft, edit: ChooseRobots) -> BuildingDraft:
 
 
 def _set_north(draft: BuildingDraft, edit: SetNorth) -> BuildingDraft:
-    """The first storey's plan keeps north, in the building's frame."""
+    """Set north. The first storey's plan stores it, in the building's frame."""
     first = draft.storeys[0]
     north_deg = turn_north(edit.north_deg, draft.storey.pose.angle_rad)
     return draft.with_storey(replace(first, plan=replace(first.plan, north_deg=north_deg)), 0)
 
 
 def _take_answer(draft: BuildingDraft, edit: TakeAnswer) -> BuildingDraft:
-    """The search leaves the base station on its storey."""
+    """Apply the answer of the search, which leaves the base station on its storey."""
     if (number := (chosen := choose_team(draft)).storey) is None:
         raise EditRefused(chosen.team.fault)
     own = draft.storeys[number]
@@ -236,7 +242,7 @@ def _take_answer(draft: BuildingDraft, edit: TakeAnswer) -> BuildingDraft:
 
 
 def _place(draft: BuildingDraft, edit: PlaceSomebody) -> BuildingDraft:
-    """The person starts on the storey of the base station, and comes along if that moves to another one."""
+    """Place base station or person. The person starts on the base station's storey, and follows it to another one."""
     own = draft.storey.plan
     storeys = tuple(replace(one, plan=replace(one.plan, base=None, start=None)) for one in draft.storeys)
 

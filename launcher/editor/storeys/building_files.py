@@ -23,7 +23,7 @@ from planning.map_files.names.numbering import with_numbered_rooms
 
 
 def make_building_files(draft: BuildingDraft, name: str) -> dict[str, bytes]:
-    """The scenario, and the map of each storey with its original plan, by their names. All begin with ``name``.
+    """Return the contents of the scenario, and of each storey's map and plan. All file names begin with ``name``.
 
     Raises:
         EditRefused: storeys and stairs do not fit together, or the team has no room.
@@ -32,6 +32,7 @@ def make_building_files(draft: BuildingDraft, name: str) -> dict[str, bytes]:
     chosen = choose_team(draft)
     if (scenario := chosen.scenario) is None:
         raise EditRefused(chosen.team.fault)
+
     words = [re.sub(r"[^\w-]", "_", storey.name.lower()) for storey in draft.storeys]
     if len(set(words)) < len(words):
         words = [f"{number}_{word}" for number, word in enumerate(words)]
@@ -49,6 +50,7 @@ def make_building_files(draft: BuildingDraft, name: str) -> dict[str, bytes]:
         starts=scenario.robots.starts,
         suggested=all(storey.plan.base is None for storey in draft.storeys),
     )
+
     with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryDirectory() as pictures:
         for storey, drawn in zip(draft.storeys, floor.drawn, strict=True):
             named = with_numbered_rooms(drawn) if needs_numbers(storey.plan) else drawn

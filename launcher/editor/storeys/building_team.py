@@ -30,10 +30,10 @@ from planning.environment.building_floor import BuildingFloor
 from protocol.messages import Point
 
 _FILE: Final = Path("building")
-"""Stands for the files, which are not written yet."""
+"""A placeholder for the names of the files, which are not written yet."""
 
-_REACHED: Final = 0.9
-"""The page warns of a storey of which chains reach a smaller share."""
+_LEAST_REACHED_SHARE: Final = 0.9
+"""The page warns of a storey if chains reach less than this share of it."""
 
 
 @dataclass(frozen=True)
@@ -42,9 +42,9 @@ class BuildingTeam:
 
     team: DraftTeam
     storey: int | None = None
-    """Of the base station, if that has a position."""
+    """The number of the base station's storey; None if the base station has no position."""
     scenario: Scenario | None = None
-    """With the starts of robots on wheels; None if the team has a fault."""
+    """The scenario, with the starts of the robots on wheels; None if the team has a fault."""
 
 
 def choose_team(draft: BuildingDraft) -> BuildingTeam:
@@ -95,6 +95,7 @@ def _choose(
     shares = ""
     ground = Ground(_FILE, floor)
     building = floor.building
+
     try:
         for layer in floor.layers:
             check_corners("", layer)
@@ -104,6 +105,7 @@ def _choose(
             raise NoRoom(fault)
         (base, suggested), _ = place_team(str(_FILE), floor, kind.clear_radius_m, gathered, base=base, near=start)
         start = start or suggested
+
         reach = _find_reach(floor, kind, radio, base, suggested)
         assert reach.chains is not None
         answer = reach.answer_roughly()
@@ -114,20 +116,24 @@ def _choose(
             if one.toured
             else f"No stairs lead to the storey “{one.name}”, so nobody goes there."
             for one in answer.storeys or ()
-            if one.reached < _REACHED
+            if one.reached < _LEAST_REACHED_SHARE
         ]
+
         drafted = draft_scenario(ground, base, start, kind, radio)
         drafted = replace(drafted, robots=replace(drafted.robots, count=count or rough))
         drafted = with_starts(drafted, ground, reach.chains.wanted)
-        if fault := judge_base(own, base, kind, (count or rough) * kind.climbs):
+        around_base = (count or rough) if kind.climbs else 0
+        if fault := judge_base(own, base, kind, around_base):
             raise NoRoom(fault)
         if fault := judge_together(OpenedScenario(_FILE, drafted, ground)):
             raise NoRoom(fault)
-        scenario, starts = drafted, drafted.robots.starts
+        scenario = drafted
+        starts = drafted.robots.starts
         shares = describe_shares(count_starts(building, starts)) if starts else ""
         warnings.append(describe_left_out(drafted, ground, reach.chains))
     except (NoRoom, ScenarioFault) as problem:
         fault = str(problem).removeprefix(f"{_FILE}: ")
+
     team = offer_team(kind, radio, count or rough or FIELD_COUNT, fault=fault, warnings=warnings)
     team = replace(team, rough_count=rough, base=base, start=start, shares=shares)
     return BuildingTeam(team, None if base is None else building.storey_of(base), scenario)

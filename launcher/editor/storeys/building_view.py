@@ -25,6 +25,7 @@ def view_building(draft: BuildingDraft, *, with_team: bool) -> DraftView:
     beneath = draft.beneath
     floor_beneath = beneath and lay_storey(beneath)
     names = [one.name for one in draft.storeys]
+
     fault = ""
     apart = []
     building = None
@@ -34,6 +35,7 @@ def view_building(draft: BuildingDraft, *, with_team: bool) -> DraftView:
         apart = [name for number, name in enumerate(names) if number not in joined]
     except EditRefused as problem:
         fault = str(problem)
+
     are_open = [_find_open(one, building, number) for number, one in enumerate(draft.storeys)]
     whole = BuildingView(
         name=draft.name,
@@ -60,6 +62,7 @@ def view_building(draft: BuildingDraft, *, with_team: bool) -> DraftView:
         apart=apart,
         fault=fault,
     )
+
     doubts = [*compress(view.doubts, are_open[draft.shown])]
     return replace(view, building=whole, doubts=doubts, team=_view_team(draft) if with_team and view.floor else None)
 
@@ -71,7 +74,7 @@ def _find_open(storey: StoreyDraft, building: Building | None, number: int) -> l
 
 
 def _view_team(draft: BuildingDraft) -> DraftTeam:
-    """Base station and person have positions only if they are on the shown storey, in the frame of its plan."""
+    """The team for the page. Base station and person have positions only on the shown storey, in its plan's frame."""
     chosen = choose_team(draft)
     north_deg = turn_north(draft.storeys[0].plan.north_deg, -draft.storey.pose.angle_rad)
     if chosen.storey is None:

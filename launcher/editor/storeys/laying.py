@@ -27,7 +27,7 @@ _NAME: Final = "building"
 
 
 def lay_storey(storey: StoreyDraft) -> Environment | None:
-    """A storey's map as it would be saved, but for its plan; metres, building's frame. None if it has no floor."""
+    """A storey's map as it would be saved, without its plan; metres, building's frame. None if it has no floor."""
     survey = survey_draft(storey.plan, read_draft(storey.plan))
     return None if survey is None else _lay(survey.floor, storey.plan.names, storey.pose, storey.name)
 
@@ -36,7 +36,8 @@ def stack_draft(draft: BuildingDraft) -> BuildingFloor:
     """The floor of a building.
 
     Raises:
-        EditRefused: a storey has no floor, or stairs or lifts do not fit. These count from 1, as on the page.
+        EditRefused: a storey has no floor, or stairs or lifts do not fit. The text numbers them from 1, as the page
+            does.
     """
     storeys = []
     for storey in draft.storeys:

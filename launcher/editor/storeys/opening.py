@@ -23,14 +23,14 @@ from planning.map_files.storeys.stacking import unstack
 from planning.space import Space
 
 _NAMES: Final = ("ground", "first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth")
-"""Suggested, from the lowest storey up."""
+"""The names that are suggested for storeys, from the lowest up."""
 
 
 def open_file(named: PlanDraft, present: AnyDraft | None = None, *, adds: bool = False) -> AnyDraft:
     """The draft after a file was opened. In a building, a single floor replaces the storey that is shown.
 
     Args:
-        named: the file, and what the command line says.
+        named: the file, with the choices from the command line.
         present: the draft so far.
         adds: whether the file is a further storey of that draft.
 
@@ -44,7 +44,7 @@ def open_file(named: PlanDraft, present: AnyDraft | None = None, *, adds: bool =
         return opened
     old = present.storey.plan
     plan = replace(
-        _alone(opened),
+        _without_positions(opened),
         robot=old.robot,
         count=old.count,
         heeds=old.heeds,
@@ -61,7 +61,7 @@ def spread_storeys(plan: PlanDraft) -> AnyDraft:
     file = Path(plan.file)
     if not isinstance(floor, BuildingFloor):
         return plan
-    plans = [replace(_alone(plan), storey=number, levels=()) for number in range(len(floor.drawn))]
+    plans = [replace(_without_positions(plan), storey=number, levels=()) for number in range(len(floor.drawn))]
     if plan.level or plan.options or scenario_beside(file) is None:
         return _take_building(file, plans, floor, None)
     scenario, ground = read_with_map(file.with_suffix(".toml"))  # it may add stairs
@@ -72,7 +72,7 @@ def _open_scenario(named: PlanDraft) -> BuildingDraft:
     file = Path(named.file)
     scenario, ground = read_with_map(file)
     maps = (find_map(table.map, file.parent) for table in scenario.storeys.values())
-    first, *others = (_alone(first_draft(PlanDraft(file=str(one)))) for one in maps)
+    first, *others = (_without_positions(first_draft(PlanDraft(file=str(one)))) for one in maps)
     first = replace(
         first, robot=named.robot, count=named.count, radio=named.radio, climbs=named.climbs, north_deg=named.north_deg
     )
@@ -87,7 +87,7 @@ def _take_building(
     building = floor.building
     plans = list(plans)
     if scenario is not None:
-        plans[0] = _alone(with_team_of(plans[0], scenario))
+        plans[0] = _without_positions(with_team_of(plans[0], scenario))
         base = scenario.base.position
         start = scenario.agent.start
         own = building.storey_of(base)
@@ -113,12 +113,12 @@ def _add_storey(present: AnyDraft, plan: AnyDraft) -> BuildingDraft:
     names = (_NAMES[number % len(_NAMES)] for number in count(len(storeys)))
     name = next(name for name in names if name not in (one.name for one in storeys))
     elevation_m = round(max(one.elevation_m for one in storeys) + STOREY_HEIGHT_M, 3)
-    added = StoreyDraft(name=name, elevation_m=elevation_m, plan=_alone(plan))
+    added = StoreyDraft(name=name, elevation_m=elevation_m, plan=_without_positions(plan))
     return replace(present, storeys=(*storeys, added), shown=len(storeys))
 
 
-def _alone(plan: PlanDraft) -> PlanDraft:
-    """Without the positions of a scenario beside it."""
+def _without_positions(plan: PlanDraft) -> PlanDraft:
+    """Return a plan without the positions that it took from a scenario beside it."""
     return replace(plan, base=None, start=None)
 
 
