@@ -92,7 +92,7 @@ def _written(value: object) -> object:
 
 
 def draw_annulus(axes: Axes, anchor: ArrayLike, inner: float, outer: float, colour: str) -> None:
-    """Draw the places that one range leaves."""
+    """Draw the annulus of positions that agree with one range."""
     from matplotlib.patches import Annulus, Circle
 
     x, y = np.asarray(anchor, dtype=float)

@@ -1,4 +1,4 @@
-"""Draws a map as the ground of a figure."""
+"""Draws a map as the background of a figure."""
 
 from __future__ import annotations
 

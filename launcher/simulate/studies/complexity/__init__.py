@@ -1,1 +1,1 @@
-"""How long do the engines take, and how does that grow (Thesis tables 1 to 3)?"""
+"""Measures how long the algorithms take, and how that time grows (thesis tables 1 to 3)."""

@@ -20,7 +20,8 @@ BEYOND = "#f0a11c"
 THESIS = "#c227b9"
 
 LARGE = 190
-"""On smaller maps the calls themselves take longer than the work. Fits leave those maps out."""
+"""Least number of cells of a map that is used in fits. On smaller maps, the calls themselves take longer than the
+work."""
 
 TITLES = {
     "one tree": "one tree: algorithms 4 to 6",
@@ -28,7 +29,7 @@ TITLES = {
     "by messages": "all modifications: by messages",
     "exact": "all trees: exact",
 }
-"""The algorithms that `runs.time_redeployment` times."""
+"""The title of each algorithm that `runs.time_redeployment` times."""
 
 CLAIMS = {"one tree": (1,), "tree by tree": (4, 5), "by messages": (4,)}
 """Slopes over k that the thesis states."""
@@ -65,12 +66,14 @@ def draw_once(runs: Sequence[MapRun], folder: Path) -> dict[str, tuple[Fit, Fit]
             3,
         ),
     )
+
     fits = {}
     for name, title, file, ours, theirs, slope in panels:
         by_segments = name == "decomposition"
         key: Key = (lambda run: run.segments) if by_segments else (lambda run: run.counts["N"])
         figure = drawing.new_figure(6.4, 5.2)
         axes = figure.add_subplot()
+
         done = [run for run in runs if np.isfinite(ours(run))]
         known = [run for run in done if run.thesis is not None]
         beyond = [run for run in done if run.thesis is None]
@@ -80,14 +83,15 @@ def draw_once(runs: Sequence[MapRun], folder: Path) -> dict[str, tuple[Fit, Fit]
         rows = [run.thesis for run in known if run.thesis is not None]
         sizes = [row.segments if by_segments else row.N for row in rows]
         tables = [(size, float(getattr(row, theirs))) for size, row in zip(sizes, rows, strict=True)]
+
         fit = fit_power([key(run) for run in large], [ours(run) for run in large])
         printed = fit_power(*zip(*tables, strict=True))
         fits[name] = fit, printed
+
         axes.loglog(*zip(*tables, strict=True), "s", color=THESIS, markersize=5, label="thesis, Tables 1 and 2")
         axes.loglog([key(r) for r in known], [ours(r) for r in known], "o", color=OURS, label="ours, the thesis' maps")
         if beyond:
-            xs = [key(run) for run in beyond]
-            ys = [ours(run) for run in beyond]
+            xs, ys = [key(run) for run in beyond], [ours(run) for run in beyond]
             axes.loglog(xs, ys, "o", color=BEYOND, label="ours, bitangents the thesis left out")
         least = min(run.counts["N"] for run in large)
         label = f"ours from {least} cells on: slope {fit.slope:.2f}"
@@ -97,6 +101,7 @@ def draw_once(runs: Sequence[MapRun], folder: Path) -> dict[str, tuple[Fit, Fit]
         if name == "mutual visibility":
             adjacency = [(row.N, row.Tad) for row in rows]
             axes.loglog(*zip(*adjacency, strict=True), "x", color=THESIS, label="thesis, adjacency graph")
+
         drawing.dress_series(axes, title, "line segments L" if by_segments else "cells N", "seconds")
         drawing.legend_below(figure, 2)
         drawing.write_figure(figure, folder / f"{file}.png")
@@ -161,6 +166,7 @@ def draw_redeployment(timings: Sequence[Timing], folder: Path) -> dict[str, dict
                 for cells in _cells(some)
             ],
         }
+
     one = list(TITLES)[:1]
     all_of_them = list(TITLES)[1:]
     figures = (
@@ -170,6 +176,7 @@ def draw_redeployment(timings: Sequence[Timing], folder: Path) -> dict[str, dict
         (49, all_of_them, "by nodes, linear", "fig49-redeployment-by-nodes"),
         (50, all_of_them, "by nodes", "fig50-redeployment-by-nodes"),
     )
+
     for number, algorithms, how, file in figures:
         figure = drawing.new_figure(1.6 + 4.6 * len(algorithms), 5.4)
         figure.suptitle(f"Fig. {number}: redeployment {how}", fontsize=11, x=0.01, ha="left")

@@ -1,4 +1,4 @@
-"""Measures counts of maps, times of what is computed once for a map, and times of deployments."""
+"""Counts the elements of maps, and times the precomputation for each map and the deployments."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ BEYOND: tuple[tuple[str, CellKind, bool], ...] = (
     ("l457", "aspect", False),
     ("cityblocks", "aspect", False),
 )
-"""Maps with all bitangents, which were too many for the thesis, and whether more than their cells is computed."""
+"""The maps whose bitangents were too many for the thesis, each with whether more than its cells is computed."""
 
 MU = 5.0
 """μ: metres that a robot moves for one unit of virtual weight."""
@@ -38,7 +38,7 @@ NODES = (4, 5, 6, 7, 8, 9, 10)
 
 @dataclass(frozen=True, slots=True, eq=False)
 class MapRun:
-    """Counts of a map with one decomposition, and seconds of what is computed once."""
+    """The counts of a map with one decomposition, and the seconds of its precomputation."""
 
     map: str
     kind: CellKind
@@ -46,12 +46,12 @@ class MapRun:
     counts: dict[str, int]
     holes: int
     links: int
-    """Pairs of different cells that see each other; 0 if not computed."""
+    """Number of pairs of different cells that see each other; 0 if not computed."""
     decomposition_s: float
     visibility_s: float
     all_pairs_s: float
     adjacency_paths_s: float
-    """The last three are nan if not computed."""
+    """Time of all shortest paths in the adjacency graph. This and the two times before are NaN if not computed."""
     W: Floats
     """(N, N) float, virtual weights; (0, 0) if not computed."""
     lengths: Floats
@@ -99,32 +99,43 @@ def run_map(name: str, kind: CellKind, whole: bool, row: Row | None) -> MapRun:
     decomposing = partial(decompose, environment, kind)
     cells = decomposing()
     decomposition_s = shortest_time(decomposing)
+
     if not whole:
-        nothing = np.empty((0, 0))
-        nan = float("nan")
         return MapRun(
-            name, kind, row, cells.counts, len(environment.holes), 0, decomposition_s, nan, nan, nan, nothing, nothing
+            map=name,
+            kind=kind,
+            thesis=row,
+            counts=cells.counts,
+            holes=len(environment.holes),
+            links=0,
+            decomposition_s=decomposition_s,
+            visibility_s=float("nan"),
+            all_pairs_s=float("nan"),
+            adjacency_paths_s=float("nan"),
+            W=np.empty((0, 0)),
+            lengths=np.empty((0, 0)),
         )
+
     seen = mutual_visibility(cells)
     W = virtual_weights(cells, seen)
     return MapRun(
-        name,
-        kind,
-        row,
-        cells.counts,
-        len(environment.holes),
-        (seen.nnz - len(cells)) // 2,
-        decomposition_s,
-        shortest_time(lambda: mutual_visibility(cells)),
-        shortest_time(lambda: all_pairs(W)),
-        shortest_time(lambda: AdjacencyPaths(cells).lengths),
-        W,
-        np.hypot(*(cells.centroids[:, None] - cells.centroids).transpose(2, 0, 1)),
+        map=name,
+        kind=kind,
+        thesis=row,
+        counts=cells.counts,
+        holes=len(environment.holes),
+        links=(seen.nnz - len(cells)) // 2,
+        decomposition_s=decomposition_s,
+        visibility_s=shortest_time(lambda: mutual_visibility(cells)),
+        all_pairs_s=shortest_time(lambda: all_pairs(W)),
+        adjacency_paths_s=shortest_time(lambda: AdjacencyPaths(cells).lengths),
+        W=W,
+        lengths=np.hypot(*(cells.centroids[:, None] - cells.centroids).transpose(2, 0, 1)),
     )
 
 
 def time_steiner(run: MapRun) -> Iterator[Timing]:
-    """Exact Steiner trees between random terminals."""
+    """Time exact Steiner trees between random terminals."""
     rng = np.random.default_rng(0)
     for number in TERMINALS:
         asked = [rng.choice(len(run.W), number, replace=False) for _ in range(TRIALS)]
@@ -133,10 +144,10 @@ def time_steiner(run: MapRun) -> Iterator[Timing]:
 
 
 def time_redeployment(run: MapRun) -> Iterator[Timing]:
-    """Redeployments of a base, an agent and robots in a line, from random places (figures 46 to 50).
+    """Time redeployments of a base, an agent and robots in a line, from random positions (figures 46 to 50).
 
-    They are: one tree; all modifications, one tree after the other as in the thesis (algorithm 7); all modifications by
-    messages; and the optimum over all trees. The links are computed once, because W does not change.
+    Four searches are timed: one tree; all modifications, one tree after the other as in the thesis (algorithm 7); all
+    modifications by messages; and the optimum over all trees. The links are computed once, because W does not change.
     """
     rng = np.random.default_rng(0)
     links = scaled_links(run.W, MU)
@@ -166,9 +177,9 @@ def place_each(links: SparseLinks, move: Floats, topologies: Sequence[Ints], pri
     """Place each of some trees, and return the least cost; inf if none can be placed.
 
     Args:
-        links: of N placements.
+        links: the links of N placements.
         move: (k, N) float: costs of moving.
-        topologies: (k − 1, 2) int each.
+        topologies: the trees, (k − 1, 2) int each.
         priced: (N, N) float: μ W, from which the links are made.
     """
     nodes = list(range(len(move)))
@@ -200,5 +211,13 @@ def modifications(tree: Ints) -> list[Ints]:
 
 
 def _timing(run: MapRun, size: int, algorithm: str, times: Sequence[float]) -> Timing:
-    mean = float(np.mean(times))
-    return Timing(run.name, len(run.W), run.links, size, algorithm, mean, min(times), max(times))
+    return Timing(
+        map=run.name,
+        cells=len(run.W),
+        links=run.links,
+        size=size,
+        algorithm=algorithm,
+        mean_s=float(np.mean(times)),
+        least_s=min(times),
+        most_s=max(times),
+    )

@@ -59,16 +59,16 @@ def fit_exponential(x: ArrayLike, y: ArrayLike) -> Fit:
 
 
 def _fit_line(x: np.ndarray, y: np.ndarray) -> tuple[float, float, float, float, int]:
-    """Fit a line by least squares. Return slope, its standard error, intercept and R²."""
+    """Fit a line by least squares. Return its slope, the slope's standard error, the intercept, R² and n."""
     n = len(x)
-    away = x - x.mean()
-    spread = float(away @ away)
-    slope = float(away @ y) / spread
+    centred = x - x.mean()
+    spread = float(centred @ centred)
+    slope = float(centred @ y) / spread
     intercept = float(y.mean() - slope * x.mean())
-    left = y - intercept - slope * x
+    residuals = y - intercept - slope * x
     total = float((y - y.mean()) @ (y - y.mean()))
-    error = math.sqrt(float(left @ left) / (n - 2) / spread) if n > 2 else math.nan
-    return slope, error, intercept, 1.0 - float(left @ left) / total if total else 1.0, n
+    error = math.sqrt(float(residuals @ residuals) / (n - 2) / spread) if n > 2 else math.nan
+    return slope, error, intercept, 1.0 - float(residuals @ residuals) / total if total else 1.0, n
 
 
 def shortest_time(work: Callable[[], object]) -> float:

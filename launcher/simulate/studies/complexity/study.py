@@ -14,12 +14,12 @@ from launcher.simulate.studies.complexity.summary import COUNTS, TIMES, sum_up
 
 
 def study_complexity(folder: Path, quick: bool = False, tell: Callable[[str], None] = print) -> str:
-    """Count, time, draw, and sum up.
+    """Run the complexity study, and write its figures, tables and summary.
 
     Args:
-        folder: is made; files in it of the same names are replaced.
-        quick: only maps of at most 200 cells.
-        tell: is told of each step.
+        folder: the output folder. It is created, and files of the same names in it are replaced.
+        quick: whether to use only maps of at most 200 cells.
+        tell: takes a message at each step.
 
     Returns:
         The text of ``summary.md``.
@@ -34,6 +34,7 @@ def study_complexity(folder: Path, quick: bool = False, tell: Callable[[str], No
             tell(f"{run.name}: Steiner trees, redeployments")
             steiner += time_steiner(run)
             redeployment += time_redeployment(run)
+
     tell("figures")
     once = draw_once(runs, folder)
     trees = draw_steiner(steiner, folder)
@@ -52,6 +53,7 @@ def study_complexity(folder: Path, quick: bool = False, tell: Callable[[str], No
         fits += [(name, over, at, "ours", *astuple(fit)) for over, some in by.items() for at, fit in some]
     fitted = ("slope_or_base", "standard_error", "factor", "R2", "points")
     drawing.write_table(folder / "fits.csv", ("algorithm", "over", "at", "whose", *fitted), fits)
+
     text = sum_up(runs, once, trees, searches, time.perf_counter() - begin)
     (folder / "summary.md").write_text(text, encoding="utf-8")
     return text

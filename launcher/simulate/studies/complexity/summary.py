@@ -30,7 +30,7 @@ def sum_up(
 
     Args:
         runs: counts and times of the maps.
-        once: fits of what is computed once, ours and of the thesis' own times.
+        once: the fits of each precomputation, for our times and for the thesis' times.
         trees: fits of Steiner trees over ``cells`` and ``terminals``.
         searches: fits of each search over ``cells`` and ``nodes``.
         seconds: duration of the study.
@@ -38,6 +38,7 @@ def sum_up(
     rebuilt = [
         run.name for run in runs if run.thesis and any(run.counts[name] != getattr(run.thesis, name) for name in COUNTS)
     ]
+
     parts = [
         "# Complexity study\n",
         f"Times are processor times of one thread, the shortest of a few runs each, on {describe_machine()}. The whole "
@@ -47,11 +48,13 @@ def sum_up(
         "the bitangents that the thesis left out.\n",
         _table(("map", *COUNTS), [(run.name, *(_beside(run, name) for name in COUNTS)) for run in runs]),
     ]
+
     if rebuilt:
         parts.append(
             f"The maps are rebuilt to the counts of the table; {', '.join(rebuilt)} could not be made to match "
             "every count.\n"
         )
+
     parts += [
         "## Table 2: what is computed once\n",
         "Milliseconds, and how many times as long the thesis took: decomposition, mutual visibility graph, all its "
@@ -90,9 +93,11 @@ def _growth(
         claim = COMPLEXITY.get(name, COMPLEXITY["all pairs"])
         theirs_said, ours_said = (f"{fit.slope:.2f} ({fit.error:.2f})" for fit in (printed, ours))
         rows.append((f"{name}, over {over}", claim, theirs_said, ours_said))
+
     claim = COMPLEXITY["Steiner tree"]
     rows.append(("Steiner tree, over N", claim, "2 (fig. 44)", _middle(trees["cells"])))
     rows.append(("Steiner tree, base over terminals", claim, "3 (fig. 45)", _middle(trees["terminals"], LARGE)))
+
     one = COMPLEXITY["redeployment, one tree"]
     all_of_them = COMPLEXITY["redeployment, all modifications"]
     for name, title, claim, over_cells, over_nodes in (
@@ -108,7 +113,7 @@ def _growth(
 
 
 def _reasons(runs: Sequence[MapRun]) -> list[str]:
-    """What explains the slopes; the table has the slopes themselves."""
+    """List the explanations of the slopes. The slopes themselves are in the table."""
     searched = [run for run in runs if run.links and run.thesis]
     dense = [2 * run.links / run.counts["N"] ** 2 for run in searched]
     large = [run for run in searched if run.counts["N"] >= LARGE]
@@ -116,6 +121,7 @@ def _reasons(runs: Sequence[MapRun]) -> list[str]:
     links = fit_power([run.counts["N"] for run in large], [run.links for run in large])
     trees = [len(modifications(line_tree(k))) for k in NODES]
     expected = fit_power(NODES, [k * number for k, number in zip(NODES, trees, strict=True)])
+
     return [
         "**Decomposition.** The thesis intersects all pairs of segments, L², and draws a line of slope 2; its table "
         "grows more slowly. Our time depends on the number of cells. That number differs most between maps with "

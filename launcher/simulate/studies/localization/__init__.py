@@ -1,1 +1,1 @@
-"""How soon do ranges tell where a target is (Thesis §2.5)?"""
+"""Measures how soon ranges locate a target (thesis §2.5)."""

@@ -46,21 +46,24 @@ def draw_snapshots(
     """Draw figures 12, 15 and 17: a run after some of its steps.
 
     Args:
-        run: with its scenes.
-        steps: those to draw, an even number.
-        title: above all.
+        run: a run that has kept its scenes.
+        steps: the steps to draw, an even number of them.
+        title: the title of the whole figure.
         file: a .png. The CSV file beside it holds the numbers of all steps.
-        notes: added to the titles of some steps.
-        beside_thesis: also draw the base projection of the thesis' own filter, and say where its set is empty.
+        notes: texts that are added to the titles of some steps.
+        beside_thesis: whether to also draw the base projection of the thesis' own filter, and say where its set is
+        empty.
     """
     columns = 3 if len(steps) % 3 == 0 else 2
     lines = len(steps) // columns
     figure = drawing.new_figure(3.7 * columns, 4.0 * lines + 0.6)
     figure.suptitle(title, fontsize=11, x=0.01, ha="left")
+
     trail = np.array([scene.places for scene in run.scenes])
     seen = np.concatenate([trail[: max(steps) + 1].reshape(-1, 2), run.target[None]])
     middle = 0.5 * (seen.min(axis=0) + seen.max(axis=0))
     half = 0.5 * float(np.ptp(seen, axis=0).max()) + 2.0
+
     for number, step in enumerate(steps):
         axes = figure.add_subplot(lines, columns, number + 1)
         scene = run.scenes[step]
@@ -71,6 +74,7 @@ def draw_snapshots(
         if beside_thesis and scene.thesis is not None:
             drawing.draw_ellipse(axes, scene.thesis, drawing.BASELINE, "thesis' filter, base projection", "--")
         drawing.draw_target(axes, run.target)
+
         said = f"step {step + 1}: feasible {run['area_m2'][step]:.2g}, tight {run['tight_m2'][step]:.2g} m²"
         if len(scene.places) == 2:
             said += f", {run['angle_deg'][step]:.0f}°"
@@ -82,6 +86,7 @@ def draw_snapshots(
             axes.plot(*scene.claimed[0], "s", markerfacecolor="none", color=drawing.FEASIBLE, markersize=8, zorder=7)
         _draw_close_up(axes, scene, np.vstack([trail[: step + 1].reshape(-1, 2), scene.claimed, run.target]), half)
     drawing.legend_below(figure, 4)
+
     weights = [f"{whose}weight_robot{robot + 1}" for whose in ("", "thesis_") for robot in range(trail.shape[1])]
     places = [f"robot{robot + 1}_{axis}_m" for robot in range(trail.shape[1]) for axis in "xy"]
     numbers = np.hstack([trail.reshape(len(trail), -1), run.weights, run.thesis_weights, run.series])
@@ -96,16 +101,17 @@ def _draw_close_up(axes: Axes, scene: RangingScene, avoid: Floats, half: float) 
     The last of those points is the target.
     """
     rings = np.concatenate([region.outer for region in scene.feasible.regions])
-    low = rings.min(axis=0)
-    high = rings.max(axis=0)
+    low, high = rings.min(axis=0), rings.max(axis=0)
     reach = 0.65 * float((high - low).max())
     if reach > 0.25 * half:
         return
+
     box = np.array([(x, y) for x in (low[0], high[0]) for y in (low[1], high[1])])
     points = np.vstack([avoid, np.repeat(box, len(avoid), axis=0)])
     inside = (points - [axes.get_xlim()[0], axes.get_ylim()[0]]) / (2 * half)
     corners = [(x, y) for x in (0.02, 0.6) for y in (0.02, 0.58)]
     hidden = [int(((inside >= place) & (inside <= np.add(place, 0.42))).all(axis=1).sum()) for place in corners]
+
     corner = axes.inset_axes((*corners[int(np.argmin(hidden))], 0.38, 0.38), zorder=9)
     drawing.draw_sets(corner, scene.feasible, scene.tight)
     corner.plot(*avoid[-1], "+", color=drawing.INK, markersize=6, markeredgewidth=0.6, zorder=8)
@@ -130,6 +136,7 @@ def draw_fusion(run: RangingRun, title: str, file: Path, close_up: tuple[int, in
     windows = [(1, len(steps))] + ([close_up] if close_up else [])
     figure = drawing.new_figure(5.6 * len(windows), 5.4)
     figure.suptitle(title, fontsize=11, x=0.01, ha="left")
+
     broken = run["thesis_definite"] < 0.5
     for column, (low, high) in enumerate(windows):
         upper = figure.add_subplot(2, len(windows), column + 1)
@@ -142,6 +149,7 @@ def draw_fusion(run: RangingRun, title: str, file: Path, close_up: tuple[int, in
             (run.weights, "s-", drawing.ROBOTS[0]),
         ):
             upper.plot(turns[told], weights.ravel()[told], marker, color=colour, markersize=size, lw=1)
+
         det = run["thesis_det"][inside]
         signed = np.where(det > 0, det, np.nan)
         flipped = np.where(det < 0, -det, np.nan)
@@ -161,6 +169,7 @@ def draw_fusion(run: RangingRun, title: str, file: Path, close_up: tuple[int, in
             lw=1,
             label="ours",
         )
+
         for axes in (upper, lower):
             for number, step in enumerate(steps[inside & broken]):
                 axes.axvspan(
@@ -171,6 +180,7 @@ def draw_fusion(run: RangingRun, title: str, file: Path, close_up: tuple[int, in
                     linewidth=0,
                     label="thesis' E bounds no set" if number == 0 else "_",
                 )
+
         drawing.dress_series(upper, "weight λ of every range: 1 keeps the estimate, 0 discards it", "step", "λ")
         drawing.dress_series(
             lower, "determinant of E (at the set for ours: it does not depend on the frame)", "step", "det E [m⁻⁸]"
@@ -193,6 +203,7 @@ def draw_against_straight(
         x=0.01,
         ha="left",
     )
+
     steps = np.arange(1, len(closed[0].series) + 1)
     panels = (
         ("thesis_det", "det E, the thesis' filter (0 on a line)", "det E [m⁻⁸]"),
@@ -205,6 +216,7 @@ def draw_against_straight(
         (past, LAW_COLOURS[STRAIGHT], "straight line, past the target at 1 to 3 m", "-"),
         (through, drawing.INK, f"straight {THROUGH}", "--"),
     )
+
     table: list[Floats] = []
     for number, (name, title, up) in enumerate(panels):
         axes = figure.add_subplot(1, len(panels), number + 1)
@@ -216,6 +228,7 @@ def draw_against_straight(
             table.extend(drawing.draw_spread(axes, steps, rows, colour, label, style))
         drawing.dress_series(axes, title, "step", up)
     drawing.legend_below(figure, 3)
+
     columns = [
         f"{name}_{who}_{q}"
         for name, _, _ in panels
@@ -227,15 +240,16 @@ def draw_against_straight(
 
 
 def draw_laws(runs: Mapping[str, Mapping[str, Sequence[RangingRun]]], titles: Mapping[str, str], file: Path) -> Path:
-    """Draw what the thesis lacks: how far each law gets, and the angle between two robots' lines of sight.
+    """Draw what the thesis lacks: how well each law locates, and the angle between two robots' lines of sight.
 
     Args:
-        runs: by experiment and law.
-        titles: by experiment.
+        runs: the runs, by experiment and law.
+        titles: the title of each experiment.
         file: a .png; the CSV file is beside it.
     """
     figure = drawing.new_figure(4.3 * len(runs), 7.2)
     figure.suptitle("The control laws compared: median and middle half", fontsize=11, x=0.01, ha="left")
+
     columns: list[str] = []
     table: list[Floats] = []
     for column, (experiment, by_law) in enumerate(runs.items()):
@@ -254,13 +268,14 @@ def draw_laws(runs: Mapping[str, Mapping[str, Sequence[RangingRun]]], titles: Ma
         else:
             drawing.dress_series(lower, "angle between the lines of sight (opposite counts as 0°)", "step", "degrees")
             lower.set_ylim(0, 90)
+
     drawing.legend_below(figure, 6)
     drawing.write_table(file.with_suffix(".csv"), ("step", *columns), _rows(steps, table))
     return drawing.write_figure(figure, file)
 
 
 def snapshot_steps(run: RangingRun, corrupt: bool) -> tuple[int, ...]:
-    """Choose steps for snapshots: the first, one with two regions, later ones, and those around the flaw."""
+    """Choose steps for snapshots: the first, one with two regions, later ones, and those around the corrupt step."""
     two = split_steps(run)
     split = max(2, two[len(two) // 2]) if two else 2
     if not corrupt:
@@ -269,7 +284,7 @@ def snapshot_steps(run: RangingRun, corrupt: bool) -> tuple[int, ...]:
 
 
 def split_steps(run: RangingRun) -> list[int]:
-    """Steps before the flaw after which the feasible set had two regions: the target and its mirror image."""
+    """List the steps before the corrupt one after which the set had two regions: the target and its mirror image."""
     return [step for step, scene in enumerate(run.scenes[:CORRUPT_STEP]) if len(scene.feasible.regions) == 2]
 
 

@@ -28,12 +28,13 @@ STEP_M = 0.4
 STEPS = 60
 LIMITS = Limits(STEP_M, BOUND_M)
 CORRUPT_STEP = 34
-"""Step with the wrong position, as in fig. 13."""
+"""The step in which a robot reports a wrong position, as in fig. 13."""
 FLAW_M = 3.0
-"""Error of that position, along the line of sight, where it matters most."""
+"""Error of the wrong position. It lies along the line of sight, where it matters most."""
 RESOLVED_M2 = 0.1
 RESOLVED_M = 0.5
-"""The target counts as found once the tight set has less area and less spread. Two mirror images are far apart."""
+"""The target counts as found once the tight set's area and spread are below these two limits. The spread excludes two
+mirror images, which are far apart."""
 
 
 @dataclass(frozen=True)
@@ -41,8 +42,8 @@ class Experiment:
     """The robots of an experiment.
 
     Attributes:
-        name: for files and tables.
-        title: for figures.
+        name: the name in files and tables.
+        title: the title in figures.
         moving: number of robots that choose where to go.
         standing: number of robots that only measure.
     """
@@ -87,9 +88,9 @@ LAWS: Mapping[str, Law] = {
     "Gaussian": lambda belief, position, _: belief.gaussian.direction(position, LIMITS),
 }
 STRAIGHT = "straight line"
-"""Not a law: each robot drives past the target at 1 to 3 m, whatever it measures."""
+"""A baseline in place of a law: each robot drives past the target at 1 to 3 m, whatever it measures."""
 THROUGH = "line through the target"
-"""As before, at 0 m. This gets nearest, but no range tells anything across the line."""
+"""A baseline that drives straight through the target. It gets nearest, but no range tells anything across the line."""
 
 
 @dataclass(frozen=True)
@@ -141,8 +142,8 @@ class RangingRun:
         target: (2,) float, metres.
         series: (steps, len(SERIES)) float, one row per step; see :data:`SERIES`.
         weights: (steps, robots) float, λ of every range in our filter.
-        thesis_weights: (steps, robots) float, the same in the thesis' filter.
-        scenes: of every step, where asked for.
+        thesis_weights: (steps, robots) float, λ of every range in the thesis' filter.
+        scenes: the scene of every step, if they were asked for.
     """
 
     target: Floats
@@ -156,7 +157,7 @@ class RangingRun:
 
     @property
     def resolved_at(self) -> float:
-        """Ranges per robot until the tight set was small and in one place; inf if it never was."""
+        """The number of ranges per robot until the tight set was small and in one place; inf if it never was."""
         found = np.flatnonzero((self["tight_m2"] < RESOLVED_M2) & (self["spread_m"] < RESOLVED_M))
         return float(found[0] + 1) if len(found) else math.inf
 
@@ -167,12 +168,12 @@ def run_experiment(
     """Run one experiment.
 
     Args:
-        experiment: its robots.
+        experiment: says which robots there are.
         law: a key of LAWS, STRAIGHT or THROUGH.
-        seed: decides starts and noise. These are the same for every law, so that runs can be compared one by one.
+        seed: determines starts and noise. These are the same for every law, so that runs can be compared one by one.
         corrupt: whether the first robot's position is FLAW_M off in step CORRUPT_STEP, as in fig. 12.
-        steps: ranges per robot.
-        keep_scenes: whether to keep what snapshots are drawn from.
+        steps: the number of ranges per robot.
+        keep_scenes: whether to keep the scenes from which snapshots are drawn.
     """
     rng = np.random.default_rng(seed)
     target = rng.uniform(-1, 1, 2)
@@ -185,6 +186,7 @@ def run_experiment(
     straight = np.stack([np.cos(course), np.sin(course)], axis=1)
     noise = rng.uniform(-BOUND_M, BOUND_M, (steps, robots))
     guess_at = float(rng.uniform(0, 2 * np.pi))
+
     belief = Belief()
     rows = []
     scenes = []
@@ -196,6 +198,7 @@ def run_experiment(
             away = places[0] - target
             claimed[0] += FLAW_M * away / np.hypot(*away)
         ranges = np.hypot(*(places - target).T) + noise[step]
+
         row, weights[step], thesis_weights[step] = _measure(belief, claimed, ranges, guess_at)
         row.update(_judge(belief, places, target))
         rows.append([row[name] for name in SERIES])
@@ -204,20 +207,23 @@ def run_experiment(
             thesis = belief.thesis.ellipsoid()
             shadow = thesis.project(2) if thesis is not None and thesis.bounded else None
             scenes.append(RangingScene(places.copy(), claimed, ranges, feasible, belief.tight.polygons, shadow))
+
         for robot in range(experiment.moving):
             move = straight[robot] if law in (STRAIGHT, THROUGH) else LAWS[law](belief, places[robot], robot)
             places[robot] = places[robot] + STEP_M * move
+
     return RangingRun(target, np.array(rows), weights, thesis_weights, tuple(scenes))
 
 
 def _measure(
     belief: Belief, claimed: Floats, ranges: Floats, guess_at: float
 ) -> tuple[dict[str, float], list[float], list[float]]:
-    """Give all sets the ranges of one step. Return what the last range left, and λ of each by both filters."""
+    """Give all sets the ranges of one step. Return the thesis' det E and definiteness, and λ by both filters."""
     if not belief.gaussian.known:
         # A Gaussian needs a first guess. The first range gives only the distance, so any bearing will do.
         guess = claimed[0] + ranges[0] * np.array([np.cos(guess_at), np.sin(guess_at)])
         belief.gaussian = InformationFilter.from_guess(guess, ranges[0] ** 2 * np.eye(2))
+
     row: dict[str, float] = {}
     weights = []
     thesis_weights = []
@@ -242,6 +248,7 @@ def _judge(belief: Belief, places: Floats, target: Floats) -> dict[str, float]:
         cosine = float(lines[0] @ lines[1] / (np.hypot(*lines[0]) * np.hypot(*lines[1])))
         # Ranges from opposite sides tell the same, so the angle between lines of sight is at most 90°.
         angle = math.degrees(math.acos(min(1.0, abs(cosine))))
+
     off = belief.gaussian.mean - target
     return {
         "log10_det": math.log10(feasible.determinant),

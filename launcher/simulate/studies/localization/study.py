@@ -40,12 +40,12 @@ class BadStudy(ValueError):
 
 
 def study_localization(folder: Path, seeds: int = 20, tell: Callable[[str], None] = print) -> str:
-    """Run everything, draw it, and sum up.
+    """Run the localisation study, and write its figures, tables and summary.
 
     Args:
-        folder: is made; files in it of the same names are replaced.
-        seeds: runs of each experiment and law.
-        tell: is told of each step.
+        folder: the output folder. It is created, and files of the same names in it are replaced.
+        seeds: the number of runs of each experiment and law.
+        tell: takes a message at each step.
 
     Returns:
         The text of ``summary.md``.
@@ -56,6 +56,7 @@ def study_localization(folder: Path, seeds: int = 20, tell: Callable[[str], None
     if seeds < 2:
         raise BadStudy(f"--seeds {seeds}: medians and spread need at least 2 runs; 20 take about two minutes")
     folder.mkdir(parents=True, exist_ok=True)
+
     laws = (STRAIGHT, *LAWS)
     runs: dict[str, dict[str, list[RangingRun]]] = {}
     for experiment in EXPERIMENTS:
@@ -63,11 +64,13 @@ def study_localization(folder: Path, seeds: int = 20, tell: Callable[[str], None
         for law in laws:
             tell(f"{experiment.title}: {law}, {seeds} runs")
             runs[experiment.name][law] = [run_experiment(experiment, law, seed) for seed in range(seeds)]
+
     one = EXPERIMENTS[0]
     tell(f"{one.title}: {THROUGH}, {seeds} runs")
     through = [run_experiment(one, THROUGH, seed) for seed in range(seeds)]
     tell(f"{one.title}, with a corrupt measurement, {seeds} runs")
     corrupt = [run_experiment(one, THESIS, seed, corrupt=True, keep_scenes=True) for seed in range(seeds)]
+
     tell("figures")
     _draw(folder, runs, through, corrupt)
     _write_runs(folder / "runs.csv", runs, through, corrupt)
@@ -78,6 +81,7 @@ def study_localization(folder: Path, seeds: int = 20, tell: Callable[[str], None
 
 def _draw(folder: Path, runs: Runs, through: Sequence[RangingRun], corrupt: Sequence[RangingRun]) -> None:
     draw_embedding(folder)
+
     one, standing, two = EXPERIMENTS
     alike = [run for run in corrupt if is_like_the_thesis(run)] or corrupt
     run = alike[_typical(alike)]
@@ -95,9 +99,11 @@ def _draw(folder: Path, runs: Runs, through: Sequence[RangingRun], corrupt: Sequ
         folder / "fig13-one-robot-fusion.png",
         (CORRUPT_STEP - 3, CORRUPT_STEP + 16),
     )
+
     closed = runs[one.name][THESIS]
     past = runs[one.name][STRAIGHT]
     draw_against_straight(closed, past, through, folder / "fig14-closed-loop.png")
+
     for experiment, number in ((standing, 15), (two, 17)):
         seed = _typical(runs[experiment.name][THESIS])
         run = run_experiment(experiment, THESIS, seed, keep_scenes=True)
@@ -112,6 +118,7 @@ def _draw(folder: Path, runs: Runs, through: Sequence[RangingRun], corrupt: Sequ
             f"Fig. {number + 1}: weight and determinant of that run",
             folder / f"fig{number + 1}-{experiment.name}-fusion.png",
         )
+
     draw_laws(runs, {experiment.name: experiment.title for experiment in EXPERIMENTS}, folder / "laws.png")
 
 

@@ -37,20 +37,20 @@ KEEPERS = (
 """Series that say whether an estimate holds the target, with their names."""
 
 ORDERS_OF_MAGNITUDE = 100
-"""Smaller ratios are not mentioned."""
-NEAR_M = 0.5
-"""A robot this near to the target stands on it, give or take a step."""
+"""Least ratio that counts as "orders of magnitude"."""
+AT_TARGET_M = 0.5
+"""Distance within which a robot counts as standing on the target, give or take a step."""
 NEARLY_RIGHT_DEG = 75
-"""A median angle of this size counts as about 90°."""
+"""Least median angle that counts as about 90°."""
 
 
 def sum_up(runs: Runs, through: Sequence[RangingRun], corrupt: Sequence[RangingRun]) -> str:
     """Write the text of ``summary.md``.
 
     Args:
-        runs: by experiment and law.
-        through: one robot on a line through the target.
-        corrupt: one robot, the thesis' law, a corrupt measurement; with scenes.
+        runs: the runs, by experiment and law.
+        through: the runs of one robot on a line through the target.
+        corrupt: the runs of one robot with the thesis' law and a corrupt measurement, with their scenes.
     """
     claims = (
         _kinds_of_set(corrupt),
@@ -59,6 +59,7 @@ def sum_up(runs: Runs, through: Sequence[RangingRun], corrupt: Sequence[RangingR
         _right_angles(runs),
         _more_robots(runs),
     )
+
     parts = [
         "# Localisation study\n",
         f"{len(corrupt)} runs each, {STEPS} steps of {STEP_M} m, ranges off by up to ±{BOUND_M} m, target at rest. "
@@ -132,13 +133,15 @@ def _closed_loop(runs: Runs, through: Sequence[RangingRun]) -> str:
         told.append(f"against {title} det E {_ratio(dets)} times and the feasible set {_ratio(areas)} times smaller")
         higher.append(np.median(dets) > ORDERS_OF_MAGNITUDE)
     verdict = ("not reproduced", "reproduced against one of two lines", "reproduced")[sum(higher)]
-    near = np.array([run["distance_m"].min() < NEAR_M for run in closed])
+
+    near = np.array([run["distance_m"].min() < AT_TARGET_M for run in closed])
     ends = np.array([run["log10_det"][-1] for run in closed])
     groups = [
         f"{word} ({_share(some)} of runs) median det E {10 ** np.median(ends[some]):.1g}"
-        for some, word in ((near, f"where the robot came within {NEAR_M:g} m of the target"), (~near, "elsewhere"))
+        for some, word in ((near, f"where the robot came within {AT_TARGET_M:g} m of the target"), (~near, "elsewhere"))
         if some.any()
     ]
+
     found = [_share(np.isfinite([run.resolved_at for run in some])) for some in (closed, past, through)]
     return (
         f"**Closed loop has det E orders of magnitude above the straight line (fig. 14)**: {verdict}. At the end, "

@@ -1,1 +1,1 @@
-"""How often does the network hold on the way to a deployment?"""
+"""Measures how often the network holds on the way to a deployment."""

@@ -46,6 +46,7 @@ def draw_times(found: Found, file: Path) -> None:
     for by_nodes in found.values():
         for nodes, answers in by_nodes.items():
             everything.setdefault(nodes, []).extend(answers)
+
     figure = drawing.new_figure(12.0, 3.8)
     times, longer, slower = (figure.add_subplot(1, 3, number) for number in (1, 2, 3))
     for nodes, answers in everything.items():
@@ -58,6 +59,7 @@ def draw_times(found: Found, file: Path) -> None:
         ):
             shares = 100.0 * (1.0 - np.arange(len(values)) / max(len(values), 1))
             axes.step(np.sort(np.maximum(values, 0.0)), shares, where="pre", color=shade, label=f"k = {nodes}")
+
     times.set_xscale("log")
     for axes in (longer, slower):
         axes.set_xscale("symlog", linthresh=1.0)

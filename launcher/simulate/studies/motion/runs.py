@@ -33,31 +33,31 @@ from planning.scheduling.no_schedule import NoSchedule
 AT_ONCE, HYBRID, OURS = METHODS = ("at once", "hybrid", "ours")
 
 AGENT: Final = 1
-"""The base station's row in tasks."""
+"""The agent's row in a task."""
 
 SPEED_M_S: Final = 1.0
 """Speed of all members."""
 
 DRAWN: Final = 100
-"""Limit of redeployments drawn, for each one asked for."""
+"""Greatest number of redeployments that are drawn for each one that is asked for."""
 
 MOST_NODES: Final = 20_000
-"""Limit of the hybrid's search, after which it gives up."""
+"""Number of nodes after which the hybrid's search gives up."""
 
 
 @dataclass(frozen=True, slots=True)
 class MethodOutcome:
-    """What one method made of one task.
+    """The result of one method on one task.
 
     Attributes:
         kept: whether the motion is certified: discs apart and the network whole throughout.
         collided: whether discs overlap at some time.
-        broken_s: how long the network is parted; nan without a motion to the end.
-        planning_s: processor time.
-        certifying_s: processor time; nan if there is nothing to certify.
-        duration_s: until all have arrived, if nobody is late; nan without a motion.
-        length_m: of all paths together; nan without a motion.
-        way: how ours was found, or why the hybrid refused.
+        broken_s: how long the network is split; nan without a motion to the end.
+        planning_s: processor time of the planning.
+        certifying_s: processor time of the certificate; nan if there is nothing to certify.
+        duration_s: time until all members have arrived, if none is late; nan without a motion.
+        length_m: length of all paths together; nan without a motion.
+        way: how our motion was found, or why the hybrid refused.
     """
 
     kept: bool
@@ -87,7 +87,7 @@ class StudyMap:
     """A map with placements on its cells, and which of all cells see each other.
 
     Args:
-        graph: placements, of cells.
+        graph: placements that stand for cells.
     """
 
     def __init__(self, graph: PlacementGraph) -> None:
@@ -106,7 +106,7 @@ class Journey:
     goals: Floats
     paths: tuple[Floats, ...]
     trees: tuple[TreeEdges, TreeEdges]
-    """Rows that see each other before and afterwards."""
+    """The pairs of rows that see each other, before and after the motion."""
 
     @classmethod
     def of(cls, graph: PlacementGraph, task: MotionTask, governed: bool) -> Journey:
@@ -128,7 +128,7 @@ class Journey:
 
     def go_at_once(self) -> Schedule:
         """Let all drive at full speed along their geodesics, from 0 s on."""
-        timed = [TimedPath(path, _cover(path) / SPEED_M_S) for path in self.paths]
+        timed = [TimedPath(path, _arc_lengths_m(path) / SPEED_M_S) for path in self.paths]
         return Schedule(self.members, timed, self.radii_m, SPEED_M_S)
 
     def go_by_hybrid(self, ground: StudyMap) -> Schedule:
@@ -192,7 +192,7 @@ def answer_all(ground: StudyMap, question: TaskKind, number: int, seed: int) -> 
 
 def answer(ground: StudyMap, journey: Journey) -> MotionAnswer:
     """Plan one motion by every method, and judge the results."""
-    lengths = np.array([_cover(path)[-1] for path in journey.paths])
+    lengths = np.array([_arc_lengths_m(path)[-1] for path in journey.paths])
 
     def plan_hybrid() -> tuple[Schedule | None, str]:
         try:
@@ -220,22 +220,33 @@ def answer(ground: StudyMap, journey: Journey) -> MotionAnswer:
 
 def _judge(ground: StudyMap, schedule: Schedule | None, way: str, planning_s: float) -> MethodOutcome:
     if schedule is None:
-        return MethodOutcome(False, False, np.nan, planning_s, np.nan, np.nan, np.nan, way)
+        return MethodOutcome(
+            kept=False,
+            collided=False,
+            broken_s=np.nan,
+            planning_s=planning_s,
+            certifying_s=np.nan,
+            duration_s=np.nan,
+            length_m=np.nan,
+            way=way,
+        )
+
     begin = time.thread_time()
     found = certify(schedule, ground.graph.environment).violations
     certifying_s = time.thread_time() - begin
+
     return MethodOutcome(
-        not found,
-        any(one.kind == "collision" for one in found),
-        sum(min(one.until_s, schedule.end_s) - one.time_s for one in found if one.kind == "connection"),
-        planning_s,
-        certifying_s,
-        schedule.end_s - schedule.start_s,
-        sum(path.length_m for path in schedule.paths),
-        way,
+        kept=not found,
+        collided=any(one.kind == "collision" for one in found),
+        broken_s=sum(min(one.until_s, schedule.end_s) - one.time_s for one in found if one.kind == "connection"),
+        planning_s=planning_s,
+        certifying_s=certifying_s,
+        duration_s=schedule.end_s - schedule.start_s,
+        length_m=sum(path.length_m for path in schedule.paths),
+        way=way,
     )
 
 
-def _cover(path: Floats) -> Floats:
-    """Metres of path up to each of its points."""
+def _arc_lengths_m(path: Floats) -> Floats:
+    """Return the arc length of a path up to each of its points, in metres."""
     return np.concatenate([[0.0], np.cumsum(np.hypot(*np.diff(path, axis=0).T))])

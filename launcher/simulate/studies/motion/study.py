@@ -32,7 +32,7 @@ from planning.cells.decomposition import CellKind
 
 NODES = (4, 5, 6, 7, 8)
 VARIED = 6
-"""k of the variations."""
+"""The number k of nodes in the variations."""
 
 VARIATIONS = {
     "μ = 5 m": TaskKind(VARIED, mu_m=5.0),
@@ -42,7 +42,7 @@ VARIATIONS = {
 """Variations by name. Each differs from the main task at this k in what the name says."""
 
 VARIED_LESS = 3
-"""A variation has this many times fewer redeployments."""
+"""Factor by which a variation has fewer redeployments than the main task."""
 
 EXAMPLE = "room3"
 """Map of the motion that is drawn."""
@@ -60,16 +60,17 @@ def study_motion(
     """Move teams between random deployments by every method, draw, and sum up.
 
     Args:
-        folder: is made; files in it of the same names are replaced.
-        number: redeployments of each map and k.
-        seed: of the random places.
-        grounds: maps, each with its kind of cells.
-        tell: is told of each step.
+        folder: the output folder. It is created, and files of the same names in it are replaced.
+        number: the number of redeployments for each map and k.
+        seed: the seed of the random positions.
+        grounds: the maps, each with its kind of cells.
+        tell: takes a message at each step.
 
     Returns:
         The text of ``summary.md``.
     """
     folder.mkdir(parents=True, exist_ok=True)
+
     found: dict[str, dict[int, Answers]] = {}
     varied: dict[str, dict[str, Answers]] = {}
     for name, kind in grounds:
@@ -83,10 +84,12 @@ def study_motion(
         }
         if name == EXAMPLE:
             _draw_telling(ground, found[title][VARIED], number, seed, folder / "example.png")
+
     tell("figures")
     draw_kept(found, folder / "kept.png")
     draw_times(found, folder / "times.png")
     _write_tables(folder, found, varied)
+
     text = sum_up(found, varied, number)
     (folder / "summary.md").write_text(text, encoding="utf-8")
     return text
@@ -115,6 +118,7 @@ def sum_up(found: Mapping[str, Mapping[int, Answers]], varied: Mapping[str, Mapp
     """The text of ``summary.md``."""
     by_nodes = {nodes: [one for some in found.values() for one in some[nodes]] for nodes in NODES}
     everything = [one for answers in by_nodes.values() for one in answers]
+
     parts = [
         "# Motion study\n",
         f"{number} random redeployments for each map and k: a base, a person and k − 2 robots, discs of {RADIUS_M:g} m "
@@ -166,7 +170,7 @@ WAYS = ("direct", "detour", "bridge", "stepwise", "parted")
 
 
 def _describe(answers: Answers) -> str:
-    """Say how motions fail that are not kept."""
+    """Say how those motions fail that do not keep the network."""
     once, hybrid = ([one.outcomes[method] for one in answers] for method in (AT_ONCE, HYBRID))
     collided = np.mean([one.collided for one in once])
     broken = [one.broken_s / one.duration_s for one in once if one.broken_s > 0.0]

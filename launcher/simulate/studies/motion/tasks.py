@@ -1,13 +1,13 @@
-"""Random successive deployments on the thesis' maps: who is where, who goes where, and who sees whom.
+"""Random successive deployments on the thesis' maps: the members' starts, their goals, and their links.
 
 The exact search deploys a base, an agent and robots on cells at the least cost. Then the agent goes to another random
-place, or to one that it sees, and the team is redeployed at the least cost over all trees: metres driven plus μ times
+position, or to one that it sees. The team is redeployed at the least cost over all trees: metres driven plus μ times
 the links (thesis eq. 42). The next redeployment begins there. After some of them a new walk begins with a new base. All
-k members are in the tree; those that are not needed stand where they cost least.
+k members are in the tree, and those that are not needed stand where they cost least.
 
-Several members may share a placement. A member that stays in its placement does not move. Others take the placement's
-own position, or the nearest free place beside it: in a cell anywhere, as linked cells see each other wholly; beside a
-point only where linked members still see each other.
+Several members may share a placement. A member that stays in its placement does not move. Any other member takes the
+placement's own position, or the nearest free position beside it. In a cell that may be anywhere, because linked cells
+see each other wholly. Beside a point, linked members must still see each other.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from planning import PlacementGraph, redeploy
 from planning.arrays import Floats, Ints
 
 WALK = 10
-"""Redeployments with one base."""
+"""Number of successive redeployments with one base."""
 
 ROOM_M = RADIUS_M + 0.01
 """Half the least distance between two members."""
@@ -50,10 +50,10 @@ class MotionTask:
     """One redeployment.
 
     Attributes:
-        starts: (k, 2) float, metres, map frame: base, agent and robots where they stand.
-        goals: (k, 2) float, metres: where they go; the base stays.
-        tree: (k − 1, 2) int: who sees whom before.
-        next_tree: the same afterwards.
+        starts: (k, 2) float, metres, map frame: the positions of base, agent and robots.
+        goals: (k, 2) float, metres: their goals. The base stays.
+        tree: (k − 1, 2) int: the links before the redeployment.
+        next_tree: (k − 1, 2) int: the links after it.
     """
 
     starts: Floats
@@ -67,12 +67,12 @@ def draw_tasks(graph: PlacementGraph, question: TaskKind, number: int, seed: int
 
     Args:
         graph: the placements.
-        question: number of nodes, and how they are sent.
-        number: of redeployments.
-        seed: of the random places.
+        question: the number of nodes, and how they are sent.
+        number: the number of redeployments.
+        seed: the seed of the random positions.
 
     Raises:
-        NothingToJoin: hardly any places could be joined, or had room for all.
+        NothingToJoin: hardly any positions could be joined, or had room for all members.
     """
     rng = np.random.default_rng([seed, question.nodes, question.near])
     standing: _Standing | None = None
@@ -82,15 +82,18 @@ def draw_tasks(graph: PlacementGraph, question: TaskKind, number: int, seed: int
             standing = _deploy_anew(graph, question, rng)
             if standing is None:
                 continue
+
         choices = np.flatnonzero(graph.visible[standing.cells[1]]) if question.near else np.arange(len(graph))
         after = _redeploy(graph, standing, int(rng.choice(choices)), question.mu_m)
         if after is None:
             continue
+
         yield MotionTask(standing.places, after.places, standing.tree, after.tree)
         standing = after
         drawn = drawn + 1
         if drawn == number:
             return
+
     raise NothingToJoin(
         f"{question.nodes} nodes join hardly any positions of the map {graph.environment.name!r}, or have no room "
         "there: ask for more, or for another map"
@@ -135,6 +138,7 @@ def _settle(
     tree = found.tree
     if tree is None:
         return None
+
     places = graph.positions[found.cells]
     stay = np.zeros(len(places), dtype=np.bool_)
     if standing is not None:
@@ -142,7 +146,7 @@ def _settle(
         places = np.where(stay[:, None], standing.places, places)
 
     def fits(node: int, place: Floats, chosen: Floats) -> bool:
-        """In its cell a member sees all that it has to. Beside a point that is to be checked."""
+        """Whether a member may stand at a position. Anywhere in its cell will do, but near a point sight is checked."""
         if not graph.free.contains(place[None])[0]:
             return False
         if graph.kind == "cells":

@@ -1,1 +1,1 @@
-"""What do the filters make of measured ranges?"""
+"""Runs the filters on data sets of measured ranges."""

@@ -1,15 +1,15 @@
-"""Data sets of ranges: a moving node with a known path, beacons with known places, and ranges between them.
+"""Data sets of ranges: a moving node with a known path, beacons with known positions, and ranges between them.
 
-CSV files in a folder: ``path.csv`` with columns t, x, y; ``beacons.csv`` with beacon, x, y; ``ranges.csv`` with
-t, beacon, range. Units are seconds and metres.
+A data set is a folder of CSV files: ``path.csv`` with columns t, x, y; ``beacons.csv`` with beacon, x, y;
+``ranges.csv`` with t, beacon, range. Units are seconds and metres.
 
-Kits write other logs, and those are read as they are. Columns have other names, and more of them
-(:mod:`launcher.describe.logs.csv_columns`). Times are in milliseconds or nanoseconds, ranges in millimetres. Instead of
-``ranges.csv`` there is a file for each beacon, which bears its name or has a column that says it, or one for the tag
-that moves. This may have a column for each beacon.
+The logs that ranging kits write are read as they are. They may have more columns, and other names for them
+(:mod:`launcher.describe.logs.csv_columns`). Times may be in milliseconds or nanoseconds, and ranges in millimetres.
+Instead of ``ranges.csv`` there may be a file for each beacon, which names that beacon in its own name or in a column.
+Or there is one file for the moving tag, which may have a column for each beacon.
 
-Antennas may be at different heights, with a column z in ``path.csv`` and ``beacons.csv``. Ranges are then what they
-would be in the plane.
+Antennas may be at different heights, with a column z in ``path.csv`` and ``beacons.csv``. Ranges are then projected
+into the plane.
 """
 
 from __future__ import annotations
@@ -30,10 +30,10 @@ from planning.arrays import Floats
 __all__ = ["BadData", "RangeData", "read_range_data"]
 
 ROUNDING_S = 1e-6
-"""Times in other units are rounded by less than this."""
+"""Bound on the rounding error of times that are converted from other units."""
 
 FASTEST_M_S = 100.0
-"""A node that seems to be faster than this half of the time has a path in millimetres."""
+"""Median speed above which a path is taken to be in millimetres."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -41,15 +41,15 @@ class RangeData:
     """A data set, sorted by time.
 
     Attributes:
-        name: of the folder.
+        name: the folder's name.
         path: (p, 3) float: t [s], x, y [m].
         beacons: by name, (2,) float, metres.
         times: (n,) float, seconds, never falling.
         names: (n,) str, the beacon of each range.
         ranges: (n,) float, metres, as measured; in the plane, if heights are known.
         places: (n, 2) float, metres: the moving node at those times, interpolated on its path.
-        has_heights: whether antennas were at other heights than the beacons', and ranges were freed of it.
-        guessed: units that no file says, but for metres and seconds, such as "ranges in mm".
+        has_heights: whether the antennas were at different heights, and the ranges were projected into the plane.
+        guessed: the units other than metres and seconds that had to be guessed, such as "ranges in mm".
         changes: what was dropped, sorted, merged or chosen, in a few words each.
     """
 
@@ -84,30 +84,44 @@ def read_range_data(folder: Path) -> RangeData:
     path = np.column_stack([table.times(), positions.places])
     heights = _heights(table)
     guessed = _guessed_time(table, path[:, 0], "the path")
+
     table = require(read_table(folder / "beacons.csv", unnamed=[("beacon", "x", "y")]), "beacon", "x", "y")
     changes += _describe_columns(table, "beacon", "x", "y")
     places = np.column_stack([table.numbers("x"), table.numbers("y")])
     beacon_heights = _heights(table)
+
     is_fast = np.median(np.hypot(*np.diff(path[:, 1:], axis=0).T) / np.diff(path[:, 0])) > FASTEST_M_S
     unit = 1e-3 if is_fast else 1.0
     path[:, 1:] *= unit
     places *= unit
+
     called = table.texts("beacon")
     beacons = dict(zip(called, places, strict=True))
     times, names, ranges, has_unit, of_logs = _read_ranges(
         folder, beacons, (float(path[0, 0]), float(path[-1, 0])), changes
     )
     guessed += [*of_logs, "positions in mm"] if is_fast else of_logs
+
     order = np.argsort(times, kind="stable")
     order = order[(times[order] >= path[0, 0] - ROUNDING_S) & (times[order] <= path[-1, 0] + ROUNDING_S)]
     if not len(order):
         raise BadData(f"{folder / 'ranges.csv'}: no range lies within the times of path.csv; give both the same clock")
     nodes = np.stack([np.interp(times[order], path[:, 0], path[:, axis]) for axis in (1, 2)], axis=1)
-    data = RangeData(folder.resolve().name, path, beacons, times[order], names[order], ranges[order], nodes)
+    data = RangeData(
+        name=folder.resolve().name,
+        path=path,
+        beacons=beacons,
+        times=times[order],
+        names=names[order],
+        ranges=ranges[order],
+        places=nodes,
+    )
+
     if beyond := len(times) - len(order):
         changes.append(f"{counted(beyond, 'range')} before or after the path dropped")
     data = replace(data, guessed=tuple(dict.fromkeys(guessed)), changes=tuple(changes))
     data = data if has_unit else _in_metres(data)
+
     if heights is None or beacon_heights is None:
         return data
     of_beacons = dict(zip(called, beacon_heights.tolist(), strict=True))
@@ -116,7 +130,7 @@ def read_range_data(folder: Path) -> RangeData:
 
 
 def _describe_columns(table: Table, *keys: str) -> list[str]:
-    """Words on each guess at the columns: in a file without a header, or among several names for one of ``keys``."""
+    """Describe each guess at the columns: in a file without a header, or among several names for one of ``keys``."""
     if not table.has_header:
         return [f"{table.file.name}: the columns are taken as {', '.join(table.head)}"]
     choices = (table.describe_choice(key) for key in keys if table.has(key))
@@ -124,7 +138,7 @@ def _describe_columns(table: Table, *keys: str) -> list[str]:
 
 
 def _guessed_time(table: Table, times_s: Floats, of: str) -> list[str]:
-    """The unit in which a table's times were read, unless it says so or these are seconds."""
+    """Name the guessed unit of a table's times; nothing if the table states it, or if the times are seconds."""
     if not times_s.any():
         return []
     thousands = round(math.log(np.abs(table.numbers("t")).max() / np.abs(times_s).max(), 1000.0))
@@ -132,7 +146,7 @@ def _guessed_time(table: Table, times_s: Floats, of: str) -> list[str]:
 
 
 def _heights(table: Table) -> Floats | None:
-    """(n,) float, in the unit of the file's places; None unless all are known."""
+    """Return a table's heights, (n,) float, in the unit of its positions; None unless all are known."""
     try:
         return table.numbers("z") if table.has("z") else None
     except BadData:
@@ -140,13 +154,14 @@ def _heights(table: Table) -> Floats | None:
 
 
 def _in_plane(data: RangeData, above_m: Floats) -> RangeData:
-    """The same data with the ranges that antennas at one height would measure.
+    """Return the data with the ranges that antennas at one height would measure.
 
-    Heights of path and beacons can be in frames of their own, and ranges can be in the plane already. Then distances
+    The heights of path and beacons may be in different frames, or the ranges may be in the plane already. Then
+    distances
     in space fit much worse, and the ranges stay as they are.
 
     Args:
-        data: with ranges in metres.
+        data: a data set with ranges in metres.
         above_m: (n,) float, how much higher the moving node was than the beacon.
     """
     errors = (data.ranges - distances for distances in (data.distances, np.hypot(data.distances, above_m)))
@@ -157,7 +172,7 @@ def _in_plane(data: RangeData, above_m: Floats) -> RangeData:
 
 
 def _in_metres(data: RangeData) -> RangeData:
-    """The same data with ranges in metres: of metres, centimetres and millimetres, what fits the distances best."""
+    """Convert the ranges to metres. Their unit is that of m, cm and mm which fits the true distances best."""
     ratio = float(np.median(data.ranges)) / max(float(np.median(data.distances)), 1e-9)
     power = int(np.clip(round(math.log10(max(ratio, 1e-9))), 0, 3))
     if power < 2:
@@ -183,6 +198,7 @@ def _read_ranges(
         changes += _describe_columns(table, "t", "beacon", "range")
         if silent := len(written.rows) - len(table.rows):
             changes.append(f"{table.file.name}: {counted(silent, 'line')} without a range dropped")
+
         if not beacon:
             for row, name in enumerate(table.texts("beacon")):
                 if name not in beacons:
@@ -191,10 +207,12 @@ def _read_ranges(
             raise BadData(f"{table.file}: there is no range in it, as {choice}; call the right column range")
         if not table.rows:
             raise BadData(f"{table.file}: there is no range in it; give at least one line below the header")
+
         times.append(table.times(path_s))
         guessed += _guessed_time(table, times[-1], "ranges")
         names += [beacon] * len(table.rows) if beacon else table.texts("beacon")
         ranges.append(table.numbers("range"))
+
     return (
         np.concatenate(times),
         np.array(names),
@@ -211,9 +229,10 @@ def _logs(folder: Path, beacons: dict[str, Floats]) -> list[tuple[Table, str]]:
         return [(require(_by_beacon(table, beacons), "t", "beacon", "range"), "")]
     others = [file for file in sorted(folder.glob("*.csv")) if file.name not in ("path.csv", "beacons.csv")]
     if not others:
-        return [(read_table(folder / "ranges.csv"), "")]  # says what is missing
+        return [(read_table(folder / "ranges.csv"), "")]  # raises, and says what is missing
+
     tables = [_by_beacon(read_table(file), beacons) for file in others]
-    # Kits log more than ranges into the same folder. What holds none is no matter, unless nothing else is there.
+    # Kits write other logs into the same folder. Files without ranges are ignored, unless there are no others.
     ranged = [table for table in tables if table.has("range")] or tables
     named = [(table, "" if table.has("beacon") else _named(table.file, beacons)) for table in ranged]
     said = [(table.file.name, set(table.texts("beacon"))) for table, beacon in named if not beacon]
@@ -228,7 +247,7 @@ def _by_beacon(table: Table, beacons: dict[str, Floats]) -> Table:
     """The table with a line for each range, if it has a column for each beacon, such as ``d0`` or ``Anchor 3 [mm]``."""
     before = "|".join([*NAMES["range"], *NAMES["beacon"]])
     columns: dict[int, str] = {}
-    for name in sorted(beacons, key=len):  # of the beacons 1 and d1, d1 is the second
+    for name in sorted(beacons, key=len):  # with the beacons 1 and d1, the column d1 belongs to the second
         called = re.compile(rf"(({before})_?(to_|from_)?)?{re.escape(plain_name(name))}(_(mm|cm|m))?")
         columns |= {i: name for i, head in enumerate(table.head) if called.fullmatch(head) and head not in NAMES["t"]}
     is_wide = not table.has("beacon") and len(columns) > table.has("range")

@@ -40,9 +40,9 @@ SPEED_MARGIN = 1.1
 LEARNED_SHARE = 0.2
 """Share of the ranges on which offsets are learned."""
 USUAL_BOUND_M = 0.2
-"""What a team is told of its radios if nobody says anything."""
+"""The error bound that a team assumes for its radios by default."""
 FINDS_OUT_S = 10.0
-"""Time after which a team should have found out what its radios are like."""
+"""Time after which a team should have learned the errors of its radios."""
 
 
 @dataclass(frozen=True)
@@ -54,7 +54,7 @@ class BeaconFinding:
         place: (2,) float, metres, its true place.
         scale, offset_m, bound_m: calibration of its ranges.
         usual_m: the bound that 99 % of the other beacons' ranges keep. A few ranges make ε much larger.
-        ranges: their number.
+        ranges: the number of the beacon's ranges.
         feasible: the ellipsoid's set after all passes.
         tight: polygons of the tight set.
         center: (2,) float, metres: the ellipsoid's centre.
@@ -98,17 +98,17 @@ class TargetFinding:
     """Results for the moving node, at each time with ranges.
 
     Attributes:
-        bound_m, speed_m_s: as used.
+        bound_m, speed_m_s: the error bound and the greatest speed that were used.
         times: (k,) float, seconds.
         truth: (k, 2) float, metres.
         centers: (k, 2) float, metres: the ellipsoid's centre.
         areas, tight_areas: (k,) float, m².
         inside, tight_inside: (k,) bool.
-        untold_bound_m: what a :class:`LearningSet` was told, which knows nothing of the path.
-        untold_speed_m_s: what it was told of the node's speed, or has learned.
-        untold_inside, untold_areas: (m,), whether it held the node at each time with ranges, from 10 s after the first
-            one on, and its area, m².
-        readings: what was learned about each beacon's ranges; its ``rejected`` are counted among their own.
+        untold_bound_m: the bound that was given to a :class:`LearningSet`, which knows nothing of the path.
+        untold_speed_m_s: the node's speed that this set was given, or has learned.
+        untold_inside, untold_areas: (m,), whether this set held the node, and its area in m². They cover each time with
+            ranges, from 10 s after the first one on.
+        readings: the calibration of each beacon's ranges. Its ``rejected`` are indices among that beacon's ranges.
         outliers: indices of the ranges that were rejected while learning.
         rejected: indices of the ranges that contradict the ellipsoid.
         ranges: number of all ranges.
@@ -166,6 +166,7 @@ def _find_beacon(data: RangeData, name: str, bound_m: float | None) -> BeaconFin
     bound = MARGIN * learned.bound_m if bound_m is None else bound_m
     anchors = data.places[own]
     read = learned.read(data.ranges[own])
+
     ellipsoid = RangeFilter()
     tight = TightSet()
     monitor = ContainmentMonitor()
@@ -177,30 +178,31 @@ def _find_beacon(data: RangeData, name: str, bound_m: float | None) -> BeaconFin
                 verdict = _graver(verdict, _watch(monitor, tight, anchor, float(z), bound))
                 if tight.measure(anchor, float(z), bound).empty:
                     rejected.append(index)
+
     feasible = ellipsoid.feasible_set()
     place = data.beacons[name]
     return BeaconFinding(
-        name,
-        place,
-        learned.scale,
-        learned.offset_m,
-        bound,
-        calibrate(data.distances[~own], data.ranges[~own], coverage=USUAL_SHARE).bound_m,
-        int(own.sum()),
-        feasible,
-        tight.polygons,
-        ellipsoid.center,
-        _solve(anchors, read, tight.centroid, bound),
-        tight.area_m2,
-        bool(feasible.contains(place)),
-        bool(tight.contains(place)),
-        verdict,
-        tuple(sorted(rejected)),
+        beacon=name,
+        place=place,
+        scale=learned.scale,
+        offset_m=learned.offset_m,
+        bound_m=bound,
+        usual_m=calibrate(data.distances[~own], data.ranges[~own], coverage=USUAL_SHARE).bound_m,
+        ranges=int(own.sum()),
+        feasible=feasible,
+        tight=tight.polygons,
+        center=ellipsoid.center,
+        solved=_solve(anchors, read, tight.centroid, bound),
+        tight_m2=tight.area_m2,
+        inside=bool(feasible.contains(place)),
+        tight_inside=bool(tight.contains(place)),
+        verdict=verdict,
+        rejected=tuple(sorted(rejected)),
     )
 
 
 def _solve(anchors: Floats, read: Floats, start: Floats, bound: float) -> Floats:
-    """Solve least squares over the ranges, from a start nearby; ranges beyond the bound pull no more than at it."""
+    """Solve least squares from a nearby start. The Huber loss limits the pull of errors beyond the bound."""
     from scipy.optimize import least_squares
 
     def misfit(x: Floats) -> Floats:
@@ -238,7 +240,7 @@ def measure_polygons(polygons: tuple[Floats, ...], point: Floats) -> tuple[float
 
 
 def find_fastest(path: Floats) -> float:
-    """The greatest speed of a path (p, 3), m/s, as a mean over a second: single places waver."""
+    """Return the greatest speed of a path (p, 3) in m/s. It is a mean over a second, because positions are noisy."""
     times = np.arange(path[0, 0], path[-1, 0], 1.0)
     x, y = (np.interp(times, path[:, 0], path[:, axis]) for axis in (1, 2))
     return float(np.hypot(np.diff(x), np.diff(y)).max(initial=0.0))
@@ -247,8 +249,8 @@ def find_fastest(path: Floats) -> float:
 def find_target(data: RangeData, speed_m_s: float | None = None, bound_m: float | None = None) -> TargetFinding:
     """Follow the moving node from the known beacons.
 
-    ε is given, or learned with the offsets. The greatest speed is given, or a tenth more than the path's; who knows no
-    path then learns it from the ranges.
+    ε is given, or learned with the offsets. The greatest speed is given, or a tenth more than the path's. In the latter
+    case, the set that knows no path learns the speed from the ranges.
 
     Raises:
         BadData: a beacon has fewer than three ranges in the learning time, or no ranges come after it.
@@ -256,6 +258,7 @@ def find_target(data: RangeData, speed_m_s: float | None = None, bound_m: float 
     told_m_s = speed_m_s
     speed_m_s = SPEED_MARGIN * find_fastest(data.path) if speed_m_s is None else speed_m_s
     early = data.times <= data.times[int(LEARNED_SHARE * (len(data.times) - 1))]
+
     readings: dict[str, Calibration] = {}
     outliers: list[int] = []
     for name in data.beacons:
@@ -267,12 +270,14 @@ def find_target(data: RangeData, speed_m_s: float | None = None, bound_m: float 
             )
         readings[name] = calibrate(data.distances[some], data.ranges[some], scale=1.0, coverage=None)
         outliers += some[list(readings[name].rejected)].tolist()
+
     # The fewer errors were seen, the more the largest understates later ones.
     largest_m = max((1.0 + 2.0 / one.kept) * one.bound_m for one in readings.values())
     bound = MARGIN * largest_m if bound_m is None else bound_m
     late = np.flatnonzero(~early)
     if not len(late):
         raise BadData(f"{data.name}: no range comes after the learning time; record for longer")
+
     ellipsoid = RangeFilter()
     tight = TightSet()
     monitor = ContainmentMonitor()
@@ -282,6 +287,7 @@ def find_target(data: RangeData, speed_m_s: float | None = None, bound_m: float 
     rejected: list[int] = []
     last_s = data.times[late[0]]
     verdict = monitor.verdict()
+
     for place, index in enumerate(late):
         moved = speed_m_s * float(data.times[index] - last_s)
         ellipsoid.predict(moved)
@@ -294,6 +300,7 @@ def find_target(data: RangeData, speed_m_s: float | None = None, bound_m: float 
         if ellipsoid.measure(anchor, z, bound).empty:
             rejected.append(int(index))
         tight.measure(anchor, z, bound)
+
         if place + 1 == len(late) or data.times[late[place + 1]] > last_s:
             feasible = ellipsoid.feasible_set()
             truth = data.places[index]
@@ -301,25 +308,29 @@ def find_target(data: RangeData, speed_m_s: float | None = None, bound_m: float 
             rows.append((float(last_s), feasible.area_m2, tight.area_m2, *inside))
             centers.append(ellipsoid.center)
             moments.append(truth)
+
     untold_m = USUAL_BOUND_M if bound_m is None else bound_m
     times, areas, tight_areas, holds, tight_holds = (np.array(column) for column in zip(*rows, strict=True))
+    untold_speed_m_s, untold_inside, untold_areas = _follow_untold(data, told_m_s, untold_m)
     return TargetFinding(
-        bound,
-        speed_m_s,
-        times,
-        np.array(moments),
-        np.array(centers),
-        areas,
-        tight_areas,
-        holds,
-        tight_holds,
-        untold_m,
-        *_follow_untold(data, told_m_s, untold_m),
-        readings,
-        tuple(sorted(outliers)),
-        tuple(rejected),
-        len(late),
-        verdict,
+        bound_m=bound,
+        speed_m_s=speed_m_s,
+        times=times,
+        truth=np.array(moments),
+        centers=np.array(centers),
+        areas=areas,
+        tight_areas=tight_areas,
+        inside=holds,
+        tight_inside=tight_holds,
+        untold_bound_m=untold_m,
+        untold_speed_m_s=untold_speed_m_s,
+        untold_inside=untold_inside,
+        untold_areas=untold_areas,
+        readings=readings,
+        outliers=tuple(sorted(outliers)),
+        rejected=tuple(rejected),
+        ranges=len(late),
+        verdict=verdict,
     )
 
 
@@ -330,7 +341,7 @@ def _area_m2(untold: LearningSet) -> float:
 
 
 def _shape(sets: Sequence[TightSet]) -> shapely.Geometry:
-    """All of some sets together, which may overlap."""
+    """Return the union of some sets, which may overlap."""
     pieces = [piece for one in sets for piece in one.polygons]
     owners = np.repeat(np.arange(len(pieces)), [len(piece) for piece in pieces])
     return shapely.union_all(shapely.polygons(shapely.linearrings(np.concatenate(pieces), indices=owners)))

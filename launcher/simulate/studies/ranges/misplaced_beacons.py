@@ -18,10 +18,10 @@ _LEAST_RANGES: Final = 10
 _SHARE: Final = 0.8
 """Share of the ranges that count; the others may be outliers."""
 _SCALES: Final = (0.85, 1.15)
-"""Radios read distances within these factors."""
+"""The least and the greatest scale factor of a radio's distances."""
 _WORSE: Final = 3.0
 _LEAST_M: Final = 0.15
-"""A position does not fit if its misfit is at least this, and `_WORSE` times that of the best position."""
+"""Least misfit of a position that does not fit. The misfit must also be `_WORSE` times that of the best position."""
 _APART_M: Final = 0.5
 
 
@@ -34,7 +34,7 @@ class MisplacedBeacon:
         misfit_m, best_misfit_m: how far 80 % of its ranges are off at most, at its given position and at ``place``,
             after the best scale and offset.
         place: (2,) float, metres: the position that fits.
-        like: the beacon that has been given that position; empty if none has.
+        like: the other beacon whose given position that is; empty if there is none.
     """
 
     beacon: str
@@ -76,6 +76,7 @@ def _examine(data: RangeData, name: str) -> MisplacedBeacon | None:
     given_m = misfit_m(data.beacons[name])
     if given_m < _LEAST_M:
         return None
+
     like = min(data.beacons, key=lambda other: misfit_m(data.beacons[other]))
     starts = (data.beacons[name], data.beacons[like], nodes[np.argmin(ranges)])
     place = min((least_squares(errors, it, loss="soft_l1", f_scale=0.1, max_nfev=50).x for it in starts), key=misfit_m)
@@ -87,6 +88,7 @@ def _examine(data: RangeData, name: str) -> MisplacedBeacon | None:
         place = data.beacons[like]
     else:
         like = ""
+
     if _WORSE * misfit_m(place) > given_m or math.dist(place, data.beacons[name]) < _APART_M:
         return None
     return MisplacedBeacon(name, given_m, misfit_m(place), place, like)

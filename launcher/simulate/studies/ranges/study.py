@@ -28,7 +28,7 @@ MOST_NAMED = 5
 """Greatest number of rejected ranges that the summary names; all are in ``rejected.csv``."""
 
 PAUSE = 20
-"""Ranges that are this many usual intervals apart have a pause between them."""
+"""Gap between two ranges, in median intervals, above which it counts as a pause."""
 
 
 def study_beacons(folder: Path, data: RangeData, bound_m: float | None, tell: Callable[[str], None] = print) -> str:
@@ -36,6 +36,7 @@ def study_beacons(folder: Path, data: RangeData, bound_m: float | None, tell: Ca
     folder.mkdir(parents=True, exist_ok=True)
     tell(f"{data.name}: {len(data.beacons)} beacons from {_counted(data)}")
     found = find_beacons(data, bound_m)
+
     reading = ("beacon", "ranges", "scale", "offset_m", "bound_m")
     result = ("center_error_m", "solved_error_m", "tight_m2", "inside", "tight_inside")
     rows = [
@@ -44,6 +45,7 @@ def study_beacons(folder: Path, data: RangeData, bound_m: float | None, tell: Ca
     ]
     drawing.write_table(folder / "beacons.csv", (*reading, "area_m2", *result), rows)
     _draw_beacons(data, found, folder / "beacons.png")
+
     errors = {
         f"error of the ellipsoid's centre after {PASSES} passes": [one.center_error_m for one in found],
         "error of least squares from the tight set": [one.solved_error_m for one in found],
@@ -61,6 +63,7 @@ def study_beacons(folder: Path, data: RangeData, bound_m: float | None, tell: Ca
         + _worry(one.verdict)
         for one in found
     ]
+
     if bound_m is None and (wide := [one for one in found if one.bound_m > 2 * MARGIN * one.usual_m]):
         names = ", ".join(one.beacon for one in wide)
         usual = max(one.usual_m for one in wide)
@@ -68,6 +71,7 @@ def study_beacons(folder: Path, data: RangeData, bound_m: float | None, tell: Ca
             f"  ε for {names} is decided by less than 1 % of the ranges, the others keep {usual:.2f} m: with "
             f"--bound {1.5 * usual:.2g} or so the sets are smaller, and those few count as corrupt"
         )
+
     lines += _name_rejected(folder, data, sorted({index for one in found for index in one.rejected}))
     return _finish(folder, data, lines, find_misplaced(data))
 
@@ -82,6 +86,7 @@ def study_target(
     misplaced = find_misplaced(data)
     fastest_m_s = find_fastest(data.path)
     is_faster = fastest_m_s > found.speed_m_s
+
     columns = ("t_s", "x_m", "y_m", "center_x_m", "center_y_m", "error_m", "area_m2", "tight_m2")
     series = (found.truth, found.centers, found.errors_m[:, None], found.areas[:, None], found.tight_areas[:, None])
     numbers = np.hstack([found.times[:, None], *series])
@@ -94,6 +99,7 @@ def study_target(
         ],
     )
     _draw_target(data, found, folder / "target.png")
+
     lines = [
         f"{data.name}: ε = {found.bound_m:.2f} m, v = {found.speed_m_s:.3g} m/s, {found.ranges} ranges at "
         f"{len(found.times)} times, {len(found.rejected)} contradict the ellipsoid",
@@ -103,6 +109,7 @@ def study_target(
         f"  tight set  outside {1 - found.tight_inside.mean():.2%} of the times, median area "
         f"{np.median(found.tight_areas):.2f} m²" + ("" if is_faster or misplaced else _worry(found.verdict)),
     ]
+
     if is_faster:
         lines.append(
             f"  The path is at up to {fastest_m_s:.2f} m/s, faster than v, so the sets may lose the node: use --speed "
@@ -119,6 +126,7 @@ def study_target(
             "  The tight set lost the node, so some ranges were further off than ε or the node was faster than v; "
             "the ranges alone did not show it. Try a larger --bound or --speed"
         )
+
     lines += [
         f"  beacon {name}: its ranges read {-one.offset_m:+.2f} m, and are then at most {one.bound_m:.2f} m off "
         f"(learned from {one.kept})"
@@ -176,6 +184,7 @@ def _draw_beacons(data: RangeData, found: list[BeaconFinding], file: Path) -> No
     figure = drawing.new_figure(5.5 + 3.2 * columns, 6.4)
     figure.suptitle(f"{data.name}: beacons from ranges alone", fontsize=11, x=0.01, ha="left")
     grid = figure.add_gridspec(2, columns + 2)
+
     whole = figure.add_subplot(grid[:, :2])
     whole.plot(*data.path[:, 1:].T, color=drawing.ROBOTS[0], linewidth=0.5, alpha=0.7, label="path")
     places = np.array([one.place for one in found])
@@ -183,6 +192,7 @@ def _draw_beacons(data: RangeData, found: list[BeaconFinding], file: Path) -> No
     for one, (x, y) in zip(found, places, strict=True):
         whole.annotate(one.beacon, (float(x), float(y)), (5, 4), textcoords="offset points", fontsize=9)
     drawing.dress_plane(whole, "path and beacons", *_window(np.vstack([data.path[:, 1:], places])))
+
     for number, one in enumerate(found):
         axes = figure.add_subplot(grid[number // columns, 2 + number % columns])
         drawing.draw_ellipse(axes, one.feasible.base_projection(), drawing.PROJECTION, "base projection")
@@ -196,6 +206,7 @@ def _draw_beacons(data: RangeData, found: list[BeaconFinding], file: Path) -> No
         half = 0.55 * float((high - low).max())
         title = f"beacon {one.beacon}: feasible {one.feasible.area_m2:.1f}, tight {one.tight_m2:.2f} m²"
         drawing.dress_plane(axes, title, middle - half, middle + half)
+
     drawing.legend_below(figure, 7)
     drawing.write_figure(figure, file)
 
@@ -210,6 +221,7 @@ def _draw_target(data: RangeData, found: TargetFinding, file: Path) -> None:
     )
     grid = figure.add_gridspec(2, 2, width_ratios=(1, 1.25))
     plane = figure.add_subplot(grid[:, 0])
+
     columns = (found.truth, found.centers, found.errors_m[:, None], found.areas[:, None], found.tight_areas[:, None])
     times, x, y, center_x, center_y, error, area, tight_area = _with_pauses(found.times, np.hstack(columns)).T
     plane.plot(x, y, color=drawing.INK, linewidth=1.2, label="truth")
@@ -217,6 +229,7 @@ def _draw_target(data: RangeData, found: TargetFinding, file: Path) -> None:
     places = np.array(list(data.beacons.values()))
     plane.plot(*places.T, "D", color=drawing.ROBOTS[0], markersize=5, linestyle="none", label="beacons")
     drawing.dress_plane(plane, "path", *_window(np.vstack([places, found.truth])))
+
     errors = figure.add_subplot(grid[0, 1])
     areas = figure.add_subplot(grid[1, 1])
     errors.semilogy(times, error, color=drawing.FEASIBLE, linewidth=0.8)
@@ -243,7 +256,6 @@ def _with_pauses(times: Floats, columns: Floats) -> Floats:
 
 
 def _window(points: Floats) -> tuple[Floats, Floats]:
-    low = points.min(axis=0)
-    high = points.max(axis=0)
+    low, high = points.min(axis=0), points.max(axis=0)
     margin = 0.06 * float((high - low).max())
     return low - margin, high + margin

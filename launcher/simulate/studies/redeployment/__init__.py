@@ -1,1 +1,1 @@
-"""How much does the exact search save?"""
+"""Measures how much the exact search saves over the thesis' searches."""

@@ -24,7 +24,7 @@ BASE = drawing.INK
 
 
 def dearer(answers: Sequence[SearchResults], search: str) -> Floats:
-    """Excess of a search's costs over the optimum, as a share of this: (n,) float, inf where it found nothing."""
+    """Return the relative excess of a search's costs over the optimum: (n,) float, inf where it found nothing."""
     return np.array([max(one.costs[search] / one.costs["exact"] - 1.0, 0.0) for one in answers])
 
 
@@ -64,33 +64,33 @@ def draw_times(found: Mapping[str, Mapping[int, Sequence[SearchResults]]], file:
 
 
 def draw_example(ground: PlacementGraph, task: Task, question: RedeploymentTask, file: Path) -> None:
-    """Draw a redeployment by one-edge search beside the optimum: the deployments before and after, and the ways."""
+    """Draw a redeployment by one-edge search beside the optimum: the deployments before and after, and the paths."""
     figure = drawing.new_figure(12.5, 5.6)
     title = f"{ground.environment.name}: one redeployment of base B, person A and {question.nodes - 2} robots"
     figure.suptitle(f"{title}, μ = {question.mu_m:g} m", fontsize=11, x=0.01, ha="left")
-    for number, (name, found) in enumerate(
+
+    searches = (
         (
-            (
-                "one edge away from the previous tree",
-                redeploy(task.move, ground.weights, question.mu_m, "one-edge", task.tree),
-            ),
-            ("exact: over all trees", redeploy(task.move, ground.weights, question.mu_m)),
-        )
-    ):
+            "one edge away from the previous tree",
+            redeploy(task.move, ground.weights, question.mu_m, "one-edge", task.tree),
+        ),
+        ("exact: over all trees", redeploy(task.move, ground.weights, question.mu_m)),
+    )
+    for number, (name, found) in enumerate(searches):
         axes = figure.add_subplot(1, 2, number + 1)
         draw_walls(axes, ground.environment)
         driven = _draw_redeployment(axes, ground, task, found)
-        low = ground.environment.outer.min(axis=0)
-        high = ground.environment.outer.max(axis=0)
+        low, high = ground.environment.outer.min(axis=0), ground.environment.outer.max(axis=0)
         drawing.dress_plane(
             axes, f"{name}: cost {found.cost:.1f} m, of which the robots drive {driven:.1f} m", low - 1.0, high + 1.0
         )
+
     drawing.legend_below(figure, 5)
     drawing.write_figure(figure, file)
 
 
 def _draw_redeployment(axes: Axes, ground: PlacementGraph, task: Task, found: Redeployment) -> float:
-    """Draw one of the two, and return the metres that the robots drive."""
+    """Draw one redeployment, and return the metres that the robots drive."""
     before = ground.positions[task.before]
     after = ground.positions[found.cells]
     for number, (i, j) in enumerate(task.tree):
@@ -99,13 +99,14 @@ def _draw_redeployment(axes: Axes, ground: PlacementGraph, task: Task, found: Re
         axes.plot(
             *after[[i, j]].T, color=COLOURS["exact"], linewidth=1.3, label="_" if number else "links after", zorder=4
         )
+
     driven = 0.0
     for i in range(len(before)):
-        way = ground.geodesics.path(before[i], after[i])
-        driven += float(np.hypot(*np.diff(way, axis=0).T).sum()) if i > 1 else 0.0
+        path = ground.geodesics.path(before[i], after[i])
+        driven += float(np.hypot(*np.diff(path, axis=0).T).sum()) if i > 1 else 0.0
         colour = AGENT if i == 1 else COLOURS["one-edge"]
         axes.plot(
-            *way.T,
+            *path.T,
             "--",
             color=colour,
             linewidth=1.1,
@@ -115,6 +116,7 @@ def _draw_redeployment(axes: Axes, ground: PlacementGraph, task: Task, found: Re
         if i:
             axes.plot(*before[i], "o", markerfacecolor="white", markeredgecolor=colour, markersize=6, zorder=6)
             axes.plot(*after[i], "o", color=colour, markersize=7, markeredgecolor="white", zorder=7)
+
     for name, place, colour in (("B", after[0], BASE), ("A", after[1], AGENT)):
         axes.plot(*place, "s" if name == "B" else "o", color=colour, markersize=9, zorder=8)
         axes.annotate(name, place, ha="center", va="center", color="white", fontsize=7, fontweight="bold", zorder=9)

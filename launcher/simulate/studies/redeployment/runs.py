@@ -1,9 +1,10 @@
 """Random redeployments on the thesis' maps, each planned by every search.
 
-Base, agents and robots begin at random places. The exact search deploys them at the least cost; that is the deployment
-before. Then every agent gets another random place, the base stays, and the team is redeployed: a robot's way costs its
-metres, a link μ times its virtual weight (thesis eq. 42). Robots that are not needed stay in the tree. Places that k
-nodes cannot join, before or after, are drawn again.
+Base, agents and robots begin at random positions. The exact search deploys them at the least cost, which gives the
+first
+deployment. Then every agent gets another random position, the base stays, and the team is redeployed. A robot's path
+costs its metres, and a link μ times its virtual weight (thesis eq. 42). Robots that are not needed stay in the tree.
+Positions that k nodes cannot join, before or after, are drawn again.
 """
 
 from __future__ import annotations
@@ -45,7 +46,7 @@ MU_M = 5.0
 SEARCHES = ("exact", "one-edge", "one-edge, repeated", "fixed")
 
 TRIES = 2000
-"""Limit of draws for places that k nodes can join."""
+"""Greatest number of draws for positions that k nodes can join."""
 
 
 class NothingToJoin(ValueError):
@@ -63,7 +64,7 @@ class RedeploymentTask:
     near: bool = False
     """Whether agents go only to places that they see."""
     idle: bool = False
-    """Whether robots that are not needed may leave the tree. Before, all of them are in it."""
+    """Whether robots that are not needed may leave the tree. Before the redeployment, all robots are in it."""
 
     @property
     def ends(self) -> list[int]:
@@ -80,9 +81,9 @@ class Task:
     tree: Ints
     """(k − 1, 2) int: the links between them."""
     move: Floats
-    """(k, N) float, metres: cost of each node's way to each placement; base and agents have only one."""
+    """(k, N) float, metres: cost of each node's path to each placement. Base and agents have only one placement."""
     drawn: int
-    """Draws of places until these could be joined."""
+    """Number of draws until the positions could be joined."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,9 +91,9 @@ class SearchResults:
     """Answers of all searches to one task."""
 
     costs: Mapping[str, float]
-    """Metres; inf if the search found nothing."""
+    """The cost of each search's result, in metres; inf if the search found nothing."""
     seconds: Mapping[str, float]
-    """Seconds of processor time. The links are made beforehand, as they do not change."""
+    """The processor time of each search. The links are made beforehand, because they do not change."""
     drawn: int
 
 
@@ -114,6 +115,7 @@ def draw_tasks(ground: PlacementGraph, question: RedeploymentTask, number: int, 
     rng = np.random.default_rng([seed, question.nodes, question.agents])
     places = len(ground)
     fixed = 1 + question.agents
+
     for _ in range(number):
         for drawn in range(1, TRIES + 1):
             before = rng.choice(places, fixed, replace=False)
@@ -121,10 +123,12 @@ def draw_tasks(ground: PlacementGraph, question: RedeploymentTask, number: int, 
             for agent in range(1, fixed):
                 choices = np.flatnonzero(ground.visible[before[agent]]) if question.near else np.arange(places)
                 after[agent] = rng.choice(choices[choices != before[0]])
+
             team = np.concatenate((before, rng.integers(0, places, question.nodes - fixed)))
             start = redeploy(_terminals(before, ground.distances[team]), ground.weights, question.mu_m)
             if start.tree is None:
                 continue
+
             move = _terminals(after, ground.distances[start.cells])
             if np.isfinite(redeploy(move, ground.weights, question.mu_m).cost):
                 yield Task(start.cells, start.tree, move, drawn)
@@ -141,7 +145,7 @@ def answer(task: Task, ends: list[int], links: SparseLinks, priced: Floats) -> S
     Args:
         task: the redeployment.
         ends: nodes that the tree must contain.
-        links: of the placements.
+        links: the links of the placements.
         priced: (N, N) float: μ W, from which the links are made.
     """
     prices = np.zeros(len(task.move))
@@ -170,7 +174,7 @@ def answer_all(ground: PlacementGraph, question: RedeploymentTask, number: int, 
 
 
 def _search_one_edge(task: Task, ends: list[int], links: SparseLinks, priced: Floats, repeated: bool) -> float:
-    """Repeat algorithm 7 from the present tree until no modification is cheaper."""
+    """Return the cost by algorithm 7 from the present tree. If ``repeated``, it runs until nothing gets cheaper."""
     cost, tree = best_modification(links, task.move, task.tree, ends)
     while repeated:
         better, tree = best_modification(links, task.move, tree, ends)
@@ -180,7 +184,7 @@ def _search_one_edge(task: Task, ends: list[int], links: SparseLinks, priced: Fl
 
 
 def _cost(move: Floats, priced: Floats, placed: tuple[Ints, Ints] | None) -> float:
-    """Cost of ways and links of a placed tree; inf if it could not be placed."""
+    """Return the cost of the paths and links of a placed tree; inf if it could not be placed."""
     if placed is None:
         return np.inf
     tree, cells = placed

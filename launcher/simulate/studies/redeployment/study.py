@@ -30,7 +30,7 @@ from planning.cells.decomposition import CellKind
 
 NODES = (4, 5, 6, 7, 8)
 VARIED = 6
-"""k of the variations."""
+"""The number k of nodes in the variations."""
 
 VARIATIONS = {
     "two agents": RedeploymentTask(VARIED, agents=2),
@@ -43,7 +43,7 @@ VARIATIONS = {
 """Variations by name. Each differs from the main task at this k in what the name says."""
 
 SAME = 1e-9
-"""Costs with a smaller relative difference are equal."""
+"""Relative difference below which two costs count as equal."""
 
 EXAMPLE = "room3"
 """Map of the case that is drawn."""
@@ -59,16 +59,17 @@ def study_redeployment(
     """Redeploy teams at random by every search, draw, and sum up.
 
     Args:
-        folder: is made; files in it of the same names are replaced.
-        number: redeployments of each map and k.
-        seed: of the random places.
-        grounds: maps, each with its kind of cells.
-        tell: is told of each step.
+        folder: the output folder. It is created, and files of the same names in it are replaced.
+        number: the number of redeployments for each map and k.
+        seed: the seed of the random positions.
+        grounds: the maps, each with its kind of cells.
+        tell: takes a message at each step.
 
     Returns:
         The text of ``summary.md``.
     """
     folder.mkdir(parents=True, exist_ok=True)
+
     found: dict[str, dict[int, list[SearchResults]]] = {}
     varied: dict[str, dict[str, list[SearchResults]]] = {}
     sizes = {}
@@ -88,10 +89,12 @@ def study_redeployment(
             worst = int(np.argmax(np.where(np.isfinite(more), more, -1.0)))
             task = next(islice(draw_tasks(ground, RedeploymentTask(VARIED), number, seed), worst, None))
             draw_example(ground, task, RedeploymentTask(VARIED), folder / "example.png")
+
     tell("figures")
     draw_costs(found, folder / "costs.png")
     draw_times(found, folder / "times.png")
     draw_programme(folder / "exact.png")
+
     drawing.write_table(
         folder / "redeployments.csv",
         (
@@ -114,6 +117,7 @@ def study_redeployment(
             for search in SEARCHES
         ],
     )
+
     text = sum_up(found, varied, number)
     (folder / "summary.md").write_text(text, encoding="utf-8")
     return text
@@ -157,6 +161,7 @@ def sum_up(
         "starts from the previous tree, as in the thesis; *repeated* continues until no edge makes it cheaper; *fixed* "
         f"keeps the tree. Positions that k nodes cannot join were drawn again ({drawn:.2f} draws each).\n",
     ]
+
     for search in SEARCHES[1:]:
         parts += [
             f"## {search.capitalize()}: cost above the optimum\n",
@@ -164,9 +169,13 @@ def sum_up(
             "there is one (∞ where such cases reach that quantile).\n",
             _table(
                 ("map", *(f"k = {nodes}" for nodes in NODES)),
-                [(name, *(_told(by_nodes[nodes], search) for nodes in NODES)) for name, by_nodes in found.items()],
+                [
+                    (name, *(_table_cell(by_nodes[nodes], search) for nodes in NODES))
+                    for name, by_nodes in found.items()
+                ],
             ),
         ]
+
     parts += [
         "## All maps together\n",
         _table(
@@ -183,8 +192,8 @@ def sum_up(
             [
                 (
                     name,
-                    _told(found[name][VARIED], "one-edge"),
-                    *(_told(by_name[variation], "one-edge") for variation in VARIATIONS),
+                    _table_cell(found[name][VARIED], "one-edge"),
+                    *(_table_cell(by_name[variation], "one-edge") for variation in VARIATIONS),
                 )
                 for name, by_name in varied.items()
             ],
@@ -193,7 +202,7 @@ def sum_up(
     return "\n".join(parts)
 
 
-def _told(answers: Sequence[SearchResults], search: str) -> str:
+def _table_cell(answers: Sequence[SearchResults], search: str) -> str:
     _, middle, high, worst, none, _ = measure(answers, search)
     text = " · ".join("∞" if np.isinf(more) else f"{100 * more:.0f}" for more in (middle, high, worst))
     return f"{text} ({none:.1%})" if none else text

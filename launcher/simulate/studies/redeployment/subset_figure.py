@@ -25,7 +25,7 @@ TREE = {4: (0.0, 0.0), 1: (-1.35, -1.1), 3: (-2.1, -2.2), 5: (-0.75, -2.2), 2: (
 EDGES = ((4, 1), (1, 3), (1, 5), (4, 2), (2, 6))
 
 CELLS = 700
-"""N of the third panel. A fifth of all pairs see each other, as in room3 with bitangents."""
+"""The number N of cells in the third panel. A fifth of all pairs see each other, as in room3 with bitangents."""
 LINKS = CELLS**2 // 5
 
 
@@ -40,7 +40,7 @@ def draw_programme(file: Path) -> Path:
 
 
 def count_work(nodes: int) -> dict[str, float]:
-    """Count the sums that several ways to the optimum take, for k nodes on :data:`CELLS` placements."""
+    """Count the additions that several searches take, for k nodes on :data:`CELLS` placements."""
     trees = float(nodes) ** (nodes - 2)
     return {
         "every tree, every placement: k^(k−2) · N^k": trees * float(CELLS) ** nodes,
@@ -99,8 +99,7 @@ def _draw_nodes(axes: Axes, colours: dict[int, str]) -> None:
 def _enclose(axes: Axes, nodes: Sequence[int], colour: str, label: str, place: tuple[float, float]) -> None:
     from matplotlib.patches import FancyBboxPatch
 
-    low = np.min([TREE[n] for n in nodes], axis=0)
-    high = np.max([TREE[n] for n in nodes], axis=0)
+    low, high = np.min([TREE[n] for n in nodes], axis=0), np.max([TREE[n] for n in nodes], axis=0)
     width, height = high - low + 0.5
     round_box = "round,pad=0.12"
     axes.add_patch(

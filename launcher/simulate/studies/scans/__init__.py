@@ -1,1 +1,1 @@
-"""What would the guard make of a real laser scanner? A recorded drive is played through a robot's own code."""
+"""Plays a recorded drive through a robot's own code, to show what the guard makes of a real laser scanner."""

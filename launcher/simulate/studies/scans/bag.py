@@ -1,4 +1,4 @@
-"""Makes a log of the messages of a bag: finds the robot's poses, and the scanner's place on the robot."""
+"""Converts the messages of a bag into a log. It finds the robot's poses, and the scanner's pose on the robot."""
 
 from __future__ import annotations
 
@@ -19,29 +19,31 @@ from launcher.simulate.studies.scans.log import LaserLog, LoggedPose, LoggedScan
 from planning.arrays import Floats
 
 SHORTEST_S: Final = 3.0
-"""Fewer seconds of scans tell nothing."""
+"""Least duration of the scans that can be judged."""
 
 BACK_S = 1.0
 AHEAD_S = 600.0
-"""A clock has been set if it steps back or ahead by more between two scans."""
+"""The steps back and ahead between two scans beyond which a clock counts as having been set."""
 
 PACE_ERROR: Final = 0.1
-"""Stamps are of a simulator if their pace differs from that of the recorder's clock by more than this share."""
+"""Relative difference between the pace of the stamps and the recorder's clock above which the stamps count as a
+simulator's."""
 
 FARTHER_M = 0.2
 FARTHER_SHARE = 0.08
-"""A scanner moves if this share of its steady echoes is `FARTHER_M` farther than usual. Walkers shorten rays."""
+"""A scanner counts as moving if this share of its steady echoes is `FARTHER_M` farther than usual. Nearer echoes do not
+count, because passers-by shorten rays."""
 
 
 def read_bag(path: Path, topic: str | None, options: Ros2Options, *, in_map: bool, start: Place | None) -> LaserLog:
-    """The drive that a bag has recorded.
+    """Read the drive that a bag has recorded.
 
     Args:
-        path: of the bag.
+        path: the bag's path.
         topic: as for :func:`read_messages`.
-        options: of the robot's driver.
+        options: the options of the robot's driver.
         in_map: whether the poses have to be in the frame of a map. Otherwise the odometry's frame will do.
-        start: the robot's first pose in that map; None: the bag's transforms tell it.
+        start: the robot's first pose in that map. With None, it is taken from the bag's transforms.
 
     Raises:
         UnfitBag: the bag cannot be read, or lacks something that has no substitute.
@@ -67,6 +69,7 @@ def _make_log(messages: Sequence[BagMessage], options: Ros2Options, map_frame: s
             f"The stamps run at {pace:.2g} times the recorder's clock, so the bag is played in simulated time. "
             "To measure delays, record with --use-sim-time."
         )
+
     scans = _list_scans(messages)
     scanner = scans[0].message.header.frame_id.lstrip("/")
     tf = TfPlace(replace(options, tf=SHARED), lambda: False)
@@ -74,6 +77,7 @@ def _make_log(messages: Sequence[BagMessage], options: Ros2Options, map_frame: s
     for one in messages:
         if one.kind in ("tf", "tf_static"):
             tree.hear(one.message, one.arrived_s if one.kind == "tf" else None)
+
     bases = [frame for frame in tree.chain(scanner) if frame.rpartition("/")[2] in BASE_FRAMES]
     if other := next((one.topic for one in messages if one.kind == "other_odometry"), None):
         above = tree.chain(options.base_frame.lstrip("/") or (bases[-1] if bases else ""))[:-1]
@@ -85,11 +89,13 @@ def _make_log(messages: Sequence[BagMessage], options: Ros2Options, map_frame: s
     if odometry := next((one.message for one in messages if one.kind == "odometry"), None):
         tf.base_frame = odometry.child_frame_id.lstrip("/")
     tf.base_frame = tf.base_frame or options.base_frame.lstrip("/") or (bases[-1] if bases else "")
+
     if (mount := tf.scanner(scanner) if options.scanner_at is None else (options.scanner_at, False)) is None:
         assumptions.append(
             f"No transform leads to '{scanner}', so the scanner is taken to look ahead from the robot's centre. "
             "If it does not, record /tf_static or set options.scanner_at."
         )
+
     tree.forget_motion()
     if not (poses := list(_find_poses(messages, tree, "" if odometry else tf.base_frame, map_frame))):
         if map_frame is not None:
@@ -99,9 +105,13 @@ def _make_log(messages: Sequence[BagMessage], options: Ros2Options, map_frame: s
         assumptions.append(
             "The bag has no odometry, so the robot is taken to stand still, and its scans to be on time."
         )
+
     if min(poses[-1].arrived_s, scans[-1].arrived_s) - max(poses[0].arrived_s, scans[0].arrived_s) < SHORTEST_S:
         raise ValueError(f"less than {SHORTEST_S:g} s of the scans on {topic} have poses; record both for a minute")
-    return LaserLog(topic, scans, poses, *(mount or (SAME_FRAME, False)), assumptions)
+    mount_pose, is_upside_down = mount or (SAME_FRAME, False)
+    return LaserLog(
+        topic=topic, scans=scans, poses=poses, mount=mount_pose, is_upside_down=is_upside_down, assumptions=assumptions
+    )
 
 
 def _list_scans(messages: Sequence[BagMessage]) -> list[LoggedScan]:
@@ -117,7 +127,7 @@ def _read_clocks(messages: Sequence[BagMessage]) -> Floats:
 
 
 def _find_simulated_pace(messages: Sequence[BagMessage]) -> float | None:
-    """Seconds of the stamps per second of the recorder; None unless they are of a slow, fast or paused simulator."""
+    """Return the stamps' seconds per second of the recorder; None unless a slow, fast or paused simulator made them."""
     clocks_s = _read_clocks(messages)
     passed_s, stamped_s = np.diff(clocks_s[:, np.linspace(0, clocks_s.shape[1] - 1, 10).astype(int)])
     if min(passed_s.min(), stamped_s.min()) <= 0.0:

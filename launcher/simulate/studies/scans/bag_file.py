@@ -10,7 +10,7 @@ from agents.ros2.options import Ros2Options
 from launcher.simulate.studies.scans.mcap_kinds import name_foreign_content
 
 Kind = Literal["scan", "odometry", "other_odometry", "tf", "tf_static"]
-"""``other_odometry`` is in another namespace than the robot, so it may be that of a teammate."""
+"""The kind of a message. ``other_odometry`` is in another namespace than the robot, so it may be a teammate's."""
 
 SUFFIXES: Final = (".bag", ".db3", ".mcap")
 
@@ -33,8 +33,8 @@ def read_messages(path: Path, topic: str | None, options: Ros2Options) -> Iterat
 
     Args:
         path: a file of ROS 1, or a folder of ROS 2, or one file of such a folder.
-        topic: of the scans; None: the only one, or else the one that the options name.
-        options: of the robot's driver.
+        topic: the topic of the scans. With None, it is the only such topic, or else the one that the options name.
+        options: the options of the robot's driver.
 
     Raises:
         UnfitBag: rosbags is not installed; the bag is absent, damaged or foreign; or a topic is absent or ambiguous.
@@ -44,6 +44,7 @@ def read_messages(path: Path, topic: str | None, options: Ros2Options) -> Iterat
         from rosbags.typesys import Stores, get_typestore
     except ModuleNotFoundError:
         raise UnfitBag(f"{path}: reading a bag needs the extra sightline[bags]: pip install 'rosbags>=0.11'") from None
+
     _check_path(path)
     try:
         # Before Iron, a bag of ROS 2 holds no definitions of its messages.
@@ -60,6 +61,7 @@ def read_messages(path: Path, topic: str | None, options: Ros2Options) -> Iterat
         raise
     except Exception as problem:  # each storage and decoder raises whatever the wrong bytes lead to
         raise _unreadable(path, " ".join(str(problem).split()).rstrip(".") or type(problem).__name__) from problem
+
     if lacking > 0:
         raise _damaged(path, f"it lacks {lacking} of the messages that its index lists")
 
@@ -79,7 +81,7 @@ def _check_path(path: Path) -> None:
 
 
 def _unreadable(path: Path, why: str) -> UnfitBag:
-    """The refusal of a bag at which rosbags has failed. That library also fails at sound files of other kinds."""
+    """Return the error for a bag on which rosbags has failed. It also fails on intact files of other kinds."""
     for file in sorted(path.glob("*.mcap")) if path.is_dir() else [path]:
         if foreign := name_foreign_content(file):
             return UnfitBag(f"{file}: {foreign}")
@@ -91,7 +93,8 @@ def _unreadable(path: Path, why: str) -> UnfitBag:
 
 def _damaged(path: Path, why: str) -> UnfitBag:
     is_mcap = path.suffix == ".mcap" or (path.is_dir() and any(path.glob("*.mcap")))
-    tool = "`rosbag reindex`" if ".bag" in path.suffixes else "`mcap recover` and " * is_mcap + "`ros2 bag reindex`"
+    recover = "`mcap recover` and " if is_mcap else ""
+    tool = "`rosbag reindex`" if ".bag" in path.suffixes else f"{recover}`ros2 bag reindex`"
     return UnfitBag(f"{path}: the bag is cut short or damaged ({why}); copy it again, or mend it with {tool}")
 
 
@@ -108,12 +111,14 @@ def _choose_topics(path: Path, connections: Sequence[Any], scan: str | None, opt
     if len(found) != 1:
         fault = "scans on several topics" if found else f"no scans on {scan}"
         raise UnfitBag(f"{path}: the bag has {fault}; choose with --topic among {', '.join(scans)}")
+
     kinds: dict[str, Kind] = {found[0]: "scan"}
     offered = carrying("nav_msgs/msg/Odometry") if options.odometry else []
     odometry = _named(offered, options.odometry) or offered
     if len(odometry := _beside(odometry, found[0]) or odometry) > 1:
         remedy = f"choose with --set options.odometry=TOPIC among {', '.join(offered)}"
         raise UnfitBag(f"{path}: the bag has odometry on several topics; {remedy}")
+
     transforms = carrying("tf2_msgs/msg/TFMessage", "tf/msg/tfMessage")
     kinds |= dict.fromkeys(_beside(_named(transforms, "tf"), found[0]), "tf")
     kinds |= dict.fromkeys(_beside(_named(transforms, "tf_static"), found[0]), "tf_static")

@@ -1,4 +1,4 @@
-"""Counts what the guard has said in a replay, and what the scanner has done."""
+"""Sums up the guard's answers in a replay, and the behaviour of the scanner."""
 
 from __future__ import annotations
 
@@ -18,11 +18,12 @@ class Slowing(msgspec.Struct, frozen=True):
     """How often the guard has refused a speed."""
 
     of_s: float
-    """The time for which it was asked."""
+    """The time for which the guard was asked."""
     share: float | None
-    """None if it was never asked."""
+    """The share of that time in which the guard refused the speed; None if it was never asked."""
     causes: dict[str, float]
-    """The parts of that share, the greatest first. Each period counts for the cause that slows the robot most."""
+    """The part of ``share`` that each cause has, the greatest first. Each period counts for the cause that slows the
+    robot most."""
 
 
 class Findings(msgspec.Struct, frozen=True, kw_only=True):
@@ -33,14 +34,14 @@ class Findings(msgspec.Struct, frozen=True, kw_only=True):
     duration_s: float
     rate_hz: float
     without_echo: dict[str, float]
-    """The share of all rays for each spelling."""
+    """The share of all rays that have no echo, for each way to report that: ``inf``, ``zero`` and ``nan``."""
     age_s: float | None
     """The median age of a scan's first ray when the robot takes it; None if all scans were refused."""
     top_m_s: float
     as_driven: Slowing
-    """For the recorded velocity, while the robot drove forward."""
+    """The refusals of the recorded velocity, while the robot drove forward."""
     at_top_speed: Slowing
-    """For the top speed straight ahead, all the time."""
+    """The refusals of the top speed straight ahead, over the whole time."""
     body_sectors_deg: list[list[int]]
     dead_sectors_deg: list[list[int]]
     troubles: dict[str, str]
@@ -52,11 +53,13 @@ def find(replay: Replay, watch: Callable[[Period, Answer | None, Answer], None])
     log = replay.log
     body = replay.robot.body
     rays = replay.view.rays
+
     driven = []
     fastest = []
     ages_s = []
     own, dead = np.zeros((2, DEGREES))
     troubles = {"pose": Counter[str](), "no_scan": Counter[str]()}
+
     for period in replay.periods():
         fastest.append(period.ask(body.top_m_s))
         if period.drives:
@@ -71,11 +74,13 @@ def find(replay: Replay, watch: Callable[[Period, Answer | None, Answer], None])
             own = own + is_own
             dead = dead + rays.is_dead
             ages_s.append(scan.age_s)
+
     rate_hz = replay.robot.briefing.rates.control_hz
     mount_deg = round(np.degrees(log.mount[2]))
     is_own, is_dead = (np.roll(counts > 0.5 * len(ages_s), mount_deg) for counts in (own, dead))
     for first, last in replay.robot.options.body_sectors_deg:
         is_dead &= (np.arange(DEGREES) - first) % DEGREES > (last - first) % DEGREES
+
     return Findings(
         topic=log.topic,
         scans=len(log.scans),
@@ -101,7 +106,8 @@ def _sum_up(answers: Sequence[Answer], rate_hz: float) -> Slowing:
 def _count_spellings(log: LaserLog) -> dict[str, float]:
     counts = np.zeros(3)
     rays = 0
-    for _, message in log.scans:
+    for scan in log.scans:
+        message = scan.message
         ranges_m = message.ranges
         rays = rays + len(message.ranges)
         counts += np.sum([ranges_m > message.range_max, ranges_m == 0.0, np.isnan(ranges_m)], axis=1)
@@ -109,7 +115,7 @@ def _count_spellings(log: LaserLog) -> dict[str, float]:
 
 
 def _list_sectors(degrees: Bools) -> list[list[int]]:
-    """The runs among 360 degrees, a degree wider on each side, since rays may be two degrees apart."""
+    """List the sectors that are set among 360 degrees. Each is widened by 1° per side, as rays may be 2° apart."""
     wider = degrees | np.roll(degrees, 1) | np.roll(degrees, -1)
     firsts = np.flatnonzero(wider & ~np.roll(wider, 1)).tolist()
     runs = ((first, first + int(np.roll(wider, -first).argmin()) - 1) for first in firsts)

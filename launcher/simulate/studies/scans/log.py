@@ -13,7 +13,7 @@ from agents.hardware.frames import SAME_FRAME, Place, composed, inverted
 from planning.arrays import Floats
 
 SMOOTHED_S: Final = 0.5
-"""A velocity is the mean over this time."""
+"""Time over which a velocity is averaged."""
 
 
 class LoggedScan(NamedTuple):
@@ -24,30 +24,30 @@ class LoggedScan(NamedTuple):
 
 
 class LoggedPose(NamedTuple):
-    """One pose of the robot. Its stamp is of the robot's clock, as those of the scans are."""
+    """One pose of the robot. Its stamp comes from the robot's clock, as those of the scans do."""
 
     arrived_s: float
     stamp_s: float
     odometry: Place
-    """The robot in the odometry's frame."""
+    """The robot's pose in the odometry's frame."""
     frame: Place = SAME_FRAME
-    """The odometry's frame in the map."""
+    """The pose of the odometry's frame in the map."""
 
     @property
     def place(self) -> Place:
-        """The robot in the map."""
+        """The robot's pose in the map."""
         return composed(self.frame, self.odometry)
 
 
 @dataclass(frozen=True)
 class LaserLog:
-    """At least two scans and one pose, each in the order of their arrival."""
+    """A recorded drive with at least two scans and one pose, each in the order of their arrival."""
 
     topic: str
     scans: Sequence[LoggedScan]
     poses: Sequence[LoggedPose]
     mount: Place = SAME_FRAME
-    """The scanner's place on the robot."""
+    """The scanner's pose on the robot."""
     is_upside_down: bool = False
     assumptions: Sequence[str] = ()
     """Sentences on what the log lacks, and what stands in for it."""
@@ -58,7 +58,7 @@ class LaserLog:
         return self.scans[-1].arrived_s - self.scans[0].arrived_s
 
     def odometry_at(self, stamp_s: float) -> Place:
-        """The robot in the odometry's frame, interpolated."""
+        """Return the robot's interpolated pose in the odometry's frame."""
         x, y, heading_rad = (float(np.interp(stamp_s, self._odometry[0], column)) for column in self._odometry[1:])
         return x, y, heading_rad
 

@@ -1,4 +1,4 @@
-"""Tells a whole MCAP file that rosbags cannot read from a damaged one.
+"""Tells an intact MCAP file that rosbags cannot read from a damaged one.
 
 A file is a sequence of records between two magic numbers. Each record has an opcode, and the length of its content.
 """
@@ -17,7 +17,7 @@ _CHANNEL = 4
 
 
 def name_foreign_content(file: Path) -> str:
-    """What a whole file holds that is not of ROS 2, and a remedy; empty if it holds nothing such, or is damaged."""
+    """Name what an intact file holds that is not of ROS 2, with a remedy; empty for any other file."""
     try:
         profile, foreign = _list_contents(file)
     except (struct.error, ValueError, OSError, OverflowError):
@@ -30,11 +30,12 @@ def name_foreign_content(file: Path) -> str:
 
 
 def _list_contents(file: Path) -> tuple[str, list[str]]:
-    """The profile, and the foreign topics or else types. Chunks are skipped, since a summary repeats both."""
+    """Return the profile, and the foreign topics or else types. Chunks are skipped, as the summary repeats both."""
     profile = ""
     topics = set[str]()
     types = set[str]()
     opcode = 0
+
     with file.open("rb") as stream:
         magic = stream.read(len(_MAGIC))
         while magic == _MAGIC and opcode != _FOOTER:
@@ -51,6 +52,7 @@ def _list_contents(file: Path) -> tuple[str, list[str]]:
                 if encoding not in ("cdr", "ros2msg", "ros2idl", "omgidl", ""):
                     (types if opcode == _SCHEMA else topics).add(f"{name} in {encoding}")
             stream.seek(end)
+
         if stream.read(len(_MAGIC)) != _MAGIC:
             raise ValueError("a magic number is missing")
     return profile, sorted(topics or types)

@@ -1,6 +1,6 @@
 """Finds a scanner that is mounted otherwise than the log says, by comparing its scans with the odometry.
 
-With the right mount, odometry lays each scan onto an earlier one. Positions are complex numbers, in metres.
+With the right mount, the odometry aligns each scan with an earlier one. Positions are complex numbers, in metres.
 """
 
 from __future__ import annotations
@@ -29,24 +29,25 @@ HITS = 60
 """Least number of hits that a scan needs to be compared."""
 
 MISSES_M: Final = 0.25
-"""A hit this far from all hits of the other scan counts as a whole miss, and a nearer one as a part."""
+"""Distance from all hits of the other scan at which a hit counts as a whole miss. A nearer hit counts as part of
+one."""
 
 CLEARLY: Final = 0.15
-"""A pair of scans speaks for a mount that spares it this share of misses."""
+"""Reduction of the share of misses by which a pair of scans speaks for a mount."""
 
 TURNS_DEG: Final = np.arange(0, 360, 15)
 
 
 class MountError(NamedTuple):
-    """What has to be done to the scans, in this order, so that they agree with the odometry."""
+    """The correction that makes the scans agree with the odometry: first the mirroring, then the turn."""
 
     is_mirrored: bool
     turn_deg: int
-    """Counter-clockwise."""
+    """The turn, counter-clockwise."""
 
 
 def find_mount_error(log: LaserLog) -> MountError | None:
-    """None if no other mount is clearly better. Only a drive with turns shows that scans are mirrored."""
+    """Return the mount's error; None if no other mount is clearly better. Mirrored scans show only in turns."""
     chosen: list[tuple[Place, NDArray[np.complex128]]] = []
     for _, message in log.scans:
         if not log.poses[0].stamp_s <= (stamp_s := stamp_of(message)) <= log.poses[-1].stamp_s:
@@ -54,9 +55,11 @@ def find_mount_error(log: LaserLog) -> MountError | None:
         place = composed(log.odometry_at(stamp_s), log.mount)
         if (not chosen or _are_apart(chosen[-1][0], place)) and len(hits := _find_hits(message)) >= HITS:
             chosen.append((place, hits.conj() if log.is_upside_down else hits))
+
     if not (pairs := list(pairwise(chosen))[:: 1 + len(chosen) // MOST_PAIRS]):
         return None
     misses = np.array([_count_misses(old, new, composed(inverted(was), now)) for (was, old), (now, new) in pairs])
+
     found = None
     least = misses[:, 0, 0]
     for side, turn in enumerate(misses.sum(axis=0).argmin(axis=1).tolist()):

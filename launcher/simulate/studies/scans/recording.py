@@ -34,12 +34,14 @@ class ReplayRecording:
         self._path = path
         self._replay = replay
         file = self._file = RecordingFile(path, team=name, recording_id=str(uuid.uuid4()), peer="study")
+
         track = _drawn([one.place[:2] for one in replay.log.poses])
         file.log("floor/drive", rr.LineStrips2D([track], colors=ROBOT, radii=0.005), static=True)
         if replay.plan is not None:
             file.log("floor/map", rr.LineStrips2D(_drawn(replay.plan.walls), colors=FRONTIER), static=True)
         for curve, colour in (("driven", ROBOT), ("permitted", GAP)):
             file.log(f"speed/{curve}", rr.SeriesLines(colors=colour, names=curve), static=True)
+
         x_range, y_range = np.transpose([track.min(axis=0) - AROUND_M, track.max(axis=0) + AROUND_M])
         bounds = rrb.VisualBounds2D(x_range=x_range, y_range=y_range)
         endless = rrb.TimeRangeBoundary.infinite()
@@ -58,10 +60,12 @@ class ReplayRecording:
         x, y, heading_rad = period.place
         sweep = self._replay.view.latest
         file.set_time(round(1e9 * period.time_s))
+
         angles_rad = heading_rad + np.linspace(0.0, math.tau, 25)
         rim = self._replay.robot.body.radius_m * np.column_stack([np.cos(angles_rad), np.sin(angles_rad)])
         outline = np.add((x, y), np.vstack([(0.0, 0.0), rim]))
         file.log("floor/robot", rr.LineStrips2D([_drawn(outline)], colors=ROBOT, radii=0.02))
+
         if period.scan is not None:
             hits = period.scan.hits if period.scene is None or sweep is None else sweep.hits
             file.log("floor/echoes", rr.Points2D(_drawn(hits), colors=WALL, radii=0.02))
@@ -69,6 +73,7 @@ class ReplayRecording:
         moving = np.vstack([NOWHERE, *(one.places for one in seen.passers_by)])
         file.log("floor/passers_by", rr.Points2D(_drawn(moving), colors=AGENT, radii=0.05, draw_order=40.0))
         file.log("floor/unseen", rr.Points2D(_drawn(np.vstack([seen.unseen, seen.blind])), colors=CUT_OFF, radii=0.015))
+
         file.log("speed/driven", rr.Scalars(period.speed_m_s))
         file.log("speed/permitted", rr.Scalars(driven.speed_m_s if driven and driven.cause else period.speed_m_s))
         file.enter("slowed/as_driven", "not driving" if driven is None else name_cause(driven.cause) or "nothing")

@@ -38,22 +38,24 @@ from planning.world.world import World
 from protocol.messages import Point, State
 
 SETTLES_S: Final = 2.0
-"""The first seconds fill the grid, and are not judged. In a mission, the robot stands for longer before it sets off."""
+"""Time at the start that fills the grid, and is not judged. In a mission, the robot stands for longer before it sets
+off."""
 
 DRIVES_M_S: Final = 0.08
-"""A robot drives if it moves forward faster than this."""
+"""Forward speed above which a robot counts as driving."""
 
 HALL_M: Final = 50.0
-"""Without a map, the plan is an empty hall with its walls this far from the drive."""
+"""Distance from the drive to the walls of the empty hall that serves as the plan if there is no map."""
 
 
 class Answer(NamedTuple):
-    """What the guard says to a robot that would keep its velocity."""
+    """The guard's answer to a robot that would keep its velocity."""
 
     cause: str
-    """Empty if it may. Otherwise the name of a limit, or ``pose``, ``no_scan`` or ``passer_by``."""
+    """The reason for a refusal: the name of a limit, or ``pose``, ``no_scan`` or ``passer_by``. Empty if the robot may
+    keep its velocity."""
     speed_m_s: float
-    """The speed that the robot is told next."""
+    """The speed of the robot's next command."""
 
 
 class Period(NamedTuple):
@@ -61,17 +63,17 @@ class Period(NamedTuple):
 
     time_s: float
     place: Place
-    """Of the robot, in the map."""
+    """The robot's pose in the map."""
     speed_m_s: float
     turning_rad_s: float
-    """As recorded, but no faster than the studied robot."""
+    """The recorded turn rate. ``speed_m_s`` is the recorded speed, limited to the studied robot's top speed."""
     scene: Scene | None
-    """None if the robot has no pose that it trusts."""
+    """The guard's scene; None if the robot has no pose that it trusts."""
     message: Any = None
     scan: Scanned | None = None
-    """The new scan as it came, and as it was accepted."""
+    """The new scan as it was accepted. ``message`` is that scan as it arrived."""
     trouble: str = ""
-    """Why the pose or that scan was refused."""
+    """The reason why the pose or the scan was refused; empty if neither was."""
 
     @property
     def drives(self) -> bool:
@@ -93,16 +95,16 @@ class Period(NamedTuple):
 
 
 class Replay:
-    """One pass through a log. ``plan`` is the map that the poses are in, and has to hold some of them; or None."""
+    """One pass through a log. ``plan`` is the map of the poses, and has to contain some of them. It may be None."""
 
     def __init__(self, log: LaserLog, robot: StudiedRobot, plan: Environment | None) -> None:
         track = np.array([one.place[:2] for one in log.poses])
         options = robot.options
-        x0, y0 = track.min(axis=0) - HALL_M
-        x1, y1 = track.max(axis=0) + HALL_M
+        (x0, y0), (x1, y1) = track.min(axis=0) - HALL_M, track.max(axis=0) + HALL_M
         floor = plan or Environment([(x0, y0), (x1, y0), (x1, y1), (x0, y1)])
         x, y = track[floor.contains(track).argmax()].tolist()
         tables = Atlas(roadmap_for(robot.briefing, World(floor, (x, y)))).plan
+
         self.log = log
         self.robot = robot
         self.plan = plan
@@ -114,7 +116,7 @@ class Replay:
         self._surveyor = Surveyor(robot.traits, lambda: tables, _Nobody(), self.view, _Report(), lambda *_: None)
 
     def periods(self) -> Iterator[Period]:
-        """Each period after :data:`SETTLES_S`. :attr:`view` belongs to the one that was yielded last."""
+        """Yield each period after :data:`SETTLES_S`. :attr:`view` belongs to the period that was yielded last."""
         poses = deque(self.log.poses)
         scans = deque(self.log.scans)
         began_s = max(poses[0].arrived_s, scans[0].arrived_s)
@@ -126,22 +128,23 @@ class Replay:
             message = None
             while scans and scans[0].arrived_s <= now_s:
                 message = scans.popleft().message
-            period = self._live(message, now_s)
+            period = self._run_period(message, now_s)
             if now_s >= began_s + SETTLES_S:
                 yield period
 
-    def _live(self, message: Any, now_s: float) -> Period:
+    def _run_period(self, message: Any, now_s: float) -> Period:
         body = self.robot.body
         silent_s = self._place.silent_s(now_s)
         pose = self._place.pose(now_s, math.inf)
         speed_m_s, turning_rad_s = self.log.velocity_at(self._place.newest_stamp_s + silent_s)
+
         scan, trouble = (None, "") if message is None else self._read(message, (pose.x_m, pose.y_m), silent_s)
         pose, scan = self._judge.judge(pose, scan, now_s)
         doubt = self._judge.doubt if silent_s <= SILENT_S else "its odometry falls silent; check its base and network"
         if scan is not None and not doubt:
             list(self._surveyor.handle(scan, now_s))
-        x = pose.x_m + self.view.shift[0]
-        y = pose.y_m + self.view.shift[1]
+
+        x, y = pose.x_m + self.view.shift[0], pose.y_m + self.view.shift[1]
         heading_rad = pose.heading_rad or 0.0
         reading = self.view.read(self._walls, body)
         scene = Scene(
@@ -154,8 +157,17 @@ class Replay:
             scan=self.view.scene(reading, (), now_s),
             ground=np.array([(x, y, x, y, HALL_M)]),
         )
-        velocity = min(speed_m_s, body.top_m_s), turning_rad_s
-        return Period(now_s, (x, y, heading_rad), *velocity, None if doubt else scene, message, scan, doubt or trouble)
+
+        return Period(
+            time_s=now_s,
+            place=(x, y, heading_rad),
+            speed_m_s=min(speed_m_s, body.top_m_s),
+            turning_rad_s=turning_rad_s,
+            scene=None if doubt else scene,
+            message=message,
+            scan=scan,
+            trouble=doubt or trouble,
+        )
 
     def _read(self, message: Any, position: Point, silent_s: float) -> tuple[Scanned | None, str]:
         log = self.log
@@ -171,7 +183,7 @@ class Replay:
 
 
 class _Nobody(KnownBodies):
-    """A log has no teammates, no base station and no ranged person."""
+    """The known bodies of a log, which has no teammates, no base station and no ranged person."""
 
     def __init__(self) -> None:
         self.names = []
@@ -187,7 +199,7 @@ class _Nobody(KnownBodies):
 
 @dataclass
 class _Report:
-    """What the surveyor would tell the team."""
+    """A stand-in for the report that the surveyor would send to the team."""
 
     state: State | None = None
     person_at: Point | None = None

@@ -31,9 +31,9 @@ SMALL_AND_FAST: Final = {
     "command_timeout_s": SHORT_TIMEOUT_S,
     "options.scan": "scan",
 }
-"""The robot without a profile. It brakes and turns like a Jackal."""
+"""The keys of the robot that is studied if no profile is given. It brakes and turns like a Jackal."""
 
-# No driver is started. With a router among them, its options do not ask for cyclonedds.
+# No driver is started. With a zenoh router in its options, the driver does not need cyclonedds.
 _FIXED: Final = {"count": 1, "scanner": True, "driver": "ros2", "options.zenoh_router": "tcp/127.0.0.1:7447"}
 _OTHERS: Final = 'map = "office"\nbase.position = [0, 0]\nagent = { start = [0, 0], speed_m_s = 1.5, radius_m = 0.2 }'
 
@@ -51,7 +51,7 @@ def make_robot(profile: ProfileName | None, settings: Sequence[str] = ()) -> Stu
     """The robot of a profile, with some keys of ``[robots]`` set as ``KEY=VALUE``.
 
     Raises:
-        ScenarioFault: a scenario would not take a setting.
+        ScenarioFault: a setting would not be valid in a scenario.
     """
     stock = {**_FIXED, **(SMALL_AND_FAST if profile is None else {"profile": profile})}
     keys = {key: json.dumps(value) for key, value in stock.items()} | dict(map(_read_setting, settings))

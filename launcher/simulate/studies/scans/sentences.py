@@ -11,7 +11,7 @@ from launcher.simulate.studies.scans.replay import Replay
 from planning.guard.limits import SILENT_S
 
 NOTABLE: Final = 0.05
-"""A smaller share of the time, or of the rays, needs no remedy."""
+"""Least share of the time, or of the rays, that needs a remedy."""
 
 CAUSES: Final = {
     "pose": "no trusted pose",
@@ -26,7 +26,7 @@ SPELLINGS: Final = {"inf": "infinity", "zero": "0", "nan": "NaN"}
 
 
 def describe(found: Findings) -> Iterator[str]:
-    """The lines that tell the figures."""
+    """Yield the lines that state the figures."""
     age = "All were refused." if found.age_s is None else f"The robot gets them {found.age_s:.2f} s old."
     yield f"{found.topic} has {found.scans} scans in {found.duration_s:.0f} s, at {found.rate_hz:.1f} Hz. {age}"
     if blanks := [f"{_percent(one)} read {SPELLINGS[key]}" for key, one in found.without_echo.items() if one >= 1e-3]:
@@ -46,18 +46,19 @@ def describe(found: Findings) -> Iterator[str]:
 
 
 def list_assumptions(replay: Replay) -> Iterator[str]:
-    """What the figures take for granted."""
+    """Yield the assumptions on which the figures rest."""
     yield from replay.log.assumptions
     if replay.plan is None:
         yield "Without --map, the pose is not checked, and a ray that fails at a wall can pass for free floor."
 
 
 def list_remedies(found: Findings, replay: Replay) -> Iterator[str]:
-    """What the user can do, first about the scanner and then about each notable cause. Keys are of ``[robots]``."""
+    """Yield remedies, first for the scanner and then for each notable cause. Their keys belong to ``[robots]``."""
     yield from _fit_scanner(found, replay)
     if (error := find_mount_error(replay.log)) is not None:
         yield _mend_mount(error)
         return  # the other causes follow from this one
+
     driven = found.as_driven.causes
     fastest = found.at_top_speed.causes
     notable = {cause for causes in (driven, fastest) for cause, share in causes.items() if share >= NOTABLE}
@@ -80,6 +81,7 @@ def list_remedies(found: Findings, replay: Replay) -> Iterator[str]:
             "The robot crawls where its rays bring no echo, or while its scans are late. Clean and uncover the "
             "scanner. Put matt tape on the glass or the dark surfaces behind the unseen floor in the recording."
         )
+
     # At its top speed, any robot has to brake for what is ahead.
     if driven.get("scan", 0.0) + driven.get("walls", 0.0) >= NOTABLE and not found.body_sectors_deg:
         yield (
@@ -89,7 +91,10 @@ def list_remedies(found: Findings, replay: Replay) -> Iterator[str]:
 
 
 def _mend_mount(error: MountError) -> str:
-    faults = ["mirrored"] * error.is_mirrored + [f"turned by about {error.turn_deg}°"] * bool(error.turn_deg)
+    faults = ["mirrored"] if error.is_mirrored else []
+    if error.turn_deg:
+        faults.append(f"turned by about {error.turn_deg}°")
+
     remedy = "Add that angle to the scanner's yaw in tf or in options.scanner_at"
     if error.is_mirrored:
         remedy = "Correct the scanner's transform in tf, which needs a roll of 180° if it hangs upside down"

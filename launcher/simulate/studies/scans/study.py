@@ -28,7 +28,7 @@ class ScanStudy(NamedTuple):
 
     @property
     def lines(self) -> list[str]:
-        """The summary."""
+        """The lines of the summary."""
         remedies = [f"Remedy: {one}" for one in self.remedies] or ["Nothing in this bag calls for a remedy."]
         return [*describe(self.findings), *self.assumptions, *remedies]
 
@@ -50,7 +50,7 @@ def load_plan(file: Path, log: LaserLog) -> Environment:
 
 
 def study_scans(folder: Path, name: str, replay: Replay, advance: Callable[[float], None]) -> ScanStudy:
-    """Write ``scans.rrd`` and ``summary.txt`` of the bag with a name. ``advance`` is told the share that is done."""
+    """Write ``scans.rrd`` and ``summary.txt`` for the bag ``name``. ``advance`` takes the share that is done."""
     with closing(ReplayRecording(file := folder / "scans.rrd", name, replay)) as recording:
 
         def watch(period: Period, driven: Answer | None, fastest: Answer) -> None:

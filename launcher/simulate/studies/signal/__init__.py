@@ -1,1 +1,1 @@
-"""How much weaker does radio get where sight is lost? Start with :mod:`launcher.simulate.studies.signal.study`."""
+"""Shows how much weaker a signal gets out of sight. Start with :mod:`launcher.simulate.studies.signal.study`."""

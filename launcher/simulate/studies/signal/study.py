@@ -28,39 +28,44 @@ MAP: Final = "l457mod"
 BASE: Final = (29.4, 1.2)
 CORRIDOR: Final = [(x + 0.4, 1.2) for x in range(28, 13, -1)]
 HALLWAY: Final = [(14.4, y + 0.2) for y in range(2, 12)]
-"""Where the receiver stands, metres, in steps of 1 m."""
+"""The receiver's positions in the corridor and the hallway, in metres, in steps of 1 m."""
 
 MEASURED: Final = 8
-"""Measurements in each place, with the receiver moved by some centimetres: fading is another one each time."""
+"""Number of measurements at each position. The receiver moves by some centimetres between them, so each has its own
+fading."""
 
 IN_SIGHT = "#0b6b74"
 HIDDEN = "#c227b9"
 
 
 def study_signal(folder: Path, seed: int = 0, tell: Callable[[str], None] = print) -> str:
-    """Measure along the way, draw both figures, and sum up.
+    """Measure along the path, draw both figures, and sum up.
 
     Args:
-        folder: is made; files in it of the same names are replaced.
-        seed: of shadowing and fading.
-        tell: is told of each step.
+        folder: the output folder. It is created, and files of the same names in it are replaced.
+        seed: the seed of shadowing and fading.
+        tell: takes a message at each step.
 
     Returns:
         The text of ``summary.md``.
     """
     folder.mkdir(parents=True, exist_ok=True)
+
     environment = Environment.load(maps.path(MAP))
     radio = RadioModel(model="path-loss")
     places = np.array(CORRIDOR + HALLWAY)
     base = np.broadcast_to(BASE, places.shape)
     sees = np.asarray(environment.line_of_sight(base, places))
     ranges_m = np.hypot(*(places - base).T)
+
     losses_db = Coverage(radio, environment, seed).losses_db(base, places)
     power = np.random.default_rng(seed).exponential(size=(len(places), MEASURED))  # Rayleigh fading, 1 on average
     measured_db = losses_db[:, None] - 10.0 * np.log10(power)
+
     tell("figures")
     _draw_places(environment, places, sees, folder)
     _draw_losses(ranges_m, losses_db, measured_db, sees, folder)
+
     single = [f"measured_{number}_db" for number in range(1, MEASURED + 1)]
     drawing.write_table(
         folder / "signal.csv",
@@ -72,6 +77,7 @@ def study_signal(folder: Path, seed: int = 0, tell: Callable[[str], None] = prin
             )
         ],
     )
+
     text = _sum_up(radio, ranges_m, losses_db, sees)
     (folder / "summary.md").write_text(text, encoding="utf-8")
     return text
@@ -87,8 +93,7 @@ def _draw_places(environment: Environment, places: Floats, sees: Bools, folder: 
         axes.annotate(str(number), (x, y), (0, 6), textcoords="offset points", ha="center", fontsize=7)
     axes.plot(*BASE, "s", color=drawing.INK, markersize=7)
     axes.annotate("B", BASE, (0, 7), textcoords="offset points", ha="center", fontsize=11, fontweight="bold")
-    low = np.array(environment.bounds[:2])
-    high = np.array(environment.bounds[2:])
+    low, high = np.array(environment.bounds[:2]), np.array(environment.bounds[2:])
     drawing.dress_plane(axes, "Fig. 70: base station B, and where the receiver stands", low - 0.3, high + 0.3)
     drawing.legend_below(figure, 2)
     drawing.write_figure(figure, folder / "fig70-places.png")
@@ -123,6 +128,7 @@ def _sum_up(radio: RadioModel, ranges_m: Floats, losses_db: Floats, sees: Bools)
     first = np.flatnonzero(~sees)[0]
     step_db = losses_db[first] - losses_db[last]
     rise_db = losses_db[~sees].mean() - losses_db[last]
+
     return "\n".join(
         [
             "# Study of signal strength\n",

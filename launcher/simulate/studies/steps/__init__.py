@@ -1,1 +1,1 @@
-"""What do the step detector and the track make of a recorded walk?"""
+"""Runs the step detector and the track on a recorded walk."""

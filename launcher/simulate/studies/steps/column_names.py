@@ -1,4 +1,4 @@
-"""Which columns of a log may hold which motion sensor, by their names alone.
+"""Finds the columns of a log that may hold each motion sensor, by their names alone.
 
 All names are plain ones (:func:`launcher.describe.logs.csv_columns.plain_name`): ``gFx`` is ``g_fx``.
 """
@@ -22,18 +22,19 @@ _ANGLE_WORDS: Final[Mapping[AngleUnit, tuple[str, ...]]] = {
     "degrees": ("deg", "degs", "degrees", "dps"),
     "counts": ("lsb", "counts"),
 }
-"""How names of columns write each unit of an angle. *Counts* are a chip's own numbers, whose scale is unknown."""
+"""The spellings of each unit of an angle in names of columns. *Counts* are a chip's own numbers, whose scale is
+unknown."""
 
 
 class Candidate(NamedTuple):
     """The columns that may hold one sensor."""
 
     rank: int
-    """The lower, the surer the name is. A known app's name has 0."""
+    """The rank of the name, which is lower for a more certain one. A known app's name has 0."""
     columns: tuple[int, ...]
     """The indices of x, y and z, or of the bearing."""
     angle_unit: AngleUnit
-    """Empty if neither the name nor the app says it."""
+    """The unit of the angles; empty if neither the name nor the app gives it."""
 
 
 class App(NamedTuple):
@@ -75,8 +76,8 @@ GUESSES: Final[Mapping[Sensor, tuple[str, ...]]] = {
     "gyroscope": (r"gyr(o(scope)?)?|omega|angular_(velocity|rate)|rotation_rate", r"[gw]|rotation"),
     "compass": (r"compass|azimuth|(magnetic|compass)_(heading|bearing)", r"heading|bearing"),
 }
-"""What other logs call each sensor, besides axis and unit. The surer names come first: ``g`` may be gravity,
-``rotation`` an orientation, and ``bearing`` the course by satellites."""
+"""Patterns for each sensor's name in other logs, without axis and unit. The more certain names come first: ``g`` may be
+gravity, ``rotation`` an orientation, and ``bearing`` the course by satellites."""
 
 _UNIT: Final = re.compile(f"(_(in|per|g|2|m|s|s2|sec|ms|ms2|mps2|{'|'.join(chain(*_ANGLE_WORDS.values()))}))*$")
 
@@ -87,7 +88,10 @@ def find_app(head: Sequence[str]) -> str:
 
 
 def _find_exactly(head: Sequence[str], names: Sequence[str]) -> tuple[int, ...]:
-    """The indices of some columns; empty if one is missing. ``GFX`` has lost the capital that parts ``gFx``."""
+    """Return the indices of some columns; empty if one is missing.
+
+    Underscores are ignored, because ``GFX`` lacks the change of case that gives ``gFx`` its underscore.
+    """
     indices = {name.replace("_", ""): index for index, name in enumerate(head)}
     wanted = [name.replace("_", "") for name in names]
     return tuple(indices[name] for name in wanted) if indices.keys() >= set(wanted) else ()
@@ -101,7 +105,7 @@ def list_candidates(
     Args:
         head: the plain names of all columns.
         titles: their names as written.
-        sensor: which is looked for.
+        sensor: the sensor that is looked for.
         is_own_file: whether the file is named after that sensor, so that x, y and z need no further name.
     """
     found: dict[tuple[int, ...], Candidate] = {}
@@ -109,7 +113,8 @@ def list_candidates(
     if app is not None and (columns := _find_exactly(head, app.columns.get(sensor, ()))):
         found[columns] = Candidate(0, columns, app.gyroscope_unit if sensor == "gyroscope" else "degrees")
 
-    guesses = GUESSES[sensor] + ("",) * (is_own_file and sensor != "compass")
+    bare_axes = ("",) if is_own_file and sensor != "compass" else ()
+    guesses = GUESSES[sensor] + bare_axes
     for row, guess in enumerate(guesses):
         groups = _group_bearings(head, guess) if sensor == "compass" else _group_axes(head, guess, "xyz")
         if sensor == "gyroscope" and row == 0:  # under a less sure name, these are the angles of an orientation

@@ -38,6 +38,7 @@ def draw_walk(spans: Sequence[Strides], mapped: MappedWalk | None) -> Figure:
     panels = figure.subplot_mosaic([["path", "heading"], ["path", "series"]])
     steps = [step for span in spans for step in span.steps]
     times_s = [step.time_s for step in steps]
+
     heading = panels["heading"]
     series = panels["series"]
     series.sharex(heading)
@@ -45,6 +46,7 @@ def draw_walk(spans: Sequence[Strides], mapped: MappedWalk | None) -> Figure:
     for time_s in (step.time_s for step in steps if step.is_regripped):
         heading.axvline(time_s, color=drawing.TIGHT, label="change of grip")
     drawing.dress_series(heading, "Heading at each step, by the gyroscope", "time [s]", "turned left [°]")
+
     if mapped is None:
         _draw_reckoned(panels["path"], spans)
         series.plot(times_s, [step.length_m for step in steps], ".", color=drawing.INK, markersize=3)
@@ -72,14 +74,15 @@ def _draw_track(axes: Axes, series: Axes, mapped: MappedWalk) -> None:
     drawing.draw_trail(axes, np.where(is_lost[:, None], np.nan, table[:, 1:3]), drawing.SLICE, "track and its end")
     if is_lost.any():
         axes.plot(*table[is_lost, 1:3].T, ".", color=drawing.BASELINE, markersize=3, label="track while it is lost")
+
     series.fill_between(table[:, 0], table[:, 3], color=drawing.SLICE, alpha=0.2, linewidth=0, label="stated radius")
     if len(marks):
         axes.plot(*np.stack([marks[:, 1:], mapped.misses.positions]).transpose(2, 0, 1), color=drawing.FEASIBLE, lw=0.7)
         axes.plot(*marks[:, 1:].T, "x", color=drawing.FEASIBLE, markersize=5, label="mark", zorder=8)
         series.plot(marks[:, 0], mapped.misses.errors_m, "x", color=drawing.FEASIBLE, markersize=5)
+
     places = np.vstack([table[:, 1:3], marks[:, 1:]])
-    low = places.min(axis=0) - MARGIN_M
-    high = places.max(axis=0) + MARGIN_M
+    low, high = places.min(axis=0) - MARGIN_M, places.max(axis=0) + MARGIN_M
     drawing.dress_plane(axes, "Track by the steps and the walls", low, high)
-    title = "Stated radius" + ", and the error at each mark" * bool(len(marks))
+    title = "Stated radius, and the error at each mark" if len(marks) else "Stated radius"
     drawing.dress_series(series, title, "time [s]", "distance [m]")

@@ -26,7 +26,7 @@ class MotionLog:
     """The readings of one walk."""
 
     readings: list[MotionReading]
-    """By rising times, in seconds since the first."""
+    """The readings in the order of time, with times in seconds since the first."""
     begun_s: float
     """The time of the first reading by the log's own clock."""
     has_gyroscope: bool
@@ -38,7 +38,7 @@ class MotionLog:
 
 @dataclass
 class _Sensors:
-    """What the files of a log have given so far."""
+    """The sensors that have been read from the files of a log so far."""
 
     found: dict[Sensor, Series] = field(default_factory=dict)
     origin: list[str] = field(default_factory=list)
@@ -48,7 +48,7 @@ class _Sensors:
     """Whether the accelerometer has an iPhone's sign; None if the log does not say."""
 
     def take(self, table: SensorTable, *sensors: Sensor, of: str = "") -> None:
-        """Add those of some sensors that a file has. ``of`` names the file for the sentences."""
+        """Add each of the given sensors that a file has. ``of`` names the file in the sentences."""
         for sensor in sensors:
             if (series := table.read(sensor)) is None:
                 continue
@@ -150,7 +150,7 @@ def _read_file(file: Path) -> _Sensors:
 
 
 def _read_folder(folder: Path) -> _Sensors:
-    """Sensor Logger writes the force without gravity, and on some phones also their sum.
+    """Read a folder of sensors. Sensor Logger writes the force without gravity, and on some phones also the sum.
 
     An experiment of phyphox with one sensor writes only ``Raw Data.csv``.
     """

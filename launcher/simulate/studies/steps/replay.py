@@ -38,7 +38,7 @@ _PERSON: Final = "agent"
 
 
 class Tracked(NamedTuple):
-    """What the base station reports at a time of the log."""
+    """The base station's report at one time of the log."""
 
     time_s: float
     report: TrackReport
@@ -79,11 +79,13 @@ class WalkReplay:
         )
         voter = LateSteps(person)
         reporter = StepReporter(_PERSON, _Sensor(readings, begun_s).read, begun_s, LATE_S)
+
         for tick in range(math.ceil((readings[-1].time_s - begun_s) / PERIOD_S) + 2):
             now_s = begun_s + tick * PERIOD_S
             for effect in reporter.handle(Woken(start), now_s):
                 if isinstance(effect, Publish) and isinstance(effect.body, Steps):
                     voter.log.note(effect.body, 0, now_s)
+
             present = voter.advance(self.follower, measure(now_s), None)
             assert voter.settled is not None
             age_s = max(now_s - voter.read_s, 0.0)

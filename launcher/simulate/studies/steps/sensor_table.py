@@ -26,12 +26,13 @@ LEAST_HZ: Final = 10.0
 """The lowest rate of a log."""
 
 LATE_READINGS: Final = 100
-"""A logger may write a reading after this many later ones."""
+"""Greatest number of later readings after which a logger may still write a reading."""
 
 GRAVITY_M_S2: Final = 9.81
 
 FASTEST_RAD_S: Final = 12.0
-"""A gyroscope that exceeds this in one reading of a hundred writes degrees, or an unknown unit if they do too."""
+"""Greatest plausible turn rate. A gyroscope that exceeds it in one reading of a hundred writes degrees. If it exceeds
+it even in degrees, its unit is unknown."""
 
 _RADIANS: Final = {
     "radians": 1.0,
@@ -39,10 +40,10 @@ _RADIANS: Final = {
     "degrees": math.radians(1.0),
     "millidegrees": math.radians(1e-3),
 }
-"""The size of each unit of an angle."""
+"""The size of each unit of an angle, in radians."""
 
 AGREES: Final[dict[Sensor, float]] = {"accelerometer": 0.5, "gravity": 0.5, "gyroscope": 0.1, "compass": 15.0}
-"""Two candidates agree if the root mean square of their difference is no greater; in m/s², rad/s and degrees."""
+"""Greatest root mean square of the difference at which two candidates agree, in m/s², rad/s and degrees."""
 
 _TIME_UNITS: Final = ("s", "ms", "µs", "ns")
 
@@ -51,17 +52,17 @@ class Series(NamedTuple):
     """The readings of one sensor."""
 
     times_s: Floats
-    """(n,), rising, by the log's own clock."""
+    """The times of the readings, (n,), rising, by the log's own clock."""
     values: Floats
     """(n, 3) in m/s² or rad/s, in the sensor's axes; or a compass's (n, 1), in degrees that do not wrap."""
     columns: str
-    """The names of its columns, as the file has them."""
+    """The names of the sensor's columns, as the file has them."""
     factor: float
-    """By which the file's numbers were multiplied."""
+    """The factor by which the file's numbers were multiplied."""
     unit: str
-    """Words for the unit in which the file is read."""
+    """A phrase for the unit in which the file's values are read."""
     time_unit: str
-    """The same for its times."""
+    """A phrase for the unit in which the file's times are read."""
 
     def at(self, times_s: Floats) -> Floats:
         """(m, k): the values at some times (m,); NaN where there is no reading near."""
@@ -86,7 +87,7 @@ class SensorTable:
 
     Args:
         file: a CSV file.
-        is_own_file: whether it is named after the only sensor in it.
+        is_own_file: whether the file is named after the only sensor in it.
 
     Raises:
         BadData: the file cannot be read, is too large, or has lines and no column of times.
@@ -204,7 +205,7 @@ class SensorTable:
 
 
 def _object_to(sensor: Sensor, values: Floats) -> str:
-    """Why some values (n, k) are not a sensor's; empty if they may be."""
+    """Return the reason why some values (n, k) cannot be a sensor's; empty if they can."""
     if len(values) < 2:
         return "there are no readings"
     if sensor == "accelerometer":

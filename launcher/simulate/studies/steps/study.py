@@ -25,21 +25,21 @@ from protocol.messages import Point
 
 TURN_RAD: Final = math.radians(45.0)
 TURN_STEPS: Final = 4
-"""The summary counts a turn where the heading changes by that angle within this many steps."""
+"""The summary counts a turn where the heading changes by `TURN_RAD` within this many steps."""
 
 OFF_FLOOR_M: Final = 1.0
-"""A start may lie this far within a wall."""
+"""Greatest distance by which a start may lie off the floor."""
 
 
 class Setting(NamedTuple):
-    """Where a walk took place. Metres in the map frame, and seconds since the log's first reading."""
+    """The map and the marks of a walk. Units are metres in the map frame, and seconds since the first reading."""
 
     map_file: Path
     start: Point | None
-    """Where the person was at the first reading; None: the track begins at the first mark."""
+    """The person's position at the first reading. With None, the track begins at the first mark."""
     north_rad: float | None
     marks: Floats | None
-    """(n, 3): t, x, y."""
+    """The positions that the person has marked, (n, 3): t, x, y."""
 
 
 def track_walk(log: MotionLog, setting: Setting, advance: Callable[[float], None]) -> MappedWalk:
@@ -53,6 +53,7 @@ def track_walk(log: MotionLog, setting: Setting, advance: Callable[[float], None
         raise ScenarioFault("--map: the log has no gyroscope, so its turns are unknown; record gx, gy and gz too")
     if setting.north_rad is not None and all(one.compass_deg is None for one in log.readings):
         raise ScenarioFault("--north: the log has no compass; leave the option out, or record the column compass")
+
     marks = np.empty((0, 3)) if setting.marks is None else setting.marks
     begun_s, x, y = marks[0].tolist() if setting.start is None else (0.0, *setting.start)
     floor = Environment.load(setting.map_file, (x, y))
@@ -62,6 +63,7 @@ def track_walk(log: MotionLog, setting: Setting, advance: Callable[[float], None
     if math.dist(pulled_inside(floor, (x, y))[0], (x, y)) > OFF_FLOOR_M:
         extent = text_of_bounds(*floor.bounds)
         raise ScenarioFault(f"{named}: the start {text_of((x, y))} is off the floor ({extent}); give one on it")
+
     track = []
     for one in WalkReplay(floor, setting.north_rad).play(log.readings, (x, y), begun_s):
         track.append(one)
@@ -79,8 +81,9 @@ def study_steps(folder: Path, log: MotionLog, mapped: MappedWalk | None) -> str:
         for one in span.steps
     ]
     drawing.write_table(folder / "steps.csv", ("t_s", "length_m", "turned_deg", "is_regripped"), rows)
+
     lines = [*_describe_steps(log, spans)]
-    for name in ("track.csv", "errors.csv"):  # those of another run would pass for this one's
+    for name in ("track.csv", "errors.csv"):  # the files of another run would be taken for this one's
         (folder / name).unlink(missing_ok=True)
     if mapped is not None:
         drawing.write_table(folder / "track.csv", ("t_s", "x_m", "y_m", "radius_m"), tabulate_track(mapped.track))
@@ -88,6 +91,7 @@ def study_steps(folder: Path, log: MotionLog, mapped: MappedWalk | None) -> str:
             errors = np.column_stack([mapped.marks, mapped.misses.errors_m, mapped.misses.radii_m])
             drawing.write_table(folder / "errors.csv", ("t_s", "x_m", "y_m", "error_m", "radius_m"), errors)
         lines += _describe_track(mapped)
+
     drawing.write_figure(draw_walk(spans, mapped), folder / "steps.png")
     text = "\n".join([*lines, *log.sources, *log.notes]) + "\n"
     (folder / "summary.txt").write_text(text, encoding="utf-8")

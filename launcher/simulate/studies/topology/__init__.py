@@ -1,1 +1,1 @@
-"""What does an auction of the next tree cost, compared with the optimum?"""
+"""Compares an auction of the next tree with the leader's optimum."""

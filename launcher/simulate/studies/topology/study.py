@@ -45,21 +45,21 @@ class MissionOutcome:
     chain_share: float
     """Share of time since the first deployment in which true lines of sight joined base and agent."""
     changes: int
-    """Proposals that came into force."""
+    """Number of proposals that came into force."""
     given_up: int
     new_links: float
-    """Mean per change."""
+    """Mean number of new links per change."""
     cost_m: float
     """Mean cost of the chains at each change of links, as the leader computed it; 0 without one."""
     rounds: int
-    """Most rounds of one proposal."""
+    """Greatest number of rounds of one proposal."""
     commit_ms: float
     """Median time from a proposal's first message until its tree is in force."""
     slowest_ms: float
     driven_m: float
-    """Metres, all robots together."""
+    """Distance that all robots together have driven."""
     messages_per_s: float
-    """Messages of :data:`KINDS` by all peers."""
+    """Rate of the messages of :data:`KINDS`, from all peers together."""
     bytes_per_s: float
 
 
@@ -74,17 +74,18 @@ def study_topology(
     """Run the same missions by both methods, and sum up.
 
     Args:
-        folder: is made; files in it of the same names are replaced.
-        seeds: missions of each scenario and loss.
-        duration_s: of each, virtual.
-        scenarios: packaged ones. Their agents wander, and announce where.
+        folder: the output folder. It is created, and files of the same names in it are replaced.
+        seeds: the number of missions for each scenario and loss.
+        duration_s: the virtual duration of each mission.
+        scenarios: the names of packaged scenarios. Their persons wander, and announce their routes.
         losses: shares of messages that each peer misses.
-        tell: is told of each step.
+        tell: takes a message at each step.
 
     Returns:
         The text of ``summary.md``.
     """
     folder.mkdir(parents=True, exist_ok=True)
+
     outcomes: list[MissionOutcome] = []
     for scenario in scenarios:
         ready = prepare(find_scenario(scenario), lambda _text: None)
@@ -101,6 +102,7 @@ def study_topology(
                 live_through(scenario, structs.replace(mission, seed=seed), casting, loss, duration_s)
                 for loss, seed in product(losses, range(seeds))
             ]
+
     columns = [field.name for field in fields(MissionOutcome)]
     drawing.write_table(folder / "missions.csv", columns, [astuple(outcome) for outcome in outcomes])
     text = sum_up(outcomes, seeds, duration_s)
@@ -109,14 +111,14 @@ def study_topology(
 
 
 def live_through(scenario: str, mission: Mission, casting: Casting, loss: float, duration_s: float) -> MissionOutcome:
-    """Run one mission, and measure it. The casting is of the same team, with any seed."""
+    """Run one mission, and measure it. ``casting`` is the factory of the same team, with any seed."""
     records: list[tuple[float, str, AnyRecord]] = []
-    said: Counter[str] = Counter()
+    counts: Counter[str] = Counter()
     sizes: Counter[str] = Counter()
 
     def count(_peer: SimulatedPeer, key: str, payload: bytes) -> None:
         kind, _ = route(key)
-        said[kind] += 1
+        counts[kind] += 1
         sizes[kind] += len(payload)
 
     team = SimulatedTeam(
@@ -125,6 +127,7 @@ def live_through(scenario: str, mission: Mission, casting: Casting, loss: float,
     for peer in team.peers.values():
         peer.said = count
     team.time.run_until(duration_s)
+
     metrics = measure(
         MissionTrace.of(records, mission, duration_s, casting.true_floor, casting.scenery, casting.environment.space),
         casting.environment,
@@ -146,7 +149,7 @@ def live_through(scenario: str, mission: Mission, casting: Casting, loss: float,
         commit_ms=1e3 * median([proposal.duration_s for proposal in made] or [0.0]),
         slowest_ms=1e3 * max((proposal.duration_s for proposal in made), default=0.0),
         driven_m=metrics.total_distance_m,
-        messages_per_s=sum(said[kind] for kind in KINDS) / duration_s,
+        messages_per_s=sum(counts[kind] for kind in KINDS) / duration_s,
         bytes_per_s=sum(sizes[kind] for kind in KINDS) / duration_s,
     )
 
@@ -161,6 +164,7 @@ def sum_up(outcomes: Sequence[MissionOutcome], seeds: int, duration_s: float) ->
         "| driven, m | to commit, ms (worst) | rounds | messages/s | kB/s |",
         "|---|---|---|---|---|---|---|---|---|---|---|---|---|",
     ]
+
     names = dict.fromkeys(outcome.scenario for outcome in outcomes)
     losses = dict.fromkeys(outcome.loss for outcome in outcomes)
     for scenario, loss, method in product((*names, "all"), losses, METHODS):
@@ -172,6 +176,7 @@ def sum_up(outcomes: Sequence[MissionOutcome], seeds: int, duration_s: float) ->
         ]
         shares = [100 * outcome.chain_share for outcome in own]
         costs = [outcome.cost_m for outcome in own if outcome.cost_m > 0.0]
+
         cells = (
             scenario,
             f"{100 * loss:g} %",

@@ -1,1 +1,1 @@
-"""How are the weights of links distributed (Thesis §3.3.1)?"""
+"""Shows how the weights of links are distributed (thesis §3.3.1)."""

@@ -19,7 +19,8 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 Bars: TypeAlias = list[tuple[str, str, float, float, int]]
-"""Columns: figure, panel, from, to, pairs. Each histogram adds its bars."""
+"""The rows of the table of histograms, with the columns figure, panel, from, to and pairs. Each histogram adds its
+bars."""
 
 BARS = 60
 OURS = "#0b6b74"
@@ -68,6 +69,7 @@ def draw_hops(one: Weighed, folder: Path) -> None:
     lengths, _ = from_source(distance, 0)
     start = int(np.argmax(lengths))
     goal = int(np.argmax(from_source(distance, start)[0]))
+
     figure = drawing.new_figure(11.5, 4.4)
     figure.suptitle(f"Fig. 27: the shortest path between two cells; {one.name}", fontsize=11, x=0.01, ha="left")
     for number, (title, W) in enumerate((("distance alone", distance), ("a penalty for each edge", penalised))):
@@ -75,8 +77,7 @@ def draw_hops(one: Weighed, folder: Path) -> None:
         cells = path(from_source(W, start)[1], start, goal)
         draw_walls(axes, one.cells.environment)
         axes.plot(*one.cells.centroids[cells].T, "o-", color=OURS, markersize=4, linewidth=1.4)
-        low = one.cells.corners.min(axis=0)
-        high = one.cells.corners.max(axis=0)
+        low, high = one.cells.corners.min(axis=0), one.cells.corners.max(axis=0)
         margin = 0.02 * (high - low).max()
         drawing.dress_plane(axes, f"{title}: {len(cells) - 1} hops", low - margin, high + margin)
         axes.set(xlabel="x [thesis' unit]", ylabel="y [thesis' unit]")

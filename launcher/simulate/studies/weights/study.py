@@ -22,14 +22,15 @@ def study_weights(folder: Path, shown: str = "room3", tell: Callable[[str], None
     """Weigh all edges of the thesis' maps, draw the histograms, and sum up.
 
     Args:
-        folder: is made; files in it of the same names are replaced.
+        folder: the output folder. It is created, and files of the same names in it are replaced.
         shown: the map whose aspect cells figures 25 to 30 show. Figure ``maps`` shows all maps.
-        tell: is told of each step.
+        tell: takes a message at each step.
 
     Returns:
         The text of ``summary.md``.
     """
     folder.mkdir(parents=True, exist_ok=True)
+
     weighed: list[Weighed] = []
     for row in ROWS:
         tell(f"{row.map}, {row.kind}")
@@ -37,12 +38,14 @@ def study_weights(folder: Path, shown: str = "room3", tell: Callable[[str], None
     example = next((one for one in weighed if (one.map, one.kind, one.unit) == (shown, "aspect", "thesis")), None)
     if example is None:
         example = weigh(shown, "aspect")[1]
+
     tell("figures")
     bars: Bars = []
     draw_areas(example, folder, bars)
     draw_hops(example, folder)
     draw_mixtures(example, folder, bars)
     draw_maps([one for one in weighed if one.unit == "metres"], folder, bars)
+
     drawing.write_table(folder / "histograms.csv", ("figure", "panel", "from", "to", "pairs"), bars)
     statistics = [
         (one.map, one.kind, one.unit, one.scale, len(one.pairs[0]), measure, *describe(one.costs[measure]))
@@ -54,6 +57,7 @@ def study_weights(folder: Path, shown: str = "room3", tell: Callable[[str], None
         ("map", "kind", "unit", "scale", "pairs", "measure", "mean", "deviation", "skewness", "kurtosis", "greatest"),
         statistics,
     )
+
     text = _sum_up(weighed, example)
     (folder / "summary.md").write_text(text, encoding="utf-8")
     return text
@@ -73,6 +77,7 @@ def _sum_up(weighed: Sequence[Weighed], example: Weighed) -> str:
             f"{inverse.mean():.4g} | {inverse.std():.4g} | {lopsided:+.2f} | "
             f"{real.costs['exponential area'].mean():.3g} | {in_metres:+.2f} |"
         )
+
     aspect = [one for one in scaled if one.kind == "aspect"]
     nearest = min(aspect, key=lambda one: abs(one.costs["exponential area"].std() - EXPONENTIAL_AREA[1]))
     mixed = {
@@ -83,11 +88,13 @@ def _sum_up(weighed: Sequence[Weighed], example: Weighed) -> str:
         for weight in AREA_WEIGHTS
     }
     balanced = min(AREA_WEIGHTS, key=lambda weight: abs(mixed[weight][0] - mixed[weight][1]))
+
     balance = describe(example.costs["normalised"])
     both = [
         float(np.corrcoef(example.costs["normalised"], example.costs[measure])[0, 1])
         for measure in ("distance", "exponential area")
     ]
+
     return "\n".join(
         [
             "# Study of virtual edge weights\n",

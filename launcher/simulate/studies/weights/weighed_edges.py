@@ -30,14 +30,14 @@ class Weighed:
     map: str
     kind: CellKind
     unit: str
-    """``metres``, or ``thesis`` for the scale of fig. 26."""
+    """The unit of length: ``metres``, or ``thesis`` for the scale of fig. 26."""
     scale: float
     """Length on this map per length as packaged."""
     cells: Cells
     pairs: tuple[Ints, Ints]
     """Different cells that see each other, each pair once."""
     costs: Mapping[str, Floats]
-    """(pairs,) float, by measure."""
+    """The costs by each measure, (pairs,) float."""
     distance: Floats
     """(N, N) float: weights by the first measure; inf if two cells do not see each other, 0 on the diagonal."""
 
@@ -69,7 +69,7 @@ def find_scale(areas: Floats, pairs: tuple[Ints, Ints]) -> float:
 
 
 def describe(costs: Floats) -> tuple[float, float, float, float, float]:
-    """Mean, standard deviation, skewness, excess kurtosis, greatest."""
+    """Return the mean, standard deviation, skewness, excess kurtosis and maximum of some costs."""
     return float(costs.mean()), float(costs.std()), float(skew(costs)), float(kurtosis(costs)), float(costs.max())
 
 
