@@ -40,8 +40,7 @@ def find_router_sites(floor: Environment, clear_m: float, margin_m: float) -> Fl
     """Return sites (s, 2) along the walls, in whole centimetres.
 
     No site is on stairs or a landing, or in front of a door. The shortest paths lead round jutting corners. So a site
-    is
-    near such a corner only if there is no other site, as between the cabinets of a room, and never in a narrow passage.
+    is near such a corner only if there is no other, as between the cabinets of a room, and never in a narrow passage.
 
     Args:
         floor: the floor on which robots and persons move.

@@ -61,7 +61,7 @@ class FaultInjection:
         network: the team's network.
         peers: all peers, by name.
         timetable: the faults, checked against the peers' names
-        (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
+            (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
         leader: returns the present leader's name, or None.
         roles: finds the relay and the escort.
         note: records the start and the end of each fault.

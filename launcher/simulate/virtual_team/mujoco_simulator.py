@@ -44,7 +44,7 @@ class MujocoSimulator(Simulator):
     Args:
         setup: the floor, the obstacles, the robots and the people.
         friction: the coefficient between wheels and ground. Below 0.3 the wheels slip when a robot brakes as hard as
-        the team assumes.
+            the team assumes.
     """
 
     def __init__(self, setup: SimulatorSetup, friction: float = 0.8) -> None:

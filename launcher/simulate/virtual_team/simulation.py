@@ -53,7 +53,7 @@ class SimulatedTeam:
         casting: the factory of roles and bodies.
         record: takes the true time, a peer's name, and a record.
         faults: a timetable that is checked against the roster
-        (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
+            (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
         loss: probability that a peer misses a message.
         watch: is called with a peer after each event that it has handled.
     """
@@ -189,7 +189,7 @@ def simulate(
             Python and numpy follow it during the mission.
         loss: probability that a peer misses a message.
         faults: a timetable that is checked against the roster
-        (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
+            (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
         casting: the factory of a mission that differs only in seed and duration. It saves building another one, and
             has the true floor and its scenery if these differ from the map.
         conduct: runs the team until the given end, or stops earlier, and returns the time at which it stopped. With

@@ -52,7 +52,7 @@ def draw_snapshots(
         file: a .png. The CSV file beside it holds the numbers of all steps.
         notes: texts that are added to the titles of some steps.
         beside_thesis: whether to also draw the base projection of the thesis' own filter, and say where its set is
-        empty.
+            empty.
     """
     columns = 3 if len(steps) % 3 == 0 else 2
     lines = len(steps) // columns

@@ -157,8 +157,7 @@ def _in_plane(data: RangeData, above_m: Floats) -> RangeData:
     """Return the data with the ranges that antennas at one height would measure.
 
     The heights of path and beacons may be in different frames, or the ranges may be in the plane already. Then
-    distances
-    in space fit much worse, and the ranges stay as they are.
+    distances in space fit much worse, and the ranges stay as they are.
 
     Args:
         data: a data set with ranges in metres.
