@@ -1,4 +1,4 @@
-"""Does a schedule keep discs apart and links in sight?
+"""Checks that a schedule keeps discs apart and links in sight.
 
 This package shares no code with the planners, which a test enforces. Start with
 :mod:`planning.certificate.certificate`.

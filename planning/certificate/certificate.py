@@ -8,15 +8,15 @@ A valid certificate guarantees the following from the schedule's start on, and a
 - *connection*: lines of sight join the whole team at all times, by any links. On request, this is checked for some
   members only, or for given links, each of which must hold throughout. Links may have a greatest length.
 
-For a schedule in stages, these guarantees hold *by progress*: they require only that nobody begins stage n + 2 before
-all have finished stage n. They hold however late or slow members are, and wherever the unscheduled ones are on their
-ways. Links that join the network must hold for all places in two stages. The nominal times need only keep that rule, so
-that they are one of these cases. For a schedule without stages, the guarantees hold only for its clock.
+For a schedule in stages, these guarantees hold *by progress*: they require only that no member begins stage n + 2
+before all have finished stage n. They hold however late or slow members are, and wherever the unscheduled ones are on
+their paths. Links that join the network must hold for all positions in two stages. The nominal times need only keep
+that rule, so that they are one of these cases. For a schedule without stages, the guarantees hold only for its clock.
 
 On request (``touching``), members may begin too near to a wall or to each other, and then only move apart. Until they
-are far enough apart for the first time, they are never nearer than they began; from then on the rules above hold, at
-the latest when the motion ends. Unscheduled members that stand are obstacles, and may be near to anything. The ways of
-other unscheduled members may be near to walls: nobody sends them there.
+are far enough apart for the first time, they are never nearer than they began. From then on the rules above hold, at
+the latest when the motion ends. Unscheduled members that stand are obstacles, and may be near to anything. The paths of
+other unscheduled members may be near to walls, because no planner has chosen them.
 
 Sight is closed: a line may graze a wall. All checks extend free space into the walls by `depth_m`, twice the map's
 tolerance (about 10⁻⁷ m on a map of 100 m). The planners' sight lines may enter walls by this depth, and discs may
@@ -128,11 +128,13 @@ def certify(
             schedule.stages,
             schedule.unscheduled,
         )
+
     required = None if links is None else sorted(set(_find_links(schedule, links)))
     joined = None if ends is None else _find_rows(schedule, ends)
     depth = 2.0 * environment.tolerance_m
     walls = receded_walls(environment, depth)
     screens = walls if sight is None else receded_walls(sight, depth)
+
     check_pairs = check_clock if schedule.stages is None else check_progress
     violations = [
         *_check_walls(schedule, walls, depth, wall_slack_m, touching=touching),
@@ -178,7 +180,7 @@ def _join_in_solid(path: TimedPath, contacts: list[tuple[float, float]], walls: 
 
 
 def _leaves_wall(path: TimedPath, contacts: Floats, walls: Floats, depth: float) -> float:
-    """When a member that begins too near to a wall is first clear of it; −inf unless it only leaves the wall."""
+    """The time at which a member that begins too near to a wall is first clear; −inf unless it only moves away."""
     begins_s, ends_s = merge_intervals(contacts)[0]
     nearest_m = distance_from(path.waypoints[0], walls)
     nearer = find_contacts(path.times_s, path.waypoints, walls, nearest_m - depth) if nearest_m > depth else contacts
@@ -200,9 +202,10 @@ def _check_walls(
             text = f"{member} starts outside of free space, at ({x:.1f}, {y:.1f})"
             found.append(Violation(schedule.start_s, np.inf, "wall", (member,), text))
             continue
+
         unscheduled = touching and member in schedule.unscheduled
         if unscheduled and path.length_m == 0.0:
-            continue  # it stands in everybody's way wherever it is
+            continue  # it is an obstacle, and may stand anywhere
         reach = 0.0 if unscheduled else max(float(radius), 0.0)
         # At the sharpest corners, walls recede by less than the depth; a centre must keep at least that distance.
         contacts = find_contacts(path.times_s, path.waypoints, walls, max(reach, 0.0625 * depth))
@@ -210,6 +213,7 @@ def _check_walls(
             continue
         if touching:
             contacts = contacts[contacts[:, 0] > _leaves_wall(path, contacts, walls, depth)]
+
         for start, end in _join_in_solid(path, merge_intervals(contacts), walls):
             x, y = contacts[contacts[:, 0] == start][0, 2:]
             # Before its first time a member stands at its first place, after its last time at its last.
@@ -228,8 +232,7 @@ def _check_speeds(schedule: Schedule, depth: float) -> list[Violation]:
         lengths = np.hypot(*np.diff(path.waypoints, axis=0).T)
         seconds = np.diff(path.times_s)
         for i in np.flatnonzero(lengths > limit * seconds * (1.0 + _FASTER) + depth):
-            start = float(path.times_s[i])
-            end = float(path.times_s[i + 1])
+            start, end = float(path.times_s[i]), float(path.times_s[i + 1])
             text = f"{member} would go {lengths[i] / seconds[i]:.6g} m/s from {start:.6g} s on; it can go {limit:g} m/s"
             found.append(Violation(start, end, "speed", (member,), text))
     return found

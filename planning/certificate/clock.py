@@ -34,8 +34,8 @@ def check_clock(
     """Find violations between members, at any time.
 
     Args:
-        schedule: of k members.
-        walls: (w, 2, 2) float, metres: receded.
+        schedule: the schedule of k members.
+        walls: (w, 2, 2) float, metres: the receded walls.
         depth: depth by which the walls recede and discs may overlap, metres.
         required: pairs of rows that must see each other; None: no such pair.
         ends: rows of members that must be in one network; None: all, unless there are required links.
@@ -69,7 +69,7 @@ def _until(schedule: Schedule, end_s: float) -> float:
 
 
 def _comes_clear(motion: tuple[Floats, Floats, Floats], until_s: float, depth: float) -> bool:
-    """Whether two members that begin too near to each other are never nearer until a time, which is not the end."""
+    """Whether two members that begin too near to each other come no nearer until a time before the motion's end."""
     times, p, q = motion
     nearest_m = float(np.hypot(*(p[0] - q[0])))
     nearer = find_collisions(times, p, q, nearest_m - depth)
@@ -84,8 +84,7 @@ def _check_collisions(schedule: Schedule, motions: Motions, depth: float, *, tou
         for start, end in merge_intervals(find_collisions(*motion, separation - depth)):
             if touching and start == motion[0][0] and _comes_clear(motion, end, depth):
                 continue
-            one = schedule.members[i]
-            other = schedule.members[j]
+            one, other = schedule.members[i], schedule.members[j]
             text = f"{one} and {other} are closer than {separation:g} m to each other from {start:.6g} s on"
             yield Violation(start, _until(schedule, end), "collision", (one, other), text)
 

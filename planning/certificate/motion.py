@@ -36,16 +36,17 @@ def join_motions(
     """Resample two paths at the times of both.
 
     Args:
-        times_p: (m,) float, seconds, rising.
-        points_p: (m, 2) float, metres: waypoints at these times.
-        times_q: (n,) the same for the other.
-        points_q: (n, 2).
-        start: of the schedule, seconds: no later than any of these times.
-        end: of the schedule: no earlier.
+        times_p: (m,) float, seconds, rising: the times of the first path.
+        points_p: (m, 2) float, metres: its waypoints at these times.
+        times_q: (n,): the times of the second path.
+        points_q: (n, 2): its waypoints.
+        start: the start of the schedule, seconds: no later than any of these times.
+        end: the end of the schedule: no earlier than any of these times.
 
     Returns:
-        times: (l,) float, rising, l ≥ 2, from ``start`` to ``end``; the same time twice if these are equal. places_p:
-        (l, 2) float, metres. places_q: (l, 2) float, metres.
+        times: (l,) float, rising, l ≥ 2, from ``start`` to ``end``; the same time twice if these are equal.
+        places_p: (l, 2) float, metres.
+        places_q: (l, 2) float, metres.
 
     Complexity: O(m + n).
     """
@@ -63,6 +64,7 @@ def join_motions(
         if following > times[n - 1]:
             times[n] = following
             n += 1
+
     if end > times[n - 1] or n == 1:
         times[n] = end
         n += 1

@@ -1,4 +1,4 @@
-"""When a network of changing lines of sight is split.
+"""Finds the times at which a network of changing lines of sight is split.
 
 Part of the certificate; independent of all planners. Links change only at the beginnings and ends of sight. At such an
 instant, the links of both neighbouring intervals hold, as sight is closed. So it suffices to check the intervals
@@ -41,7 +41,7 @@ def find_gaps(intervals: Floats, start_s: float, end_s: float) -> list[tuple[flo
 def find_breaks(
     sight: dict[tuple[int, int], Floats], members: int, start_s: float, end_s: float, ends: Sequence[int] | None
 ) -> list[Break]:
-    """When the network does not join the required members: the ends, or all.
+    """Return the intervals in which the network does not join the required members: the ends, or all.
 
     Args:
         sight: for every pair of members (i < j) the closed intervals (n, 2), seconds, in which they see each other.
@@ -56,6 +56,7 @@ def find_breaks(
         times = np.array([start_s, end_s])
     else:
         times = np.unique(np.concatenate([[start_s, end_s], *(intervals.ravel() for intervals in sight.values())]))
+
     pairs = np.array(list(sight), dtype=np.int64).reshape(-1, 2)
     held = np.zeros((len(pairs), len(times) - 1), dtype=np.bool_)
     for row, intervals in zip(held, sight.values(), strict=True):
@@ -63,9 +64,11 @@ def find_breaks(
             row[:] = len(intervals) > 0
         for start, end in np.searchsorted(times, intervals):
             row[start:end] = True
+
     labels: Ints = _label_parts(held, pairs, members)
     asked = np.arange(members) if ends is None else np.array(ends)
     joined = np.all(labels[:, asked] == labels[:, asked[:1]], axis=1)
+
     found = []
     for first in np.flatnonzero(~joined & np.append(True, joined[:-1])):
         last = first + int(np.argmax(np.append(joined[first:], True)))
@@ -91,14 +94,13 @@ def _label_parts(held: Bools, pairs: Ints, members: int) -> Ints:
         root = np.arange(members)
         for k in range(pairs.shape[0]):
             if held[k, t]:
-                one = root[pairs[k, 0]]
-                other = root[pairs[k, 1]]
-                low = min(one, other)
-                high = max(one, other)
+                one, other = root[pairs[k, 0]], root[pairs[k, 1]]
+                low, high = min(one, other), max(one, other)
                 if low < high:
                     for i in range(members):
                         if root[i] == high:
                             root[i] = low
+
         parts = 0
         for i in range(members):
             if root[i] == i:

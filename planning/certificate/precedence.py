@@ -1,13 +1,15 @@
-"""Who has to wait for whom, where the rule of progress is stricter than necessary.
+"""Decides which members have to wait for each other, where the rule of progress is stricter than necessary.
 
-Part of the certificate; independent of all planners. The rule has everybody wait for whoever has not finished the last
-stage but one. That keeps all members within two successive stages, for which the certificate holds. But a member may
-leave another farther behind if it can be sure of two things:
+Part of the certificate; independent of all planners. The rule makes every member wait for any member that has not
+finished the last stage but one. That keeps all members within two successive stages, for which the certificate holds.
+But a member may leave another farther behind under two conditions:
 
-- *discs*: in its next stage it keeps clear of all places where the other may be, in all stages that it lags behind;
-- *connection*: links join the network that hold wherever members are, each from the stage that it is known to be in.
+- *discs*: in its next stage it keeps clear of all positions of the other member, in all stages that the other lags
+  behind;
+- *connection*: the network is joined by links that hold wherever the members are, each from its known stage on.
 
-Whoever goes ahead makes sure. So those behind need not, and it does not matter who knows what of whom.
+The member that goes ahead checks these conditions. So the members behind need not, and it does not matter what each
+knows of the others.
 """
 
 from __future__ import annotations
@@ -26,10 +28,10 @@ if TYPE_CHECKING:
 
 
 class Precedence:
-    """Answers for one certified schedule, each computed once.
+    """Checks these conditions for one certified schedule, and caches the results.
 
     Args:
-        schedule: in stages.
+        schedule: a schedule in stages.
         sight: the map that lines of sight must lie in.
         joined: members that must be one network; none if fewer than two.
         max_link_m: greatest length of a link.
@@ -63,8 +65,7 @@ class Precedence:
         """
         key = member, stage, other, first, last
         if key not in self._clear:
-            i = self._rows[member]
-            j = self._rows[other]
+            i, j = self._rows[member], self._rows[other]
             begin = np.array([[self._marks[i, stage]], [self._marks[j, first]]])
             end = np.array([[self._marks[i, stage + 1]], [self._marks[j, last + 1]]])
             radii_m = self._radii_m[[i, j]]

@@ -7,8 +7,8 @@ its path, and may be anywhere on it, independent of the others. So in each windo
 - every point of one member's piece must keep its distance from every point of another's, if both have bodies;
 - links that hold for all places on both pieces must join the network.
 
-On request, members may begin too near to each other and move apart: in each window they may be as near as where it
-begins, but no nearer, and in the end they are apart. So what they have gained they keep, whoever is late.
+On request, members may begin too near to each other and move apart. In each window they may be as near as at its start,
+but no nearer, and in the end they are apart. So they keep the distance that they have gained, even if a member is late.
 
 An unscheduled member may be anywhere on its whole path in every window. Two unscheduled members are not checked against
 each other, as no schedule can keep them apart. The nominal times must keep the rule of progress too, so that the motion
@@ -29,7 +29,7 @@ from planning.certificate.window import bound_pieces, find_distances, find_link,
 from planning.motion_plan import Schedule
 
 _SOONER: Final = 1e-9
-"""How much too early rounding may let a stage begin, as a share of the schedule's duration."""
+"""Tolerance for rounding by which a stage may begin too early, as a share of the schedule's duration."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -45,7 +45,7 @@ class _Windows:
     start_s: float
 
     def place(self, first: int, last: int) -> tuple[float, float, str]:
-        """Begin and end of a run of windows on the nominal clock, and the name of the first in words."""
+        """Start and end of a run of windows on the nominal clock, and the name of its first window in words."""
         begins = self.start_s if first == 0 else float(self.barriers[first - 1])
         ends = float(self.barriers[last + 1]) if last + 2 < len(self.barriers) else np.inf
         return begins, ends, f"stages {first} and {first + 1}" if len(self.barriers) > 1 else "stage 0"
@@ -74,11 +74,13 @@ def check_progress(
     waits = np.array([name not in schedule.unscheduled for name in schedule.members])
     begun, finished, barriers = time_stages(times, points, stages[waits], schedule.start_s)
     yield from _check_times(schedule, np.flatnonzero(waits), begun, finished, barriers)
+
     first, last = (stages[:, :-2], stages[:, 2:]) if schedule.stage_count > 1 else (stages[:, :1], stages[:, 1:])
     first = np.where(waits[:, None], first, starts[:, None])
     last = np.where(waits[:, None], last, (starts + lengths)[:, None] - 1)
     bounds = bound_pieces(points, first, last)
     windows = _Windows(points, first, last, bounds, barriers, schedule.start_s)
+
     yield from _check_collisions(schedule, windows, depth, touching=touching)
     yield from _check_links(schedule, windows, walls, reach, required or ())
     if required is None or ends is not None:
@@ -93,8 +95,7 @@ def _check_times(
     slack = _SOONER * span + 4.0 * np.spacing(max(abs(schedule.start_s), abs(schedule.end_s)))
     for row, stage in np.argwhere(begun[:, 2:] < barriers[:-2] - slack):
         late = int(np.argmax(finished[:, stage]))
-        one = schedule.members[rows[row]]
-        other = schedule.members[rows[late]]
+        one, other = schedule.members[rows[row]], schedule.members[rows[late]]
         begins = float(begun[row, stage + 2])
         ends = float(barriers[stage])
         text = (
@@ -130,13 +131,14 @@ def _check_collisions(schedule: Schedule, windows: _Windows, depth: float, *, to
     near[np.ix_(free, free)] = False
     if not near.any():
         return
+
     roams = free & np.array([len(np.unique(path.waypoints, axis=0)) > 1 for path in schedule.paths])
     for i, j in np.argwhere(near[..., 0]) if touching else ():
         if not roams[i] and not roams[j]:
             near[i, j] = found[i, j, :, 0] < _limits(windows, i, j, separations[i, j], depth)
+
     for i, j in np.argwhere(near.any(axis=2)):
-        one = schedule.members[i]
-        other = schedule.members[j]
+        one, other = schedule.members[i], schedule.members[j]
         for window, until in _runs(near[i, j]):
             begins, ends, where = windows.place(window, until)
             _, x, y = found[i, j, window]

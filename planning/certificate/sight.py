@@ -1,4 +1,4 @@
-"""When two members of a schedule certainly see each other, by bounds over repeatedly halved intervals of time.
+"""Finds when two members certainly see each other, by bounds over repeatedly halved intervals of time.
 
 Part of the certificate; independent of all planners. It computes no roots.
 
@@ -31,13 +31,13 @@ _LONGEST_MITRE: Final = 10.0
 """Greatest distance by which a corner recedes, in depths: corners sharper than 11° recede less than a full mitre."""
 
 _MOST_HALVINGS: Final = 4096
-"""Most halvings for each straight piece of motion. Undecided intervals then count as blocked, which bounds the time for
-any schedule."""
+"""Greatest number of halvings for each straight piece of motion. Undecided intervals then count as blocked, which
+bounds the run time for any schedule."""
 
 
 @lru_cache(maxsize=8)
 def receded_walls(environment: Environment, depth_m: float) -> Floats:
-    """:func:`recede_walls` of a map, computed once. Nobody may change the array."""
+    """Return :func:`recede_walls` of a map, cached. Callers must not change the array."""
     return recede_walls(environment.walls, environment.successors, depth_m)
 
 
@@ -47,7 +47,7 @@ def recede_walls(walls: Floats, successors: Ints, depth_m: float) -> Floats:
     Args:
         walls: (w, 2, 2) float, metres: start and end of each wall, free space on its left.
         successors: (w,) int: for each wall, the one that begins at its end.
-        depth_m: metres.
+        depth_m: the distance by which the walls recede, metres.
 
     Returns:
         (w, 2, 2) float: the same walls, still joined at their ends.
@@ -101,20 +101,21 @@ def _judge_wall(
     by: float,
 ) -> int:
     """1 if a wall is clear of all sight lines while p moves to r and q to s, −1 if it blocks all, else 0."""
-    wx = bx - ax
-    wy = by - ay
+    wx, wy = bx - ax, by - ay
     p = wx * (py - ay) - wy * (px - ax)
     r = wx * (ry - ay) - wy * (rx - ax)
     q = wx * (qy - ay) - wy * (qx - ax)
     s = wx * (sy - ay) - wy * (sx - ax)
     if min(p, r, q, s) > 0.0 or max(p, r, q, s) < 0.0:
         return 1
+
     side_a = _find_side(px, py, rx, ry, qx, qy, sx, sy, ax, ay)
     side_b = _find_side(px, py, rx, ry, qx, qy, sx, sy, bx, by)
     if side_a * side_b > 0:
         return 1
     if side_a * side_b < 0 and ((max(p, r) < 0.0 and min(q, s) > 0.0) or (min(p, r) > 0.0 and max(q, s) < 0.0)):
         return -1
+
     past_p = wx * (px - ax) + wy * (py - ay)
     past_r = wx * (rx - ax) + wy * (ry - ay)
     past_q = wx * (qx - ax) + wy * (qy - ay)
@@ -142,17 +143,14 @@ def _judge_walls(
 
     It only permutes ``order``, so that the undecided walls of an interval can be checked for both of its halves.
     """
-    left = min(px, rx, qx, sx)
-    right = max(px, rx, qx, sx)
-    low = min(py, ry, qy, sy)
-    high = max(py, ry, qy, sy)
+    left, right = min(px, rx, qx, sx), max(px, rx, qx, sx)
+    low, high = min(py, ry, qy, sy), max(py, ry, qy, sy)
+
     undecided = 0
     for k in range(count):
         i = order[k]
-        ax = walls[i, 0, 0]
-        ay = walls[i, 0, 1]
-        bx = walls[i, 1, 0]
-        by = walls[i, 1, 1]
+        ax, ay = walls[i, 0, 0], walls[i, 0, 1]
+        bx, by = walls[i, 1, 0], walls[i, 1, 1]
         if max(ax, bx) < left or min(ax, bx) > right or max(ay, by) < low or min(ay, by) > high:
             continue
         judged = _judge_wall(px, py, rx, ry, qx, qy, sx, sy, ax, ay, bx, by)
@@ -168,13 +166,13 @@ def _judge_walls(
 
 @kernel
 def watch(times: Floats, p: Floats, q: Floats, walls: Floats, depth: float) -> Floats:
-    """When two members certainly see each other.
+    """Return the intervals in which two members certainly see each other.
 
     Args:
         times: (m,) float, seconds, rising, m ≥ 2; between two of them both members have constant velocities.
-        p: (m, 2) float, metres: places of one member at these times.
-        q: the same for the other.
-        walls: (w, 2, 2) float, metres: receded.
+        p: (m, 2) float, metres: positions of one member at these times.
+        q: (m, 2) float, metres: positions of the other member.
+        walls: (w, 2, 2) float, metres: the receded walls.
         depth: depth by which the walls recede, metres.
 
     Returns:
@@ -187,23 +185,20 @@ def watch(times: Floats, p: Floats, q: Floats, walls: Floats, depth: float) -> F
     counts = np.empty(64, np.int64)
     found = np.empty((16, 2))
     n = 0
+
     for i in range(times.shape[0] - 1):
-        px = p[i, 0]
-        py = p[i, 1]
-        ux = p[i + 1, 0] - p[i, 0]
-        uy = p[i + 1, 1] - p[i, 1]
-        qx = q[i, 0]
-        qy = q[i, 1]
-        vx = q[i + 1, 0] - q[i, 0]
-        vy = q[i + 1, 1] - q[i, 1]
+        px, py = p[i, 0], p[i, 1]
+        ux, uy = p[i + 1, 0] - p[i, 0], p[i + 1, 1] - p[i, 1]
+        qx, qy = q[i, 0], q[i, 1]
+        vx, vy = q[i + 1, 0] - q[i, 0], q[i + 1, 1] - q[i, 1]
         motion = max(math.hypot(ux, uy), math.hypot(vx, vy))
+
         waiting[0, 0], waiting[0, 1], counts[0] = 0.0, 1.0, walls.shape[0]
         top = 1
         halvings = 0
         while top > 0:
             top -= 1
-            start = waiting[top, 0]
-            end = waiting[top, 1]
+            start, end = waiting[top, 0], waiting[top, 1]
             undecided = _judge_walls(
                 px + start * ux,
                 py + start * uy,
@@ -217,6 +212,7 @@ def watch(times: Floats, p: Floats, q: Floats, walls: Floats, depth: float) -> F
                 order,
                 counts[top],
             )
+
             if undecided == 0:
                 # The ends of a piece are copied exactly, so that pieces join without a gap.
                 begin = times[i] if start == 0.0 else times[i] + start * (times[i + 1] - times[i])
@@ -228,17 +224,14 @@ def watch(times: Floats, p: Floats, q: Floats, walls: Floats, depth: float) -> F
                         longer = np.empty((2 * n, 2))
                         longer[:n] = found
                         found = longer
-                    found[n, 0] = begin
-                    found[n, 1] = finish
+                    found[n, 0], found[n, 1] = begin, finish
                     n += 1
             elif undecided > 0 and (end - start) * motion > 0.125 * depth and halvings < _MOST_HALVINGS:
                 halvings += 1
                 middle = 0.5 * (start + end)
-                waiting[top, 0] = middle
-                waiting[top, 1] = end
+                waiting[top, 0], waiting[top, 1] = middle, end
                 counts[top] = undecided
-                waiting[top + 1, 0] = start
-                waiting[top + 1, 1] = middle
+                waiting[top + 1, 0], waiting[top + 1, 1] = start, middle
                 counts[top + 1] = undecided
                 top += 2
     return found[:n].copy()

@@ -42,5 +42,5 @@ def name_parts(members: Sequence[str], parts: Sequence[int], lost: Sequence[tupl
 
 
 def name_lack(reach_m: float) -> str:
-    """What two members lack that are not linked, as the verb of a sentence."""
+    """Return the words that say that two members are not linked, as the predicate of a sentence."""
     return "do not see each other" + (f" within {reach_m:.4g} m" if reach_m < float("inf") else "")

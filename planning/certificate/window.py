@@ -30,15 +30,15 @@ def time_stages(times: Floats, points: Floats, stages: Ints, start: float) -> tu
     member has finished the previous stage, and all members the one before that.
 
     Args:
-        times: (p,) float, seconds: of all waypoints.
+        times: (p,) float, seconds: the times of all waypoints.
         points: (p, 2) float, metres.
         stages: (k, n + 1) int: the waypoints at which each stage begins and the last one ends.
-        start: of the schedule, seconds.
+        start: the start of the schedule, seconds.
 
     Returns:
-        begun: (k, n) float, seconds: when each member begins each stage; NaN for never. finished: (k, n) float,
-        seconds: when each member has finished each stage. barriers: (n,) float, seconds: when all have finished each
-        stage.
+        begun: (k, n) float, seconds: when each member begins each stage; NaN for never.
+        finished: (k, n) float, seconds: when each member has finished each stage.
+        barriers: (n,) float, seconds: when all have finished each stage.
 
     Complexity: O(k n + p).
     """
@@ -70,10 +70,8 @@ def bound_pieces(points: Floats, first: Ints, last: Ints) -> Floats:
     for i in range(first.shape[0]):
         for w in range(first.shape[1]):
             left, right, low, high = find_bounds(points, first[i, w], last[i, w] + 1)
-            bounds[i, w, 0] = left
-            bounds[i, w, 1] = right
-            bounds[i, w, 2] = low
-            bounds[i, w, 3] = high
+            bounds[i, w, 0], bounds[i, w, 1] = left, right
+            bounds[i, w, 2], bounds[i, w, 3] = low, high
     return bounds
 
 
@@ -82,8 +80,7 @@ def bound_pieces(points: Floats, first: Ints, last: Ints) -> Floats:
 def _approach(points: Floats, i: int, i_last: int, j: int, j_last: int) -> tuple[float, float, float]:
     """The least distance between two pieces, and the place on the first where it occurs."""
     nearest = np.inf
-    x = np.nan
-    y = np.nan
+    x, y = np.nan, np.nan
     for s in range(i, max(i + 1, i_last)):
         for t in range(j, max(j + 1, j_last)):
             r = min(s + 1, i_last)
@@ -109,9 +106,9 @@ def find_distances(points: Floats, first: Ints, last: Ints, bounds: Floats, radi
 
     Args:
         points: (p, 2) float, metres.
-        first: (k, w) int, see above.
-        last: (k, w) int.
-        bounds: (k, w, 4) float, metres: of the pieces.
+        first: (k, w) int: the point at which each member's piece begins in each window.
+        last: (k, w) int: the point at which it ends.
+        bounds: (k, w, 4) float, metres: the bounds of the pieces.
         radii: (k,) float, metres.
 
     Returns:
@@ -134,8 +131,7 @@ def find_distances(points: Floats, first: Ints, last: Ints, bounds: Floats, radi
                     continue
                 nearest, x, y = _approach(points, first[i, w], last[i, w], first[j, w], last[j, w])
                 found[i, j, w, 0] = nearest
-                found[i, j, w, 1] = x
-                found[i, j, w, 2] = y
+                found[i, j, w, 1], found[i, j, w, 2] = x, y
     return found
 
 
@@ -170,26 +166,29 @@ def find_networks(
 
     Args:
         points: (p, 2) float, metres.
-        first: (k, w) int, see above.
-        last: (k, w) int.
+        first: (k, w) int: the point at which each member's piece begins in each window.
+        last: (k, w) int: the point at which it ends.
         pairs: (w, n, 2) int: all pairs of members, in the order in which to check them in each window.
         asked: members that must be joined.
-        walls: (v, 2, 2) float, metres: receded.
+        walls: (v, 2, 2) float, metres: the receded walls.
         reach: greatest length of a link, metres.
 
     Returns:
-        parts: (w, k) int: lowest member of each one's component. Once the required members are joined, others may be
-        left apart. links: (w, k − 1, 2) int: a spanning forest of the components, padded with −1.
+        parts: (w, k) int: lowest member of each member's component. Once the required members are joined, others may be
+            left apart.
+        links: (w, k − 1, 2) int: a spanning forest of the components, padded with −1.
 
     Complexity: in each window O(k) links if the last ones still hold, else O(k²).
     """
     members, windows = first.shape
     parts = np.empty((windows, members), np.int64)
     links = np.full((windows, members - 1, 2), -1, np.int64)
+
     for w in range(windows):
         root = parts[w]
         for i in range(members):
             root[i] = i
+
         found = 0
         kept = members - 1 if w > 0 else 0
         for k in range(kept + pairs.shape[1]):
@@ -199,8 +198,7 @@ def find_networks(
             if i < 0 or root[i] == root[j] or not _sees(points, first, last, w, i, j, walls, reach):
                 continue
             _join(root, i, j)
-            links[w, found, 0] = i
-            links[w, found, 1] = j
+            links[w, found, 0], links[w, found, 1] = i, j
             found += 1
             if _are_joined(root, asked):
                 break
@@ -211,8 +209,7 @@ def find_networks(
 @callee
 def _join(root: Ints, i: int, j: int) -> None:
     """Merge two components, under the lower of their lowest members."""
-    low = min(root[i], root[j])
-    high = max(root[i], root[j])
+    low, high = min(root[i], root[j]), max(root[i], root[j])
     for member in range(root.shape[0]):
         if root[member] == high:
             root[member] = low
