@@ -1,4 +1,4 @@
-"""Who waits for whom on given ways?
+"""Schedules robots on given paths, by deciding which of them waits for which.
 
 Start with :mod:`planning.scheduling.schedule`.
 """

@@ -41,10 +41,10 @@ def assemble(
 
     Args:
         members: names of the scheduled members.
-        pieces: for each of them n ≥ 1 pieces, each (m, 2) float, metres, map frame, m ≥ 1: its way in each stage, which
+        pieces: for each member n ≥ 1 pieces, each (m, 2) float, metres, map frame, m ≥ 1: its path in each stage, which
             begins where the previous one ended. A single point is a stage in which it stands.
-        radii_m: of all members, unscheduled ones last in their order: one or (k,), metres.
-        speeds_m_s: likewise, metres per second; finite and positive for members that move.
+        radii_m: the radii of all members, unscheduled ones last in their order: one or (k,), metres.
+        speeds_m_s: their speeds, likewise, metres per second; finite and positive for members that move.
         start_s: when the first stage begins, seconds.
         unscheduled: the paths of other members, which move freely; kept unchanged.
 
@@ -65,11 +65,13 @@ def assemble(
             "for every stage; a single point if it stands"
         )
     for name, own, speed in zip(members, ways, speeds, strict=False):
-        _check_way(name, own, float(speed))
+        _check_pieces(name, own, float(speed))
+
     lengths = np.array([[math.fsum(math.dist(p, q) for p, q in pairwise(piece)) for piece in own] for own in ways])
     moves = lengths > 0.0
     takes = np.divide(lengths, speeds[: len(ways), None], out=np.zeros_like(lengths), where=moves)
     begins, ends = _earliest(takes, start_s)
+
     paths = []
     rows = []
     for own, began, ended, speed in zip(ways, begins, ends, speeds, strict=False):
@@ -111,6 +113,7 @@ def follow(first: Schedule, second: Schedule) -> Schedule:
         and np.array_equal(first.speeds_m_s, second.speeds_m_s[order])
     ):
         raise InvalidSchedule("two schedules give their members different radii or speeds: plan both with the same")
+
     scheduled = [i for i, name in enumerate(first.members) if name not in first.unscheduled]
     others = [i for i, name in enumerate(first.members) if name in first.unscheduled]
     for i in scheduled:
@@ -121,6 +124,7 @@ def follow(first: Schedule, second: Schedule) -> Schedule:
                 f"{first.members[i]} ends at ({end[0]:.6g}, {end[1]:.6g}) but the next schedule starts at "
                 f"({start[0]:.6g}, {start[1]:.6g}): plan from where it ends"
             )
+
     still = any(
         np.array_equal(schedule.stages[rows, column], schedule.stages[rows, column + 1])
         for schedule, rows, column in (
@@ -129,6 +133,7 @@ def follow(first: Schedule, second: Schedule) -> Schedule:
         )
         if schedule.stages is not None
     )
+
     pieces = []
     for i in scheduled:
         before = [first.piece(i, n, n) for n in range(first.stage_count)]
@@ -136,6 +141,7 @@ def follow(first: Schedule, second: Schedule) -> Schedule:
         place = before[-1][-1:]
         after[0] = np.concatenate([place, after[0][1:]])
         pieces.append([*before, *([] if still else [place]), *after])
+
     ranks = scheduled + others
     return assemble(
         [first.members[i] for i in scheduled],
@@ -155,7 +161,7 @@ def _thin(piece: ArrayLike) -> Places:
     return points[:1] + [after for before, after in pairwise(points) if before != after]
 
 
-def _check_way(name: str, own: list[Places], speed: float) -> None:
+def _check_pieces(name: str, own: list[Places], speed: float) -> None:
     for n, (before, after) in enumerate(pairwise(own)):
         if before[-1] != after[0]:
             raise InvalidSchedule(

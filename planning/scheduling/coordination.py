@@ -83,8 +83,8 @@ def collision_boxes(path_i: ArrayLike, path_j: ArrayLike, separation_m: float) -
 
     Returns:
         boxes: (b, 4) float, metres of path covered: least and greatest of robot i, then of robot j. Robots outside of
-        all boxes do not collide. For a segment of length 0 the box has no width. segments: (b, 2) int: the segments of
-        i and j to which each box belongs.
+            all boxes do not collide. For a segment of length 0 the box has no width.
+        segments: (b, 2) int: the segments of i and j to which each box belongs.
 
     Complexity: O(m n); pairs of segments that are far apart cost only a comparison.
     """
@@ -120,8 +120,7 @@ def _clip_to_disc(dx: float, dy: float, vx: float, vy: float, reach: float) -> t
     length = math.hypot(vx, vy)
     if length == 0.0:
         return (0.0, 1.0) if math.hypot(dx, dy) <= reach else (1.0, 0.0)
-    ux = vx / length
-    uy = vy / length
+    ux, uy = vx / length, vy / length
     aside = dx * uy - dy * ux
     if abs(aside) > reach:
         return 1.0, 0.0
@@ -146,21 +145,19 @@ def _clip_to_stadium(
 ) -> tuple[float, float]:
     """First and last κ in [0, 1] at which d + κ v is within ``reach`` of the segment from 0 to w."""
     first, last = _clip_to_disc(dx, dy, vx, vy, reach)
-    first = max(0.0, first)
-    last = min(1.0, last)
+    first, last = max(0.0, first), min(1.0, last)
+
     start, end = _clip_to_disc(dx - wx, dy - wy, vx, vy, reach)
-    start = max(0.0, start)
-    end = min(1.0, end)
+    start, end = max(0.0, start), min(1.0, end)
     if start <= end:
         first, last = (min(first, start), max(last, end)) if first <= last else (start, end)
+
     length = math.hypot(wx, wy)
     if length > 0.0:
-        ux = wx / length
-        uy = wy / length
+        ux, uy = wx / length, wy / length
         start, end = _clip_to_strip(dx * uy - dy * ux, vx * uy - vy * ux, -reach, reach)
         from_, to = _clip_to_strip(dx * ux + dy * uy, vx * ux + vy * uy, -margin, length + margin)
-        start = max(0.0, start, from_)
-        end = min(1.0, end, to)
+        start, end = max(0.0, start, from_), min(1.0, end, to)
         if start <= end:
             first, last = (min(first, start), max(last, end)) if first <= last else (start, end)
     return first, last
@@ -171,8 +168,7 @@ def _bound(
     pix: float, piy: float, vix: float, viy: float, pjx: float, pjy: float, vjx: float, vjy: float, separation: float
 ) -> tuple[float, float, float, float]:
     """The box of two segments; without a collision, its first number exceeds the second."""
-    dx = pix - pjx
-    dy = piy - pjy
+    dx, dy = pix - pjx, piy - pjy
     margin = _MARGIN * (abs(dx) + abs(dy) + abs(vix) + abs(viy) + abs(vjx) + abs(vjy) + separation)
     reach = separation + margin
     first_i, last_i = _clip_to_stadium(dx, dy, vix, viy, vjx, vjy, reach, margin)
@@ -188,10 +184,8 @@ def _bound(
 def _bound_pairs(segments_i: Floats, segments_j: Floats, separation: float) -> Floats:
     boxes = np.full((segments_i.shape[0], 4), np.nan)
     for k in range(boxes.shape[0]):
-        px = segments_i[k, 0, 0]
-        py = segments_i[k, 0, 1]
-        qx = segments_j[k, 0, 0]
-        qy = segments_j[k, 0, 1]
+        px, py = segments_i[k, 0, 0], segments_i[k, 0, 1]
+        qx, qy = segments_j[k, 0, 0], segments_j[k, 0, 1]
         box = _bound(
             px,
             py,
@@ -219,41 +213,36 @@ def _measure(path: Floats) -> Floats:
 
 @kernel
 def _bound_paths(path_i: Floats, path_j: Floats, separation: float) -> tuple[Floats, Ints]:
-    m = path_i.shape[0] - 1
-    n = path_j.shape[0] - 1
+    m, n = path_i.shape[0] - 1, path_j.shape[0] - 1
     covered_i = _measure(path_i)
     covered_j = _measure(path_j)
     boxes = np.empty((m * n, 4))
     segments = np.empty((m * n, 2), np.int64)
     found = 0
+
     # A margin, so that this rough test skips only pairs that are certainly apart.
     near = separation * (1.0 + 1e-9) + 1e-9
     for a in range(m):
-        px = path_i[a, 0]
-        py = path_i[a, 1]
-        vx = path_i[a + 1, 0] - px
-        vy = path_i[a + 1, 1] - py
-        left = min(px, px + vx) - near
-        right = max(px, px + vx) + near
-        low = min(py, py + vy) - near
-        high = max(py, py + vy) + near
+        px, py = path_i[a, 0], path_i[a, 1]
+        vx, vy = path_i[a + 1, 0] - px, path_i[a + 1, 1] - py
+        left, right = min(px, px + vx) - near, max(px, px + vx) + near
+        low, high = min(py, py + vy) - near, max(py, py + vy) + near
+
         for b in range(n):
-            qx = path_j[b, 0]
-            qy = path_j[b, 1]
-            rx = path_j[b + 1, 0]
-            ry = path_j[b + 1, 1]
+            qx, qy = path_j[b, 0], path_j[b, 1]
+            rx, ry = path_j[b + 1, 0], path_j[b + 1, 1]
             if max(qx, rx) < left or min(qx, rx) > right or max(qy, ry) < low or min(qy, ry) > high:
                 continue
             box = _bound(px, py, vx, vy, qx, qy, rx - qx, ry - qy, separation)
             if box[0] > box[1]:
                 continue
+
             length_i = covered_i[a + 1] - covered_i[a]
             length_j = covered_j[b + 1] - covered_j[b]
             boxes[found, 0] = covered_i[a] + box[0] * length_i
             boxes[found, 1] = covered_i[a] + box[1] * length_i
             boxes[found, 2] = covered_j[b] + box[2] * length_j
             boxes[found, 3] = covered_j[b] + box[3] * length_j
-            segments[found, 0] = a
-            segments[found, 1] = b
+            segments[found, 0], segments[found, 1] = a, b
             found += 1
     return boxes[:found].copy(), segments[:found].copy()

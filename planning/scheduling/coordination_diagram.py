@@ -5,10 +5,10 @@ depend on the others, so the boxes of each pair are cylinders in the diagram of 
 a path are its start, its end and the borders of all boxes (§4.3.3). They cut it into *elements*: element 2 a is limit
 a, element 2 a + 1 the open piece after it. A table over the elements of both robots tells what each pair may do.
 
-The inside of a box is forbidden, its edge is not, as touching discs do not overlap. But there is no way between two
+The inside of a box is forbidden, its edge is not, as touching discs do not overlap. But there is no passage between two
 boxes that share an edge, nor between a box and the border of the diagram. So an element is blocked if all pieces that
-it borders are blocked. This corrects the rule of figure 67, which blocks every direction that is tangent to two boxes:
-it is blocked only if they lie on different sides of it, or one lies at the border.
+it borders are blocked. This corrects the rule of figure 67, which blocks every direction that is tangent to two boxes.
+Such a direction is blocked only if the boxes lie on different sides of it, or one lies at the border.
 
 Sight is a table of the same form. A required link blocks elements that do not see each other. The demand for a network
 by any links is checked for all its members together. If two pieces see each other throughout, so do their ends. Hence a
@@ -38,15 +38,15 @@ large."""
 
 _MERGED: Final = 1e-11
 """Limits nearer to each other than this share of the longest path are merged. The limits of the two boxes at a bend
-differ only by rounding, which must not leave a way between them."""
+differ only by rounding, which must not leave a passage between them."""
 
 
 class Trouble(NamedTuple):
-    """Why a combination of places is forbidden."""
+    """The reason why a combination of positions is forbidden."""
 
     between: Pair
     kind: Literal["collision", "link", "network"]
-    """The robots could collide; a required link is lost; or no links join them."""
+    """``collision``: the robots could collide; ``link``: a required link is lost; ``network``: no links join them."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -57,10 +57,10 @@ class CoordinationDiagram:
     """
 
     paths: tuple[Floats, ...]
-    """Each (m, 2) float, metres, map frame."""
+    """The path of each robot: (m, 2) float, metres, map frame."""
     limits_m: tuple[Floats, ...]
-    """Each (n,) float, metres of path, rising from 0 to its length; only 0 for a robot that stands, or may be anywhere
-    on its path."""
+    """The limits of each robot: (n,) float, metres of path, rising from 0 to the path's length. A robot that stands, or
+    may be anywhere on its path, has only the limit 0."""
     collides: Mapping[Pair, Bools]
     """For each pair i < j, the elements on which they could collide: (2 n_i − 1, 2 n_j − 1)."""
     seen: Mapping[Pair, Bools]
@@ -83,7 +83,7 @@ class CoordinationDiagram:
 
         Args:
             paths: k arrays (m, 2), metres, map frame; a single point for a robot that stands.
-            radii_m: (k,) float, of the discs; a robot of radius 0 has no body and is in nobody's way.
+            radii_m: (k,) float, the radii of the discs; a robot of radius 0 has no body and blocks nobody.
             cuts_m: additional limits on each path, metres of path. Boxes cover only the pieces between limits, and so
                 become smaller.
             anywhere: robots that may be anywhere on their path at any time; two of these are not checked against each
@@ -100,6 +100,7 @@ class CoordinationDiagram:
             for i, j in combinations(range(len(points)), 2)
             if min(radii[i], radii[j]) > 0.0 and not (i in anywhere and j in anywhere)
         }
+
         places = [[at] for at in cuts]
         for (i, j), found in boxes.items():
             places[i].append(found[:, :2].ravel())
@@ -110,13 +111,14 @@ class CoordinationDiagram:
             np.zeros(1) if i in anywhere else _merge(np.concatenate(mine), length, nearest)
             for i, (mine, length) in enumerate(zip(places, lengths, strict=True))
         )
+
         collides = {
             (i, j): spread_pieces(
                 _cover(limits[i], limits[j], boxes.get((i, j), np.empty((0, 4)))), len(limits[i]), len(limits[j])
             )
             for i, j in combinations(range(len(points)), 2)
         }
-        return cls(points, limits, collides, {}, frozenset(), ())
+        return cls(paths=points, limits_m=limits, collides=collides, seen={}, links=frozenset(), joined=())
 
     def with_sight(
         self, seen: Mapping[Pair, Bools], links: Collection[Pair] = (), joined: Collection[int] = ()
@@ -207,7 +209,7 @@ def spread_pieces(blocked: Bools, limits_i: int, limits_j: int) -> Bools:
     Args:
         blocked: (n_i − 1, n_j − 1) bool; a robot with one limit has one piece here, and one element.
         limits_i: n_i, number of limits of robot i.
-        limits_j: n_j.
+        limits_j: n_j, number of limits of robot j.
 
     Returns:
         (2 n_i − 1, 2 n_j − 1) bool.

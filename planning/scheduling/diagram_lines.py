@@ -27,6 +27,7 @@ def admits(elements: Ints, sizes: Ints, starts: Ints, blocked: Bools, seen: Bool
         for j in range(i + 1, k):
             if blocked[starts[i, j] + elements[i] * sizes[j] + elements[j]]:
                 return False
+
     if seen.shape[0] == 0:
         return True
     for i in range(k):
@@ -39,6 +40,7 @@ def admits(elements: Ints, sizes: Ints, starts: Ints, blocked: Bools, seen: Bool
                 for m in range(k):
                     if part[m] == other:
                         part[m] = mine
+
     first = -1
     for i in range(k):
         if joined[i]:
@@ -90,7 +92,7 @@ def line_is_free(
 @borrowing
 @callee
 def _share(i: int, start: int, end: int, element: int, limits: Floats, firsts: Ints) -> float:
-    """Place of an even element's limit on robot i's way from one limit to another, 0 to 1."""
+    """The share, 0 to 1, of robot i's drive from one limit to another at which an even element's limit lies."""
     first = limits[firsts[i] + start]
     return float((limits[firsts[i] + element // 2] - first) / (limits[firsts[i] + end] - first))
 

@@ -1,4 +1,4 @@
-"""Turns a way through a coordination diagram into a schedule, or explains why there is none.
+"""Turns a route through a coordination diagram into a schedule, or explains why there is none.
 
 Some refusals need no search of the whole diagram. If two robots alone cannot get from start to end in their own
 diagram, no team that includes them can. So the diagrams of all pairs are searched completely first, and places that a
@@ -24,7 +24,7 @@ _TRY: Final = 20
 """If the end is known to be unreachable, the search for the best attempt gets the effort divided by this."""
 
 _HASTE: Final = 1.0
-"""Haste of the second search, after one for the earliest end has given up."""
+"""The ``haste`` of the second search, which runs after the search for the earliest end has given up."""
 
 _WRONG: Final = {
     "collision": "block each other",
@@ -51,11 +51,11 @@ class DiagramTeam:
 
 
 def schedule_in(diagram: CoordinationDiagram, team: DiagramTeam, most_nodes: int) -> Schedule:
-    """The schedule of a way through a diagram. It follows a clock, from 0 s on; robots may drive back on their paths.
+    """Return the schedule of a route through a diagram. It follows a clock from 0 s on; robots may drive backwards.
 
     Args:
-        diagram: of k robots.
-        team: the same k.
+        diagram: the diagram of k robots.
+        team: the same k robots.
         most_nodes: limit of each search, see `planning.scheduling.diagram_search.search_diagram`.
 
     Raises:
@@ -65,15 +65,18 @@ def schedule_in(diagram: CoordinationDiagram, team: DiagramTeam, most_nodes: int
     if (wrong := _find_trouble(diagram, team, start)) is not None:
         text, between = wrong
         raise NoSchedule(f"no schedule starts where {text}", _execute(diagram, team, start[None]), between, proven=True)
+
     reachable, parted = _trim(diagram)
     if (known := _refuse_at_once(diagram, team, parted)) is not None:
         text, between = known
         route = search_diagram(reachable, team.speeds_m_s, most_nodes // _TRY, _HASTE)
         raise NoSchedule(text, _execute(diagram, team, route.turns), between, proven=True)
+
     for haste in (0.0, _HASTE):
         route = search_diagram(reachable, team.speeds_m_s, most_nodes, haste)
         if route.complete or route.exhausted:
             break
+
     found = _execute(diagram, team, route.turns)
     if route.complete:
         return found
@@ -175,6 +178,7 @@ def _drive(diagram: CoordinationDiagram, robot: int, times: Floats, covered: Flo
         share = (passed - from_m) / (to_m - from_m) if to_m != from_m else np.ones(1)
         all_times.append(start + share * (end - start))
         all_covered.append(passed)
+
     at = np.concatenate(all_times)
     metres = np.concatenate(all_covered)
     # Drop bends that rounding puts at the same instant, and instants within a stop or after the last.

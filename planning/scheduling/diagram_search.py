@@ -7,9 +7,9 @@ Theta*: for every new point, A* also tries the straight line in the diagram from
 robots have constant speeds, and takes this line if it is free.
 
 The cost of a line is the time of the robot that needs longest. The heuristic is the greatest remaining time of any
-robot, which never exceeds the true time. So a way that costs no more than the heuristic at the start is optimal.
+robot, which never exceeds the true time. So a route that costs no more than the heuristic at the start is optimal.
 Otherwise the result need not be the fastest, as Theta* considers only some of the lines between grid points. Like A*,
-it is complete: if the search ends without a way, there is none on the grid.
+it is complete: if the search ends without a route, there is none on the grid.
 
 Thesis §4.3.3, where cost and heuristic are Euclidean in the diagram; here they are times, because the last member
 determines when a team arrives. Theta*: Daniel, Nash, Koenig and Felner, https://doi.org/10.1613/jair.2994.
@@ -40,13 +40,13 @@ goal comes first."""
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Route:
-    """The result of a search: a way of straight lines through the diagram.
+    """The result of a search: a route of straight lines through the diagram.
 
     Attributes:
         turns: (n, k) int: the limit of each robot at each of n ≥ 1 turns, the first at the start.
         complete: whether it leads to the goal; else it leads to the visited point with the least sum of remaining
             times.
-        exhausted: whether the search visited all reachable points, so that no way to the goal exists if none was found.
+        exhausted: whether the search visited all reachable points. If it then found no route, none exists.
     """
 
     turns: Ints
@@ -55,14 +55,14 @@ class Route:
 
 
 def search_diagram(diagram: CoordinationDiagram, speeds_m_s: ArrayLike, most_nodes: int, haste: float = 0.0) -> Route:
-    """Find a way from the start to the end of all paths.
+    """Find a route from the start to the end of all paths.
 
     Args:
-        diagram: of k robots; the start must be allowed.
-        speeds_m_s: (k,) float, above 0: of each robot.
+        diagram: the diagram of k robots; the start must be allowed.
+        speeds_m_s: (k,) float, above 0: the speed of each robot.
         most_nodes: the search gives up after this many successors, new or known.
         haste: share of the robots' average remaining time, without waiting, that is added to the heuristic. A value
-            above 0 visits far fewer points if robots must wait, but the way may take longer.
+            above 0 visits far fewer points if robots must wait, but the route may take longer.
 
     Complexity: O(2^k k²) for each visited grid point, of which there can be as many as the product of the numbers of
     limits. A line between turns costs up to O(k² n).
@@ -70,6 +70,7 @@ def search_diagram(diagram: CoordinationDiagram, speeds_m_s: ArrayLike, most_nod
     k = len(diagram)
     limits = np.concatenate(diagram.limits_m)
     firsts = np.cumsum([0, *map(len, diagram.limits_m)], dtype=np.int64)
+
     starts = np.zeros((k, k), dtype=np.int64)
     blocked = [np.zeros(0, dtype=np.bool_)]
     seen = [np.zeros(0, dtype=np.bool_)]
@@ -79,6 +80,7 @@ def search_diagram(diagram: CoordinationDiagram, speeds_m_s: ArrayLike, most_nod
         total += table.size
         blocked.append(table.ravel())
         seen.append(diagram.seen[pair].ravel() if diagram.joined else blocked[0])
+
     joined = np.zeros(k, dtype=np.bool_)
     joined[list(diagram.joined)] = True
     status, turns = _search(
@@ -172,7 +174,7 @@ def _search(
     most: int,
     haste: float,
 ) -> tuple[int, Ints]:
-    """`search_diagram`: its outcome, and the turns (n, k).
+    """The kernel of `search_diagram`. Returns its outcome, and the turns (n, k).
 
     Args:
         limits: (l,) limits of all robots, one after the other, metres.
@@ -182,7 +184,7 @@ def _search(
         blocked: see `CoordinationDiagram`.
         seen: empty if no network is required.
         joined: (k,) robots that must be in one network.
-        most: successors.
+        most: greatest number of successors.
         haste: share of the robots' remaining time that is added to the heuristic.
     """
     k = pace.shape[0]
@@ -192,6 +194,7 @@ def _search(
     elements = np.empty(k, np.int64)
     on_line = np.empty(k, np.int64)
     part = np.empty(k, np.int64)
+
     points = np.zeros((256, k), np.int64)
     costs = np.zeros(256)
     turned_at = np.zeros(256, np.int64)
@@ -200,11 +203,13 @@ def _search(
     slots[_find_slot(points[0], points, slots)] = 0
     known = 1
     successors = 0
+
     unit = _SAME * span(points[0], last, limits, firsts, pace) + 1e-300
     nearest = 0
     least_left = measure_left(points[0], limits, firsts, pace)
     waiting = [(0, least_left, 0)]
     status = _EXHAUSTED
+
     while len(waiting) > 0:
         _, left, point = heappop(waiting)
         if done[point]:
@@ -213,6 +218,7 @@ def _search(
         if left < least_left:
             nearest = point
             least_left = left
+
         going = 0
         for i in range(k):
             going += 1 if points[point, i] < last[i] else 0
@@ -222,6 +228,7 @@ def _search(
             break
         if successors > most:
             break
+
         for move in range(1, (1 << going) + k):
             successors += 1
             if successors > most:
@@ -234,6 +241,7 @@ def _search(
                 continue
             if not admits(elements, sizes, starts, blocked, seen, joined, part):
                 continue
+
             if target < 0:
                 if known == len(points):
                     points, costs, turned_at, done, slots = _double(points, costs, turned_at, done, known)
@@ -244,6 +252,8 @@ def _search(
                 for i in range(k):
                     points[target, i] = following[i]
                 costs[target] = np.inf
+
+            # Theta*: take the straight line from the last turn if it is free, else turn here.
             turn = turned_at[point]
             cost = costs[turn] + span(points[turn], following, limits, firsts, pace)
             if cost < costs[target] and not line_is_free(
@@ -259,6 +269,8 @@ def _search(
                 heappush(waiting, (int(expected / unit), left, target))
     if status != _FOUND and successors > most:
         status = _GAVE_UP
+
+    # Trace the turns back from the point that is nearest to the goal.
     turns = 1
     point = nearest
     while point != 0:

@@ -38,7 +38,7 @@ LONGEST_PIECES_M: Final = (np.inf, 1.0)
 wins."""
 
 MOST_NODES: Final = 1_000_000
-"""Most successors in the search for each length of pieces."""
+"""Greatest number of successors in the search for each length of pieces."""
 
 _NO_LATER: Final = 1e-9
 """Tolerance for rounding, as a share of the time that the slowest robot needs."""
@@ -83,11 +83,13 @@ def grid_schedule(
     points = [np.array(path, dtype=np.float64).reshape(-1, 2) for path in paths]
     required, together = choose_demand(len(points), env is not None, links, joined)
     pairs = list(combinations(range(len(points)), 2)) if together else sorted(required)
+
     critical: list[Floats] = [np.zeros(0) for _ in points]
     if env is not None and pairs:
         bends = [measure_path(path) for path in points]
         coarse = CoordinationDiagram.of(points, radius_m, cuts_m=bends, anywhere=unscheduled)
         critical = _find_critical_points(coarse, env, pairs, bends)
+
     fastest = max(float(measure_path(path)[-1]) / speed for path, speed in zip(points, speed_m_s, strict=True))
     found: list[Schedule] = []
     refusals: list[NoSchedule] = []
@@ -103,6 +105,7 @@ def grid_schedule(
             refusals.append(refusal)
         if found and found[-1].end_s <= fastest * (1.0 + _NO_LATER):
             break
+
     if not found:
         raise refusals[-1]
     return min(found, key=lambda schedule: schedule.end_s)

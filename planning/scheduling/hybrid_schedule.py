@@ -59,8 +59,8 @@ def hybrid_schedule(
 
     Args:
         paths: k arrays (m, 2) float, metres, map frame, in the free space that the cells cover.
-        radius_m: of the discs, one or (k,); a robot of radius 0 is in nobody's way.
-        cells: of the map as drawn.
+        radius_m: the radii of the discs, one or (k,); a robot of radius 0 blocks nobody.
+        cells: the cells of the map as drawn.
         seen: (N, N) bool, see `planning.cells.mutual_visibility.mutual_visibility`.
         links: pairs of rows that must see each other throughout: the deployment's topology. None, without ``joined``:
             the whole team must be one network, by any links.
@@ -68,7 +68,7 @@ def hybrid_schedule(
         members: k names.
         speed_m_s: the greatest speeds, one or (k,), positive and finite.
         unscheduled: rows of robots that may be anywhere on their paths at any time.
-        most_nodes: of the search, see `planning.scheduling.diagram_search.search_diagram`.
+        most_nodes: the limit of the search, see `planning.scheduling.diagram_search.search_diagram`.
 
     Returns:
         A schedule that follows a clock, from 0 s on.
@@ -82,12 +82,14 @@ def hybrid_schedule(
     radii, speeds = (np.array(np.broadcast_to(value, len(points)), dtype=float) for value in (radius_m, speed_m_s))
     required, together = choose_demand(len(points), True, links, joined)
     pairs = list(combinations(range(len(points)), 2)) if together else sorted(required)
+
     cuts = [cut_at_cells(path, cells) for path in points]
     diagram = CoordinationDiagram.of(points, radii, cuts_m=cuts, anywhere=unscheduled)
     occupied = [
         _find_cells(path, cut if robot in unscheduled else limits, cells)
         for robot, (path, cut, limits) in enumerate(zip(points, cuts, diagram.limits_m, strict=True))
     ]
+
     sight = {}
     for i, j in pairs:
         visible = _find_visible(occupied[i], occupied[j], seen)
@@ -120,8 +122,8 @@ def adjacency_schedule(
 
     Args:
         paths: k adjacency paths through these cells.
-        radius_m: of the discs, one or (k,); at most the radii for which the paths were planned.
-        cells: of the map as drawn.
+        radius_m: the radii of the discs, one or (k,); at most the radii for which the paths were planned.
+        cells: the cells of the map as drawn.
         seen: (N, N) bool, the mutual visibility graph.
         links: pairs of rows, see `hybrid_schedule`. None, without ``joined``: the robots' cells must be connected in
             that graph.
@@ -129,7 +131,7 @@ def adjacency_schedule(
         members: k names.
         speed_m_s: the greatest speeds, one or (k,), positive and finite.
         unscheduled: rows of robots that may be anywhere on their paths at any time.
-        most_nodes: of the search.
+        most_nodes: the limit of the search.
 
     Raises:
         NoSchedule: none exists on the grid of boxes and cells (``proven``), or the search was given up.
@@ -154,7 +156,7 @@ def cut_at_cells(path: ArrayLike, cells: Cells) -> Floats:
 
     Args:
         path: (m, 2) float, metres, map frame.
-        cells: C corners in all.
+        cells: the cells, with C corners in all.
 
     Complexity: O(m C).
     """

@@ -57,9 +57,9 @@ def find_obstruction(
 
     Args:
         order: the best order found.
-        names: of the k members.
-        elements: of their paths.
-        tables: of all pairs.
+        names: the names of the k members.
+        elements: the elements of their paths.
+        tables: the tables of all pairs.
         demand: the required connection.
         last: (k,) int: each member's last node.
     """
@@ -77,14 +77,14 @@ def _find_at_start(scene: _Scene) -> Obstruction | None:
     k = len(scene.names)
     for i in range(k):
         for j in range(i):
-            one = scene.names[j]
-            other = scene.names[i]
+            one, other = scene.names[j], scene.names[i]
             if scene.lacks(i, j, 0, 0, APART):
                 text = f"{one} at {scene.place(j, 0)} and {other} at {scene.place(i, 0)} overlap at the start"
                 return Obstruction((j, i), text)
             if scene.demand.links[i] >> j & 1 and scene.lacks(i, j, 0, 0, SEES):
                 text = f"{one} at {scene.place(j, 0)} does not see {other} at {scene.place(i, 0)} at the start"
                 return Obstruction((j, i), text)
+
     joined = [i for i in range(k) if scene.demand.joined >> i & 1]
     part = set(joined[:1])
     while True:
@@ -95,6 +95,7 @@ def _find_at_start(scene: _Scene) -> Obstruction | None:
     outside = [i for i in joined if i not in part]
     if not outside:
         return None
+
     j, i = min(((j, i) for i in outside for j in part), key=lambda pair: scene.gap(pair[0], pair[1], 0))
     text = (
         f"{scene.names[j]} at {scene.place(j, 0)} and {scene.names[i]} at {scene.place(i, 0)} are not connected "
@@ -104,7 +105,7 @@ def _find_at_start(scene: _Scene) -> Obstruction | None:
 
 
 def _find_in_the_way(scene: _Scene) -> Obstruction | None:
-    """Two members that block each other, or that must see each other and cannot, whoever goes first."""
+    """Two members that block each other, or that must see each other and cannot, whichever goes first."""
     links = np.zeros_like(scene.demand.links)
     for required, bit, why in (
         (links, APART, "block each other, whichever goes first"),
@@ -155,6 +156,7 @@ def _find_at_end(scene: _Scene, state: Ints) -> Obstruction:
     k = len(scene.names)
     waiting = [i for i in range(k) if state[i] < scene.last[i]]
     at = 2 * state
+
     for bit, why in (
         (APART, "block each other"),
         (OPEN, "would block each other"),
@@ -172,4 +174,5 @@ def _find_at_end(scene: _Scene, state: Ints) -> Obstruction:
                     f"{scene.names[i]} on its path from {scene.place(i, int(at[i]))} and {scene.names[j]} at "
                     f"{scene.place(j, int(at[j]))} {why} in every order that was tried",
                 )
+
     return Obstruction(None, "the members do not get to the ends of their paths in any order that was tried")

@@ -4,7 +4,7 @@
 possible, chosen by the longest remaining time. This usually succeeds and gives a short schedule. If it gets stuck, a
 depth-first search visits each state once. Three rules keep it small:
 
-- It never enters a state in which some pair of members has no way on (`planning.scheduling.pair_prospects`).
+- It never enters a state that is a dead end for some pair of members (`planning.scheduling.pair_prospects`).
 - A piece without conflicts is driven at once, without trying alternatives (`planning.scheduling.pair_conflicts`).
 - If only collisions matter, groups of members without conflicts between them are searched one after the other, as their
   relative order is irrelevant.
@@ -32,8 +32,8 @@ __all__ = ["Demand", "FoundOrder", "is_joined", "search_order"]
 SAME_TIME_S: Final = 1e-9
 """Times that differ by less than this count as equal."""
 
-STATES_IN_VAIN: Final = 1000
-"""Most states of the search for a best attempt, once it is proven that not all can reach their goals."""
+BEST_ATTEMPT_STATES: Final = 1000
+"""Greatest number of states in the search for a best attempt, once it is proven that not all can reach their goals."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -58,11 +58,11 @@ def search_order(tables: PairTables, demand: Demand, durations: Floats, last: In
     """Find steps that bring all members from their first to their last nodes.
 
     Args:
-        tables: of all pairs; this function sets their bits for prospects.
+        tables: the tables of all pairs; this function sets their bits for prospects.
         demand: the connection that is required at all times.
         durations: (k, n) float, seconds: duration of each piece of each member; 0 beyond its last.
         last: (k,) int: each member's last node; 0 for one that stands, or may be anywhere on its path.
-        most_states: most states of the depth-first search.
+        most_states: greatest number of states of the depth-first search.
 
     Complexity: O(k² n²) for n elements each; each step or state O(k²).
     """
@@ -73,17 +73,21 @@ def search_order(tables: PairTables, demand: Demand, durations: Floats, last: In
     closed = mark_prospects(bits, starts, sizes, last, demand.joined, demand.links)
     for i, j in (*closed, *closed[:, ::-1]):
         tables.table(i, j)[...] |= OPEN
+
     states = _go_together(bits, starts, sizes, demand.joined, demand.links, remaining, last, False)
     if np.array_equal(states[-1], last):
-        return FoundOrder(states, True, False, closed)
-    most = min(most_states, STATES_IN_VAIN) if len(closed) > 0 else most_states
+        return FoundOrder(states, complete=True, proven=False, closed=closed)
+
+    most = min(most_states, BEST_ATTEMPT_STATES) if len(closed) > 0 else most_states
     found, exhausted = _search(bits, starts, sizes, demand.joined, demand.links, remaining, last, most)
     if np.array_equal(found[-1], last):
-        return FoundOrder(_hasten(found, bits, starts, sizes, demand.joined, demand.links), True, False, closed)
+        hastened = _hasten(found, bits, starts, sizes, demand.joined, demand.links)
+        return FoundOrder(hastened, complete=True, proven=False, closed=closed)
+
     rows = np.arange(len(last))
     if remaining[rows, found[-1]].sum() < remaining[rows, states[-1]].sum():
         states = found
-    return FoundOrder(states, False, bool(exhausted) or len(closed) > 0, closed)
+    return FoundOrder(states, complete=False, proven=bool(exhausted) or len(closed) > 0, closed=closed)
 
 
 def order_in_time(tables: PairTables, demand: Demand, durations: Floats, last: Ints) -> Ints:
@@ -94,10 +98,10 @@ def order_in_time(tables: PairTables, demand: Demand, durations: Floats, last: I
     other at every step, the order of :func:`search_order` is better.
 
     Args:
-        tables: of all pairs, marked by that search.
-        demand: as for that search, like the other arguments.
-        durations: (k, n) float, seconds.
-        last: (k,) int.
+        tables: the tables of all pairs, as :func:`search_order` has marked them.
+        demand: the connection that is required at all times.
+        durations: (k, n) float, seconds: duration of each piece of each member.
+        last: (k,) int: each member's last node.
 
     Returns:
         (n + 1, k) int: the members' successive nodes, until nobody can advance.
@@ -150,6 +154,7 @@ def _go_together(
     trial = np.zeros(k, np.int64)
     ranked = np.zeros(k, np.int64)
     there = np.zeros(k)  # when each member reaches its node
+
     n = 0
     moved = stand(bits, starts, sizes, state, joined, links, elements, adjacent)
     while moved:
@@ -165,6 +170,7 @@ def _go_together(
                 moved = True
                 if in_time:
                     begun = min(begun, there[i])
+
         if moved:
             if in_time:
                 for i in range(k):
@@ -201,6 +207,7 @@ def _search(
     while size < 2 * most_states:
         size *= 2
     slots = np.full(size, -1, np.int64)
+
     state = np.zeros(k, np.int64)
     elements = np.zeros(k, np.int64)
     adjacent = np.zeros(k, np.int64)
@@ -209,6 +216,7 @@ def _search(
     conflicts = find_last_conflicts(bits, starts, sizes, last)
     ahead = find_last_ahead(conflicts)
     grouped = joined == 0 and not links.any()
+
     slots[_find_slot(state, known, slots)] = 0
     found = 1
     top = 0
@@ -216,6 +224,7 @@ def _search(
     least = np.inf
     if not stand(bits, starts, sizes, state, joined, links, elements, adjacent):
         top = -1
+
     while top >= 0 and found <= most_states:
         here = known[top]
         count = _rank(here, last, remaining, ranked)
@@ -224,10 +233,10 @@ def _search(
             for i in range(k):
                 left += remaining[i, here[i]]
             if left < least:
-                best = top
-                least = left
+                best, least = top, left
             if count == 0:
                 break
+
         if tried[top] > count:
             top = before[top]
             continue
@@ -244,6 +253,7 @@ def _search(
                 continue  # pieces without conflicts have led into a dead end
             if not add_mover(bits, starts, sizes, i, joined, links, elements, state, adjacent, trial):
                 continue
+
         slot = _find_slot(state, known, slots)
         if slots[slot] < 0:
             known[found] = state
@@ -251,6 +261,8 @@ def _search(
             slots[slot] = found
             top = found
             found += 1
+
+    # Trace the states back from the best one.
     length = 0
     row = best
     while row >= 0:
@@ -274,6 +286,7 @@ def _hasten(states: Ints, bits: Bytes, starts: Ints, sizes: Ints, joined: int, l
     elements = np.zeros(k, np.int64)
     adjacent = np.zeros(k, np.int64)
     trial = np.zeros(k, np.int64)
+
     for t in range(1, states.shape[0] - 1):
         for i in range(k):
             # A step with several movers stays allowed without one of them, so that one may move earlier.
@@ -288,6 +301,7 @@ def _hasten(states: Ints, bits: Bytes, starts: Ints, sizes: Ints, joined: int, l
                     break
                 states[u, i] += 1
                 u -= 1
+
     kept = 1
     for t in range(1, states.shape[0]):
         if not np.array_equal(states[t], states[kept - 1]):

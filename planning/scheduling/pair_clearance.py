@@ -20,8 +20,7 @@ from planning.scheduling.path_elements import divide_block
 @callee
 def _to_segment(x: float, y: float, a: Floats, b: Floats) -> float:
     """Distance of a point from a segment."""
-    wx = b[0] - a[0]
-    wy = b[1] - a[1]
+    wx, wy = b[0] - a[0], b[1] - a[1]
     squared = wx * wx + wy * wy
     share = 0.0 if squared == 0.0 else min(1.0, max(0.0, (wx * (x - a[0]) + wy * (y - a[1])) / squared))
     return math.hypot(a[0] + share * wx - x, a[1] + share * wy - y)
@@ -62,18 +61,18 @@ def mark_clearance(
     waiting = np.empty((256, 5), np.int64)
     legs_i = max(1, corners_i.shape[0] - 1)
     legs_j = max(1, corners_j.shape[0] - 1)
+
     for leg_i in range(legs_i):
         for leg_j in range(legs_j):
             waiting[0, 0], waiting[0, 1] = corners_i[leg_i], corners_i[min(leg_i + 1, corners_i.shape[0] - 1)]
             waiting[0, 2], waiting[0, 3] = corners_j[leg_j], corners_j[min(leg_j + 1, corners_j.shape[0] - 1)]
             waiting[0, 4] = 0
             top = 1
+
             while top > 0:
                 top -= 1
-                a = waiting[top, 0]
-                b = waiting[top, 1]
-                c = waiting[top, 2]
-                d = waiting[top, 3]
+                a, b = waiting[top, 0], waiting[top, 1]
+                c, d = waiting[top, 2], waiting[top, 3]
                 if b - a <= 1 and d - c <= 1 and table[a + b, c + d] & mark:
                     continue
                 if segment_distance(nodes_i[a], nodes_i[b], nodes_j[c], nodes_j[d]) >= separation:

@@ -2,7 +2,7 @@
 
 The next piece of a member is in *conflict* with an element of another member in two cases: the robots are not apart
 there, or the member sees that element from its node but not throughout the piece. A piece without conflicts on the
-others' remaining ways can be driven at once: whatever the others do, it is in nobody's way and breaks no line of sight.
+others' remaining paths can be driven at once: whatever the others do, it blocks nobody and breaks no line of sight.
 """
 
 from __future__ import annotations
@@ -19,9 +19,9 @@ def find_last_conflicts(bits: Bytes, starts: Ints, sizes: Ints, last: Ints) -> I
     """(k, k, most nodes) int: last element of member j in conflict with i's piece after each node; −1 for none.
 
     Args:
-        bits: of the pair tables.
-        starts: likewise.
-        sizes: likewise.
+        bits: the field of the pair tables.
+        starts: the field of the pair tables.
+        sizes: the field of the pair tables.
         last: (k,) int: each member's last node.
     """
     k = sizes.shape[0]
@@ -42,7 +42,7 @@ def find_last_conflicts(bits: Bytes, starts: Ints, sizes: Ints, last: Ints) -> I
 
 @callee
 def find_last_ahead(conflicts: Ints) -> Ints:
-    """The same for all pieces of i from a node on: (k, k, most nodes) int."""
+    """Like `find_last_conflicts`, but for all pieces of i from a node on: (k, k, most nodes) int."""
     ahead = conflicts.copy()
     for a in range(conflicts.shape[2] - 2, -1, -1):
         ahead[:, :, a] = np.maximum(ahead[:, :, a], ahead[:, :, a + 1])
@@ -54,7 +54,7 @@ def find_last_ahead(conflicts: Ints) -> Ints:
 def move_freely(conflicts: Ints, state: Ints, last: Ints, moved: Ints) -> bool:
     """Advance every member whose next piece has no remaining conflict by one piece; return whether any advances.
 
-    ``state`` (k,): their nodes; their new nodes are written to ``moved`` (k,).
+    ``state`` (k,) has the members' nodes; their new nodes are written to ``moved`` (k,).
     """
     k = state.shape[0]
     any_moves = False
@@ -71,7 +71,7 @@ def move_freely(conflicts: Ints, state: Ints, last: Ints, moved: Ints) -> bool:
 @borrowing
 @callee
 def find_cluster(ahead: Ints, state: Ints, member: int) -> int:
-    """The group of a given member, as bits: members with direct or indirect conflicts on their remaining ways."""
+    """The group of a given member, as bits: members with direct or indirect conflicts on their remaining paths."""
     cluster = 1 << member
     fresh = cluster
     while fresh:

@@ -1,11 +1,11 @@
 """The pairs of nodes from which two members can still reach their goals, if only these two matter.
 
-This relaxes the problem for every pair of members: the others are in nobody's way, and are always visible to whoever
-can see them from some place. What two members cannot do then is impossible. So a state is a dead end if one of its
-pairs has no way on, wherever the others are. A pair without a way on from its start proves that no schedule exists on
-these elements, and is to blame.
+This relaxes the problem for every pair of members: the other members block nobody, and are always visible to any member
+that can see them from some position. What two members cannot do even then is impossible. So a state is a dead end if it
+is one for any of its pairs, wherever the others are. A pair that is at a dead end from its start proves that no
+schedule exists on these elements, and is reported as the cause.
 
-For two members, one pass over their table, backwards from their goals, finds all states with a way on.
+For two members, one pass over their table, backwards from their goals, finds all states that are no dead end.
 """
 
 from __future__ import annotations
@@ -43,7 +43,7 @@ def find_seen(bits: Bytes, starts: Ints, sizes: Ints) -> Ints:
 @borrowing
 @callee
 def _spread(reached: int, whole: Ints, among: int) -> int:
-    """Members of the set ``among`` that are joined to ``reached`` within the set; ``whole`` (k,): who can see whom."""
+    """Members of the set ``among`` that are joined to ``reached`` within the set; ``whole`` is from `_join_all`."""
     fresh = reached
     while fresh:
         found = 0
@@ -78,8 +78,8 @@ def find_isolation(seen: Ints, sizes: Ints, joined: int) -> tuple[int, int]:
     """A member, and its first element that cannot be joined with the set, wherever the others are; else −1, −1.
 
     Args:
-        seen: by `find_seen`.
-        sizes: of the pair tables.
+        seen: the result of `find_seen`.
+        sizes: the field of the pair tables.
         joined: members that must be in one component, as bits.
     """
     whole = _join_all(seen)
@@ -96,15 +96,15 @@ def mark_prospects(bits: Bytes, starts: Ints, sizes: Ints, last: Ints, joined: i
     """Set `OPEN` in all tables.
 
     Args:
-        bits: of the pair tables.
-        starts: likewise.
-        sizes: likewise.
+        bits: the field of the pair tables.
+        starts: the field of the pair tables.
+        sizes: the field of the pair tables.
         last: (k,) int: each member's last node.
         joined: members that have to be in one component, as bits.
         links: (k,) int: the members that each member must see.
 
     Returns:
-        (m, 2) int: pairs without a way on from their start.
+        (m, 2) int: pairs that are at a dead end from their start.
 
     Complexity: O(k² n²) for n elements each.
     """
@@ -114,26 +114,28 @@ def mark_prospects(bits: Bytes, starts: Ints, sizes: Ints, last: Ints, joined: i
     reach = np.empty((2, seen.shape[1]), np.int64)
     closed = np.empty((k * k, 2), np.int64)
     found = 0
+
     for i in range(k):
         for j in range(i):
             among = ~(1 << i | 1 << j)
             for side, member in enumerate((i, j)):
                 for e in range(sizes[member]):
                     reach[side, e] = 1 << member | _spread(seen[member, e] & among, whole, among)
+
             required = links[i] >> j & 1 == 1
             if not required and _is_open(bits, starts[i, j], sizes, i, j, reach, joined):
                 for at, count in ((starts[i, j], sizes[i] * sizes[j]), (starts[j, i], sizes[i] * sizes[j])):
                     for entry in range(at, at + count):
                         bits[entry] |= OPEN
                 continue
+
             for a in range(last[i], -1, -1):
                 for b in range(last[j], -1, -1):
                     if _leads_on(bits, starts[i, j], sizes[j], a, b, last[i], last[j], reach, joined, required):
                         bits[starts[i, j] + 2 * a * sizes[j] + 2 * b] |= OPEN
                         bits[starts[j, i] + 2 * b * sizes[i] + 2 * a] |= OPEN
             if bits[starts[i, j]] & OPEN == 0:
-                closed[found, 0] = i
-                closed[found, 1] = j
+                closed[found, 0], closed[found, 1] = i, j
                 found += 1
     return closed[:found].copy()
 

@@ -36,21 +36,18 @@ def _overlap(hull: Floats, ux: float, uy: float, ax: float, ay: float, bx: float
     """Overlap of a wall and four points along an axis, in units of the axis vector's length."""
     a = ax * ux + ay * uy
     b = bx * ux + by * uy
-    low = min(a, b)
-    high = max(a, b)
+    low, high = min(a, b), max(a, b)
     least = greatest = float(hull[0, 0] * ux + hull[0, 1] * uy)
     for k in range(1, 4):
         at = float(hull[k, 0] * ux + hull[k, 1] * uy)
-        least = min(least, at)
-        greatest = max(greatest, at)
+        least, greatest = min(least, at), max(greatest, at)
     return min(high - least, greatest - low)
 
 
 @callee
 def _judge_wall(hull: Floats, ax: float, ay: float, bx: float, by: float, tolerance: float) -> int:
-    """What a wall does to all sight lines between the segments 0–1 and 2–3 of a hull (4, 2)."""
-    wx = bx - ax
-    wy = by - ay
+    """Classify a wall by its effect on the sight lines between the segments 0–1 and 2–3 of a hull (4, 2)."""
+    wx, wy = bx - ax, by - ay
     length = np.sqrt(wx * wx + wy * wy)
     grazes = False
     overlap = _overlap(hull, -wy, wx, ax, ay, bx, by)
@@ -61,12 +58,12 @@ def _judge_wall(hull: Floats, ax: float, ay: float, bx: float, by: float, tolera
     if overlap < -tolerance * length:
         return _KEEPS_OUT
     grazes = grazes or overlap <= tolerance * length
+
     parts = True
     side = 0.0
     for k in range(4):
         for m in range(k):
-            vx = hull[k, 0] - hull[m, 0]
-            vy = hull[k, 1] - hull[m, 1]
+            vx, vy = hull[k, 0] - hull[m, 0], hull[k, 1] - hull[m, 1]
             length = np.sqrt(vx * vx + vy * vy)
             if length <= tolerance:
                 continue
@@ -79,6 +76,7 @@ def _judge_wall(hull: Floats, ax: float, ay: float, bx: float, by: float, tolera
                 db = vx * (by - hull[m, 1]) - vy * (bx - hull[m, 0])
                 parts = parts and min(abs(da), abs(db)) > tolerance * length and da * db < 0.0 and side * da >= 0.0
                 side = da
+
     if grazes:
         return _GRAZES
     # All lines pass between the wall's ends in one direction. They cross the wall if the ranges are on different sides.
@@ -98,19 +96,14 @@ def _judge_wall(hull: Floats, ax: float, ay: float, bx: float, by: float, tolera
 @callee
 def _judge_walls(hull: Floats, corners: Floats, tolerance: float, order: Ints, count: int) -> tuple[int, int]:
     """The worst verdict on the first ``count`` walls in ``order``; number of those that enter, moved to its front."""
-    left = hull[0, 0]
-    right = hull[0, 0]
-    low = hull[0, 1]
-    high = hull[0, 1]
+    left, right = hull[0, 0], hull[0, 0]
+    low, high = hull[0, 1], hull[0, 1]
     for k in range(1, 4):
-        left = min(left, hull[k, 0])
-        right = max(right, hull[k, 0])
-        low = min(low, hull[k, 1])
-        high = max(high, hull[k, 1])
-    left = left - tolerance
-    right = right + tolerance
-    low = low - tolerance
-    high = high + tolerance
+        left, right = min(left, hull[k, 0]), max(right, hull[k, 0])
+        low, high = min(low, hull[k, 1]), max(high, hull[k, 1])
+    left, right = left - tolerance, right + tolerance
+    low, high = low - tolerance, high + tolerance
+
     worst = _KEEPS_OUT
     kept = 0
     for k in range(count):
@@ -160,6 +153,7 @@ def mark_sight(
     waiting = np.empty((256, 5), np.int64)
     legs_i = max(1, corners_i.shape[0] - 1)
     legs_j = max(1, corners_j.shape[0] - 1)
+
     for leg_i in range(legs_i):
         for leg_j in range(legs_j):
             waiting[0, 0], waiting[0, 1] = corners_i[leg_i], corners_i[min(leg_i + 1, corners_i.shape[0] - 1)]
@@ -169,12 +163,11 @@ def mark_sight(
             order = find_walls_near(hull, triangles)
             waiting[0, 4] = len(order)
             top = 1
+
             while top > 0:
                 top -= 1
-                a = waiting[top, 0]
-                b = waiting[top, 1]
-                c = waiting[top, 2]
-                d = waiting[top, 3]
+                a, b = waiting[top, 0], waiting[top, 1]
+                c, d = waiting[top, 2], waiting[top, 3]
                 count = waiting[top, 4]
                 if b - a <= 1 and d - c <= 1 and table[a + b, c + d] & mark:
                     continue

@@ -43,8 +43,7 @@ class PairTables:
 
     def table(self, i: int, j: int) -> Bytes:
         """The table (sizes[i], sizes[j]) of two members."""
-        rows = int(self.sizes[i])
-        columns = int(self.sizes[j])
+        rows, columns = int(self.sizes[i]), int(self.sizes[j])
         return self.bits[self.starts[i, j] : self.starts[i, j] + rows * columns].reshape(rows, columns)
 
 
@@ -58,11 +57,11 @@ def make_tables(
     """Tables of all pairs of members.
 
     Args:
-        elements: of each path.
+        elements: the elements of each path.
         separations_m: (k, k) float: required distance of two members; 0 if they cannot collide.
         anywhere: members that may be anywhere on their paths at any time; each counts as one element.
-        environment: the link model, or the map alone; None if sight does not matter; then nobody sees anybody.
-        tolerance_m: things nearer than this touch.
+        environment: the link model, or the map alone; None if sight does not matter, and `SEES` is never set.
+        tolerance_m: the distance below which two discs touch.
 
     Complexity: O(k² n²) to fill the tables, and a few tests for each piece along the borders within them.
     """
@@ -71,11 +70,11 @@ def make_tables(
     sizes = np.array([2 * path.pieces + 1 for path in elements], dtype=np.int64)
     bits = []
     starts = np.zeros((k, k), dtype=np.int64)
+
     tables = {}
     for i in range(k):
         for j in range(i):
-            p = elements[i]
-            q = elements[j]
+            p, q = elements[i], elements[j]
             table = np.zeros((sizes[i], sizes[j]), dtype=np.uint8)
             if separations_m[i, j] > 0.0:
                 mark_clearance(
@@ -91,6 +90,7 @@ def make_tables(
                 if member in anywhere:
                     table = np.bitwise_and.reduce(table, axis=axis, keepdims=True)
             tables[i, j], tables[j, i] = table, table.T
+
     sizes[list(anywhere)] = 1
     total = 0
     for i in range(k):

@@ -79,16 +79,14 @@ def divide_block(a: int, b: int, c: int, d: int, count: int, waiting: Ints, top:
         second = (a, b, d, d)
     else:
         return top
+
     for block in (first, second):
         waiting[top, 0], waiting[top, 1], waiting[top, 2], waiting[top, 3] = block
         waiting[top, 4] = count
         top += 1
     if b - a == 1 and d - c == 1:
         for node in (c, d):
-            waiting[top, 0] = a
-            waiting[top, 1] = b
-            waiting[top, 2] = node
-            waiting[top, 3] = node
+            waiting[top, 0], waiting[top, 1], waiting[top, 2], waiting[top, 3] = a, b, node, node
             waiting[top, 4] = count
             top += 1
     return top

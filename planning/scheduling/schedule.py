@@ -38,7 +38,7 @@ HALVINGS: Final = 2
 """Greatest number of halvings of the pieces."""
 
 MOST_STATES: Final = 20_000
-"""Most states of the search for each length of pieces."""
+"""Greatest number of states of the search for each length of pieces."""
 
 TOUCHING_M: Final = 1e-9
 """Overlap up to which robots count as touching if there is no map, whose tolerance would apply."""
@@ -48,7 +48,8 @@ WAITING: Final = 1.02
 tries to shorten it."""
 
 FEWEST_STAGES: Final = 3
-"""Of a schedule in which not all can drive at once: two successive stages are as free as a single one."""
+"""Least number of stages of a schedule in which not all members can drive at once. Two successive stages constrain no
+more than a single one."""
 
 
 def schedule(
@@ -64,13 +65,13 @@ def schedule(
     search: Literal["order", "grid"] = "order",
     lag_s: float = 0.0,
 ) -> Schedule:
-    """Find a schedule in which nobody collides and the team stays connected, whoever is late.
+    """Find a schedule in which nobody collides and the team stays connected, even if members are late.
 
     Members only move forward along their paths. The paths must keep clear of walls, which is not checked.
 
     Args:
         paths: k arrays (m, 2) float, metres, map frame; a single point for a member that stands.
-        radius_m: of the discs, one or (k,). A member of radius 0 is in nobody's way.
+        radius_m: the radii of the discs, one or (k,). A member of radius 0 blocks nobody.
         env: the map as drawn, through which members see each other, or a link model, whose routers count only if they
             are members. None: sight does not matter.
         links: pairs of members, by name or row, that must see each other throughout; an empty list requires no
@@ -81,8 +82,8 @@ def schedule(
         unscheduled: members that move along their paths freely: they may be anywhere on them at any time.
         search: "order", or "grid": the thesis' A* on the grid of box limits, which is complete on this grid and suits
             few robots.
-        lag_s: the extra time that each synchronised step of the motion takes, because bodies turn and gain speed
-            slowly. The more, the fewer stages the schedule has. With "order" only.
+        lag_s: the extra time that each synchronised step of the motion takes, because robots turn and accelerate
+            slowly. A greater lag gives a schedule with fewer stages. With "order" only.
 
     Returns:
         A schedule in stages from 0 s on, as early as these allow; for "grid" one that follows a clock.
@@ -113,6 +114,7 @@ def schedule(
         )
     if search != "order":
         raise ValueError(f"there is no search {search!r}: use 'order' or 'grid'")
+
     driving = [i for i in range(len(request.members)) if i not in request.anywhere]
     alone = max((_measure(request.paths[i]) / float(request.speeds_m_s[i]) for i in driving), default=0.0)
     best: tuple[float, Schedule] | None = None
@@ -178,6 +180,7 @@ def _attempt(request: ScheduleRequest, halvings: int) -> _Attempt:
     seen_through = request.env if demand.joined or demand.links.any() else None
     tolerance_m = TOUCHING_M if request.env is None else request.env.sight.tolerance_m
     tables = make_tables(elements, separations, request.anywhere, seen_through, tolerance_m)
+
     last = np.array([path.pieces for path in elements], dtype=np.int64)
     last[request.anywhere] = 0
     durations = np.zeros((len(elements), max(1, int(last.max()))))

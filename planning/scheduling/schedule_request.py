@@ -16,10 +16,10 @@ from planning.motion_plan import InvalidSchedule, read_points
 from planning.scheduling.step_rules import Demand
 
 Member = str | int
-"""A name, or a row."""
+"""A member, by name or by row."""
 
 MOST_MEMBERS: Final = 62
-"""Most members: sets of members are bit masks in a 64-bit integer."""
+"""Greatest number of members. Sets of members are bit masks in a 64-bit integer."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -96,14 +96,14 @@ def read_request(
         if i == j:
             raise InvalidSchedule(f"{names[i]} is asked to see itself: name two different members")
     return ScheduleRequest(
-        names,
-        [_read_path(path, name) for path, name in zip(paths, names, strict=True)],
-        _spread(radius_m, "radius", names, 0.0),
-        _spread(speed_m_s, "maximum speed", names, float(np.finfo(np.float64).tiny)),
-        None if env is None else LinkModel.of(env),
-        pairs,
-        None if joined is None else sorted({find(member) for member in joined}),
-        sorted({find(member) for member in unscheduled}),
+        members=names,
+        paths=[_read_path(path, name) for path, name in zip(paths, names, strict=True)],
+        radii_m=_spread(radius_m, "radius", names, 0.0),
+        speeds_m_s=_spread(speed_m_s, "maximum speed", names, float(np.finfo(np.float64).tiny)),
+        env=None if env is None else LinkModel.of(env),
+        links=pairs,
+        joined=None if joined is None else sorted({find(member) for member in joined}),
+        anywhere=sorted({find(member) for member in unscheduled}),
     )
 
 

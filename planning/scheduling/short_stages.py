@@ -16,10 +16,10 @@ from planning.motion_plan import InvalidSchedule, Schedule, TimedPath
 
 
 def shorten(schedule: Schedule, longest_s: float, growth: float = 0.0) -> Schedule:
-    """Cut a schedule into shorter stages, with the same ways.
+    """Cut a schedule into shorter stages, with the same paths.
 
     Args:
-        schedule: in stages, timed as its earliest execution.
+        schedule: a schedule in stages, timed as its earliest execution.
         longest_s: greatest duration of a stage at full speed, seconds.
         growth: seconds by which a stage may be longer for each second that it begins after the start, as distant stages
             will be replanned anyway.
@@ -34,6 +34,7 @@ def shorten(schedule: Schedule, longest_s: float, growth: float = 0.0) -> Schedu
         raise ValueError(f"stages of {longest_s} s, growing by {growth}: give a positive duration and growth from 0 on")
     if schedule.stages is None:
         raise InvalidSchedule("a schedule that follows a clock has no stages to shorten: give it stages")
+
     rows = [row for row, name in enumerate(schedule.members) if name not in schedule.unscheduled]
     ends_s = np.max([schedule.paths[row].times_s[schedule.stages[row, 1:]] for row in rows], axis=0, initial=-np.inf)
     since_s = start_s = schedule.start_s
@@ -46,6 +47,7 @@ def shorten(schedule: Schedule, longest_s: float, growth: float = 0.0) -> Schedu
         since_s = until_s
     if not cuts:
         return schedule
+
     times_s = np.concatenate(cuts)
     paths = list(schedule.paths)
     stages = np.zeros((len(paths), len(times_s)), dtype=np.int64)

@@ -26,7 +26,7 @@ def choose_cuts(states: Ints, tables: PairTables, demand: Demand) -> Ints:
 
     Args:
         states: (m, k) int, m ≥ 2: nodes, never falling; all places between successive states are allowed.
-        tables: of all pairs.
+        tables: the tables of all pairs.
         demand: the required connection.
 
     Returns:
@@ -90,10 +90,8 @@ def _box_is_free(
     adjacent[:] = 0
     for i in range(k):
         for j in range(i):
-            a = 2 * low[i]
-            b = 2 * high[i]
-            c = 2 * low[j]
-            d = 2 * high[j]
+            a, b = 2 * low[i], 2 * high[i]
+            c, d = 2 * low[j], 2 * high[j]
             if _sum_faults(faults, starts[i, j], sizes[j], a, b, c, d, 0) > 0:
                 return False
             if _sum_faults(faults, starts[i, j], sizes[j], a, b, c, d, 1) == 0:
@@ -136,7 +134,7 @@ def time_stages(
 
     Args:
         states: (n + 1, k) int: the nodes at which each stage begins and the last one ends, never falling.
-        elements: of each path.
+        elements: the elements of each path.
         speeds_m_s: (k,) float, positive.
         anywhere: members that move freely along their whole paths, and wait for nobody.
 
@@ -145,7 +143,7 @@ def time_stages(
         stages: (k, n + 1) int: their waypoints at the cuts.
     """
     cuts = states.T.tolist()
-    ways = [_Way(path, float(speed)) for path, speed in zip(elements, speeds_m_s, strict=True)]
+    ways = [_PathBuilder(path, float(speed)) for path, speed in zip(elements, speeds_m_s, strict=True)]
     scheduled = [i for i in range(len(ways)) if i not in anywhere]
     done = [0.0, 0.0]  # when all have finished the last stage but one, and the last stage
     for n in range(len(states) - 1):
@@ -159,8 +157,8 @@ def time_stages(
     return paths, np.array([way.rows for way in ways], dtype=np.int64)
 
 
-class _Way:
-    """A member's path, stage by stage, at full speed."""
+class _PathBuilder:
+    """Builds a member's timed path, stage by stage, at full speed."""
 
     def __init__(self, path: PathElements, speed_m_s: float) -> None:
         self.nodes = path.nodes.tolist()
