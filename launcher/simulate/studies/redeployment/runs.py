@@ -1,10 +1,9 @@
 """Random redeployments on the thesis' maps, each planned by every search.
 
 Base, agents and robots begin at random positions. The exact search deploys them at the least cost, which gives the
-first
-deployment. Then every agent gets another random position, the base stays, and the team is redeployed. A robot's path
-costs its metres, and a link μ times its virtual weight (thesis eq. 42). Robots that are not needed stay in the tree.
-Positions that k nodes cannot join, before or after, are drawn again.
+first deployment. Then every agent gets another random position, the base stays, and the team is redeployed. A robot's
+path costs its metres, and a link μ times its virtual weight (thesis eq. 42). Robots that are not needed stay in the
+tree. Positions that k nodes cannot join, before or after, are drawn again.
 """
 
 from __future__ import annotations
