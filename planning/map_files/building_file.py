@@ -1,9 +1,9 @@
 """Reads buildings of Open-RMF: files of its traffic editor, ``NAME.building.yaml``.
 
-A building has levels. Each has vertices, and walls and doors between them, in pixels of a drawing whose y runs down; a
-measurement says how long a pixel is. The map has the frame that Open-RMF gives to robots: metres, x to the right and y
-up from the drawing's upper left corner. Other levels lie in the frame of the first, by the fiducials that they share.
-Holes in the floor and the shafts of lifts are no floor. In a building of several levels, persons can enter the lifts.
+A building has levels. Each level has vertices, and walls and doors between them, in pixels of a drawing whose y runs
+down. A measurement gives the length of a pixel. The map has the frame that Open-RMF gives to robots: metres, x to the
+right and y up from the drawing's upper left corner. Shared fiducials place the other levels in the frame of the first.
+Holes in the floor and lift shafts are not floor. In a building of several levels, persons can enter the lifts.
 """
 
 from __future__ import annotations
@@ -30,16 +30,16 @@ from planning.map_files.text_file import UnreadableMap
 from planning.map_files.wall_lines import floor_between
 
 WALL_THICKNESS_M: Final = 0.1
-"""What Open-RMF builds in its simulations."""
+"""Thickness of the walls that Open-RMF builds in its simulations."""
 
 _DOORWAY_M: Final = 0.45
 """The doorway of a lift reaches this far to either side of its door, through the walls of cabin and shaft."""
 
 MOST_ITEMS: Final = 15_000
-"""Of a building: vertices, walls, lanes and others, all levels together. As many make about 20,000 corners at most."""
+"""Greatest number of vertices, walls, lanes and other items of all levels. That is about 20,000 corners at most."""
 
 _ITEM: Final = re.compile(r"(?<!: )\[\s*[-.\d]")
-"""Vertices and what joins them are lists of numbers; those of properties follow a name."""
+"""Matches the start of an item. Vertices and edges are lists of numbers; a property's list follows a name instead."""
 
 _PIXELS = "reference_image"
 _METRES = "cartesian_meters"
@@ -48,18 +48,18 @@ _METRES = "cartesian_meters"
 
 @dataclass(frozen=True, slots=True)
 class _Frame:
-    """Turns a level's places, as complex numbers x + iy, into metres: ``turn * place + shift``."""
+    """The transform from a level's points, as complex numbers x + iy, to metres: ``turn * point + shift``."""
 
     turn: complex
     shift: complex
 
 
 def check_items(path: Path, text: str) -> None:
-    """Raise UnreadableMap if a building is too large to be read; to parse it takes longer than to count.
+    """Raise UnreadableMap if a building is too large to be read. Counting its items is faster than parsing it.
 
     Args:
-        path: the file, for the fault.
-        text: its content.
+        path: the file, for the error message.
+        text: the file's content.
     """
     items = sum(1 for _ in _ITEM.finditer(text))
     if items > MOST_ITEMS:
@@ -70,11 +70,11 @@ def check_items(path: Path, text: str) -> None:
 
 
 def read_building(path: Path, keys: dict[Any, Any], level: str | None, containing: Floats | None) -> Environment:
-    """The floor of one level, or the building of several with their lifts. Doors are open.
+    """Read the floor of one level, or the building of several levels with their lifts. Doors are open.
 
     Args:
-        path: the file, for faults and the map's name.
-        keys: its content.
+        path: the file, for error messages and the map's name.
+        keys: the file's parsed content.
         level: the name of a level, several names, or ``all``; and ``part=largest``. None: the only level.
         containing: (2,) metres: take the part of the floor that holds this point, else the largest.
 
@@ -82,42 +82,45 @@ def read_building(path: Path, keys: dict[Any, Any], level: str | None, containin
         UnreadableMap: a level is missing or incomplete, or it has to be named, or little of its floor is connected.
     """
     choices = Choices(path, level)
-    with _complete(path):
+    with _refusing_incomplete(path):
         levels = {str(name): content for name, content in keys["levels"].items()}
         reference = levels[str(keys.get("reference_level_name", next(iter(levels), "")))]
         listed = [*levels]
         if may_be_several(choices):
             elevations_m = {name: float(content.get("elevation", 0.0)) for name, content in levels.items()}
             listed = ground_first(elevations_m)
+
     names = choose_levels(choices, listed)
     if len(names) == 1:
         floor = _read_level(path, keys, names[0], choices, containing)
         return floor.with_assumptions((*floor.assumptions, *tell_of_others(choices, len(levels))))
+
     from planning.map_files.storeys.levels import Level, join_levels
     from planning.map_files.storeys.shown_joints import Cabin
 
-    with _complete(path):
+    with _refusing_incomplete(path):
         system = keys.get("coordinate_system", _PIXELS)
         cabins = [
             Cabin(*_find_cabin(lift, _place_lift(path, lift, levels, reference, system)))
             for lift in (keys.get("lifts") or {}).values()
         ]
-        loose = [name for name in names if system == _PIXELS and not _is_aligned(levels[name], reference)]
+        unaligned = [name for name in names if system == _PIXELS and not _is_aligned(levels[name], reference)]
     if len({elevations_m[name] for name in names}) < len(names) or not np.isfinite([*elevations_m.values()]).all():
         raise UnreadableMap(f"{path}: its levels lack elevations of their own: set them with the traffic editor")
-    said = ["Open-RMF has no stairs; a scenario adds them as [[stairs]]"]
-    if loose:
-        said.append(
-            f"the drawings of {', '.join(loose)} have their upper left corner where the reference level has it; "
+
+    notes = ["Open-RMF has no stairs; a scenario adds them as [[stairs]]"]
+    if unaligned:
+        notes.append(
+            f"the drawings of {', '.join(unaligned)} have their upper left corner where the reference level has it; "
             "otherwise give the levels two fiducials in common"
         )
     storeys = [Level(name, elevations_m[name], partial(_read_level, path, keys, name, None)) for name in names]
-    return join_levels(choices, path.name.partition(".")[0], storeys, (), cabins, said, containing)
+    return join_levels(choices, path.name.partition(".")[0], storeys, (), cabins, notes, containing)
 
 
 @contextmanager
-def _complete(path: Path) -> Iterator[None]:
-    """Turns what goes wrong with the keys of a file into its refusal."""
+def _refusing_incomplete(path: Path) -> Iterator[None]:
+    """Turn an error from a missing or wrong key of the file into UnreadableMap."""
     try:
         with np.errstate(divide="raise", invalid="raise"):
             yield
@@ -133,11 +136,12 @@ def _complete(path: Path) -> Iterator[None]:
 def _read_level(
     path: Path, keys: dict[Any, Any], name: str, choices: Choices | None, containing: Floats | None
 ) -> Environment:
-    """The floor of a level. Without ``choices`` it is a storey of a building, which speaks of the lifts itself."""
-    with _complete(path):
+    """Read the floor of a level. Without ``choices`` it is a storey of a building, which reports the lifts itself."""
+    with _refusing_incomplete(path):
         levels = {str(called): content for called, content in keys["levels"].items()}
         reference = levels[str(keys.get("reference_level_name", next(iter(levels))))]
         content = levels[name]
+
         system = keys.get("coordinate_system", _PIXELS)
         if system == _METRES:
             places = np.conj(_places(content["vertices"]))  # y runs up there
@@ -147,6 +151,7 @@ def _read_level(
         else:
             raise UnreadableMap(f"{path}: its coordinate system is {system}: save it in {_PIXELS} or {_METRES} instead")
         corners = np.stack([places.real, places.imag], axis=1)
+
         waypoints = [
             Label(str(vertex[3]).removeprefix(f"{name}_").replace("_", " "), (x, y))
             for vertex, (x, y) in zip(content["vertices"], corners.tolist(), strict=True)
@@ -162,6 +167,7 @@ def _read_level(
             for called, lift in (keys.get("lifts") or {}).items()
             if _passes(lift, levels, name)
         }
+
     if not walls:
         raise UnreadableMap(f"{path}: level {name} has no walls: draw them, or name another level")
     try:
@@ -170,21 +176,28 @@ def _read_level(
         part = find_part(space, containing, least_width_m=0.3)
     except NoSpace:
         raise UnreadableMap(f"{path}: the walls of level {name} enclose nothing: add its floors") from None
-    said = f"{f'level {name}: ' if choices else ''}walls {WALL_THICKNESS_M:g} m thick, doors open, no furniture"
+
+    note = f"{f'level {name}: ' if choices else ''}walls {WALL_THICKNESS_M:g} m thick, doors open, no furniture"
     if part.share < 0.995:
-        said += f"; {part.share:.0%} of the floor, the rest lies behind walls"
+        note += f"; {part.share:.0%} of the floor, the rest lies behind walls"
     area_m2 = shapely.Polygon(part.outer, part.holes).area
     if choices:
         choices.question_part(area_m2, area_m2 / part.share, containing, "add the doors that are missing")
-    no_floor = [f"{len(holes)} hole{'s' * (len(holes) > 1)} in the floor"] if holes else []
-    no_floor += [f"the shaft{'s' * (len(shafts) > 1)} of {', '.join(shafts)}"] if shafts and choices else []
+
+    no_floor = []
+    if holes:
+        noun = "holes" if len(holes) > 1 else "hole"
+        no_floor.append(f"{len(holes)} {noun} in the floor")
+    if shafts and choices:
+        noun = "shafts" if len(shafts) > 1 else "shaft"
+        no_floor.append(f"the {noun} of {', '.join(shafts)}")
     building = path.name.partition(".")[0]
     environment = Environment(
         part.outer,
         part.holes,
         building if len(levels) == 1 else f"{building} {name}",
         source=f"Open-RMF building {path.name}{f', level {name}' if choices else ''}",
-        assumptions=(said, f"not counted as floor: {' and '.join(no_floor)}") if no_floor else (said,),
+        assumptions=(note, f"not counted as floor: {' and '.join(no_floor)}") if no_floor else (note,),
         cut_off=part.rest,
     )
     return with_waypoint_rooms(environment, waypoints)
@@ -212,7 +225,7 @@ def _place_lift(
 
 
 def _box(frame: _Frame, half: complex) -> shapely.Polygon:
-    """The rectangle around the origin of a frame that has a corner there; metres."""
+    """Return the rectangle that is centred on a frame's origin and has ``half`` as a corner; metres."""
     corners = frame.shift + frame.turn * np.array([half, -half.conjugate(), -half, half.conjugate()])
     return shapely.Polygon(np.stack([corners.real, corners.imag], axis=1))
 
@@ -235,7 +248,7 @@ def _find_cabin(lift: dict[str, Any], frame: _Frame) -> tuple[shapely.Polygon, d
 
 
 def _is_aligned(level: dict[str, Any], reference: dict[str, Any]) -> bool:
-    """Whether fiducials say where a level lies."""
+    """Return whether fiducials fix a level's position relative to the reference level."""
     here, there = ({str(mark[2]) for mark in it.get("fiducials") or []} for it in (level, reference))
     return level is reference or len(here & there) >= 2
 
@@ -246,10 +259,11 @@ def _places(points: list[Any]) -> np.ndarray[tuple[int], np.dtype[np.complex128]
 
 
 def _find_frame(path: Path, name: str, level: dict[str, Any], reference: dict[str, Any]) -> _Frame:
-    """Where a level lies; ``reference`` is the level whose drawing gives the origin."""
+    """Return the transform of a level into the map frame. The drawing of ``reference`` gives the origin."""
     scale = _find_scale(level)
     if level is reference and scale is not None:
         return _Frame(scale, 0)
+
     marks = {str(mark[2]): mark for mark in reference.get("fiducials") or []}
     shared = [mark for mark in level.get("fiducials") or [] if str(mark[2]) in marks]
     reference_scale = _find_scale(reference)
@@ -259,6 +273,7 @@ def _find_frame(path: Path, name: str, level: dict[str, Any], reference: dict[st
         centred = here - here.mean()
         turn = complex(np.vdot(centred, there - there.mean()) / np.vdot(centred, centred))
         return _Frame(turn, complex(there.mean() - turn * here.mean()))
+
     if scale is None:
         raise UnreadableMap(f"{path}: level {name} has no measurement: add one with the traffic editor")
     return _Frame(scale, 0)

@@ -1,6 +1,6 @@
-"""Reads what a user chooses behind the name of a map file, as in ``mall.geojson#F1,part=largest``.
+"""Reads the choices that a user writes after the name of a map file, as in ``mall.geojson#F1,part=largest``.
 
-A reader that doubts its result asks a question that names such a choice.
+A reader that doubts its result raises an error that names such a choice.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from planning.arrays import Floats
 from planning.map_files.text_file import UnreadableMap
 
 LEAST_SHARE: Final = 1 / 3
-"""A floor that is a smaller share of what is drawn is questioned."""
+"""Least share of the drawn floor that is accepted without a question."""
 
 
 class Choices:
@@ -22,7 +22,7 @@ class Choices:
 
     Args:
         path: the map file.
-        text: what stands behind ``#``, or None.
+        text: the text after ``#``, or None.
         keys: the keys of this kind of file. Every kind has ``part``.
 
     Attributes:
@@ -56,7 +56,7 @@ class Choices:
         """The value of a key, which is one of some words; None if the key is not given.
 
         Raises:
-            UnreadableMap: it is another word.
+            UnreadableMap: the value is another word.
         """
         value = self._values.get(key)
         if value is not None and value.lower() not in words:
@@ -67,7 +67,7 @@ class Choices:
         """The value of a key, which is a positive number; None if the key is not given. ``1:100`` is 100.
 
         Raises:
-            UnreadableMap: it is no such number. The sentence has ``meaning``.
+            UnreadableMap: the value is not such a number. The message includes ``meaning``.
         """
         if key not in self._values:
             return None
@@ -91,7 +91,7 @@ class Choices:
             part_m2: area of the floor.
             drawn_m2: area of all floor that is drawn.
             containing: (2,) metres: the point by which the part was chosen, or None.
-            remedy: what would join the parts.
+            remedy: advice on how to join the parts.
         """
         if containing is None and not self.accepts_part and part_m2 < LEAST_SHARE * drawn_m2:
             raise UnreadableMap(

@@ -15,7 +15,7 @@ from planning.arrays import Bools, Ints
 from planning.kernel import borrowing, callee, kernel
 
 _Counts: TypeAlias = NDArray[np.int32]
-"""Of cells in a row: half as large as other integers here, for there are as many as cells."""
+"""Counts of cells in a row. They are half as large as the other integers here, because there is one per cell."""
 
 
 def merge_corners(rings: list[Ints], core: Bools) -> list[Ints]:
@@ -51,13 +51,14 @@ def merge_corners(rings: list[Ints], core: Bools) -> list[Ints]:
 
 @kernel
 def _sweep(points: Ints, before: Ints, after: Ints, alive: Bools, counts: _Counts) -> int:
-    """Merge the ends of every wall that allows it, least lost space first; return their number."""
+    """Merge the ends of every wall that allows it, least lost space first. Return the number of mergers."""
     n = len(points)
     loss = np.full(n, -1.0)
     meeting = np.empty((n, 2), dtype=np.int64)
     for b in range(n):
         if alive[b]:
             loss[b] = _find_meeting(points, before[b], b, after[b], after[after[b]], meeting[b])
+
     touched = np.zeros(n, dtype=np.bool_)
     merged = 0
     for b in np.argsort(loss):
@@ -87,6 +88,7 @@ def _find_meeting(points: Ints, a: int, b: int, c: int, d: int, meeting: Ints) -
     pd = points[d]
     if d == a or _turn(pa, pb, pc) >= 0 or _turn(pb, pc, pd) >= 0:
         return -1.0
+
     along = pb - pa
     onward = pd - pc
     sine = along[0] * onward[1] - along[1] * onward[0]
@@ -95,6 +97,7 @@ def _find_meeting(points: Ints, a: int, b: int, c: int, d: int, meeting: Ints) -
     share = ((pc[0] - pa[0]) * onward[1] - (pc[1] - pa[1]) * onward[0]) / sine
     x = int(np.floor(pa[0] + share * along[0]))
     y = int(np.floor(pa[1] + share * along[1]))
+
     best = -1.0
     p = np.empty(2, dtype=np.int64)
     for right in range(-2, 4):
@@ -126,7 +129,7 @@ def _is_clear(
     p: Ints,
     counts: _Counts,
 ) -> bool:
-    """Whether the triangles abp, bcp, cdp contain no core cell, and they and the walls ap and pd no corner.
+    """Return whether the triangles abp, bcp and cdp hold no core cell or corner, and no wall meets ap or pd.
 
     Nothing crosses the old walls. So another wall in the triangles would cross a new wall, or have a corner inside.
     """
@@ -202,6 +205,7 @@ def _has_core(p: Ints, q: Ints, r: Ints, counts: _Counts) -> bool:
                     x = start[0] + (end[0] - start[0]) * ((y - start[1]) / (end[1] - start[1]))
                     left = min(left, x)
                     right = max(right, x)
+
         if counts[row, int(np.ceil(right))] > counts[row, int(np.floor(left))]:
             return True
     return False

@@ -1,7 +1,7 @@
-"""Tells from its properties what a feature of GeoJSON means for a floor, and on which levels it lies.
+"""Finds from its properties what a GeoJSON feature means for a floor, and on which levels it lies.
 
-The words are those of the Indoor Mapping Data Format (IMDF, OGC 20-094), of OpenStreetMap's Simple Indoor Tagging, and
-those that people give to properties such as ``type``.
+The words come from the Indoor Mapping Data Format (IMDF, OGC 20-094), from OpenStreetMap's Simple Indoor Tagging, and
+from the values that people commonly give to properties such as ``type``.
 """
 
 from __future__ import annotations
@@ -12,10 +12,10 @@ from typing import Any, Final
 
 
 class FeatureRole(Enum):
-    """What a feature means for a floor."""
+    """The meaning of a feature for a floor."""
 
     FLOOR = auto()
-    """Floor, of which the file does not say whether it has walls."""
+    """Floor for which the file does not say whether it has walls."""
     ROOM = auto()
     """Floor with walls around it."""
     AREA = auto()
@@ -27,9 +27,9 @@ class FeatureRole(Enum):
     OPENING = auto()
     """A door, as a line, a point or a polygon."""
     OTHER = auto()
-    """What IMDF says besides, such as sections and amenities."""
+    """Any other feature of IMDF, such as a section or an amenity."""
     OUTDOORS = auto()
-    """What OpenStreetMap has around a building, such as lawns, streets and car parks."""
+    """A feature of OpenStreetMap outside a building, such as a lawn, a street or a car park."""
 
 
 class Climb(Enum):
@@ -56,13 +56,13 @@ _SOLID: Final = frozenset(
     | {"elevator", "lift", "escalator"}
     | _STAIRS
 )
-"""Words for the same in other files."""
+"""Words, in files other than IMDF, for features that robots cannot drive on."""
 
 _KINDS: Final = ("indoor", "room", "barrier", "highway", "buildingpart", "type", "category", "kind", "class", "layer")
 """Properties that say what a feature is."""
 
 _KINDS_ON_LEVEL: Final = ("building:part", "stairwell")
-"""The same for a feature with a level. Without one, they describe the outside of a building."""
+"""Properties that say what a feature is only if it has a level. Otherwise they describe a building's outside."""
 
 _OF_IMDF: Final = {
     "opening": FeatureRole.OPENING,
@@ -87,21 +87,21 @@ _OUTDOORS_WITHOUT_LEVEL: Final = frozenset(
     {"aeroway", "amenity", "area:highway", "barrier", "highway", "historic", "leisure", "man_made", "parking"}
     | {"power", "public_transport", "railway", "route", "tourism"}
 )
-"""Keys for what is indoors only if it has a level."""
+"""Keys of OpenStreetMap for features that are indoors only if they have a level."""
 
 _WAYS: Final = frozenset({"footway", "path", "corridor", "pedestrian", "cycleway", "service"})
 """Values of ``highway`` that are a ramp if they rise from one level to another."""
 
 _MOST_LEVELS: Final = 200
-"""A wider range, such as 2019-4711, is a name."""
+"""Greatest number of levels in a range. A wider range, such as 2019-4711, is a name."""
 
 
 def find_role(feature_type: str, properties: dict[str, Any]) -> FeatureRole:
     """The role of a feature.
 
     Args:
-        feature_type: that of IMDF, in small letters; empty in other files.
-        properties: with their names in small letters.
+        feature_type: the feature type of IMDF, in lower case; empty in other files.
+        properties: the feature's properties, with their names in lower case.
     """
     words = {key: value.strip().lower() for key, value in properties.items() if isinstance(value, str) and value}
     if feature_type == "unit":
@@ -110,18 +110,18 @@ def find_role(feature_type: str, properties: dict[str, Any]) -> FeatureRole:
         return _OF_IMDF[feature_type]
     if feature_type in _OTHERS_OF_IMDF:
         return FeatureRole.OTHER
+
     kinds = _find_kinds(words, properties)
     if kinds & _SOLID or words.get("stairs", "no") != "no":
         return FeatureRole.SOLID
     if words.get("indoor") in _INDOOR:
         return _INDOOR[words["indoor"]]
-    if kinds & {"door", "doors", "doorway", "opening"} or words.keys() & {
-        "door",
-        "entrance",
-    }:  # door=no is a doorway without a leaf
+    has_door_key = not words.keys().isdisjoint({"door", "entrance"})  # door=no is a doorway without a leaf
+    if kinds & {"door", "doors", "doorway", "opening"} or has_door_key:
         return FeatureRole.OPENING
     if words.keys() & {"building", "building:part"}:
         return FeatureRole.OUTLINE
+
     outdoors = _OUTDOORS if "level" in properties else _OUTDOORS | _OUTDOORS_WITHOUT_LEVEL
     if "indoor" in words:
         return FeatureRole.OUTDOORS if words["indoor"] == "no" else FeatureRole.FLOOR
@@ -144,6 +144,7 @@ def find_climb(feature_type: str, properties: dict[str, Any]) -> Climb | None:
             return Climb.ESCALATOR
         is_spiral = any(value == "spiral" or (key.endswith("spiral") and value != "no") for key, value in words.items())
         return Climb.SPIRAL if is_spiral else Climb.STAIRS
+
     joins_levels = "repeat_on" not in properties and len(find_levels(properties.get("level", ""), properties)) > 1
     is_sloped = words.get("highway") in _WAYS and (find_incline(properties) or words.get("ramp") == "yes")
     if "ramp" in kinds or (joins_levels and is_sloped):
@@ -156,7 +157,7 @@ def _find_kinds(words: dict[str, str], properties: dict[str, Any]) -> set[str]:
 
 
 def find_incline(properties: dict[str, Any]) -> int:
-    """1 if a way leads up, as ``up`` and ``30%`` say; -1 if it leads down; 0 if it does not say."""
+    """Return 1 if a way leads up, as ``up`` and ``30%`` say; -1 if it leads down; 0 if it has no incline."""
     found = re.match(r"(up|\+?[1-9])|down|-[1-9]", str(properties.get("incline")).strip().lower())
     return 0 if found is None else 1 if found[1] else -1
 
@@ -166,7 +167,7 @@ def find_levels(level: Any, properties: dict[str, Any]) -> tuple[str, ...]:
 
     Args:
         level: the value of the property that names them; empty if there is none.
-        properties: with their names in small letters.
+        properties: the feature's properties, with their names in lower case.
     """
     if level != properties.get("level"):  # an id, which may look like anything
         return (str(level),) if level != "" else ()

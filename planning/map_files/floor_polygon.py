@@ -19,9 +19,9 @@ class Label:
 
     text: str
     position: tuple[float, float]
-    """Metres, map frame."""
+    """The position of the text; metres, map frame."""
     size_m: float = 0.0
-    """Height of its letters, at the scale of the map."""
+    """The height of the letters, at the scale of the map."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,9 +33,9 @@ class FloorPolygon:
     holes: tuple[ArrayLike, ...] = ()
     source: str = ""
     assumptions: tuple[str, ...] = ()
-    """What the reader took for granted, each in one line."""
+    """The reader's assumptions, one line each."""
     unwalled: FloorPolygon | None = None
-    """The same with unexplored space."""
+    """The same piece together with unexplored space."""
     rooms: tuple[Room | Label, ...] = ()
     plan: OriginalPlan | None = None
     named: tuple[tuple[str, BaseGeometry], ...] = ()
@@ -43,7 +43,7 @@ class FloorPolygon:
     cut_off: tuple[shapely.Polygon, ...] = ()
     """Floor that is drawn, and is not connected to this piece."""
     see_through: tuple[shapely.Polygon, ...] = ()
-    """What stops wheels but not sight. It may overlap the rings."""
+    """Areas that stop wheels but not sight. They may overlap the rings."""
     doubts: tuple[PlanDoubt, ...] = ()
     is_of_rooms: bool = False
-    """Whether all floor that is drawn is meant to be entered, so that what is cut off is in doubt."""
+    """Whether all drawn floor is meant to be entered. Each part that is cut off then becomes a doubt."""

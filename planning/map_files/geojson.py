@@ -25,7 +25,7 @@ from planning.map_files.feature_roles import (
 from planning.map_files.floor_polygon import FloorPolygon
 
 _LEVEL_KEYS: Final = ("level_id", "level", "floor", "ordinal", "storey")
-"""Properties that say on which level a feature lies, the first that is there."""
+"""Properties that say on which level a feature lies. The first that is present counts."""
 
 _ROOM_KEYS: Final = (("name", "room_name", "roomname", "alt_name"), ("ref", "room_number", "room_no"))
 """Properties that give the name of a room, and those that give its number."""
@@ -49,7 +49,7 @@ _FORMS: Final = {
 
 
 class BadGeoJson(ValueError):
-    """An object that GeoJSON does not have. The text is one sentence with remedy, but without the file."""
+    """An object is not valid GeoJSON. The text is one sentence with the remedy, but without the file."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,39 +59,39 @@ class FloorFeature:
     id: str
     name: str
     kind: str
-    """``unit``, ``opening``, ``level``, ... in IMDF; elsewhere empty."""
+    """The feature type in IMDF, such as ``unit``, ``opening`` or ``level``; empty in other files."""
     category: str
     level: str
-    """Empty if the feature does not say."""
+    """The level as the file states it; empty if the feature has none."""
     polygons: tuple[FloorPolygon, ...]
     lines: tuple[list[list[float]], ...]
     role: FeatureRole = FeatureRole.FLOOR
     levels: tuple[str, ...] = ()
-    """All levels that it lies on: OpenStreetMap has ``0;1`` and ``0-2``."""
+    """All levels that the feature lies on. OpenStreetMap writes several as ``0;1`` or ``0-2``."""
     doors: tuple[list[float], ...] = ()
-    """Its points, if it is an opening."""
+    """The feature's points, if it is an opening."""
     width_m: float | None = None
     unread: int = 0
-    """Number of its geometries of a type that GeoJSON does not have, such as CurvePolygon."""
+    """Number of the feature's geometries whose type GeoJSON does not have, such as CurvePolygon."""
     room: str = ""
-    """Its own name and number, as people would call it if it is a room."""
+    """The feature's own name and number, as people would call it if it is a room."""
     climb: Climb | None = None
     is_walled: bool = False
-    """Whether it is entered through doors only, as the units of IMDF and the rooms of OpenStreetMap are."""
+    """Whether the feature is entered through doors only, as the units of IMDF and the rooms of OpenStreetMap are."""
     incline: int = 0
-    """1 if its lines lead up, -1 if they lead down, 0 if it does not say."""
+    """1 if the feature's lines lead up, -1 if they lead down, 0 if it has no incline."""
     is_repeated: bool = False
-    """Whether it is there once more on each of its levels, and does not span them."""
+    """Whether the feature is repeated on each of its levels, instead of spanning them."""
     spot: list[float] | None = None
-    """Where it is, if it is a point that is no door."""
+    """The feature's position, if it is a point and not a door."""
     building_id: str = ""
-    """Of a level of IMDF."""
+    """The id of the building, if the feature is a level of IMDF."""
 
 
 def find_features(node: Any, name: str) -> list[FloorFeature]:
-    """All features below a GeoJSON object, each with its own name or that of the object around it.
+    """Return all features below a GeoJSON object, each with its own name or the name of the object around it.
 
-    Skips parts without coordinates, as RFC 7946 §3.1 takes them for nothing.
+    Skips parts without coordinates, as RFC 7946 §3.1 treats them as null objects.
 
     Raises:
         BadGeoJson: an object is incomplete or of the wrong form.
@@ -101,7 +101,7 @@ def find_features(node: Any, name: str) -> list[FloorFeature]:
 
 
 def members(node: Any) -> dict[str, Any]:
-    """The members of a JSON object, their names in small letters; none of anything else."""
+    """Return the members of a JSON object, also under their lower-case names; empty for any other value."""
     return {str(key).lower(): value for key, value in node.items()} | node if isinstance(node, dict) else {}
 
 
@@ -112,6 +112,7 @@ def _walk(node: Any, name: str, place: str) -> Iterator[FloorFeature]:
         for number, feature in enumerate(_list_of(has, "features", place), 1):
             yield from _walk(feature, text_of(has.get("name")) or name, f"feature {number}")
         return
+
     properties = members(has.get("properties")) if kind == "Feature" else {}
     properties = members(properties.get("tags")) | properties  # where some exports of OpenStreetMap have them
     geometry = has.get("geometry") if kind == "Feature" else node
@@ -119,6 +120,7 @@ def _walk(node: Any, name: str, place: str) -> Iterator[FloorFeature]:
     level = next((properties[key] for key in _LEVEL_KEYS if properties.get(key) is not None), "")
     feature_type = str(has.get("feature_type") or properties.get("feature_type") or "").lower()
     role = find_role(feature_type, properties)
+
     polygons = []
     lines = []
     doors = []
@@ -135,6 +137,7 @@ def _walk(node: Any, name: str, place: str) -> Iterator[FloorFeature]:
             polygons.append(FloorPolygon(name, first, tuple(ring for ring in coordinates[1:] if ring)))
         else:
             lines.append(first)
+
     yield FloorFeature(
         id=str(has.get("id", "")),
         name=name,
@@ -176,7 +179,7 @@ def _name_room(properties: dict[str, Any]) -> str:
 
 
 def _geometries(node: Any, place: str, with_points: bool) -> Iterator[tuple[str, list[list[list[float]]]]]:
-    """Each Point, LineString and Polygon of a geometry, with its coordinates as a list of rings; "" of others."""
+    """Yield each Point, LineString and Polygon with its coordinates as a list of rings; "" for unknown types."""
     if node is None:
         return
     has = members(node)
@@ -200,7 +203,7 @@ def _geometries(node: Any, place: str, with_points: bool) -> Iterator[tuple[str,
 
 
 def _type_of(has: dict[str, Any], place: str) -> str:
-    """The type of an object, as GeoJSON spells it; empty for one that holds no floor in any case."""
+    """Return an object's type, as GeoJSON spells it; empty for an unknown inner type that is not a likely typo."""
     if not isinstance(has.get("type"), str):
         raise BadGeoJson(f'{place} has no "type": write one of GeoJSON, such as "Feature" or "Polygon"')
     letters = re.sub("[^a-z]", "", has["type"].lower())

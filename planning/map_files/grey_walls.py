@@ -11,11 +11,13 @@ from planning.arrays import Bools
 from planning.map_files.grid_file import GridFile
 
 THICKEST_M: Final = 0.6
+"""Greatest thickness of an unexplored strip between free cells that looks like a wall."""
+
 SHORTEST_M: Final = 2.0
-"""An unexplored strip between free cells looks like a wall if it is no thicker, and no shorter."""
+"""Least length of an unexplored strip that looks like a wall."""
 
 EVEN: Final = 0.8
-"""This share of a wall has its usual thickness, up to a cell. The gap between two rays of a scanner is a wedge."""
+"""Least share of a wall that has its median thickness, up to a cell. The gap between a scanner's rays is a wedge."""
 
 
 def describe_grey_walls(grid: GridFile, free: Bools, unexplored: Bools) -> list[str]:
@@ -33,7 +35,7 @@ def describe_grey_walls(grid: GridFile, free: Bools, unexplored: Bools) -> list[
 
 
 def _find_strips(free: Bools, unexplored: Bools, cell_m: float) -> list[tuple[float, int, int]]:
-    """The length in metres, and the column and row of the middle, of each such strip that rows cross."""
+    """Return the length in metres, and the middle's column and row, of each wall-like strip that rows cross."""
     rows, columns = np.nonzero(np.diff(unexplored, axis=1, prepend=False, append=False))
     rows = rows[::2]
     firsts = columns[::2]
@@ -42,9 +44,14 @@ def _find_strips(free: Bools, unexplored: Bools, cell_m: float) -> list[tuple[fl
     crosses = is_thin & free[rows, firsts - 1] & free[rows, ends % free.shape[1]]
     if np.count_nonzero(crosses) * cell_m < SHORTEST_M:
         return []
-    rows, firsts, widths, edges = rows[crosses], firsts[crosses], (ends - firsts)[crosses], np.zeros_like(free)
+
+    rows = rows[crosses]
+    widths = (ends - firsts)[crosses]
+    firsts = firsts[crosses]
+    edges = np.zeros_like(free)
     edges[rows, firsts] = True
     labels = scipy.ndimage.label(edges, structure=np.ones((3, 3)))[0][rows, firsts]
+
     strips = []
     for label in np.flatnonzero(np.bincount(labels) * cell_m >= SHORTEST_M):
         runs = np.flatnonzero(labels == label)

@@ -1,14 +1,14 @@
-"""Counts corners that the outline of a grid will have for certain, long before there is an outline.
+"""Computes a lower bound on the corners of a grid's outline, far faster than tracing the outline.
 
 The outline (:mod:`planning.map_files.grid_outline`) holds all *core* cells, whose depth is above the tolerance, and no
 *solid* cell, which is neither free nor in a speck. Take an L of core cells, with a solid cell in the middle between its
-ends. Then the triangle that the L spans has a corner of the outline: without one, each part of the floor in it would be
+ends. Then the triangle that the L spans has a corner of the outline. Without one, each part of the floor in it would be
 convex, and the part with the L would hold that middle, too. The same is true of an L of solid cells and a core cell.
 Triangles that lie apart have different corners, so their number is a lower bound. It counts all corners of pillars and
 rooms, and one of the two at the end of a thin wall.
 
-It takes some dozens of bitwise operations. So the grid is cut into eight bands of rows, and each byte holds a cell of
-every band: eight cells then cost as much as one.
+The count takes some dozens of bitwise operations. So the grid is cut into eight bands of rows, and each byte holds a
+cell of every band: eight cells then cost as much as one.
 """
 
 from __future__ import annotations
@@ -23,16 +23,16 @@ from planning.arrays import Bools, Bytes, Ints
 _BANDS: Final = 8
 """Number of bands into which a grid is cut: one for each bit of a byte."""
 _HALO: Final = 32
-"""Rows above and below a band that are looked at, too; even."""
+"""Number of rows above and below a band that are included in it. It must be even."""
 
 _STRIP: Final = 32
-"""Rows that are looked at together."""
+"""Number of rows that are processed together."""
 
 
 def count_cell_corners(free: Bools) -> int:
-    """How many corners the outlines of free cells (h, w) have, cell by cell. O(h w), some hundredths of a second."""
+    """Count the corners of the cell-by-cell outlines of free cells (h, w). O(h w), some hundredths of a second."""
     count = 0
-    for first in range(0, len(free) - 1, _STRIP):  # what fits into the processor's cache needs no new memory
+    for first in range(0, len(free) - 1, _STRIP):  # a strip fits into the processor's cache, and needs no new memory
         rows = free[first : first + _STRIP + 1]
         turns = rows[:-1] ^ rows[1:]
         count += int(np.count_nonzero(turns[:, :-1] ^ turns[:, 1:]))
@@ -43,23 +43,25 @@ def count_sure_corners(free: Bools, tolerance: float, speck: float, cell: tuple[
     """A lower bound of the number of corners that the outline of a grid's floor will have. O(h w).
 
     Args:
-        free: (h, w) bool, with specks.
-        tolerance: of the outline, in cells; at least 1.
-        speck: number of cells that a speck has at most.
+        free: (h, w) bool, the free cells, with specks.
+        tolerance: the tolerance of the outline, in cells; at least 1.
+        speck: the greatest number of cells in a speck.
         cell: (row, column) that the floor holds; None: the floor is the largest part of the free cells.
-        enough: nothing is counted beyond it, and 0 returned if the whole grid seems to have no more.
+        enough: counting stops above this number. The result is 0 if the whole grid seems to have no more corners.
     """
     reach = math.floor(tolerance)
     side = 2 * reach + 5  # one cell more on either side than at a straight corner finds many more in scans
-    if len(free) < 2 * _BANDS * _HALO < free.shape[1]:  # low bands would be little more than what is beyond them
+    if len(free) < 2 * _BANDS * _HALO < free.shape[1]:  # low bands would consist mostly of their halos
         free = free.T
         cell = cell and (cell[1], cell[0])
+
     packed = _pack(free)
     core = _core(packed, reach)
     solid = _solid(packed, speck)
     bends = np.concatenate((_bends(core, solid, side, True), _bends(solid, core, side, False)))
     if len(bends) <= enough:
         return 0
+
     # Core cells have free ones all around. So those in blocks that touch by a side are in one part of the floor.
     blocks = _Parts(_blocks(core))
     floor = blocks.largest if cell is None else blocks.at(np.array([cell]) // 2)[0]
@@ -70,10 +72,10 @@ def count_sure_corners(free: Bools, tolerance: float, speck: float, cell: tuple[
 
 
 class _Parts:
-    """The parts of some cells (h, w) that are joined by sides; each is a number.
+    """Labels the components of some cells (h, w) that are connected by sides.
 
-    As scipy.ndimage.label has them, but to import that takes longer than all that is done here. It joins runs of cells
-    in a row with those that they touch in the row above.
+    The result equals that of scipy.ndimage.label, whose import takes longer than all the work here. Runs of cells in a
+    row are joined with the runs that they touch in the row above.
     """
 
     def __init__(self, cells: Bools) -> None:
@@ -83,10 +85,14 @@ class _Parts:
         turns = np.flatnonzero(np.diff(padded.ravel(), prepend=False))
         self._first = turns[::2]
         self._beyond = turns[1::2]
+
+        # List each pair of a run and a run that it touches in the row above.
         touched = np.searchsorted(self._beyond, self._first - self._width, side="right")
         count = np.searchsorted(self._first, self._beyond - self._width) - touched
         one = np.repeat(np.arange(len(count)), count)
         other = np.arange(len(one)) + np.repeat(touched - np.cumsum(count) + count, count)
+
+        # Union-find, on all pairs at once.
         self._part = np.arange(len(count))
         while len(one):
             ends = np.sort(self._part[[one, other]], axis=0)
@@ -96,12 +102,13 @@ class _Parts:
             np.minimum.at(self._part, ends[1, apart], ends[0, apart])
             while (self._part != (joined := self._part[self._part])).any():
                 self._part = joined
+
         self.sizes = np.bincount(self._part, weights=self._beyond - self._first, minlength=1)
         """Number of cells of each part."""
         self.largest = int(self.sizes.argmax())
 
     def at(self, cells: Ints) -> Ints:
-        """The parts of cells (n, 2) given by row and column; (n,) int, -1 for those in none."""
+        """Return the component (n,) of cells (n, 2), given by row and column; -1 for a cell in no component."""
         places = cells[:, 0] * self._width + cells[:, 1]
         run = np.searchsorted(self._first, places, side="right") - 1
         inside = (run >= 0) & (places < np.append(self._beyond, 0)[run])
@@ -145,7 +152,7 @@ def _solid(free: Bytes, speck: float) -> Bytes:
 
 
 def _runs(cells: Bytes, length: int, axis: int) -> Bytes:
-    """Where runs of ``length`` cells along an axis begin; shorter by ``length - 1``, and empty if there are none."""
+    """Return where runs of ``length`` cells along an axis begin. That axis is shorter by ``length - 1``, or empty."""
     have = 1
     cells = np.moveaxis(cells, axis, 0)
     while have < length:
@@ -163,7 +170,7 @@ def _blocks(core: Bytes) -> Bools:
 
 
 def _bends(path: Bytes, middle: Bytes, side: int, path_is_core: bool) -> Ints:
-    """Squares, one side long, with an L of path cells along two sides and another cell in the middle.
+    """Find the squares with an L of ``path`` cells along two sides, and a ``middle`` cell at the centre.
 
     Returns:
         (n, 4) int: row and column of the square's first cell, and of one of its core cells, in the grid.
@@ -174,9 +181,11 @@ def _bends(path: Bytes, middle: Bytes, side: int, path_is_core: bool) -> Ints:
     width = across.shape[1]
     half = side // 2
     last = side - 1
+
     bends = middle[half : half + height, half : half + width] & (across[:height] | across[last:])
     bends &= down[:, :width] | down[:, last:]
     rows, columns = np.divmod(np.flatnonzero(bends), max(width, 1))
+
     found = []
     for band in range(_BANDS):
         bit = np.uint8(1 << band)
@@ -193,13 +202,13 @@ def _bends(path: Bytes, middle: Bytes, side: int, path_is_core: bool) -> Ints:
 
 
 def _count_apart(rows: Ints, columns: Ints, side: int, enough: int) -> int:
-    """How many squares are left if none may meet an earlier one; at most ``enough`` + 1.
+    """Count the squares that remain if none may meet an earlier one; at most ``enough`` + 1.
 
     Args:
-        rows: (n,) int, of their first cells.
-        columns: (n,) int, of the same.
-        side: of all of them, in cells.
-        enough: see above.
+        rows: (n,) int, the row of each square's first cell.
+        columns: (n,) int, the column of that cell.
+        side: the side of every square, in cells.
+        enough: counting stops above this number.
     """
     count = 0
     width = int(columns.max(initial=0)) + 2 * side

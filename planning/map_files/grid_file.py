@@ -1,6 +1,6 @@
 """Reads the YAML file of an occupancy grid: which image, how large its cells are, and what its shades mean.
 
-Keys are read as people write them: in any letter case, numbers also in quotes. What is missing and has a usual value,
+Keys are read as people write them: in any letter case, and numbers also in quotes. A missing key that has a usual value
 gets that value, and an assumption says so.
 """
 
@@ -23,32 +23,32 @@ from planning.map_files.text_file import NotText, UnreadableMap, decode
 
 OCCUPIED_ABOVE: Final = 0.65
 FREE_BELOW: Final = 0.196
-"""The usual thresholds. With this one, grey 205 is unexplored."""
+"""The usual thresholds of occupancy. With this value of ``FREE_BELOW``, grey 205 is unexplored."""
 
 SPECK_AREA_M2: Final = 0.01
-"""Area up to which a group of occupied or unknown cells counts as noise, unless the file says another."""
+"""Default area up to which a group of occupied or unknown cells counts as noise."""
 
 TURNED: Final = "turned by the yaw of 'origin'"
-"""How the assumption about a grid with a yaw begins."""
+"""The first words of the assumption about a grid with a yaw."""
 
 GRID_SOURCE: Final = "occupancy grid"
-"""How the source of a floor begins that was read from a grid."""
+"""The first words of the source of a floor that was read from a grid."""
 
 _LOADER: Final = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
-"""The one that is compiled takes a fifth of the time; not every installation has it."""
+"""The YAML loader. The compiled loader takes a fifth of the time, but not every installation has it."""
 _DEEPEST: Final = 100
-"""Levels of lists in lists that are read."""
+"""Greatest depth of nested lists that is read."""
 
 _MODES: Final = ("trinary", "scale", "raw")
 
 
 class BadGrid(UnreadableMap):
-    """A grid that cannot be read or used; the text is one sentence with file, place and remedy."""
+    """A grid that cannot be read or used; the text is one sentence with file, position and remedy."""
 
 
 @dataclass(frozen=True, slots=True)
 class ShadeRule:
-    """What the shades of a grid's image mean, as in map_server."""
+    """The rule that turns the shades of a grid's image into occupancy, as in map_server."""
 
     mode: str
     """``trinary``, ``scale`` or ``raw``."""
@@ -56,9 +56,9 @@ class ShadeRule:
     """Whether black is free, instead of white."""
     free_below: float
     occupied_above: float
-    """Occupancies from 0 to 1."""
+    """The two thresholds, as occupancies from 0 to 1."""
     unexplored: tuple[int, ...] | None
-    """Greys from 0 to 255 that the file calls unexplored; None: it does not say."""
+    """Greys from 0 to 255 that the file calls unexplored; None if the file does not say."""
 
 
 class GridFile:
@@ -71,11 +71,11 @@ class GridFile:
     Attributes:
         path: the file itself.
         image: the file of its image.
-        yaml_name: what a remedy calls the file with the keys.
+        yaml_name: the name by which error messages refer to the file with the keys.
         resolution_m: length of a cell's side.
         rule: what the image's shades mean.
         speck_area_m2: groups of cells up to this area are noise. Our own key, which other readers of grids skip.
-        assumptions: what was taken for granted, each in one line.
+        assumptions: the reader's assumptions, one line each.
     """
 
     def __init__(self, path: Path, given: dict[str, Any] | None = None) -> None:
@@ -83,13 +83,15 @@ class GridFile:
         self.yaml_name = "the .yaml" if given is None else "a .yaml for this image"
         self.assumptions: list[str] = []
         keys = {str(key).lower(): value for key, value in (given or read_yaml(path)).items()}
-        # A key without a value says nothing, but for the one that can say that no grey is unexplored.
+        # A key without a value is ignored, except for "unexplored", where it means that no grey is unexplored.
         self._keys = {key: value for key, value in keys.items() if value is not None or key == "unexplored"}
+
         self.resolution_m = self._number("resolution", "metres per cell, e.g. 0.05")
         if not 1e-4 <= self.resolution_m <= 1e3:
             raise self._refusal("resolution", "a positive number of metres per cell, 0.0001 to 1000, e.g. 0.05")
         self._corner, yaw = self._read_origin()
         self._turn = np.array([[math.cos(yaw), -math.sin(yaw)], [math.sin(yaw), math.cos(yaw)]])
+
         self.rule = self._read_rule()
         self._keys.setdefault("speck_area_m2", SPECK_AREA_M2)
         self.speck_area_m2 = self._number("speck_area_m2", "square metres, e.g. 0.01")
@@ -123,6 +125,7 @@ class GridFile:
             raise self._refusal("origin", f"closer than {FARTHEST_M:.0f} m, in a local frame")
         if yaw is None or math.isinf(yaw):
             raise self._refusal("origin", "three numbers, [x, y, yaw] in metres and radians")
+
         if math.isnan(yaw):
             self.assumptions.append("the yaw of 'origin' is not a number: taken as 0")
             yaw = 0.0
@@ -143,6 +146,7 @@ class GridFile:
             raise self._refusal("negate", "0 (white is free) or 1 (black is free)")
         if negate not in (0, 1):
             self.assumptions.append(f"'negate' is {negate:g}: taken as 1, black is free, as map_server does")
+
         self._usual("free_thresh", FREE_BELOW)
         self._usual("occupied_thresh", OCCUPIED_ABOVE)
         free_below = self._number("free_thresh", "from 0 to 1, e.g. 0.196")
@@ -176,7 +180,7 @@ class GridFile:
         if image.exists():
             return image
         beside = self.path.parent / re.split(r"[\\/]", named)[-1]
-        # People rename both files, and forget what the one says of the other.
+        # People rename both files, and forget to update the image's name in the YAML file.
         renamed = [self.path.with_suffix(suffix) for suffix in (beside.suffix, ".pgm", ".png")]
         found = next((file for file in (beside, *renamed) if file.is_file() and file != self.path), None)
         if found is None:
@@ -210,7 +214,7 @@ def read_yaml(path: Path) -> dict[Any, Any]:
     """The keys of a YAML file.
 
     Raises:
-        BadGrid: the file cannot be read, or has none.
+        BadGrid: the file cannot be read, or has no keys.
     """
     try:
         text = decode(path.read_bytes()).content
@@ -257,7 +261,7 @@ def _shorten(value: object) -> str:
 
 
 def _number_of(value: object) -> float | None:
-    """The number that YAML gave, also as text, as it reads 5.0e-2 and what is in quotes; None if it is none."""
+    """Return a YAML value as a number, or None. Text counts too, as YAML reads 5.0e-2 and quoted numbers as text."""
     if isinstance(value, bool) or not isinstance(value, int | float | str):
         return None
     try:

@@ -1,7 +1,7 @@
 """Reads the image of an occupancy grid: which cells are free, and which were never scanned.
 
 Cells are free by the rules of map_server, with one exception. Map savers write unexplored cells as grey 205, and many
-files bear a threshold with which that counts as free. So greys that stand for unexplored space are found by themselves
+files have a threshold with which that grey counts as free. So greys that stand for unexplored space are detected
 (:func:`_find_unexplored`), unless the file names them.
 """
 
@@ -20,36 +20,37 @@ from planning.arrays import Bools, Floats
 from planning.map_files.grid_file import BadGrid, GridFile, ShadeRule
 
 SAVED_AS_UNEXPLORED: Final = 205
-"""What the map savers of ROS write."""
+"""The grey that the map savers of ROS write for unexplored cells."""
 
 MOST_CELLS: Final = 50_000_000
-"""Of a grid: 350 m by 350 m in cells of 5 cm."""
+"""Greatest number of cells in a grid: 350 m by 350 m in cells of 5 cm."""
 
 _STRIP: Final = 32
-"""Rows that are converted at a time."""
+"""Number of rows that are converted at a time."""
 
 _OPAQUE: Final = 0xFF000000
-"""The least number of an opaque cell."""
+"""The least value of an opaque RGBA pixel, read as a little-endian number."""
 
 _REUSED_BYTES: Final = 30_000_000
-"""Size of arrays up to which memory is used again at once. By default the C library gives that of large ones back, and
-half of the time goes to fetching it anew. It stops doing so for sizes that it has seen freed, up to 32 MB."""
+"""Size of arrays up to which freed memory is reused at once. By default the C library returns large blocks to the
+system, and half of the time goes to fetching them anew. It stops doing so for sizes that it has seen freed, up to 32
+MB."""
 
 _LEAST_SHARE: Final = 0.02
-"""An altered grey of unexplored space takes at least this share of the image."""
+"""Least share of the image that a grey other than 205 must cover to count as unexplored space."""
 _GREYS_ALIKE: Final = 2
-"""An image that was saved again with losses wavers by this many grey levels."""
+"""Number of grey levels by which a shade varies in an image that was saved with lossy compression."""
 _GREYS_APART: Final = 16
-"""Floor and unexplored space differ by at least this."""
+"""Least difference in grey levels between floor and unexplored space."""
 
 
 @dataclass(frozen=True, slots=True)
 class GridCells:
-    """What a grid knows of each cell; all arrays (h, w) bool, lowest row first."""
+    """The free and the unexplored cells of a grid; all arrays (h, w) bool, lowest row first."""
 
     free: Bools
     unexplored: Bools
-    """Neither free nor known to hold anything."""
+    """The cells that are neither free nor known to be occupied."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,34 +60,39 @@ class _Shades:
     levels: NDArray[np.unsignedinteger]
     most: int
     clear: Bools | None
-    """Which cells are transparent, if only a little; None: none."""
+    """The cells that are transparent, if only a little; None if there are none."""
 
 
 def read_cells(grid: GridFile) -> GridCells:
-    """Read a grid's image; adds to the grid's assumptions what stands for unexplored space.
+    """Read a grid's image, and add to the grid's assumptions which greys stand for unexplored space.
 
     Raises:
         BadGrid: the image is absent or cannot be read.
     """
     shades = _read_shades(grid)
-    np.empty(min(shades.levels.size, _REUSED_BYTES), dtype=np.uint8)  # freed at once
+    np.empty(min(shades.levels.size, _REUSED_BYTES), dtype=np.uint8)  # freed at once, so that the memory is reused
+
     rule = grid.rule
     shade_of_level = np.arange(shades.most + 1) / shades.most
     counts = count_values(shades.levels, shades.most + 1)
     is_free, is_unexplored = _judge_levels(rule, shade_of_level)
-    said = ""
+
+    objection = ""
     if rule.mode != "raw":
         greys = np.rint(shade_of_level * 255).astype(np.int64)
         if rule.unexplored is not None:
             chosen = np.isin(greys, rule.unexplored)
         else:
-            chosen, said = _find_unexplored(shades, counts, greys, is_free, is_unexplored, rule)
+            chosen, objection = _find_unexplored(shades, counts, greys, is_free, is_unexplored, rule)
         is_unexplored |= chosen
         is_free &= ~chosen
         if rule.unexplored is None:
-            grid.assumptions.extend(_doubt(np.bincount(greys, counts * is_free, 256) / shades.levels.size, rule))
-    # The system takes longer to hand out memory for the cells than they take to compare. So that is done in place,
-    # and zeros are not touched, as they need none.
+            grid.assumptions.extend(
+                _describe_second_grey(np.bincount(greys, counts * is_free, 256) / shades.levels.size, rule)
+            )
+
+    # Allocating memory for the cells takes longer than comparing them. So they are compared in place, and zeros are
+    # not touched, because untouched zeros need no memory.
     is_unexplored &= counts > 0
     is_any = bool(is_unexplored.any())
     free = _look_up(is_free, shades.levels)
@@ -96,7 +102,8 @@ def read_cells(grid: GridFile) -> GridCells:
         np.greater(free, clear, out=free)
         if is_any:
             np.greater(unexplored, clear, out=unexplored)
-    _say(grid, shades, unexplored, clear, said)
+
+    _report_unexplored(grid, shades, unexplored, clear, objection)
     if clear is not None:
         unexplored = np.logical_or(unexplored, clear, out=clear) if is_any else clear
     return GridCells(free[::-1], unexplored[::-1])
@@ -116,11 +123,12 @@ def _judge_levels(rule: ShadeRule, shade: Floats) -> tuple[Bools, Bools]:
 def _find_unexplored(
     shades: _Shades, counts: NDArray[np.int64], greys: NDArray[np.int64], is_free: Bools, known: Bools, rule: ShadeRule
 ) -> tuple[Bools, str]:
-    """Levels that count as free by the thresholds and stand for unexplored space; and how to object.
+    """Return the levels that are free by the thresholds but stand for unexplored space, and a hint on how to object.
 
-    Grey 205 does if there is lighter floor. Another grey does if the thresholds know no unexplored space, it is darker
-    than the floor, reaches the border of the image, and most of its cells border on no other: walls and floor are
-    surrounded by what was not scanned. Then all cells go with it whose greys are nearer to it than to the floor.
+    Grey 205 stands for unexplored space if there is lighter floor. Another grey does if the thresholds give no
+    unexplored space, and that grey is darker than the floor, reaches the border of the image, and forms solid areas.
+    The reason is that unscanned space surrounds walls and floor. All greys that are nearer to that grey than to the
+    floor then count as unexplored too.
     """
     none = np.zeros_like(is_free)
     size = shades.levels.size
@@ -130,11 +138,13 @@ def _find_unexplored(
     common = np.flatnonzero(amount > 1e-3 * size)
     if rule.mode != "trinary" or len(common) == 0:
         return none, ""
+
     floor = int(common[-1])
     objection = f"; if that is floor, write 'unexplored: none' into the .yaml, as 'free_thresh' is {rule.free_below:g}"
     is_altered = amount[SAVED_AS_UNEXPLORED - 1] + amount[SAVED_AS_UNEXPLORED + 1] > 0.01 * amount[SAVED_AS_UNEXPLORED]
     if not (rule.negate or is_altered) and floor - SAVED_AS_UNEXPLORED > _GREYS_APART and amount[SAVED_AS_UNEXPLORED]:
         return is_free & (greys == SAVED_AS_UNEXPLORED), objection
+
     if counts[known].sum() >= _LEAST_SHARE * size:
         return none, ""
     for grey in np.argsort(-amount[: floor - _GREYS_APART]):
@@ -145,8 +155,11 @@ def _find_unexplored(
     return none, ""
 
 
-def _doubt(shares: Floats, rule: ShadeRule) -> list[str]:
-    """A line about a second grey that much of the floor has; ``shares`` (256,) of the image are free, by grey."""
+def _describe_second_grey(shares: Floats, rule: ShadeRule) -> list[str]:
+    """Return a line about a second grey that much of the floor has.
+
+    ``shares`` (256,) holds, for each grey, the share of the image that is free and has this grey.
+    """
     common = np.flatnonzero(shares > 1e-3)
     if len(common) == 0:
         return []
@@ -159,7 +172,7 @@ def _doubt(shares: Floats, rule: ShadeRule) -> list[str]:
 
 
 def _surrounds(cells: Bools) -> bool:
-    """Whether cells reach the border of the image, and most of them border on no others."""
+    """Return whether some cells reach the border of the image, and most of them have only such cells around them."""
     at_border = any(line.any() for line in (cells[0], cells[-1], cells[:, 0], cells[:, -1]))
     inner = np.pad(cells, 1, constant_values=True)
     inner = inner[:-2] & inner[1:-1] & inner[2:]
@@ -167,8 +180,8 @@ def _surrounds(cells: Bools) -> bool:
     return at_border and bool(2 * np.count_nonzero(inner) > np.count_nonzero(cells))
 
 
-def _say(grid: GridFile, shades: _Shades, unexplored: Bools, clear: Bools | None, objection: str) -> None:
-    """Add what was taken for unexplored, by its grey or as it is transparent, to the grid's assumptions."""
+def _report_unexplored(grid: GridFile, shades: _Shades, unexplored: Bools, clear: Bools | None, objection: str) -> None:
+    """Add to the grid's assumptions which cells count as unexplored, by their grey or their transparency."""
     of_greys = np.count_nonzero(unexplored)
     count = of_greys + (0 if clear is None else np.count_nonzero(clear))
     if count == 0:
@@ -184,9 +197,9 @@ def _say(grid: GridFile, shades: _Shades, unexplored: Bools, clear: Bools | None
 
 
 def count_values(values: NDArray[np.integer], kinds: int, where: Bools | None = None) -> NDArray[np.int64]:
-    """How often each value from 0 to ``kinds`` - 1 is in an array (h, w), or where a mask (h, w) is set; (kinds,).
+    """Count each value from 0 to ``kinds`` - 1 in an array (h, w), or where a mask (h, w) is set: (kinds,).
 
-    In strips, as numpy copies what it counts to eight bytes each.
+    The array is counted in strips, because numpy copies each value that it counts to eight bytes.
     """
     if values.dtype == np.uint8 and kinds == 256 and where is None:
         return np.array(Image.fromarray(values).histogram(), dtype=np.int64)  # three times as fast
@@ -198,7 +211,7 @@ def count_values(values: NDArray[np.integer], kinds: int, where: Bools | None = 
 
 
 def _look_up(table: Bools, levels: NDArray[np.unsignedinteger]) -> Bools:
-    """What a table says of each level; in strips, as these stay in the processor's cache."""
+    """Look up each level in a table. The work is done in strips, which stay in the processor's cache."""
     found = np.zeros(levels.shape, dtype=np.bool_)
     # Comparisons are many times as fast as looking up each cell, and what counts as free is a span or two of levels.
     spans = np.flatnonzero(np.diff(table, prepend=False, append=False)).reshape(-1, 2).tolist()
@@ -214,7 +227,7 @@ def _strips(height: int) -> Iterator[slice]:
 
 
 def _shades_of(image: Image.Image) -> _Shades:
-    """The shades of an opened image, converted in strips: whole, a colour image would take ten bytes a cell more."""
+    """Return the shades of an opened image. Converting it whole, not in strips, would take ten bytes more a cell."""
     if image.mode.startswith("I"):
         levels = np.empty(image.size[::-1], dtype=np.uint16)
         for strip, part in _cut(image):
@@ -229,27 +242,31 @@ def _shades_of(image: Image.Image) -> _Shades:
 
 
 def _shades_of_colours(image: Image.Image) -> _Shades:
-    """The same of an image with colours or transparency; most such are grey maps that an editor has saved so."""
+    """Return the shades of an image with colours or transparency. Most are grey maps that an editor saved so."""
     grey = np.empty(image.size[::-1], dtype=np.uint8)
     sums: NDArray[np.uint16] | None = None
     clear: Bools | None = None
     mode = "RGBA" if image.has_transparency_data else "RGB"
+
     for strip, part in _cut(image):
-        # A number a cell, with red in its lowest byte, and in its highest how opaque it is.
+        # Each cell becomes one number, with red in the lowest byte and opacity in the highest.
         part = part if part.mode == mode else part.convert(mode)
         pixels = part.tobytes("raw", "RGBA" if mode == "RGBA" else "RGBX")
         cells = np.frombuffer(pixels, dtype="<u4").reshape(-1, image.width)
         if mode == "RGBA" and cells.min() < _OPAQUE:
             clear = np.zeros(grey.shape, dtype=np.bool_) if clear is None else clear
             np.less(cells, _OPAQUE, out=clear[strip])
+
         if sums is None:
             np.copyto(grey[strip], cells, casting="unsafe")  # the lowest byte
             apart = cells >> 8
             apart ^= cells
-            if not apart.astype(np.uint16).any():  # red is as green, and green as blue
+            if not apart.astype(np.uint16).any():  # red, green and blue are equal
                 continue
             sums = np.empty(grey.shape, dtype=np.uint16)
             np.multiply(grey[: strip.start], 3, out=sums[: strip.start], dtype=np.uint16)
+
+        # Add up red, green and blue.
         both = cells & 0xFF00FF
         both += (cells >> 8) & 0xFF
         both += both >> 16

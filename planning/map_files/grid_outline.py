@@ -42,7 +42,7 @@ def outline(free: Bools, depth: Floats, tolerance: float) -> list[Ints]:
 
 
 def without_pinches(free: Bools, depth: Floats) -> Bools:
-    """Free cells, less one of any two that meet in a corner only, as the outline would touch itself there.
+    """Return the free cells without one of any two that meet only in a corner, where the outline would touch itself.
 
     Args:
         free: (h, w) bool.
@@ -77,6 +77,7 @@ def trace(free: Bools) -> list[Ints]:
     padded = np.pad(free, 1)
     stride = width + 1
     steps: dict[int, int] = {}
+
     # The walk along the side of a cell towards (up, right) starts at the cell's corner `at` and goes by `step`.
     for (up, right), at, step in (
         ((-1, 0), (0, 0), (0, 1)),
@@ -88,6 +89,7 @@ def trace(free: Bools) -> list[Ints]:
         rows, columns = np.nonzero(free & ~beyond)
         starts = (rows + at[0]) * stride + columns + at[1]
         steps.update(dict.fromkeys(starts.tolist(), step[0] * stride + step[1]))
+
     rings = []
     while steps:
         place, step_here = steps.popitem()
@@ -133,11 +135,13 @@ def cut_corners(rings: list[Ints], core: Bools, tolerance: float) -> list[Ints]:
     after = corners + 1
     before[starts[:-1]] = starts[1:] - 1
     after[starts[1:] - 1] = starts[:-1]
+
     points = np.concatenate([*rings, _corners(core)]).astype(np.int64)
     shape = points.max(axis=0) // _BUCKET + 1
     bucket = points[:, 1] // _BUCKET * shape[0] + points[:, 0] // _BUCKET
     order = np.argsort(bucket, kind="stable")
     bucket_starts = np.searchsorted(bucket[order], np.arange(shape[0] * shape[1] + 1))
+
     alive = np.ones(len(corners), dtype=np.bool_)
     while _cut_corners(points, before, after, alive, order, bucket_starts, shape[0], tolerance):
         pass
@@ -157,10 +161,11 @@ def _cut_corners(
 ) -> int:
     """Cut convex corners off, smallest triangle first; return their number. Updates `before`, `after` and `alive`.
 
-    Corner v between a and b is removed under two conditions: v is within `tolerance` of the line ab, and the closed
-    triangle (a, v, b) contains no other corner of any ring and, off ab, no corner of the core. For simple rings that do
-    not touch, the second is the ear criterion: neither outline nor core enters the triangle. (After M. Visvalingam and
-    J. D. Whyatt, 1993, doi:10.1179/000870493786962263, restricted to one side.) Near-linear in practice.
+    Corner v between a and b is removed under two conditions. First, v is within `tolerance` of the line ab. Second, the
+    closed triangle (a, v, b) contains no other corner of any ring and, off ab, no corner of the core. For simple rings
+    that do not touch, the second condition is the ear criterion: neither outline nor core enters the triangle. (After
+    M. Visvalingam and J. D. Whyatt, 1993, doi:10.1179/000870493786962263, restricted to one side.) Near-linear in
+    practice.
     """
     heap = [
         (_doubled_area(points, before[v], v, after[v]), v, before[v], after[v]) for v in range(len(alive)) if alive[v]

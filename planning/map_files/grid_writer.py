@@ -24,7 +24,7 @@ OCCUPIED = 0
 
 CELL_M: Final = 0.05
 MOST_CELLS: Final = 16_000_000
-"""A larger floor gets cells of a multiple of :data:`CELL_M`."""
+"""Greatest number of cells. A larger floor gets cells of a multiple of :data:`CELL_M`."""
 
 MARGIN_M: Final = 1.0
 """The grid reaches this far beyond the floor."""
@@ -41,8 +41,8 @@ def write_grid(path: Path, floor: shapely.Geometry, unexplored: shapely.Geometry
 
     Args:
         path: the YAML file. The image gets its name, with ``.pgm``.
-        floor: metres, map frame; not empty.
-        unexplored: the same; may be empty.
+        floor: the free space, metres, map frame; not empty.
+        unexplored: the unexplored space in the same frame; it may be empty.
 
     Raises:
         OSError: a file cannot be written.
@@ -69,9 +69,11 @@ def copy_grid(path: Path, grid: GridFile) -> Path:
     shades = np.full(cells.free.shape, OCCUPIED, dtype=np.uint8)
     shades[cells.free] = FREE
     shades[cells.unexplored] = UNKNOWN
+
     corners = grid.to_map(np.array([[0, 0], [1, 0], [0, 1], [1, 1]]) * shades.shape[::-1])
     origin = corners.min(axis=0)
     columns, rows = np.rint(np.ptp(corners, axis=0) / cell_m).astype(int)
+
     # Row and column in the given grid of the first new cell's centre, and of its two neighbours.
     first, *beside = (grid.to_lattice(origin + cell_m * np.array([[0.5, 0.5], [0.5, 1.5], [1.5, 0.5]])) - 0.5)[:, ::-1]
     steps = (np.array(beside) - first).T

@@ -24,11 +24,11 @@ def bound_free_space(polygon: FloorPolygon, containing: Floats | None) -> Enviro
 
     Args:
         polygon: rings in metres.
-        containing: (2,) metres: if obstacles part the space, take the component that holds this point, else the
+        containing: (2,) metres: if obstacles split the space, take the component that holds this point, else the
             largest.
 
     Raises:
-        InvalidEnvironment: a ring is no simple one, or a hole lies outside the outer ring.
+        InvalidEnvironment: a ring is not simple, or a hole lies outside the outer ring.
     """
     try:
         return Environment(
@@ -48,7 +48,7 @@ def without_see_through(floor: Environment, areas: Sequence[shapely.Polygon], co
     """A floor with some see-through areas (metres, map frame). Where they lie on it, they become obstacles.
 
     Raises:
-        InvalidEnvironment: they cover all of it.
+        InvalidEnvironment: the areas cover the whole floor.
     """
     covered = shapely.union_all(areas)
     if floor.polygon.intersection(covered).area > 1e-6:  # a saved map has them cut out already
@@ -79,10 +79,12 @@ def _join(polygon: FloorPolygon, containing: Floats | None, fault: str) -> Envir
             raise InvalidEnvironment(
                 f"{name_ring(index)} lies outside the outer ring at {place}: delete it or move it inside"
             )
+
     try:
         part = find_part(floor.difference(shapely.union_all(holes)), containing)
     except NoSpace:
         raise InvalidEnvironment(f"{fault}: together they leave no free space, so make them smaller") from None
+
     said = f"{fault}: obstacles that meet were joined"
     if part.share < 1:
         said += f", and split the floor; this part is {part.share:.0%} of it"

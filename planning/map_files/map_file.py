@@ -1,6 +1,7 @@
 """Chooses the reader or the writer of a map file.
 
-What takes long to import is imported once a file is known to need it. So one that is too large is refused at once.
+Modules that are slow to import are imported only once a file is known to need them. So a file that is too large is
+refused at once.
 """
 
 from __future__ import annotations
@@ -39,14 +40,14 @@ if TYPE_CHECKING:
     from planning.environment.environment import Environment
 
 MOST_YAML_BYTES: Final = 2_000_000
-"""YAML takes a second or two a megabyte."""
+"""Size limit of a YAML file. Parsing YAML takes a second or two per megabyte."""
 
 _LEVELS: Final = re.compile(r"^levels\s*:", re.MULTILINE)
-"""What tells buildings from grids."""
+"""Matches the key that distinguishes a building's YAML file from a grid's."""
 
 
 class MapRequest(NamedTuple):
-    """What a reader is asked for; see :func:`read_map`."""
+    """The arguments of a reader; see :func:`read_map`."""
 
     file: Path
     level: str | None
@@ -58,9 +59,9 @@ class MapFormat(NamedTuple):
     """A kind of map file. The commands and the editor take each of :data:`MAP_FORMATS`."""
 
     endings: tuple[str, ...]
-    """Of the names of its files, in lower case."""
+    """The endings of the names of such files, in lower case."""
     read: Callable[[MapRequest], Environment]
-    """Raises UnreadableMap with one sentence that names file, place and remedy."""
+    """The reader. It raises UnreadableMap with one sentence that names file, position and remedy."""
     most_bytes: int = MOST_BYTES
 
 
@@ -70,11 +71,11 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
     Args:
         path: the file, with ``#`` and the name of a level behind it if it has several. ``#all`` or several names
             give a :class:`planning.environment.building_floor.BuildingFloor`.
-        containing: (2,) metres, or None.
-        tolerance_m: of the outline of an occupancy grid; None: the reader's own.
+        containing: (2,) metres: a point in the part of the floor that is wanted, or None.
+        tolerance_m: the tolerance of the outline of an occupancy grid; None: the reader's default.
 
     Raises:
-        UnreadableMap: the file is absent, too large, or no map.
+        UnreadableMap: the file is absent, too large, or not a map.
     """
     file, level = split_level(path)
     asked = MapRequest(file, level, containing, tolerance_m)
@@ -90,7 +91,7 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
 
 
 def format_of(file: Path) -> MapFormat:
-    """The format that the name of a file tells. In any other file, polygons are looked for."""
+    """Return the format that a file's ending indicates. Any other file is searched for polygons."""
     return next((one for one in MAP_FORMATS if file.suffix.lower() in one.endings), MAP_FORMATS[-1])
 
 
@@ -126,12 +127,14 @@ def _read_polygons(asked: MapRequest) -> Environment:
         from planning.map_files.storeys.own_building import read_own_building
 
         return read_own_building(Choices(file, level), content, lambda polygon: _bound(file, polygon, None))
+
     choices = Choices(file, level, "inner", "height")
     if may_be_several(choices) and (features := read_features(file)) is not None:
         from planning.map_files.storeys.geojson_levels import read_levels
 
         if (building := read_levels(features, choices, containing, partial(_bound, file))) is not None:
             return building
+
     polygon = read_polygon_file(file, containing, level)
     floor = _bound(file, polygon, containing)
     if not polygon.is_of_rooms:

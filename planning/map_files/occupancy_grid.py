@@ -5,7 +5,7 @@ holes. Four changes are made, in this order:
 
 - *Specks* become free. A speck is a group of occupied or unknown cells, connected by sides or corners, surrounded by
   free ones, of at most `SPECK_AREA_M2` (10 cm by 10 cm) or the file's ``speck_area_m2``. Those on the floor are counted
-  in an assumption, for they may be posts.
+  in an assumption, because they may be pillars.
 - *Crannies* are filled: slits between boards, the inside of pallets, cracks in a wall, and all other places that a disc
   with the tolerance as its radius cannot get near. This may also close a passage narrower than twice the tolerance; the
   space behind it is then another component.
@@ -16,7 +16,7 @@ holes. Four changes are made, in this order:
 Free specks, and rooms behind windows, are other components and not part of the environment. The tolerance is two cells
 by default; the environment's `source` states it.
 
-Nobody can stand in unexplored space, but sight and ranges may pass it. So the environment also has the outline of floor
+No body can be in unexplored space, but sight and ranges may pass it. So the environment also has the outline of floor
 and unexplored space together (:attr:`~planning.environment.Environment.unwalled`).
 """
 
@@ -47,20 +47,21 @@ if TYPE_CHECKING:
 __all__ = ["SPECK_AREA_M2", "BadGrid", "load_occupancy_grid", "outline_grid"]
 
 WHOLE_FLOOR = 0.9
-"""What is less than this share of the free cells is said to be a part: scans always have some cells behind glass."""
+"""Share of the free cells below which the floor is reported as a part. Scans always have some cells behind glass."""
 
 _MARGIN = 0.8
-"""A floor is the margin of a page if it has more than this share of the image's border, and less of its free cells."""
+"""A floor is the margin of a page if it has more than this share of the image's border, and less than this share of the
+free cells."""
 
 TOLERANCE_CELLS = 2
 """Default distance from walls within which the outline may be simplified, in cells."""
 
 
 MOST_SURE_CORNERS = 15_000
-"""Of a grid: those that any outline must have. An outline of plain walls has up to 20,000 then."""
+"""Limit on the corners that any outline of a grid must have. An outline of plain walls then has up to 20,000."""
 
 MOST_CELL_CORNERS = 500_000
-"""Of a grid: those that its cells have. A scanned hospital has 13,000."""
+"""Limit on the corners of a grid's cell-by-cell outline. A scanned hospital has 13,000."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,9 +69,9 @@ class _Part:
     """Cells connected by sides."""
 
     cells: Bools
-    """(h, w) bool."""
+    """(h, w) bool: the cells of the part."""
     depth: Floats
-    """(h, w) float, cells: distance from each cell's centre to that of the nearest cell that is not free."""
+    """(h, w) float, cells: distance from each cell's centre to the centre of the nearest cell that is not free."""
 
 
 def load_occupancy_grid(
@@ -90,8 +91,8 @@ def load_occupancy_grid(
             never cuts off the point's cell.
         tolerance_m: distance from walls within which the outline may be simplified; at least one cell, two by default.
             A greater tolerance gives fewer corners and fewer cells to plan on. Keep it below the robots' radius.
-        choices: what the user chose behind the file's name. With it, a floor is questioned that is a small part of the
-            free cells, or the margin of a printed plan.
+        choices: the user's choices after the file's name. If they are given, a floor is questioned that is a small part
+            of the free cells, or the margin of a printed plan.
 
     Raises:
         BadGrid: the grid cannot be read or used.
@@ -134,12 +135,15 @@ def outline_grid(
             f"{path}: {_name(containing)} is in a gap no wider than twice the tolerance of {tolerance_m:g} m: "
             "choose a point on open floor, or give a smaller tolerance"
         )
+
     share = np.count_nonzero(floor.cells) / np.count_nonzero(free)
     if choices is not None and containing is None and not choices.accepts_part:
         _question(grid, choices, floor.cells, free)
+
     if specks := scipy.ndimage.label(floor.cells & ~cells.free, structure=np.ones((3, 3)))[1]:
+        noun = "specks" if specks > 1 else "speck"
         grid.assumptions.append(
-            f"taken for noise: {specks:,} speck{'s' * (specks > 1)} of at most {grid.speck_area_m2:g} m² on the floor; "
+            f"taken for noise: {specks:,} {noun} of at most {grid.speck_area_m2:g} m² on the floor; "
             f"to keep posts and legs, write 'speck_area_m2: 0' into {grid.yaml_name}"
         )
     if share < WHOLE_FLOOR:
@@ -148,6 +152,7 @@ def outline_grid(
         )
     if cells.unexplored.any():
         grid.assumptions.extend(describe_grey_walls(grid, floor.cells, cells.unexplored))
+
     rings = [grid.to_map(ring) for ring in outline(floor.cells, floor.depth, tolerance)]
     height, width = free.shape
     corners = grid.to_map(np.array([(0, 0), (width, 0), (width, height), (0, height)]))
@@ -190,6 +195,7 @@ def _check_corners(grid: GridFile, free: Bools, tolerance: float, containing: Ar
         )
     if of_cells <= MOST_SURE_CORNERS:
         return
+
     cell = None
     if containing is not None:
         column, row = np.floor(grid.to_lattice(containing)).astype(int).tolist()
@@ -211,7 +217,7 @@ def _bound_unwalled(
 
     Args:
         grid: places the cells on the map.
-        cells: of the whole grid.
+        cells: the cells of the whole grid.
         floor: the cells of the map.
         rings: the outline of the floor, which becomes a part of the result.
         tolerance: in cells; gaps between wall cells that are narrower than twice this are closed.
@@ -245,7 +251,7 @@ def _cell_at(grid: GridFile, point: ArrayLike, free: Bools) -> tuple[int, int]:
 
 
 def _without_specks(free: Bools, most_cells: float) -> Bools:
-    """Free cells, specks included. Groups at the image's border are no specks, as they may go on beyond it."""
+    """Return the free cells with specks included. A group at the image's border may go on, so it is not a speck."""
     labels, count = scipy.ndimage.label(~free, structure=np.ones((3, 3)))
     small = count_values(labels, count + 1) <= most_cells + 1e-9
     for border in (labels[0], labels[-1], labels[:, 0], labels[:, -1]):
@@ -256,7 +262,10 @@ def _without_specks(free: Bools, most_cells: float) -> Bools:
 
 
 def _without_crannies(free: Bools, depth: Floats, tolerance: float) -> Bools:
-    """Free cells near cells deeper than the tolerance, as near as a square corner is to a disc inside it."""
+    """Return the free cells that are near a cell deeper than the tolerance.
+
+    *Near* is √2 times the tolerance: the distance from the centre of a disc to a square corner that the disc touches.
+    """
     core = depth > tolerance
     if not core.any():
         return core
@@ -280,7 +289,7 @@ def _spacious_part(free: Bools, tolerance: float, cell: tuple[int, int] | None) 
 
 
 def _distances(cells: Bools) -> Floats:
-    """Distance (h, w) of each cell's centre to that of the nearest cell that is not set, in cells; 0 for those."""
+    """Return the distance (h, w), in cells, from each cell to the nearest cell that is not set; 0 for unset cells."""
     distances = np.empty(cells.shape)
     for strip, these in _distances_in_strips(cells):
         distances[strip] = these
@@ -288,7 +297,7 @@ def _distances(cells: Bools) -> Floats:
 
 
 def _distances_in_strips(cells: Bools) -> Iterator[tuple[slice, Floats]]:
-    """Rows, and the distances of their cells as in :func:`_distances`; scipy's own take four times the memory."""
+    """Yield strips of rows with the distances of :func:`_distances`. Scipy's own take four times the memory."""
     nearest = scipy.ndimage.distance_transform_edt(cells, return_distances=False, return_indices=True)
     columns = np.arange(cells.shape[1])
     for first in range(0, len(cells), 256):

@@ -13,7 +13,7 @@ import shapely
 
 _XML: Final = re.compile(r"\s*(<\?xml[^>]*>\s*)?(<!--.*?-->\s*)*<osm\b", re.DOTALL)
 _LINES: Final = frozenset({"highway", "barrier", "waterway"})
-"""A closed way with one of these keys is a loop, and no area, unless another tag says so."""
+"""A closed way with one of these keys is a loop and not an area, unless another tag says otherwise."""
 
 Point = tuple[float, float]
 
@@ -33,7 +33,7 @@ def is_overpass_json(content: Any) -> bool:
 
 
 def parse_osm_xml(text: str) -> dict[str, Any]:
-    """The XML as Overpass would give it in JSON, without what an editor has marked as deleted. Raises BadOsm."""
+    """Convert the XML to Overpass's JSON form, without the elements that are marked as deleted. Raises BadOsm."""
     try:
         root = ElementTree.fromstring(text.lstrip())
     except ElementTree.ParseError as error:
@@ -91,9 +91,11 @@ def _find_shapes(elements: list[Any]) -> Iterator[tuple[Any, dict[str, str]]]:
         yield (None if line is None else shapely.Polygon(line) if is_area else shapely.LineString(line)), tags
         for node in way.get("nodes", ()) if "level" in tags and "indoor" in tags else ():
             levels[str(node)].append(tags["level"])
+
     for node in (it for it in nodes if it.get("tags")):
         of_rooms = ";".join(dict.fromkeys(levels[str(node["id"])]))  # a door without a level has that of its rooms
         yield shapely.Point(_point_of(node)), ({"level": of_rooms} if of_rooms else {}) | node["tags"]
+
     for relation in (it for it in relations if it.get("tags", {}).get("type") == "multipolygon"):
         members = (it for it in relation["members"] if it["type"] == "way")
         area = _enclose(line_of(it) or lines.get(str(it["ref"])) for it in members)
@@ -101,8 +103,7 @@ def _find_shapes(elements: list[Any]) -> Iterator[tuple[Any, dict[str, str]]]:
 
 
 def _point_of(node: Mapping[str, Any]) -> Point:
-    lon = float(node["lon"])
-    lat = float(node["lat"])
+    lon, lat = float(node["lon"]), float(node["lat"])
     if not (abs(lon) <= 180.0 and abs(lat) <= 90.0):
         raise ValueError
     return lon, lat
@@ -117,6 +118,6 @@ def _is_area(tags: Mapping[str, str]) -> bool:
 
 
 def _enclose(lines: Iterable[list[Point] | None]) -> shapely.Geometry | None:
-    """What lies within an odd number of the rings that some lines make together."""
+    """Return the area that lies within an odd number of the rings that some lines make together."""
     known = [shapely.LineString(line) if line else None for line in lines]
     return shapely.build_area(shapely.union_all(known)) if all(known) else None

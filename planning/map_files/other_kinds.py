@@ -20,7 +20,7 @@ BY_SUFFIX: Final = {
     ".bag": _BAG, ".db3": _BAG_2, ".mcap": _MCAP, ".ifcxml": _IFC, ".ifczip": _IFC, ".pbf": _PACKED_OSM,
     ".o5m": _PACKED_OSM,
 }  # fmt: skip
-"""The kinds that their names tell. They are often too large to be read or sent."""
+"""The kinds of files that are recognised by their names. They are often too large to be read or sent."""
 
 _BY_BEGINNING: Final = (
     (rb"#ROSBAG V", _BAG),
@@ -49,7 +49,7 @@ _BEGINNING_BYTES: Final = 4096
 
 
 def kind_by_content(content: bytes) -> str | None:
-    """What a file is and what to do with it, to follow "this is"; None if the file may be a map."""
+    """Return a file's kind and what to do with it, as text to follow "this is"; None if the file may be a map."""
     beginning = content[:_BEGINNING_BYTES]
     return next((kind for pattern, kind in _BY_BEGINNING if re.match(pattern, beginning, re.DOTALL)), None)
 

@@ -1,4 +1,4 @@
-"""Finds what the outer walls of a building enclose, although they have doors, gates and open ends of corridors."""
+"""Finds the area that a building's outer walls enclose, although they have doors, gates and open corridor ends."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from shapely.geometry.base import BaseGeometry
 from planning.map_files.wall_lines import widen
 
 DOOR_M: Final = 2.5
-"""Narrower openings in the outer walls never lead outside."""
+"""Width below which an opening in the outer walls is always closed, so that it never leads outside."""
 
 _GATES_M: Final = (4.0, 6.5, 10.5, 16.0)
-"""Wider openings are closed in these steps, if what lies behind them is a part of the building."""
+"""Widths up to which wider openings are closed, step by step, if the space behind them belongs to the building."""
 
 _LEAST_ROOM_M2: Final = 2.0
 _MOST_OPEN: Final = 0.3
-"""Greatest share of a room's outline that is no wall."""
+"""Greatest share of a room's outline that is not wall."""
 _WIDER: Final = 1.25
 """A hall is more than this many times as wide as its gate; a yard between two wings is as wide as its open side."""
 _TOUCHING_M: Final = 0.02
@@ -51,9 +51,11 @@ def enclose(solid: shapely.Geometry) -> tuple[shapely.Geometry, list[WideOpening
         pockets = gained[shapely.area(gained) > _LEAST_ROOM_M2]
         if not len(pockets):
             continue
+
         rooms = shapely.get_parts(shapely.difference(footprint, solid))
         rooms = rooms[shapely.area(rooms) > _LEAST_ROOM_M2]
         beside = shapely.buffer(footprint, _TOUCHING_M, join_style="mitre")
+
         inner = []
         for pocket in pockets:
             mouths = shapely.get_parts(shapely.line_merge(shapely.difference(pocket.exterior, beside)))
@@ -61,20 +63,21 @@ def enclose(solid: shapely.Geometry) -> tuple[shapely.Geometry, list[WideOpening
             widths_m = shapely.length(mouths) + 2 * _TOUCHING_M
             if not len(mouths) or widths_m.sum() > _MOST_OPEN * pocket.exterior.length:
                 continue
+
             is_hall = not shapely.buffer(pocket, -_WIDER * widths_m.max() / 2).is_empty
             if is_hall or np.count_nonzero(shapely.dwithin(rooms, pocket, _TOUCHING_M)) > len(mouths):
                 inner.append(shapely.buffer(pocket, 1e-6, join_style="mitre"))  # overlays leave hairline cracks
                 middles = shapely.line_interpolate_point(mouths, 0.5, normalized=True)
                 openings += [WideOpening(float(w), it.x, it.y) for w, it in zip(widths_m, middles, strict=True)]
         footprint = _filled(shapely.union_all([footprint, *inner]))
-    return widen(footprint, -1e-5), openings  # or hairlines of floor would be left along the outer faces
+    return widen(footprint, -1e-5), openings  # without shrinking, hairlines of floor would remain along the outer faces
 
 
 @np.errstate(invalid="ignore", divide="ignore")
 def find_bays(footprint: shapely.Geometry, floor: shapely.Geometry) -> list[BaseGeometry]:
     """The areas beside a footprint that its walls nearly enclose, and to which a door leads from its floor.
 
-    Each is a yard, or a room whose window is not drawn. All shapes are in metres.
+    Each area is a yard, or a room whose window is not drawn. All shapes are in metres.
     """
     beside = shapely.buffer(footprint, _TOUCHING_M, join_style="mitre")
     return [
@@ -97,13 +100,14 @@ def describe_openings(openings: list[WideOpening]) -> list[str]:
 
 
 def _sealed(shape: shapely.Geometry, gap_m: float) -> shapely.Geometry:
-    """The shape with all that cannot be reached from outside through a gap of this width.
+    """Return the shape together with all space that cannot be reached from outside through a gap of this width.
 
-    Square corners keep the outline straight across a door, but they fail where walls end askew. Round ones never
-    fail, but they fill each outer nook a little. So round corners only add rooms, and notches in the floor.
+    Square corners keep the outline straight across a door, but they fail where walls end askew. Round corners never
+    fail, but they fill each outer nook a little. So round corners are used only to add rooms, and notches in the floor.
     """
     filled = _filled(shape)
     square = _filled(shapely.union(filled, widen(_filled(widen(filled, gap_m / 2)), -gap_m / 2)))
+
     rounded = shapely.buffer(_filled(shapely.buffer(square, gap_m / 2)), -gap_m / 2)
     missed = shapely.get_parts(shapely.difference(rounded, square))
     missed = missed[shapely.area(missed) > gap_m**2 / 100]

@@ -48,6 +48,7 @@ def read_own_map(path: Path, content: dict[str, Any]) -> FloorPolygon:
     unknown = sorted(content.keys() - _FIELDS)
     if unknown:
         raise UnreadableMap(f'{path}: unknown field "{unknown[0]}": a map has {", ".join(sorted(_FIELDS))}')
+
     units = content.get("units", "metres")
     if not isinstance(units, str) or units.strip().lower() not in _METRES:
         raise UnreadableMap(
@@ -56,27 +57,40 @@ def read_own_map(path: Path, content: dict[str, Any]) -> FloorPolygon:
     holes = content.get("holes", [])
     if not isinstance(holes, list):
         raise UnreadableMap(f'{path}: the field "holes" is not a list of rings: write [] for none')
+
     name = content.get("name", path.stem)
     source = content.get("source", "")
     if not isinstance(name, str) or not isinstance(source, str):
         raise UnreadableMap(f'{path}: the fields "name" and "source" must be strings: put them in quotes')
+
     unwalled = content.get("unwalled")
     if unwalled is not None and not (isinstance(unwalled, dict) and unwalled.keys() <= {"outer", "holes"}):
         raise UnreadableMap(f'{path}: the field "unwalled" is not a map: give it "outer" and "holes", or delete it')
     beyond = None if unwalled is None else read_own_map(path, unwalled)
+
     rooms = read_rooms(path, content.get("rooms", []))
     plan = None if content.get("plan") is None else read_plan_field(path, content["plan"])
     assumptions: tuple[str, ...] = ()
     if plan is not None and not plan.file.is_file():
         assumptions = (f"left out: the original plan, because {plan.file.name} is not beside the map",)
         plan = None
-    floor = FloorPolygon(name, content["outer"], tuple(holes), source, assumptions, beyond, rooms, plan)
+
+    floor = FloorPolygon(
+        name,
+        content["outer"],
+        tuple(holes),
+        source=source,
+        assumptions=assumptions,
+        unwalled=beyond,
+        rooms=rooms,
+        plan=plan,
+    )
     see_through = _read_areas(path, "see_through", content.get("see_through", []))
     return replace(floor, see_through=see_through, doubts=_read_doubts(path, content.get("doubts", [])))
 
 
 def _read_areas(path: Path, field: str, entries: Any) -> tuple[shapely.Polygon, ...]:
-    """The areas of a field. Raises UnreadableMap if one is no simple polygon."""
+    """Read the areas of a field. Raises UnreadableMap if an area is not a simple polygon."""
     if not isinstance(entries, list):
         raise UnreadableMap(f'{path}: the field "{field}" is not a list of rings: write [] for none')
     areas = []

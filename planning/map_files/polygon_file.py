@@ -52,7 +52,7 @@ FORMATS = (
     "name a .json, .geojson or .wkt file with polygons, an archive of IMDF, OpenStreetMap's .osm, a model as .ifc, a "
     "plan as .dxf, .pdf, .svg or .png, or the .yaml of an occupancy grid or a building"
 )
-"""What is a map, for whoever named another file."""
+"""The list of map formats, for a user who has named another kind of file."""
 
 _BESIDE_UNITS = ("opening", "level", "building", "fixture", "kiosk")
 """The other files of IMDF that matter for a floor."""
@@ -71,17 +71,17 @@ class FeatureFile:
     """The features of all levels of GeoJSON, in the file's own coordinates."""
 
     path: Path
-    """The file that the user named, or the one in it if that is an archive."""
+    """The file that the user named or, if that is an archive, the file within it."""
     name: str
     features: Sequence[FloorFeature]
     system: str
-    """Their reference system; empty if the file names none."""
+    """The reference system of the coordinates; empty if the file names none."""
     assumptions: tuple[str, ...] = ()
-    """What is left out on all levels."""
+    """Lines about what is left out on all levels."""
 
     @property
     def level_names(self) -> dict[str, str]:
-        """The names of the levels of IMDF, by their ids. Levels of one name also get that of their building."""
+        """The names of the levels of IMDF, by their ids. Levels that share a name also get their building's name."""
         levels = [it for it in self.features if it.kind == "level"]
         buildings = {it.id: it.name.replace(",", "") for it in self.features if it.kind == "building"}
         counts = Counter(it.name for it in levels)
@@ -95,15 +95,15 @@ class FeatureFile:
 
     @property
     def is_of_rooms(self) -> bool:
-        """Whether it draws rooms as IMDF or OpenStreetMap does, so that each one is meant to be entered."""
+        """Whether the file draws rooms as IMDF or OpenStreetMap does, so that each room is meant to be entered."""
         return any(it.kind == "unit" or it.role in (FeatureRole.ROOM, FeatureRole.AREA) for it in self.features)
 
     def find_conversion(self, features: Sequence[FloorFeature]) -> Conversion | None:
-        """How coordinates become metres, with the origin in the middle of some features; None if they are metres."""
+        """Return the conversion to metres, with the origin in the middle of some features; None if none is needed."""
         return _find_conversion(self.path, [polygon for it in features for polygon in it.polygons], self.system)
 
     def in_metres(self, feature: FloorFeature, points: list[list[float]], conversion: Conversion | None) -> Floats:
-        """Some points of a feature, (n, 2). Raises UnreadableMap if one is no point."""
+        """Convert some points of a feature to metres, (n, 2). Raises UnreadableMap if a point is invalid."""
         try:
             array = np.array(points, dtype=np.float64).reshape(len(points), 2)
         except (TypeError, ValueError, OverflowError):
@@ -157,9 +157,9 @@ def read_polygon_file(path: Path, containing: Floats | None = None, level: str |
         Rings in metres, unchecked.
 
     Raises:
-        UnreadableMap: the file is absent or unreadable, of another format, or in units that no one can convert; or
+        UnreadableMap: the file is absent or unreadable, of another format, or in units that cannot be converted; or
             little of its floor is connected.
-        InvalidEnvironment: of several polygons, one has no rings of points.
+        InvalidEnvironment: one of several polygons has no rings of points.
     """
     choices = Choices(path, level, "inner", "height")
     units = find_units(path)
@@ -189,6 +189,7 @@ def _find_polygon(path: Path, text: DecodedText, containing: Floats | None, choi
         polygons = _convert(polygons, _find_conversion(path, polygons, system))
         drawing = LevelDrawing(polygons=[(FeatureRole.FLOOR, polygon) for polygon in polygons])
         return _make_floor(path, drawing, path.stem, containing, choices, "the others are not connected to it")
+
     content = _parse_json(path, text)
     if not isinstance(content, dict):
         raise UnreadableMap(
@@ -226,7 +227,7 @@ def _is_geojson(content: Any) -> bool:
 
 
 def _gather(path: Path, content: Any, named: Path) -> FeatureFile:
-    """``path`` is the file that the user has ``named``, or lies in it if that is an archive."""
+    """Collect the features of a file. ``path`` is the file that the user has ``named``, or lies in that archive."""
     said = []
     if is_overpass_json(content):
         try:
@@ -235,14 +236,17 @@ def _gather(path: Path, content: Any, named: Path) -> FeatureFile:
             raise UnreadableMap(f"{path}: {error}") from None
         if incomplete:
             said.append(f"left out: {incomplete:,} of its ways and areas, as the file lacks some of their nodes")
+
     features = _find_features(path, content)
     has = members(content)
     for kind in _BESIDE_UNITS if path.stem == "unit" else ():
         if size_of(file := path.with_name(f"{kind}.geojson")) is not None:
             features += _find_features(file, _parse_json(file, read_text(file, FORMATS)))
+
     name = (text_of(has.get("name")) or path.stem) if path == named else named.stem
     if count := count_outdoors(features):
-        said.append(f"not counted as floor: {count:,} outdoor area{'s' * (count > 1)}; give a room the tag indoor=room")
+        noun = "areas" if count > 1 else "area"
+        said.append(f"not counted as floor: {count:,} outdoor {noun}; give a room the tag indoor=room")
     return FeatureFile(path, name, with_agreed_levels(features), name_system(has.get("crs")), tuple(said))
 
 
@@ -258,21 +262,23 @@ def _read_geojson(path: Path, content: Any, containing: Floats | None, choices: 
 def _make_floor(
     path: Path, drawing: LevelDrawing, name: str, containing: Floats | None, choices: Choices, apart: str
 ) -> FloorPolygon:
-    """Of the polygons of a level, what is joined, or else one; ``apart`` says why the others are then left out."""
+    """Return the joined polygons of a level, or else one of them; ``apart`` says why the others are left out."""
     polygons = [polygon for _, polygon in drawing.polygons]
     said: list[str] = []
-    if (len(polygons) > 1 or (polygons and drawing.walls)) and _count_corners(
-        polygons
-    ) <= MOST_CORNERS:  # more are a town
+    needs_joining = len(polygons) > 1 or (polygons and drawing.walls)
+    if needs_joining and _count_corners(polygons) <= MOST_CORNERS:  # a file with more corners shows a town
         try:
             joined, polygons, said = make_floor(drawing, containing, choices)
         except InvalidEnvironment as error:
             raise InvalidEnvironment(f"{path}: {error}") from None
     else:
         joined = None
+
     if drawing.other_lines:
-        lines = f"{drawing.other_lines:,} line{'s' * (drawing.other_lines > 1)}"
+        noun = "lines" if drawing.other_lines > 1 else "line"
+        lines = f"{drawing.other_lines:,} {noun}"
         said.append(f'left out: {lines}; a line is a wall if it has the property "type": "wall"')
+
     if joined is not None:
         converted = drawing.polygons[0][1].assumptions
         return replace(joined, name=name, assumptions=(*converted, *joined.assumptions, *said))
@@ -314,7 +320,7 @@ def _parse_json(path: Path, text: DecodedText) -> Any:
 
 
 def _find_conversion(path: Path, polygons: Sequence[FloorPolygon], system: str) -> Conversion | None:
-    """How the coordinates of a file's polygons become metres; None if they are.
+    """Return the conversion of a file's polygons to metres; None if they are in metres already.
 
     ``system`` is their reference system; empty if the file names none.
     """

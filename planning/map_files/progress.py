@@ -1,4 +1,4 @@
-"""Lets a slow reader tell how far it is, without knowing who shows that."""
+"""Lets a slow reader report its progress, without knowing how that is displayed."""
 
 from __future__ import annotations
 
@@ -23,5 +23,5 @@ DISPLAY: Final[ContextVar[Display]] = ContextVar("display", default=lambda _: nu
 
 
 def between(advance: Advance, start: float, end: float) -> Advance:
-    """The progress of a step that takes the whole work from one share to another."""
+    """Return the callback for a step that takes the whole work from the share ``start`` to the share ``end``."""
     return lambda share: advance(start + share * (end - start))

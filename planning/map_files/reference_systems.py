@@ -24,19 +24,20 @@ if TYPE_CHECKING:
     from pyproj import CRS
 
 FOOT_M: Final = 0.3048
-"""The US survey foot differs by 2 in a million."""
+"""Length of the international foot. The US survey foot differs by 2 in a million."""
 
 LARGEST_DEGREES: Final = 0.1
-"""No plan in metres is as small as this, and no building in degrees as large: 0.1° of latitude are 11 km."""
+"""Extent below which coordinates are taken for degrees. No plan in metres is this small, and no building in degrees
+this large: 0.1° of latitude are 11 km."""
 
 FARTHEST_M: Final = 100_000.0
-"""A plan this far from its origin is in some projection."""
+"""Distance from the origin beyond which a plan is taken to be in some projection."""
 
 SCALE_ERROR: Final = 0.01
-"""A projection that stretches the ground by no more is taken as it is."""
+"""Greatest relative error of scale with which a projection is taken as it is."""
 
 _EQUATOR_M: Final = 6378137.0
-"""WGS 84: radius at the equator, also that of the sphere of web maps."""
+"""The equatorial radius of WGS 84, which is also the radius of the sphere of web maps."""
 _SQUARED_ECCENTRICITY: Final = 0.00669437999014
 
 _WEB_MERCATOR: Final = frozenset({3785, 3857, 900913, 102100, 102113})
@@ -61,16 +62,16 @@ class UnsuitableSystem(ValueError):
 
 @dataclass(frozen=True, slots=True)
 class Conversion:
-    """How coordinates become metres."""
+    """A conversion of coordinates to metres."""
 
     to_metres: Callable[[Floats], Floats]
-    """Takes and returns points (n, 2)."""
+    """The function that converts points (n, 2)."""
     assumption: str
     """One line that says what was done."""
 
 
 def name_system(crs: Any) -> str:
-    """What a GeoJSON object says of its reference system in ``crs``; empty if nothing."""
+    """Return the name of the reference system that a GeoJSON object states in ``crs``; empty if it states none."""
     properties = members(members(crs).get("properties"))
     for key in ("name", "code", "href"):
         if isinstance(properties.get(key), str | int):
@@ -79,7 +80,7 @@ def name_system(crs: Any) -> str:
 
 
 def check_together(rings: Sequence[Floats]) -> None:
-    """Raise UnsuitableSystem if rings (n, 2) are each as small as degrees make them, but lie in several towns."""
+    """Raise UnsuitableSystem if the rings (n, 2) look like degrees, but lie many kilometres apart."""
     points = np.concatenate(rings)
     are_degrees = (np.abs(points) <= (360.0, 90.0)).all() and all(
         np.ptp(ring, axis=0).max() < LARGEST_DEGREES for ring in rings
@@ -93,14 +94,14 @@ def check_together(rings: Sequence[Floats]) -> None:
 
 
 def find_conversion(system: str, points: Floats) -> Conversion | None:
-    """How the points of a file become metres on the ground; None if they are.
+    """Return the conversion of a file's points to metres on the ground; None if they are in metres already.
 
     Args:
         system: the name, number, address or definition of their reference system; empty if the file names none.
         points: (n, 2), all points of the file, at least one.
 
     Raises:
-        UnsuitableSystem: its scale changes from place to place, or its unit is an odd one.
+        UnsuitableSystem: the system's scale varies with the position, or its unit is unusual.
     """
     low = points.min(axis=0)
     high = points.max(axis=0)
@@ -111,18 +112,21 @@ def find_conversion(system: str, points: Floats) -> Conversion | None:
     on_the_globe = bool((np.abs(middle) <= (360.0, 90.0)).all())
     called = f" ({_shorten(system)})" if system else ""
     in_feet = Conversion(lambda these: these * FOOT_M, f"coordinates in feet{called}: converted to metres")
+
     if numbers & _WEB_MERCATOR:
         longitude, latitude = _from_web_mercator(middle[None])[0]
         return Conversion(
             lambda these: _flatten(_from_web_mercator(these), longitude, latitude),
             f"coordinates of web maps{called}: projected to metres, {_name_origin(longitude, latitude)}",
         )
+
     size = float((high - low).max())
     if on_the_globe and size < LARGEST_DEGREES:
         return Conversion(
             lambda these: _flatten(these, *middle),
             f"coordinates in degrees{called}: projected to metres, {_name_origin(*middle)}",
         )
+
     if projection and (scale := _find_scale(projection, middle)) is not None:
         if np.abs(scale - np.eye(2)).max() <= SCALE_ERROR:
             return None
@@ -132,13 +136,15 @@ def find_conversion(system: str, points: Floats) -> Conversion | None:
             lambda these: (these - middle) @ scale,
             f"projected coordinates{called}: scaled to metres on the ground, (0, 0) is the middle of the file",
         )
+
     known = [crs for crs in map(_look_up, numbers) if crs is not None]
     units_m = {crs.axis_info[0].unit_conversion_factor for crs in known if crs.is_projected}
     feet = {unit_m for unit_m in units_m if math.isclose(unit_m, FOOT_M, rel_tol=1e-4)}
     if not _CITES_REGISTRY.search(system):
-        # The number in a name such as "site 4200" may be no code. It neither refuses a map nor vouches for metres.
+        # The number in a name such as "site 4200" may not be a code. It neither refuses a map nor proves metres.
         known = []
         units_m = feet
+
     if (not units_m and any(crs.is_geographic for crs in known)) or _GEOGRAPHIC.search(system):
         raise UnsuitableSystem(
             f"its reference system{called} is geographic, and {size:.4g} degrees are too large for a building: if its "
@@ -149,6 +155,7 @@ def find_conversion(system: str, points: Floats) -> Conversion | None:
             f"a unit of its reference system{called} is not a metre on the ground: project it to a local system in "
             "metres"
         )
+
     if feet or _FEET.search(system):
         return in_feet
     if system and not units_m:
@@ -171,9 +178,9 @@ def metres_per_radian(latitude_deg: float) -> tuple[float, float]:
 
 
 def _flatten(degrees: Floats, longitude: float, latitude: float) -> Floats:
-    """Metres east and north (n, 2) of an origin, of points (n, 2) in degrees of longitude and latitude.
+    """Convert points (n, 2) from degrees of longitude and latitude to metres east and north of an origin.
 
-    On the plane that touches WGS 84 there; within 1 km, lengths are right to 2 in 10,000 up to 60° of latitude.
+    The plane touches WGS 84 at the origin. Within 1 km, lengths are right to 2 in 10,000 up to 60° of latitude.
     """
     flat: Floats = np.radians(degrees - (longitude, latitude)) * metres_per_radian(latitude)
     return flat

@@ -1,9 +1,9 @@
-"""Makes one floor of the rooms that a file has as one polygon each.
+"""Joins the rooms of a file, each of which is one polygon, into one floor.
 
 Openings are lines, points or small polygons, in the same file or, as in archives of IMDF, in ``opening.geojson`` beside
-it. Without any, the polygons tell: if most touch along no more than a door's width, walls are gaps between them, and
-what touches is open. If rooms share whole sides, these are walls. Polygons that lie within another one, such as the
-shops within the outline of a mall, are obstacles on its floor.
+it. Without any openings, the contacts of the polygons decide. If most polygons touch along no more than a door's width,
+the walls are the gaps between them, and every contact is open. If rooms share whole sides, these sides are walls.
+Polygons that lie within another one, such as the shops within the outline of a mall, are obstacles on its floor.
 """
 
 from __future__ import annotations
@@ -32,42 +32,42 @@ from planning.map_files.wall_lines import close_gaps, thicken, widen
 Shapes: TypeAlias = NDArray[np.object_]
 
 WALL_THICKNESS_M: Final = 0.1
-"""Of walls between rooms that have a side in common."""
+"""Thickness of the wall between two rooms that have a side in common."""
 WIDEST_DOOR_M: Final = 2.5
 DOOR_M: Final = 0.9
-"""Width of a door that is a point, unless the file says it."""
+"""Default width of a door that is given as a point."""
 ADD_DOORS: Final = 'add the doors as lines, points or polygons with the property "type": "door"'
-"""What joins rooms."""
+"""The remedy for rooms that are not connected."""
 
 _COVERED: Final = "obstacles cover all its floor: draw the floor as a polygon"
 
 _AROUND_ROOMS: Final = (FeatureRole.OUTLINE, FeatureRole.OTHER, FeatureRole.OUTDOORS)
 
 _UNITS: Final = ("unit", "corridor")
-"""IMDF has only the first, but other files borrow its words."""
+"""The feature types that are floor. IMDF has only ``unit``, but other files borrow its words."""
 
 _THICKEST_WALL_M: Final = 0.6
-"""Openings lead through walls up to this thickness."""
+"""Greatest thickness of a wall through which an opening leads."""
 _TOUCHING_M: Final = 0.01
 _OPEN_SIDES: Final = 0.25
-"""Greatest share of long contacts in a file whose walls are gaps: halls that are drawn in two parts."""
-_WITHIN: Final = 0.9
-"""A polygon lies within a larger one that covers this share of it."""
+"""Greatest share of long contacts in a file whose walls are gaps. Such contacts are halls drawn in two parts."""
+_CONTAINED_SHARE: Final = 0.9
+"""Least share of a polygon that a larger one must cover to contain it."""
 _LEAST_LEFT: Final = 0.03
-"""If a smaller share of an outline is left between the polygons within it, these are its rooms."""
+"""Share of an outline below which the space left between its inner polygons makes these polygons its rooms."""
 
 
 @dataclass(frozen=True, slots=True)
 class LevelDrawing:
-    """What a file draws on one level, in metres."""
+    """The polygons, doors and walls that a file draws on one level, in metres."""
 
     polygons: Sequence[tuple[FeatureRole, FloorPolygon]]
     openings: Sequence[Floats] = ()
-    """Lines, each (n, 2)."""
+    """The openings that are drawn as lines, each (n, 2)."""
     doors: Sequence[tuple[Floats, float | None]] = ()
-    """Points (2,), each with its width if that is known."""
+    """The doors that are drawn as points (2,), each with its width if that is known."""
     walls: Sequence[Floats] = ()
-    """Lines, each (n, 2)."""
+    """The walls that are drawn as lines, each (n, 2)."""
     other_lines: int = 0
     """Number of lines of unknown meaning."""
 
@@ -84,13 +84,13 @@ def list_levels(features: Sequence[FloorFeature], names: dict[str, str]) -> dict
 def choose_level(
     choices: Choices, features: Sequence[FloorFeature], names: dict[str, str], level: str | None
 ) -> list[FloorFeature]:
-    """The features of one level that matter for its floor; those that name no level lie on each.
+    """Return the features of one level that matter for its floor. A feature without a level lies on every level.
 
     Args:
-        choices: name the file in faults.
-        features: of the file.
-        names: of levels, by the id that features refer to.
-        level: name or id of the wanted one; None: the only one.
+        choices: the user's choices, which name the file in error messages.
+        features: the features of the file.
+        names: the names of the levels, by the id that features refer to.
+        level: the name or id of the wanted level; None: the only level.
 
     Raises:
         UnreadableMap: the level is unknown, or has to be named.
@@ -103,8 +103,10 @@ def choose_level(
     else:
         fault = "it has several levels" if level is None else f"it has no level '{level}'"
         raise ask_for_level(choices, fault, sorted(present))
+
     chosen = [it for it in _for_floors(features) if wanted is None or not it.levels or wanted in it.levels]
-    has_own = any(it.kind == "corridor" and it.levels for it in chosen)  # else it would lie within the common one
+    # A level's own corridor replaces the corridor without a level, within which it would lie.
+    has_own = any(it.kind == "corridor" and it.levels for it in chosen)
     return [it for it in chosen if it.levels or not (has_own and it.kind == "corridor")]
 
 
@@ -123,7 +125,7 @@ def _is_site(feature: FloorFeature) -> bool:
 
 
 def count_outdoors(features: Sequence[FloorFeature]) -> int:
-    """The number of outdoor areas that are no floor, as the file has rooms."""
+    """Return the number of outdoor areas that are not floor because the file has rooms."""
     before, after = (
         sum((it.role is FeatureRole.OUTDOORS and bool(it.polygons)) or _is_site(it) for it in these)
         for these in (features, _for_floors(features))
@@ -132,7 +134,7 @@ def count_outdoors(features: Sequence[FloorFeature]) -> int:
 
 
 def find_openings(drawing: LevelDrawing) -> list[Floats]:
-    """All doors of a level as lines (n, 2), metres, also those in the walls of what is no floor."""
+    """Return all doors of a level as lines (n, 2), metres, including the doors of areas that are not floor."""
     shapes = np.array([shape_of(polygon) for _, polygon in drawing.polygons], dtype=np.object_)
     is_door = _are_doors(np.array([role for role, _ in drawing.polygons], dtype=np.object_), shapes)
     is_door &= not is_door.all()
@@ -156,7 +158,7 @@ def make_floor(
     """The floor that the polygons of a level make together.
 
     Args:
-        drawing: with at least one polygon.
+        drawing: the level's drawing, with at least one polygon.
         containing: (2,) metres: take the part with this point, else the largest.
         choices: ``inner`` says what polygons within another one are: ``obstacles``, ``rooms``, or ``floor``.
 
@@ -165,7 +167,7 @@ def make_floor(
         was left out.
 
     Raises:
-        InvalidEnvironment: a ring of the largest polygon is no simple one.
+        InvalidEnvironment: a ring of the largest polygon is not simple.
         UnreadableMap: little of the floor is connected.
 
     Complexity: O(n log n) for n corners, as rooms touch few others.
@@ -174,15 +176,15 @@ def make_floor(
     polygons = [polygon for _, polygon in drawing.polygons]
     shapes = np.array([shape_of(polygon) for polygon in polygons], dtype=np.object_)
     is_solid = roles == FeatureRole.SOLID
-    is_solid &= not is_solid.all()  # a file of nothing else calls its floor so
+    is_solid &= not is_solid.all()  # in a file that has nothing else, these polygons are the floor
     is_door = _are_doors(roles, shapes)
     is_door &= not (is_door | is_solid).all()
     is_floor = ~is_solid & ~is_door
     said = []
     if no_floor := int(is_solid.sum()) + len(drawing.walls):
-        said.append(
-            f"not counted as floor: {no_floor} feature{'s' * (no_floor > 1)} such as walls, columns, stairs and lifts"
-        )
+        noun = "features" if no_floor > 1 else "feature"
+        said.append(f"not counted as floor: {no_floor} {noun} such as walls, columns, stairs and lifts")
+
     openings = [*drawing.openings, *_along_walls(drawing.doors, shapes[is_floor], drawing.walls)]
     openings += _thresholds(shapes[is_door], shapes[~is_door], drawing.walls)
     is_tagged = bool(((roles == FeatureRole.ROOM) | (roles == FeatureRole.AREA)).any())
@@ -196,6 +198,7 @@ def make_floor(
     walls = thicken(drawing.walls, WALL_THICKNESS_M / 2)
     if not is_floor.any():
         raise InvalidEnvironment(_COVERED)
+
     space: shapely.Geometry | None
     apart: tuple[shapely.Polygon, ...] = ()
     if is_tagged:
@@ -210,6 +213,7 @@ def make_floor(
             solid = shapely.union_all([walls, *shapes[is_solid]])
             apart = set_apart([it.difference(solid) for it in shapes[is_floor] if it is not space], space)
             space = shapely.difference(space, walls)
+
     space = shapely.difference(space, shapely.union_all(shapes[is_solid]))
     if openings and is_solid.any():  # a wall may be drawn through its doors
         space = _open_doors(space, len(shapes), openings)[0]
@@ -217,6 +221,7 @@ def make_floor(
         part = find_part(space, containing)
     except NoSpace:
         raise InvalidEnvironment(_COVERED) from None
+
     area_m2 = shapely.Polygon(part.outer, part.holes).area
     choices.question_part(area_m2, area_m2 / part.share, containing, ADD_DOORS)
     if part.share < 0.995:
@@ -227,7 +232,7 @@ def make_floor(
 
 
 def set_apart(others: Sequence[BaseGeometry], chosen: shapely.Geometry) -> tuple[shapely.Polygon, ...]:
-    """Some polygons with walls between them, and towards the chosen one."""
+    """Return some polygons shrunk so that walls remain between them, and between them and the chosen polygon."""
     inner = shapely.buffer(others, -WALL_THICKNESS_M / 2, join_style="mitre")
     parts = shapely.get_parts(
         shapely.union_all(inner).difference(shapely.buffer(chosen, WALL_THICKNESS_M / 2, join_style="mitre"))
@@ -236,13 +241,13 @@ def set_apart(others: Sequence[BaseGeometry], chosen: shapely.Geometry) -> tuple
 
 
 def shape_of(polygon: FloorPolygon) -> BaseGeometry:
-    """What a polygon covers, also if its rings cross."""
+    """Return the area that a polygon covers, even if its rings cross."""
     shape = shapely.Polygon(np.asarray(polygon.outer), [np.asarray(hole) for hole in polygon.holes])
     return shape if shape.is_valid else shapely.make_valid(shape, method="structure", keep_collapsed=False)
 
 
 def _leave_out_faulty(polygons: Sequence[FloorPolygon], shapes: Shapes, is_floor: Bools, said: list[str]) -> None:
-    """Clear ``is_floor`` for polygons whose rings cross, and say so; raise if the largest is such a one."""
+    """Clear ``is_floor`` for polygons whose rings cross, and report them. Raise if the largest polygon is one."""
     largest = np.argmax(np.where(is_floor, shapely.area(shapes), -1.0))
     faults = []
     for index in np.flatnonzero(is_floor).tolist():
@@ -261,7 +266,7 @@ def _leave_out_faulty(polygons: Sequence[FloorPolygon], shapes: Shapes, is_floor
 
 
 def _only_touches(polygon: FloorPolygon) -> bool:
-    """Whether its rings meet without crossing, so that what it covers is clear."""
+    """Return whether a polygon's rings meet without crossing, so that its area is unambiguous."""
     drawn = shapely.Polygon(np.asarray(polygon.outer), [np.asarray(hole) for hole in polygon.holes])
     return abs(drawn.area - shape_of(polygon).area) < 1e-3 * drawn.area
 
@@ -269,14 +274,15 @@ def _only_touches(polygon: FloorPolygon) -> bool:
 def _sort_inner(
     shapes: Shapes, is_floor: Bools, is_solid: Bools, has_doors: bool, choices: Choices, said: list[str]
 ) -> bool:
-    """Decide what the polygons within another one are. Changes the arrays, and says whether any outline was cut."""
+    """Classify the polygons within another one. Changes the arrays, and returns whether any outline was cut."""
     chosen = choices.word("inner", "obstacles", "rooms", "floor")
     inner, outer = shapely.STRtree(shapes).query(shapes, predicate="intersects")
     areas_m2 = shapely.area(shapes)
     may_hold = is_floor[inner] & is_floor[outer] & (areas_m2[inner] < 0.999 * areas_m2[outer])  # not a copy
     inner = inner[may_hold]
     outer = outer[may_hold]
-    holds = shapely.area(shapely.intersection(shapes[inner], shapes[outer])) >= _WITHIN * areas_m2[inner]
+    holds = shapely.area(shapely.intersection(shapes[inner], shapes[outer])) >= _CONTAINED_SHARE * areas_m2[inner]
+
     is_cut = False
     counts = Counter[str]()
     for outline in sorted(set(outer[holds].tolist()), key=lambda index: -areas_m2[index]):
@@ -284,11 +290,13 @@ def _sort_inner(
         within = within[is_floor[within]]
         if not is_floor[outline] or not len(within):
             continue
-        # What is left between rooms that are drawn to the faces of their walls is these walls.
+
+        # If rooms are drawn to the faces of their walls, the space that is left between them is these walls.
         left = shapely.difference(shapes[outline], shapely.union_all(shapes[within]))
         left = shapely.intersection(left, widen(widen(left, -_THICKEST_WALL_M / 2), _THICKEST_WALL_M / 2))
         left = shapely.union_all([it for it in shapely.get_parts(left) if it.area > 0.0])
         is_full = left.area < _LEAST_LEFT * areas_m2[outline]
+
         # A shop may fill a wing of a mall: where a larger outline has obstacles, this one has, too.
         kind = chosen or ("rooms" if (is_full or has_doors) and "obstacles" not in counts else "obstacles")
         counts[kind] += len(within)
@@ -301,11 +309,11 @@ def _sort_inner(
             is_cut = True
             is_floor[within] = kind == "rooms"
             is_solid[within] = kind == "obstacles"
+
     for kind, count in counts.items():
         others = " or ".join(choices.spell(inner=word) for word in ("obstacles", "rooms", "floor") if word != kind)
-        said.append(
-            f"taken for {kind}: {count} polygon{'s' * (count > 1)} within another one; otherwise write {others}"
-        )
+        noun = "polygons" if count > 1 else "polygon"
+        said.append(f"taken for {kind}: {count} {noun} within another one; otherwise write {others}")
     return is_cut
 
 
@@ -319,7 +327,7 @@ def _are_pillars(shapes: Shapes) -> Bools:
 
 
 def _along_walls(doors: Sequence[tuple[Floats, float | None]], shapes: Shapes, walls: Sequence[Floats]) -> list[Floats]:
-    """Doors that are points as lines (2, 2) along the nearest wall; without those that are far from any."""
+    """Turn doors that are points into lines (2, 2) along the nearest wall. Doors far from any wall are left out."""
     if not doors:
         return []
     rings = [*map(shapely.get_coordinates, shapely.get_rings(shapely.get_parts(shapes))), *walls]
@@ -337,7 +345,7 @@ def _along_walls(doors: Sequence[tuple[Floats, float | None]], shapes: Shapes, w
 
 
 def _thresholds(doors: Shapes, shapes: Shapes, walls: Sequence[Floats]) -> list[Floats]:
-    """Doors that are polygons as lines (2, 2). Of the longer sides of a door's box, that is the one along the walls.
+    """Turn doors that are polygons into lines (2, 2): that longer side of a door's box which runs along the walls.
 
     So the polygon may be the doorway, the leaf, or the leaf's swing.
     """
@@ -358,7 +366,7 @@ def _thresholds(doors: Shapes, shapes: Shapes, walls: Sequence[Floats]) -> list[
 def _join(
     shapes: Shapes, walls: shapely.Geometry, openings: Sequence[Floats]
 ) -> tuple[shapely.Geometry | None, list[str]]:
-    """The space of polygons of which only their contacts tell whether they have walls; None if they are apart."""
+    """Join polygons for which only their contacts show whether they have walls. The space is None if they are apart."""
     first, second = shapely.STRtree(shapes).query(shapes, predicate="dwithin", distance=_TOUCHING_M)
     first, second = first[first < second], second[first < second]
     contacts = shapely.length(
@@ -376,7 +384,7 @@ def _join(
 def _join_tagged(
     shapes: Shapes, is_room: Bools, walls: shapely.Geometry, openings: Sequence[Floats]
 ) -> tuple[shapely.Geometry, list[str]]:
-    """The space of polygons as OpenStreetMap has them: rooms have walls, corridors and areas have none."""
+    """Join polygons as OpenStreetMap has them: rooms have walls, corridors and areas have none."""
     around = shapely.buffer(shapely.boundary(shapes[is_room]), WALL_THICKNESS_M / 2, join_style="mitre")
     space = _without_walls(shapes, np.array([walls, *around], dtype=np.object_))
     if openings:
@@ -385,9 +393,10 @@ def _join_tagged(
 
 
 def _without_walls(shapes: Shapes, walls: Shapes) -> shapely.Geometry:
-    """The union of some polygons less some walls.
+    """Return the union of some polygons without some walls.
 
-    Neighbours draw one wall twice, with other rounding. GEOS then now and then loses a whole room, which is put back.
+    Neighbouring rooms draw one wall twice, with different rounding. GEOS then sometimes loses a whole room, which is
+    put back here.
     """
     space = shapely.difference(_merge(shapes), shapely.union_all(walls))
     near = shapely.STRtree(walls)
@@ -410,12 +419,15 @@ def _open_doors(space: shapely.Geometry, rooms: int, openings: Sequence[Floats])
     lines = [shapely.LineString(line) for line in openings]
     doors = shapely.union_all(shapely.buffer(lines, _THICKEST_WALL_M / 2, cap_style="flat"))
     doorways = shapely.get_parts(shapely.intersection(doors, close_gaps(space, _THICKEST_WALL_M / 2)))
-    said = f"{rooms} room{'s' * (rooms > 1)}, joined through {len(openings)} opening{'s' * (len(openings) > 1)}"
+
+    room_noun = "rooms" if rooms > 1 else "room"
+    opening_noun = "openings" if len(openings) > 1 else "opening"
+    said = f"{rooms} {room_noun}, joined through {len(openings)} {opening_noun}"
     return shapely.union_all([space, *doorways[shapely.area(doorways) > 0.0]]), [said]
 
 
 def _choose_room(shapes: Shapes, containing: Floats | None, choices: Choices) -> tuple[shapely.Geometry, list[str]]:
-    """Of polygons that are apart, the one that holds a point, or the largest."""
+    """Choose among polygons that are apart: the one that holds a point, or else the largest."""
     holds = np.zeros(len(shapes), dtype=np.bool_) if containing is None else shapely.intersects_xy(shapes, *containing)
     areas_m2 = shapely.area(shapes)
     chosen = np.lexsort((areas_m2, holds))[-1]

@@ -1,6 +1,6 @@
 """Reads map files as people save them: texts in UTF-8, in UTF-16 as Windows does, or in an old code page.
 
-Whoever names a file of another kind, such as a drawing in DWG, is told what it is, and what to do with it.
+A user who names a file of another kind, such as a drawing in DWG, is told what it is, and what to do with it.
 """
 
 from __future__ import annotations
@@ -16,22 +16,22 @@ from planning.map_files.other_kinds import kind_by_content
 from planning.map_files.zipped_file import DamagedArchive, read_bytes, size_of
 
 OLD_CODE_PAGE: Final = "cp1252"
-"""What old programs in Western Europe write. Coordinates are plain digits in every code page."""
+"""The encoding that old programs in Western Europe write. Coordinates are plain digits in every code page."""
 
 MOST_BYTES: Final = 20_000_000
 """Size of the largest file that is read, images aside: twenty times what the floor of a large airport needs."""
 
 MOST_IFC_BYTES: Final = 200_000_000
-"""A building model takes about ten times its size in memory."""
+"""Size of the largest building model that is read. A model takes about ten times its size in memory."""
 
 MOST_CORNERS: Final = 20_000
-"""Of a map. A hospital's floor has one to two thousand."""
+"""Greatest number of corners of a map. A hospital's floor has one to two thousand."""
 
 MOST_POINTS: Final = 200_000
-"""Of a file with polygons, all levels together: ten maps of the greatest size."""
+"""Greatest number of points in a file with polygons, all levels together: ten maps of the greatest size."""
 
 COMPARE_WITH_PLAN: Final = "`sightline map` with --picture draws this floor over the plan: compare them"
-"""Is among the assumptions of each picture of a plan."""
+"""The advice that is among the assumptions of each picture of a plan."""
 
 _MARKS: Final = (
     (codecs.BOM_UTF8, "utf-8"),
@@ -48,7 +48,7 @@ _DXF: Final = re.compile(
 
 
 class UnreadableMap(ValueError):
-    """A map file that cannot be read; the text is one sentence with file, place and remedy."""
+    """A map file that cannot be read; the text is one sentence with file, position and remedy."""
 
 
 class LevelNeeded(UnreadableMap):
@@ -60,7 +60,7 @@ class LevelNeeded(UnreadableMap):
 
 
 class NotText(ValueError):
-    """Bytes that are no text in any usual encoding."""
+    """Bytes that are not text in any usual encoding."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,16 +69,16 @@ class DecodedText:
 
     content: str
     is_guess: bool
-    """Whether the file does not tell its code page, so that letters beyond ASCII may be others."""
+    """Whether the code page was guessed, so that letters beyond ASCII may be wrong."""
 
 
 def decode(content: bytes) -> DecodedText:
-    """Decode the bytes of a text file, without its byte-order mark, and with line breaks and spaces as here.
+    """Decode the bytes of a text file, without its byte-order mark, and with plain line breaks and spaces.
 
-    What is copied from a web page or a text processor has spaces that do not break, which no format takes for spaces.
+    Text that is copied from a web page or a word processor has non-breaking spaces, which no format accepts as spaces.
 
     Raises:
-        NotText: they hold control characters, or do not fit the encoding that they begin with.
+        NotText: the bytes hold control characters, or do not fit the encoding that they begin with.
     """
     encoding = next((name for mark, name in _MARKS if content.startswith(mark)), None)
     if encoding is None and b"\0" in content[:4]:  # texts that we read begin with ASCII
@@ -122,7 +122,7 @@ def is_page(path: Path) -> bool:
 
 
 def check_size(path: Path, most_bytes: int = MOST_BYTES) -> None:
-    """Raise UnreadableMap if a file is too large to be a map; absent files are not."""
+    """Raise UnreadableMap if a file is too large to be a map. An absent file passes."""
     size = size_of(path) or 0
     if size > most_bytes:
         raise UnreadableMap(
@@ -150,10 +150,10 @@ def read_content(path: Path, formats: str) -> bytes:
 
     Args:
         path: the file.
-        formats: which files are maps, for whoever named another one.
+        formats: the list of map formats, for a user who has named another kind of file.
 
     Raises:
-        UnreadableMap: the file is absent, may not be read, is empty, too large, or of a kind that is no map.
+        UnreadableMap: the file is absent, may not be read, is empty, too large, or of a kind that is not a map.
     """
     try:
         check_size(path)
@@ -184,7 +184,7 @@ def read_text(path: Path, formats: str) -> DecodedText:
     """Read a map file as text.
 
     Raises:
-        UnreadableMap: as :func:`read_content`, or the file is no text.
+        UnreadableMap: as :func:`read_content`, or the file is not text.
     """
     try:
         return decode(read_content(path, formats))

@@ -1,4 +1,4 @@
-"""Makes floor of walls that are drawn as lines, as editors of buildings and CAD programs do."""
+"""Makes a floor from walls that are drawn as lines, as editors of buildings and CAD programs draw them."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def floor_between(
 
     Args:
         walls: polylines, each (n, 2) metres. Their corners are filled, so that rooms have square ones.
-        thickness_m: of each wall, half of it on either side of its line.
+        thickness_m: the thickness of each wall, half of it on either side of its line.
         doors: ends of each door, (2, 2) metres. They are open, also where a wall is drawn through them.
         floors: polygons, each (n, 2) metres, that bound the space. Without any, the outer walls do.
 
@@ -34,12 +34,14 @@ def floor_between(
     openings = shapely.union_all(
         shapely.buffer([shapely.LineString(ends) for ends in doors], 1.5 * half_m, cap_style="flat")
     )
+
     if len(floors):
         drawn = shapely.union_all(shapely.make_valid([shapely.Polygon(floor) for floor in floors]))
-        bounds = close_gaps(drawn, half_m)  # slits between floors are none
+        bounds = close_gaps(drawn, half_m)  # slits between floors are closed
     else:
         closed = shapely.get_parts(shapely.union(solid, openings))
         bounds = shapely.union_all(shapely.polygons(shapely.get_exterior_ring(closed)))
+
     left = widen(shapely.difference(solid, openings), -0.5 * half_m)
     without_splinters = widen(left, 0.5 * half_m)
     return shapely.difference(bounds, without_splinters)
@@ -55,14 +57,14 @@ def thicken(walls: Sequence[Floats], half_m: float) -> shapely.Geometry:
 
 
 def close_gaps(shape: shapely.Geometry, reach_m: float) -> BaseGeometry:
-    """Fill what no disc of this radius gets into."""
+    """Return the shape with all gaps filled that a disc of radius ``reach_m`` cannot enter."""
     return shapely.union(shape, widen(widen(shape, reach_m), -reach_m))
 
 
 def widen(shape: shapely.Geometry, distance_m: float) -> BaseGeometry:
     """The shape with its border moved outwards, and its corners kept.
 
-    Part by part, for the time grows with the square of what is widened at once.
+    It works part by part, because the time grows with the square of the size of what is widened at once.
     """
     parts = shapely.buffer(shapely.get_parts(shape), distance_m, join_style="mitre", mitre_limit=2.0)
     return shapely.union_all(parts)

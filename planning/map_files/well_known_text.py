@@ -25,7 +25,7 @@ _SYSTEM = re.compile(r"SRID\s*=", re.IGNORECASE)
 
 
 class BadText(ValueError):
-    """The text is no WKT. The message is one sentence with place and remedy, but without the file."""
+    """The text is not WKT. The message is one sentence with position and remedy, but without the file."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +51,7 @@ def parse(text: str) -> Geometries:
     """All polygons in a text, also those in collections; skips points and lines.
 
     Raises:
-        BadText: it is no WKT.
+        BadText: the text is not WKT.
         RecursionError: collections are nested some hundreds deep.
 
     Complexity: O(length of the text).
@@ -109,8 +109,8 @@ class _Reader:
     """Tokeniser: the words, numbers and signs of a text, one after the other.
 
     Attributes:
-        word: the present one; None at the end.
-        is_number: whether it is a number.
+        word: the present token; None at the end.
+        is_number: whether that token is a number.
     """
 
     def __init__(self, text: str) -> None:
@@ -129,7 +129,9 @@ class _Reader:
         if found is None:
             self.refuse("a word, a number or a bracket")
         else:
-            self.word, self.is_number, self._end = found[0].strip(), found[2] is not None, found.end()
+            self.word = found[0].strip()
+            self.is_number = found[2] is not None
+            self._end = found.end()
 
     def accept(self, word: str) -> bool:
         """Whether this word is next; if so, skip it."""
@@ -171,7 +173,7 @@ class _Reader:
             self.advance()
 
     def refuse(self, wanted: str) -> NoReturn:
-        """Raise :class:`BadText` with the place of the present word."""
+        """Raise :class:`BadText` with the line and column of the present token."""
         line = self._text.count("\n", 0, self._start) + 1
         column = self._start - self._text.rfind("\n", 0, self._start)
         there = self._text[self._start : self._start + 12].split("\n")[0]

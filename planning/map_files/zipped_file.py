@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Final
 
 UNITS: Final = "unit.geojson"
-"""The rooms of a venue in the Indoor Mapping Data Format (IMDF), which comes as an archive."""
+"""The file with the rooms of a venue in the Indoor Mapping Data Format (IMDF), which comes as an archive."""
 
 _DAMAGE: Final = (
     zipfile.BadZipFile,
@@ -20,7 +20,7 @@ _DAMAGE: Final = (
     RuntimeError,
     ValueError,
 )
-"""What the library raises on archives that it cannot unpack."""
+"""The exceptions that zipfile raises on archives that it cannot unpack."""
 
 
 class DamagedArchive(ValueError):
@@ -48,7 +48,7 @@ def read_bytes(path: Path) -> bytes:
 
 
 def size_of(path: Path) -> int | None:
-    """Bytes of a file, unpacked; None if there is none."""
+    """Return the unpacked size of a file in bytes; None if there is no such file."""
     within = _within(path)
     if within is None:
         return path.stat().st_size if path.is_file() else None
@@ -57,7 +57,7 @@ def size_of(path: Path) -> int | None:
 
 
 def find_units(path: Path) -> Path | None:
-    """The file with the rooms of an IMDF archive, zipped or unpacked, there or one folder below; None if it is none."""
+    """Return the rooms' file of an IMDF archive, zipped or unpacked, at its top or one folder below; else None."""
     if path.is_dir():
         return next((file for file in (path / UNITS, *sorted(path.glob(f"*/{UNITS}"))) if file.is_file()), None)
     if not path.is_file() or not zipfile.is_zipfile(path):

@@ -1,1 +1,1 @@
-"""How does a CAD plan become a map?"""
+"""The reader of CAD plans in DXF."""

@@ -1,9 +1,8 @@
 """Reads floor plans of CAD programs in DXF.
 
-Walls are what is drawn on layers whose names say so, or on those that the user names: ``plan.dxf#A-WALL,A-GLAZ``. CAD
-draws the faces of a wall, often with small slits between them; so whatever is narrower than `GAP_M` is filled. Many
-drawings name a unit that they are not in: ``plan.dxf#unit=cm`` overrules it. Whatever else the drawing has is named as
-left out.
+Walls are taken from the layers whose names say so, or from the layers that the user names: ``plan.dxf#A-WALL,A-GLAZ``.
+CAD draws the faces of a wall, often with small slits between them. So every gap narrower than `GAP_M` is filled. Many
+drawings state a wrong unit: ``plan.dxf#unit=cm`` overrules it. The rest of the drawing is reported as left out.
 """
 
 from __future__ import annotations
@@ -41,41 +40,42 @@ from planning.map_files.text_file import MOST_CORNERS, UnreadableMap, check_corn
 from planning.map_files.wall_lines import close_gaps, thicken
 
 GAP_M: Final = 0.3
-"""Slits between walls, and between the two faces of a wall, are narrower; doors are wider."""
+"""Width below which a gap is filled. Slits between walls, and between a wall's two faces, are narrower than doors."""
 
 _DAMAGE: Final = (ArithmeticError, AttributeError, LookupError, TypeError, ValueError)
-"""What the library raises on damaged entities, besides its own errors."""
+"""The exceptions that ezdxf raises on damaged entities, besides its own errors."""
 
-_MOST: Final = 0.5
-"""In a wrong unit, doors are too wide to end a floor, or what is enclosed is the inside of walls."""
+_LEAST_CONNECTED_SHARE: Final = 0.5
+"""Least share of the floor that must be connected, or the unit is questioned. In a wrong unit, doors are too wide to
+end a floor, or the enclosed space is the inside of walls."""
 
 _WIDEST_GATE_M: Final = 7.0
-"""A wider opening in the outer walls may be a door in a wrong unit."""
+"""Widest plausible opening in the outer walls. A wider one may be a door in a wrong unit."""
 
-_EMPTY: Final = 1.15
+_EMPTY_HALL_RATIO: Final = 1.15
 """A floor is an empty hall if its walls are at most this many times as long as its convex hull."""
 
 _MOST_DRAWN: Final = 50_000
-"""Lines in the picture of a plan; they take a few seconds."""
+"""Greatest number of lines in the picture of a plan. Drawing that many takes a few seconds."""
 
 _LINE_M: Final = 0.01
-"""How thick a line is taken to be."""
+"""Assumed thickness of a line."""
 _ARC_M: Final = 0.01
 """Greatest distance of an arc from the polyline that replaces it."""
 
 _METRES_PER_UNIT: Final = {1: 0.0254, 2: 0.3048, 4: 0.001, 5: 0.01, 6: 1.0, 7: 1000.0, 10: 0.9144, 14: 0.1, 21: 0.3048}
-"""By the number that a drawing has in $INSUNITS: inch, foot, mm, cm, m, km, yard, dm, US survey foot."""
+"""Metres per unit, by a drawing's code in $INSUNITS: inch, foot, mm, cm, m, km, yard, dm, US survey foot."""
 _NAMES: Final = {
     0.0254: "inches", 0.3048: "feet", 0.001: "millimetres", 0.01: "centimetres", 1.0: "metres", 1000.0: "kilometres",
     0.9144: "yards", 0.1: "decimetres",
 }  # fmt: skip
 
 _UNITS: Final = {"mm": 0.001, "cm": 0.01, "m": 1.0, "in": 0.0254, "ft": 0.3048}
-"""By the name that users give them."""
+"""Metres per unit, by the name that a user gives."""
 
 _SMALLEST_M: Final = 5.0
 _LARGEST_M: Final = 1000.0
-"""Of a building. A plan of another size may be in another unit than it names, so the user is asked."""
+"""Plausible sizes of a building. A plan of another size may state a wrong unit, so the user is asked."""
 _LARGEST_UNNAMED_M: Final = 200.0
 """A drawing without a unit that would be larger in metres is taken to be in millimetres."""
 
@@ -90,30 +90,35 @@ def read_dxf(path: Path, wanted: str | None, containing: Floats | None) -> Envir
         containing: (2,) metres: take the part of the floor that holds this point, else the largest.
 
     Raises:
-        UnreadableMap: it is no DXF, no layer has walls, they enclose nothing, or the floor is far smaller or emptier
-            than the drawing.
+        UnreadableMap: the file is not DXF, no layer has walls, the walls enclose nothing, or the floor is far smaller
+            or emptier than the drawing.
     """
     choices = Choices(path, wanted, "unit")
     unit = choices.word("unit", *_UNITS)
     layers = [entry.strip() for entry in (choices.name or "").split(",") if entry.strip()]
+
     check_text(path, layers)
     drawing = _open(path)
     unit_m = _UNITS[unit] if unit else _METRES_PER_UNIT.get(drawing.units)
     drawn = _read_drawn(path, drawing)
     chosen = _choose(path, drawn, layers)
     walls = _read_walls(path, drawn, chosen, _ARC_M / (unit_m or 0.001))
-    said = f"walls: layer{'s' * (len(chosen) > 1)} {', '.join(chosen)}"
+
+    layer_noun = "layers" if len(chosen) > 1 else "layer"
+    said = f"walls: {layer_noun} {', '.join(chosen)}"
     if unit_m is None:
         unit_m = 0.001 if _measure(walls) > _LARGEST_UNNAMED_M else 1.0
-        if unit_m == 1.0:  # curves were taken as coarsely as for millimetres
+        if unit_m == 1.0:  # the curves were flattened as coarsely as suits millimetres
             walls = _read_walls(path, drawn, chosen, _ARC_M)
         said += f", taken as in {_NAMES[unit_m]}, as it names no unit"
     else:
         said += f", in {_NAMES[unit_m]}"
+
     size = _measure(walls)
     width = f"in {_NAMES[unit_m]} it is {unit_m * size:,.3f} m wide"
     if not unit and not _SMALLEST_M <= unit_m * size <= _LARGEST_M:
         raise UnreadableMap(f"{path}: {width}: {_advise(path, drawn, chosen, size, unit_m, unit)}")
+
     lines = without_swings([unit_m * wall for wall in walls])
     try:
         solid = close_gaps(thicken(lines, _LINE_M / 2), GAP_M / 2)
@@ -126,18 +131,22 @@ def read_dxf(path: Path, wanted: str | None, containing: Floats | None) -> Envir
         raise UnreadableMap(
             f"{path}: the walls on {', '.join(chosen)} enclose no floor, and {width}: {remedy}"
         ) from None
+
     said += f"; gaps below {GAP_M:g} m closed"
     if swings := len(walls) - len(lines):
-        said += f"; {swings} door swing{'s' * (swings > 1)} left out"
+        swing_noun = "swings" if swings > 1 else "swing"
+        said += f"; {swings} door {swing_noun} left out"
     if part.share < 0.995:
         said += f"; {part.share:.0%} of the floor, the rest lies behind walls"
-    if not unit and (part.share < _MOST or any(it.width_m > _WIDEST_GATE_M for it in openings)):
+    if not unit and (part.share < _LEAST_CONNECTED_SHARE or any(it.width_m > _WIDEST_GATE_M for it in openings)):
         said += f"; that is as drawn, or the unit is wrong: name it, as in {path.name}#unit=mm"
+
     floor = shapely.Polygon(part.outer, part.holes)
     remedy = f"check whether doors are drawn shut on {name_layers(chosen)}, and whether it is in {_NAMES[unit_m]}"
     choices.question_part(floor.area, floor.area / part.share, containing, remedy)
     if not layers:
         _question_empty(path, drawn, chosen, floor, unit_m)
+
     assumptions = (said, *describe_openings(openings), *_describe_left_out(path, drawn, chosen))
     with _damage_named(path):
         labels, are_names = read_dxf_labels(drawing, unit_m)
@@ -178,20 +187,20 @@ def _read_walls(path: Path, drawn: DrawnLines, layers: list[str], distance: floa
     walls = _read_lines(path, drawn, layers, distance)
     if not walls:
         raise UnreadableMap(f"{path}: there is no whole line on {', '.join(layers)}: name other layers")
-    # To make floor of walls takes long, and it will have as many corners as they have sides, or more.
+    # Making a floor from walls is slow, and the floor has at least as many corners as the walls have sides.
     check_corners(path, sum(len(wall) - 1 for wall in walls), TOO_MANY)
     return walls
 
 
 def _read_lines(path: Path, drawn: DrawnLines, layers: list[str], distance: float) -> list[Floats]:
-    """As :func:`_read_walls`, unchecked. Blocks within blocks can stand for billions of lines, so it stops early."""
+    """Return the lines of :func:`_read_walls` unchecked. Nested blocks can hold billions, so reading stops early."""
     with _damage_named(path):
         return list(islice((line for layer in layers for line in drawn.on(layer, distance)), 2 * MOST_CORNERS))
 
 
 @contextmanager
 def _damage_named(path: Path) -> Iterator[None]:
-    """Turn what the library raises on a damaged drawing into a sentence."""
+    """Turn an exception that ezdxf raises on a damaged drawing into UnreadableMap."""
     import ezdxf
 
     try:
@@ -212,7 +221,7 @@ def _measure(lines: list[Floats]) -> float:
 def _advise(path: Path, drawn: DrawnLines, chosen: list[str], size: float, unit_m: float, unit: str | None) -> str:
     """The remedy for walls that make no building: further layers, another unit, or closed outer walls.
 
-    ``size`` is that of the walls in units of the drawing, and ``unit`` the unit that the user has named, if any.
+    ``size`` is the size of the walls in units of the drawing, and ``unit`` the unit that the user has named, if any.
     """
     others = [layer for layer in drawn.layers if layer not in chosen]
     likely = [layer for layer in others if may_have_walls(layer)]
@@ -239,7 +248,7 @@ def _advise(path: Path, drawn: DrawnLines, chosen: list[str], size: float, unit_
 
 def _question_empty(path: Path, drawn: DrawnLines, chosen: list[str], floor: shapely.Polygon, unit_m: float) -> None:
     """Raise UnreadableMap if the floor is an empty hall, and a layer of unknown meaning draws rooms in it."""
-    if floor.exterior.length > _EMPTY * floor.convex_hull.length:
+    if floor.exterior.length > _EMPTY_HALL_RATIO * floor.convex_hull.length:
         return
     inside = shapely.buffer(floor, -GAP_M)
     for layer in drawn.layers:
@@ -256,7 +265,7 @@ def _question_empty(path: Path, drawn: DrawnLines, chosen: list[str], floor: sha
 
 
 def _describe_left_out(path: Path, drawn: DrawnLines, chosen: list[str]) -> list[str]:
-    """Lines about all that could be a wall or a hole in the floor, and was not taken."""
+    """Return lines of text about everything that was left out, but could be a wall or a hole in the floor."""
     said = [
         f"left out: the external reference {named} is missing: save it as {_file_of(path, named).name} beside the plan"
         for named in sorted(drawn.missing)
@@ -273,14 +282,14 @@ def _describe_left_out(path: Path, drawn: DrawnLines, chosen: list[str]) -> list
 
 
 def _name_missing(drawn: DrawnLines) -> str:
-    """The end of a refusal, if external references are missing."""
+    """Return the end of an error message that names the missing external references; empty if there are none."""
     return "".join(
         f"; its external reference {it} is missing: save that as DXF beside it" for it in sorted(drawn.missing)
     )
 
 
 def _file_of(path: Path, named: str) -> Path:
-    """Where the DXF of an external reference lies if it is beside the plan. Most references name a DWG."""
+    """Return the path that the DXF of an external reference has beside the plan. Most references name a DWG."""
     return path.parent / (re.sub(r"(?i)\.(dwg|dxf)$", "", re.split(r"[\\/]", named)[-1]) + ".dxf")
 
 
@@ -294,7 +303,7 @@ def _find_reference(path: Path, named: str) -> Path | None:
 
 
 def _read_drawn(path: Path, drawing: Any) -> DrawnLines:
-    """What a drawing shows, with its external references."""
+    """Return the visible lines of a drawing, with its external references."""
     opened = {path.resolve(): drawing}
 
     def open_reference(named: str) -> Any:
@@ -309,7 +318,7 @@ def _read_drawn(path: Path, drawing: Any) -> DrawnLines:
 
 
 def _open(path: Path) -> Any:
-    """The drawing; damaged ones as far as they can be recovered."""
+    """Open a drawing. A damaged drawing is recovered as far as possible."""
     import ezdxf
     from ezdxf import recover
 

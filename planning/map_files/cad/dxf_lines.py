@@ -17,12 +17,12 @@ from planning.arrays import Floats
 _SHAPES: Final = frozenset(
     "3DFACE ARC CIRCLE ELLIPSE HATCH HELIX LINE LWPOLYLINE POLYLINE SOLID SPLINE TRACE".split()  # noqa: SIM905
 )
-"""Kinds of entities that are drawn,"""
+"""The kinds of entities that are drawn as lines or shapes."""
 _REMARKS: Final = frozenset(
     "ATTDEF ARC_DIMENSION DIMENSION LARGE_RADIAL_DIMENSION LEADER MTEXT MULTILEADER POINT RAY TEXT TOLERANCE VIEWPORT "  # noqa: SIM905
     "WIPEOUT XLINE".split()
 )
-"""and some of those that only say something of them."""
+"""Some kinds of entities that only annotate the drawing."""
 
 
 _FARTHEST: Final = 1e13
@@ -30,13 +30,13 @@ _FARTHEST: Final = 1e13
 
 
 class BadCoordinate(ValueError):
-    """A line that leads nowhere. The text says on which layer."""
+    """A line has an invalid coordinate. The text says on which layer."""
 
 
 class DrawnLines:
-    """What a drawing shows, by layer; corners are computed for the layers that are asked for.
+    """The visible lines of a drawing, by layer. Corners are computed only for the layers that are asked for.
 
-    Most of a plan is furniture, and to place each piece of it would take most of the time.
+    Most of a plan is furniture, and placing each piece of it would take most of the time.
 
     Args:
         drawing: a document of ezdxf.
@@ -61,26 +61,27 @@ class DrawnLines:
 
     @property
     def layers(self) -> list[str]:
-        """Those that have some."""
+        """The names of the layers that have visible lines, sorted."""
         return sorted(self._entities)
 
     def on(self, layer: str, distance: float) -> Iterator[Floats]:
         """Corners (n, 2) of the lines on a layer, and of curves within a distance; in units of the drawing.
 
         Raises:
-            BadCoordinate: one of them is no number, or a huge one.
+            BadCoordinate: a coordinate is not a number, or is huge.
         """
         for kind, corners in _place(self._entities[layer], distance):
-            if not (np.abs(corners) < _FARTHEST).all():  # nor NaN
+            if not (np.abs(corners) < _FARTHEST).all():  # NaN fails this test too
                 raise BadCoordinate(f"a {kind} on layer {layer} has an invalid coordinate")
             yield corners
 
     def _sort(self, block: Any, outer_layer: str) -> dict[str, list[Any]]:
-        """The visible entities of a block by layer. A reference stands there as (reference, origin, entities)."""
+        """Return the visible entities of a block by layer. A reference is listed as (reference, origin, entities)."""
         key = block.block_record, outer_layer
         if key in self._blocks:
             return self._blocks[key]
-        self._blocks[key] = {}  # of a block that contains itself
+
+        self._blocks[key] = {}  # ends the recursion if a block contains itself
         found: dict[str, list[Any]] = {}
         for entity in block:
             kind = entity.dxftype()
@@ -91,6 +92,7 @@ class DrawnLines:
                 continue
             if _is_hidden(entity):
                 continue
+
             layer = outer_layer if entity.dxf.layer == "0" else _spell(entity.dxf.layer)
             if layer.casefold() in (self._frozen if kind == "INSERT" else self._off):
                 self.hidden.add(layer)
@@ -102,21 +104,24 @@ class DrawnLines:
                 found.setdefault(layer, []).extend(shapes)
             else:
                 self.unread.add((layer, kind))
+
         self._blocks[key] = found
         return found
 
     def _follow(self, reference: Any, layer: str) -> tuple[tuple[float, float], dict[str, list[Any]]]:
-        """The origin of what a reference stands for, if that is another file, and its entities by layer."""
+        """Return the origin of a reference's block, which is (0, 0) unless it is another file, and its entities."""
         block = reference.block()
         if block is None:
             return (0.0, 0.0), {}
         if not (block.block.is_xref or block.block.is_xref_overlay) or len(block):
             return (0.0, 0.0), self._sort(block, layer)
+
         path = block.block.dxf.get("xref_path") or block.name
         other = self._open_reference(path)
         if other is None:
             self.missing.add(path)
             return (0.0, 0.0), {}
+
         x, y, *_ = other.header.get("$INSBASE", (0.0, 0.0))
         # The drawing that refers to a file has its layers as "block|layer", and may hide them.
         off = {_spell(it.dxf.name).casefold() for it in other.layers if it.is_off() or it.is_frozen()}
@@ -129,7 +134,7 @@ class DrawnLines:
 
 
 def _shapes_of(entity: Any) -> list[Any]:
-    """The entity if it is a line or a shape, or else those that it consists of."""
+    """Return the entity itself if it is a line or a shape, or else the lines and shapes that it consists of."""
     from ezdxf.disassemble import recursive_decompose
 
     kind = entity.dxftype()
@@ -157,7 +162,7 @@ def _outline(part: Any, distance: float) -> list[Floats]:
     from ezdxf.path import from_hatch, make_path
 
     kind = part.dxftype()
-    if kind == "LINE":  # the most by far
+    if kind == "LINE":  # by far the most frequent kind
         return [np.array([(p.x, p.y) for p in (part.dxf.start, part.dxf.end)], dtype=np.float64)]
     try:
         paths = list(from_hatch(part)) if kind == "HATCH" else [make_path(part)]
@@ -180,7 +185,7 @@ def _flatten(path: Any, distance: float) -> Floats:
 
 
 def _width(polyline: Any) -> float:
-    """How broad a polyline is drawn, where it is broadest: many walls are broad lines."""
+    """Return the greatest width with which a polyline is drawn. Many walls are wide lines."""
     if not polyline.has_width:
         return 0.0
     if polyline.dxftype() == "LWPOLYLINE":
@@ -191,12 +196,12 @@ def _width(polyline: Any) -> float:
 
 
 def _is_hidden(entity: Any) -> bool:
-    """Whether it is there and not shown, such as a door's other forms in a block that has several."""
+    """Return whether an entity is marked invisible, such as a door's other forms in a block that has several."""
     return bool(entity.dxf.get("invisible", 0))
 
 
 def _spell(layer: str) -> str:
-    """The name of a layer; old drawings have letters beyond their code page as numbers."""
+    """Decode the name of a layer. Old drawings store letters beyond their code page as numbers."""
     from ezdxf import decode_dxf_unicode
 
     return str(decode_dxf_unicode(layer) if "\\U+" in layer else layer)

@@ -1,4 +1,4 @@
-"""Looks at the text of a DXF file before it is read, which takes half a second a megabyte."""
+"""Checks the raw text of a DXF file before it is parsed, because parsing takes half a second per megabyte."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from planning.map_files.cad.dxf_layers import choose_layers
 from planning.map_files.text_file import UnreadableMap, check_corners, is_dxf, read_content
 
 TOO_MANY: Final = "name fewer layers, or simplify the plan"
-"""What to do about plans with too many walls."""
+"""The remedy for a plan with too many walls."""
 
 # A file is a list of pairs, a code and a value, each in a line. Code 0 begins an entity, and 8 is its layer.
 _PAIR: Final = rb" *[1-9]\d*\r?\n.*\r?\n"
@@ -26,23 +26,24 @@ _DRAWN: Final = re.compile(rb"\n *2\r?\nENTITIES\r?\n")
 
 
 def check_text(path: Path, wanted: Sequence[str]) -> None:
-    """Refuse what is no DXF, ends too early, or has too many walls.
+    """Refuse a file that is not DXF, ends too early, or has too many walls.
 
     Args:
         path: the file.
         wanted: names of layers; empty: those that are named after walls.
 
     Raises:
-        UnreadableMap: what is there of a file that was cut off may still look like a plan.
+        UnreadableMap: in each of these cases. A truncated file is refused because it may still look like a plan.
     """
     content = read_content(path, "save the plan as DXF again")
     if not is_dxf(content):
         raise UnreadableMap(f"{path}: this is not a DXF file: save the plan as DXF again")
     if not content[-1000:].rstrip(b"\0\x1a \t\r\n").endswith(b"EOF"):
         raise UnreadableMap(f"{path}: its end is missing: copy it again, or save the plan again")
+
     lines = _count_lines(content)
     chosen: list[str] = []
-    with contextlib.suppress(UnreadableMap):  # there may be others within blocks
+    with contextlib.suppress(UnreadableMap):  # there may be other layers within blocks
         chosen = choose_layers(path, sorted(lines), wanted)
     check_corners(path, sum(lines[name] for name in chosen), TOO_MANY)
 

@@ -1,1 +1,1 @@
-"""How does a building model in IFC become storeys, stairs and lifts?"""
+"""The reader of building models in IFC, which finds their storeys, stairs and lifts."""

@@ -10,10 +10,10 @@ from planning.map_files.choices import Choices
 from planning.map_files.text_file import UnreadableMap
 
 MOST_ELEMENTS: Final = 6000
-"""Walls, columns, slabs and spaces. Each takes up to 10 ms."""
+"""Greatest number of walls, columns, slabs and spaces. Each takes up to 10 ms."""
 
 MOST_CUTS: Final = 1000
-"""Bounded planes that cut an element, as a roof cuts a wall. Each takes IfcOpenShell about 35 ms."""
+"""Greatest number of bounded planes that cut an element, as a roof cuts a wall. Each takes about 35 ms."""
 
 _COSTLY: Final = re.compile(rb"IFC(?:(?:WALL|COLUMN|SLAB)(?:STANDARDCASE)?|SPACE|(POLYGONALBOUNDEDHALFSPACE)) *\(")
 

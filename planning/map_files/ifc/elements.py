@@ -1,4 +1,4 @@
-"""What the reader takes from a model: meshes (:mod:`planning.map_files.ifc.meshes`) in its frame, in metres."""
+"""The elements that are read from a model: meshes (:mod:`planning.map_files.ifc.meshes`) in its frame, in metres."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from planning.arrays import Floats
 
 
 class Element(NamedTuple):
-    """A mesh with what the model says of it. Its storey is only a hint, and may be empty."""
+    """A mesh with its name and storey in the model. The storey is only a hint, and may be empty."""
 
     mesh: Floats
     name: str = ""
@@ -29,13 +29,13 @@ class StatedStorey(NamedTuple):
 
     elevation_m: float
     above_ground_m: float
-    """The same above what the model takes for the ground."""
+    """The elevation above the level that the model takes for the ground."""
     has_doors: bool
 
 
 @dataclass
 class Structure:
-    """What tells at which heights a model has floors."""
+    """The elements that show at which heights a model has floors."""
 
     storeys: dict[str, StatedStorey]
     spaces: list[Element] = field(default_factory=list)
@@ -44,21 +44,21 @@ class Structure:
     slabs: list[Element] = field(default_factory=list)
     roofs: list[Element] = field(default_factory=list)
     stairs: list[Floats] = field(default_factory=list)
-    """Each with all its flights and landings."""
+    """One mesh for each staircase, with all its flights and landings."""
     ramps: list[Floats] = field(default_factory=list)
 
 
 @dataclass
 class Fittings:
-    """What stands on the floors."""
+    """The elements that stand on the floors."""
 
     solids: list[Solid] = field(default_factory=list)
     passages: list[Floats] = field(default_factory=list)
     """Doors, and openings in walls that nothing else fills."""
     cars: list[Floats] = field(default_factory=list)
-    """Of lifts, each at some storey."""
+    """The cars of lifts, each at some storey."""
     escalators: list[Floats] = field(default_factory=list)
     unknown: list[Element] = field(default_factory=list)
-    """Elements of which the model does not say what they are."""
+    """Elements whose kind the model does not state."""
     lost: list[tuple[str, Floats]] = field(default_factory=list)
     """The name and the origin (3,) of each wall, column or flight whose shape could not be made."""

@@ -1,4 +1,4 @@
-"""Makes the floor of one level of a model: where a slab carries, no wall stands, and there is headroom."""
+"""Makes the floor of one level of a model: the area that has a slab, no wall, and enough headroom."""
 
 from __future__ import annotations
 
@@ -22,25 +22,26 @@ from planning.map_files.storeys.shafts import Shaft, find_shaft
 from planning.map_files.wall_lines import close_gaps, widen
 
 _CUTS_M: Final = (0.351, 1.201)
-"""What a wall fills at one of these heights above the floor is an obstacle."""
+"""Heights above the floor at which walls are cut. The section at either height is an obstacle."""
 _DOOR_M: Final = 1.7
 """The least height of a door."""
 HEADROOM_M: Final = 1.5
-"""There is no floor under a lower slab or roof."""
+"""Least clear height under a slab or a roof. There is no floor under a lower one."""
 _THICKEST_WALL_M: Final = 0.7
 _CRACK_M: Final = 0.01
 """Half the width of the gaps that rounding and finishes leave."""
 _NOOK_M: Final = 0.3
-"""Half the width of a strip that is no room."""
-_MOSTLY = 0.5
-_HARDLY = 0.02
-"""The shares of the rooms that slabs carry if the model shows them all, and if it shows none."""
+"""Half the width of a strip that is too narrow to be a room."""
+_ALL_SLABS_SHARE = 0.5
+"""Share of the rooms' area on slabs from which the model is taken to show all slabs."""
+_NO_SLABS_SHARE = 0.02
+"""Share of the rooms' area on slabs below which the model is taken to show no slabs."""
 _CABINS_M2: Final = (1.2, 12.0)
 """A hole of this size in a slab is the shaft of a lift, if a door leads into it."""
 
 
 class StoreyFloor:
-    """What the elements of a model leave free on one level. Metres, frame of the model."""
+    """The free space that the elements of a model leave on one level. Metres, frame of the model."""
 
     def __init__(
         self, level: ModelLevel, levels: Levels, structure: Structure, stairs: StairRuns, fittings: Fittings
@@ -55,24 +56,27 @@ class StoreyFloor:
 
     @cached_property
     def space(self) -> BaseGeometry:
-        """All its floor, with open doors. Stairs and lifts are no floor."""
+        """The whole floor of the level, with open doors. Stairs and lifts are not floor."""
         no_floor = _merge([self._stairs, *self._lifts])
         landings = (it.shape for it in self._runs.landings if abs(it.height_m - self._elevation_m) <= STEP_M)
         floor = _merge([self._carried, self._unsupported, *self._find_unnamed(), *self._find_landings(), *landings])
+
         low = (
             shadow(it.mesh, self._elevation_m + _CUTS_M[0], self._elevation_m + HEADROOM_M)
             for it in (*self._structure.slabs, *self._structure.roofs)
         )
         floor = _without_slivers(shapely.difference(floor, shapely.union_all([self._solid, no_floor, *low])))
+
         doors = shapely.union_all(self._doors)
         through = shapely.union(doors, shapely.difference(widen(doors, 0.05), self._solid))
         doorways = shapely.intersection(through, close_gaps(floor, _THICKEST_WALL_M / 2)).difference(no_floor)
         return _without_slivers(_merge([floor, doorways])).simplify(0.002)
 
     def find_doubts(self) -> Iterator[PlanDoubt]:
-        """Where its floor has nothing under it, where its rooms have no floor, and what may stand in the way."""
+        """Yield doubts about floor without a slab under it, rooms without floor, and possible obstacles."""
         if (unsupported := _without_nooks(self._unsupported.intersection(self.space))).area >= LEAST_ROOM_M2:
             yield doubt_at("unsupported", unsupported)
+
         known = shapely.union_all([self._slabs, self.space, self._solid, widen(self._stairs, _NOOK_M), *self._lifts])
         wells = [hole for hole in _holes_of(self._slabs) if hole.intersection(self._stairs).area > 0.4 * hole.area]
         known = shapely.union_all([known, *wells])
@@ -80,34 +84,34 @@ class StoreyFloor:
         for name, shape in (*drops, *((room.name, room.shape) for room in self.level.strays)):
             if (drop := _without_nooks(shape)).area >= LEAST_ROOM_M2:
                 yield doubt_at("drop", drop, f"'{name}'" if name else "a room")
+
         for mesh, name, _ in self._fittings.unknown:
-            if (
-                self._spans(mesh)
-                and 0.05
-                < (cut := self._cut([Solid(mesh)], _CUTS_M).intersection(self.space)).area
-                < 0.5 * self.space.area
-            ):
+            if not self._spans(mesh):
+                continue
+            cut = self._cut([Solid(mesh)], _CUTS_M).intersection(self.space)
+            if 0.05 < cut.area < 0.5 * self.space.area:
                 yield doubt_at("element", cut, name)
+
         for name, (x, y, z) in self._fittings.lost:
             if -NEAR_STOREY_M <= z - self._elevation_m <= HEADROOM_M and self.space.dwithin(shapely.Point(x, y), 1.0):
                 yield doubt_at("element", shapely.Point(x, y), f"{name}, whose shape is faulty,")
 
     def find_shafts(self) -> list[Shaft]:
-        """The lifts that pass it, with their doors."""
+        """Return the lift shafts that pass this level, with their doors."""
         doors = [_across(door) for door in self._doors]
         return [find_shaft(self._name, shape, doors, self.space, is_walled=True) for shape in self._lifts]
 
     @cached_property
     def ground(self) -> BaseGeometry:
-        """Its floor, and the slabs without walls that it lacks only as stairs pass over them."""
+        """The floor, together with the wall-free slabs that are left out of it only because stairs pass over them."""
         return _merge([self.space, self._slabs.intersection(self._stairs).difference(self._solid)])
 
     def walls_within(self, shape: BaseGeometry) -> BaseGeometry:
-        """What its walls and columns fill of an area."""
+        """Return the part of an area that the level's walls and columns fill."""
         return self._solid.intersection(shape)
 
     def find_doorway(self, tread: BaseGeometry, stairs: BaseGeometry) -> BaseGeometry:
-        """What leads from its floor onto the first tread of some stairs."""
+        """Return the area that leads from the floor onto the first tread of some stairs."""
         near = widen(tread, SILL_M)
         reach = widen(self.space.intersection(near), SILL_M).intersection(near).difference(self._solid)
         return reach.intersection(close_gaps(shapely.union(stairs, self.space.intersection(near)), SILL_M / 2))
@@ -118,7 +122,7 @@ class StoreyFloor:
 
     @cached_property
     def _slabs(self) -> BaseGeometry:
-        """Those at its height, those deeper down that carry its rooms, and the tops of walls between them."""
+        """The slabs at the level's height, deeper slabs that carry its rooms, and the tops of walls between them."""
         heights_m = {room.slab_m for room in self.level.rooms}
         decks = self._levels.decks
         slabs = _merge([shape for z, shape in decks if abs(z - self._elevation_m) <= STEP_M or z in heights_m])
@@ -134,9 +138,9 @@ class StoreyFloor:
     @cached_property
     def _unsupported(self) -> BaseGeometry:
         """The rooms that are floor without a slab, since the model seems to lack theirs."""
-        if not self.level.rooms or self._carried.area >= _MOSTLY * self._rooms.area:
+        if not self.level.rooms or self._carried.area >= _ALL_SLABS_SHARE * self._rooms.area:
             return shapely.Polygon()
-        is_shown = self._carried.area >= _HARDLY * self._rooms.area
+        is_shown = self._carried.area >= _NO_SLABS_SHARE * self._rooms.area
         below = [
             shape
             for z, shape in self._levels.decks
@@ -147,7 +151,7 @@ class StoreyFloor:
         return self._rooms.difference(shapely.union_all([*below, *_holes_of(self._slabs)]))
 
     def _find_unnamed(self) -> list[BaseGeometry]:
-        """The rooms without a space: slabs that walls and stairs enclose, and that one can walk onto."""
+        """Return the rooms without an IFC space: slabs that walls and stairs enclose, and that can be walked onto."""
         if not self.level.rooms:
             return []
         doors = shapely.union_all(self._doors)
@@ -159,7 +163,7 @@ class StoreyFloor:
         return [it for it in parts if not _without_nooks(it).is_empty and it.dwithin(ways_in, 2 * _CRACK_M)]
 
     def _find_landings(self) -> list[BaseGeometry]:
-        """The small slabs without a space from which one steps onto stairs to another level."""
+        """Return the small slabs without an IFC space from which a person steps onto stairs to another level."""
         ends = [
             end
             for run in self._runs.runs
@@ -178,7 +182,7 @@ class StoreyFloor:
         return self._cut(self._fittings.solids, _CUTS_M)
 
     def _cut(self, solids: Iterable[Solid], ups_m: Sequence[float]) -> BaseGeometry:
-        """What some solids fill at any of some heights above the floor."""
+        """Return the union of the sections of some solids at some heights above the floor."""
         shapes = []
         for (mesh, openings), up_m in product(solids, ups_m):
             if not (shape := section(mesh, self._elevation_m + up_m)).is_empty:
@@ -223,7 +227,7 @@ class StoreyFloor:
         return lifts
 
     def _find_open_shafts(self) -> Iterator[shapely.Polygon]:
-        """The shafts that only their shape tells: walled, with a door, and under or in a hole of a slab."""
+        """Yield the shafts that are known only by their shape: walled, with a door, and under or in a slab's hole."""
         above = (shape for z, shape in self._levels.decks if STEP_M < z - self._elevation_m < 6.0)
         holes = [hole for slabs in (self._slabs, *above) for hole in _holes_of(slabs)]
         holes = [hole for hole in holes if _CABINS_M2[0] <= hole.area <= _CABINS_M2[1]]

@@ -73,11 +73,13 @@ def _read_model(choices: Choices, containing: Floats | None, advance: Advance) -
     stairs = [it for it in stairs if not it.is_floor]
     if not structure.storeys or not (levels := Levels(structure, [it.treads for it in stairs])).found:
         raise UnreadableMap(f"{path}: no storey of it has spaces or slabs: export the architectural model with rooms")
+
     names = _choose(choices, levels)
     elevations_m = {name: it.elevation_m for name, it in levels.found.items()}
     fittings = model.read_fittings(between(advance, 0.4, 0.55))
     runs = StairRuns(stairs, fittings.escalators, levels)
     floors = {name: StoreyFloor(levels.found[name], levels, structure, runs, fittings) for name in names}
+
     bare = []
     for done, name in enumerate(names, 1):
         bare += [name] if floors[name].space.buffer(-0.3).is_empty else []
@@ -86,12 +88,14 @@ def _read_model(choices: Choices, containing: Floats | None, advance: Advance) -
     if is_all(choices) and 0 < len(bare) < len(names):
         empty = empty + bare
         names = [name for name in names if name not in bare]
-    said = _tell_of_gaps(model, [] if choices.name in elevations_m else empty)
+    said = _describe_gaps(model, [] if choices.name in elevations_m else empty)
+
     if len(names) == 1:
         floor = with_parts_in_doubt(_bound(path, names[0], floors[names[0]], containing))
         drawn_m2 = floor.area + sum(part.area for part in floor.cut_off)
         choices.question_part(floor.area, drawn_m2, containing, "add the doors that are missing")
         return floor.with_assumptions((*floor.assumptions, *said, *tell_of_others(choices, len(elevations_m))))
+
     storeys = [Level(name, elevations_m[name], partial(_bound, path, name, floors[name])) for name in names]
     cabins = find_cabins([shaft for name in names for shaft in floors[name].find_shafts()], elevations_m)
     stairways = [_fit_to_floors(it, floors) for it in runs.runs]
@@ -99,7 +103,7 @@ def _read_model(choices: Choices, containing: Floats | None, advance: Advance) -
 
 
 def _fit_to_floors(run: Run, floors: Mapping[str, StoreyFloor]) -> Stairway:
-    """Stairs with the flights that reach their floors, and as a way for persons, without the walls on them."""
+    """Return stairs whose flights reach their floors, with a cabin without walls as the connection for persons."""
     levels = run.stairway.levels
     if not run.ends or not floors.keys() >= set(levels):
         return run.stairway
@@ -118,8 +122,8 @@ def _choose(choices: Choices, levels: Levels) -> list[str]:
     return choose_levels(choices, ground_first({name: it.above_ground_m for name, it in levels.found.items()}))
 
 
-def _tell_of_gaps(model: Model, empty: list[str]) -> list[str]:
-    """What a model lacks. ``empty`` has the names of its storeys without floor."""
+def _describe_gaps(model: Model, empty: list[str]) -> list[str]:
+    """Return lines about what a model lacks. ``empty`` has the names of its storeys without floor."""
     said = [f"left out: {model.failed} of its elements, whose shapes are faulty or missing"] if model.failed else []
     if names := model.shapeless:
         listed = ", ".join(f"'{name}'" for name in names[:3]) + (f" and {len(names) - 3} more" if names[3:] else "")

@@ -1,4 +1,4 @@
-"""Finds the heights at which a model has floors. Its geometry decides, and its storeys lend their names.
+"""Finds the heights at which a model has floors. The geometry decides, and the model's storeys give the names.
 
 A room lies at the height of the slab that it stands on, whichever storey holds it. A slab without rooms is a level if
 stairs or doors lead onto it, which sets it apart from roofs and foundations.
@@ -21,10 +21,10 @@ STEP_M: Final = 0.3
 """Slabs, rooms and the sills of doors that are this near to the elevation of a level belong to its floor."""
 
 HALL_M2: Final = 20.0
-"""A smaller slab between two storeys is a landing."""
+"""Least area of a slab between two storeys that counts as a level. A smaller slab is a landing."""
 
 _LEAST_ROOMS_M2: Final = 10.0
-"""Less of rooms between two storeys make no level."""
+"""Least area of the rooms between two storeys that makes a level."""
 _LEAST_SLAB_M2: Final = 4.0
 _UNDER_M = 0.6
 """Greatest depth of a slab under its room. Screed is often not modelled."""
@@ -39,11 +39,11 @@ class Room(NamedTuple):
 
     name: str
     storey: str
-    """As the model has it."""
+    """The name of the storey that holds the space in the model."""
     shape: BaseGeometry
     height_m: float
     slab_m: float
-    """The height of the slab that carries most of it, or else its own."""
+    """The height of the slab that carries most of the room, or else the room's own height."""
 
 
 @dataclass
@@ -57,19 +57,19 @@ class ModelLevel:
     strays: list[Room] = field(default_factory=list)
     """Rooms at other heights that make no level of their own."""
     is_stated: bool = True
-    """Whether it has the name of a storey of the model."""
+    """Whether the level has the name of a storey of the model."""
 
 
 class Levels:
     """The floors of a model.
 
     Args:
-        structure: of the model, which has at least one storey.
-        treads: those of each of its stairs, from the lowest up.
+        structure: the structure of the model, which has at least one storey.
+        treads: the treads of each staircase, from the lowest up.
 
     Attributes:
         decks: the tops of all slabs and roofs.
-        found: by name.
+        found: the levels, by name.
     """
 
     def __init__(self, structure: Structure, treads: Sequence[Sequence[Deck]]) -> None:
@@ -77,8 +77,12 @@ class Levels:
         slabs, roofs = (_find_tops(elements) for elements in (structure.slabs, structure.roofs))
         self.decks = [deck for _, deck in (*slabs, *roofs)]
         self.found: dict[str, ModelLevel] = {}
+
+        # Storeys at whose height rooms lie become levels.
         rooms = [self._stand(space) for space in structure.spaces]
         strays = [room for room in rooms if not self._add_to_storey(room)]
+
+        # So do storeys without rooms whose slabs are in use.
         steps = [tread for stairs in treads for tread in stairs]
         for name, storey in sorted(self._storeys.items(), key=lambda it: not it[1].has_doors):
             here = [(own, it) for own, it in (*slabs, *roofs) if abs(it.height_m - storey.elevation_m) <= STEP_M]
@@ -88,13 +92,16 @@ class Levels:
             is_used |= not rooms and any(own == name for own, _ in here)
             if is_used and sum(it.shape.area for _, it in here) >= _LEAST_SLAB_M2 and not self.at(storey.elevation_m):
                 self.found[name] = ModelLevel(name, storey.elevation_m, storey.above_ground_m)
+
+        # The remaining rooms and the large slabs may form levels between the storeys.
         strays = self._add_rooms(strays)
         ends = [tread for stairs in treads for tread in (*stairs[:1], *stairs[-1:])]
         for own, deck in sorted(slabs, key=lambda it: -it[1].shape.area):
-            is_wanting = own in self._storeys and own not in self.found and self._storeys[own].has_doors
-            is_used = is_wanting or not self.found or _meets(deck, ends)
+            is_level_missing = own in self._storeys and own not in self.found and self._storeys[own].has_doors
+            is_used = is_level_missing or not self.found or _meets(deck, ends)
             if is_used and deck.shape.area >= HALL_M2 and not self._is_taken(deck):
                 self._add_level(own, deck.height_m)
+
         for room in strays if self.found else ():
             nearest = min(self.found.values(), key=lambda it: abs(it.elevation_m - room.height_m))
             (nearest.rooms if abs(nearest.elevation_m - room.height_m) <= STEP_M else nearest.strays).append(room)
@@ -136,7 +143,7 @@ class Levels:
         return bool(near)
 
     def _add_rooms(self, rooms: list[Room]) -> list[Room]:
-        """Make levels of rooms that lie at no storey, the largest first. Returns those that are left."""
+        """Make levels of the rooms that lie at no storey, the largest first. Return the rooms that are left."""
         left = []
         while rooms:
             largest = max(rooms, key=lambda it: it.shape.area)
@@ -150,7 +157,7 @@ class Levels:
         return left
 
     def _add_level(self, hint: str, height_m: float) -> ModelLevel | None:
-        """A level beside the model's storeys, unless it would make the building too high to be read."""
+        """Add a level beside the model's storeys, and return it; None if the building would have too many storeys."""
         nearest = min(self._storeys, key=lambda name: abs(self._storeys[name].elevation_m - height_m))
         name = hint or nearest
         storey = self._storeys[name]
@@ -164,10 +171,10 @@ class Levels:
 
 
 def _find_tops(slabs: Sequence[Element]) -> list[tuple[str, Deck]]:
-    """Each top with the storey of its slab."""
+    """Return the top of each slab, with the slab's storey."""
     return [(slab.storey, deck) for slab in slabs for deck in find_decks(slab.mesh, _FLAT_M) if deck.shape.area]
 
 
 def _meets(deck: Deck, treads: Sequence[Deck]) -> bool:
-    """Whether one steps from a deck onto one of some treads."""
+    """Return whether a person can step from a deck onto one of some treads."""
     return any(abs(it.height_m - deck.height_m) <= STEP_M and it.shape.dwithin(deck.shape, STEP_M) for it in treads)

@@ -1,4 +1,4 @@
-"""Has IfcOpenShell turn the elements of a model into meshes (:mod:`planning.map_files.ifc.meshes`)."""
+"""Turns the elements of a model into meshes (:mod:`planning.map_files.ifc.meshes`), using IfcOpenShell."""
 
 from __future__ import annotations
 
@@ -12,16 +12,17 @@ from planning.arrays import Floats
 from planning.map_files.progress import Advance, ignore
 
 _QUICK: Final = "hybrid-cgal-simple-opencascade"
-"""This kernel takes a tenth of the time for windows and doors. What it fails on goes to the default kernel. The kernel
-``manifold`` is quicker still, but it loses parts of walls that a roof cuts."""
+"""The geometry kernel that is tried first. It takes a tenth of the time for windows and doors. Elements on which it
+fails go to the default kernel. The kernel ``manifold`` is quicker still, but it loses parts of walls that a roof
+cuts."""
 
 
 class Mesher:
     """Makes the meshes of one file, in the frame of its model.
 
     Args:
-        file: as IfcOpenShell has opened it.
-        cuts_openings: whether elements get their openings.
+        file: the file that IfcOpenShell has opened.
+        cuts_openings: whether openings are cut out of the elements.
     """
 
     def __init__(self, file: Any, *, cuts_openings: bool = True) -> None:

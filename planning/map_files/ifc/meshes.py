@@ -1,4 +1,4 @@
-"""What the triangles of a building's elements show from above.
+"""Computes the footprints, tops and sections of the meshes of a building's elements.
 
 A mesh is (n, 3, 3) float: triangles, their corners, and x, y and z in metres. Seen from outside, the corners of each
 triangle run counter-clockwise.
@@ -15,10 +15,10 @@ from shapely.geometry.base import BaseGeometry
 from planning.arrays import Floats
 
 GRID_M: Final = 1e-4
-"""Corners are rounded to this, so that those of neighbouring elements meet."""
+"""Spacing to which corners are rounded, so that the corners of neighbouring elements meet."""
 
-_LEVEL: Final = 0.98
-"""Least upward share of the normal of a face on which one stands."""
+_LEVEL_NORMAL_Z: Final = 0.98
+"""Least vertical component of the unit normal of a face that counts as level."""
 _SHEET_M: Final = 0.01
 """Half the thickness of an element that is a mere surface."""
 _NOTHING: Final = shapely.Polygon()
@@ -32,7 +32,7 @@ class Deck(NamedTuple):
 
 
 def footprint(mesh: Floats) -> BaseGeometry:
-    """All that a mesh covers."""
+    """Return the area that a mesh covers, as seen from above."""
     faces = np.asarray(shapely.polygons(mesh[:, :, :2])) if len(mesh) else np.empty(0, dtype=np.object_)
     return shapely.union_all(faces[shapely.area(faces) > GRID_M**2], grid_size=GRID_M).buffer(0.0).simplify(GRID_M)
 
@@ -40,11 +40,11 @@ def footprint(mesh: Floats) -> BaseGeometry:
 def tops(mesh: Floats) -> Floats:
     """The triangles of a mesh that are level and face up, as a mesh."""
     normals = np.cross(mesh[:, 1] - mesh[:, 0], mesh[:, 2] - mesh[:, 0])
-    return np.asarray(mesh[normals[:, 2] > _LEVEL * np.linalg.norm(normals, axis=1)])
+    return np.asarray(mesh[normals[:, 2] > _LEVEL_NORMAL_Z * np.linalg.norm(normals, axis=1)])
 
 
 def find_decks(mesh: Floats, apart_m: float) -> list[Deck]:
-    """The level tops of a mesh, from the lowest up. Tops that are less than ``apart_m`` above another are one."""
+    """Return the level tops of a mesh, from the lowest up. Tops less than ``apart_m`` above another are merged."""
     faces = tops(mesh)
     heights_m = faces[..., 2].mean(axis=1)
     faces = faces[np.argsort(heights_m)]
@@ -58,33 +58,37 @@ def find_decks(mesh: Floats, apart_m: float) -> list[Deck]:
 
 
 def shadow(mesh: Floats, low_m: float, high_m: float) -> BaseGeometry:
-    """All that a mesh covers between two heights."""
+    """Return the area that the part of a mesh between two heights covers, as seen from above."""
     starts = mesh[(mesh[..., 2].max(axis=1) > low_m) & (mesh[..., 2].min(axis=1) < high_m)]
     if not len(starts):
         return shapely.Polygon()
+
     sides = np.roll(starts, -1, axis=1) - starts
     rises_m = np.where(sides[..., 2] == 0.0, 1e-12, sides[..., 2])
     shares = [np.clip((height_m - starts[..., 2]) / rises_m, 0.0, 1.0) for height_m in (low_m, high_m)]
     points = np.concatenate([starts + share[..., None] * sides for share in shares], axis=1)  # each side, cut to size
     is_within = (points[..., 2] > low_m - GRID_M) & (points[..., 2] < high_m + GRID_M)
+
     hulls = shapely.convex_hull(shapely.multipoints(points[is_within][:, :2], indices=np.nonzero(is_within)[0]))
     faces = np.asarray(hulls)[shapely.area(hulls) > GRID_M**2]
     return shapely.union_all([*faces, section(mesh, 0.5 * (low_m + high_m))], grid_size=GRID_M).buffer(0.0)
 
 
 def section(mesh: Floats, height_m: float) -> BaseGeometry:
-    """What a mesh fills at some height."""
+    """Return the horizontal section of a mesh at some height."""
     is_above = mesh[:, :, 2] > height_m
     if is_above.all() or not is_above.any():
         return _NOTHING
     is_cut = is_above != np.roll(is_above, -1, axis=1)  # two sides of a triangle, or none
     if not is_cut.any():
         return _NOTHING
+
     starts = mesh[is_cut]
     ends = np.roll(mesh, -1, axis=1)[is_cut]
     shares = (height_m - starts[:, 2]) / (ends[:, 2] - starts[:, 2])
     points = starts[:, :2] + shares[:, None] * (ends[:, :2] - starts[:, :2])
     lines = shapely.union_all(shapely.linestrings(points.reshape(-1, 2, 2)), grid_size=GRID_M)
+
     filled = shapely.build_area(lines).simplify(2 * GRID_M)
     if filled.length > lines.length - _SHEET_M:
         return filled

@@ -29,7 +29,7 @@ _LIFT: Final = re.compile(
     r"(\W*(shaft|schacht|car|cab|hoistway))?[\W\d]*\w?\d*|hoistway[\W\d]*",
     re.I,
 )
-"""The name of a space that is a lift, unlike "Lift lobby"."""
+"""Matches the name of a space that is a lift, but not a name such as "Lift lobby"."""
 
 _DAMAGE: Final = (ifcopenshell.Error, OSError, RuntimeError, AttributeError, LookupError, TypeError, ValueError)
 
@@ -39,7 +39,7 @@ class Model:
 
     Attributes:
         shapeless: the names of the spaces without a shape.
-        failed: the number of the other elements so far whose shape is faulty or missing.
+        failed: the number of other elements so far whose shape is faulty or missing.
 
     Raises:
         UnreadableMap: the file is damaged, or of a version that is not read.
@@ -60,6 +60,7 @@ class Model:
             ) from None
         except _DAMAGE:
             raise UnreadableMap(f"{path}: this is no complete model in IFC: export it again") from None
+
         called = {it: plain_name(str(it.Name or "")).replace(",", "") or "storey" for it in storeys}
         counts = Counter(called.values())
         self._names = {it: name if counts[name] == 1 else f"{name} ({it.id()})" for it, name in called.items()}
@@ -68,6 +69,7 @@ class Model:
             name: StatedStorey(round(heights_m[it], 3), above_m[it], it in with_doors)
             for it, name in self._names.items()
         }
+
         self._mesher = Mesher(self._file)
         self._lost: list[tuple[str, Floats]] = []
         self.shapeless: list[str] = []
@@ -85,6 +87,7 @@ class Model:
                 found.shafts.append(mesh)
             else:
                 found.spaces.append(Element(mesh, name, self._name_storey(space)))
+
         of_stairs: set[Any] = set()
         for meshes, whole, flight in (
             (found.stairs, "IfcStair", "IfcStairFlight"),
@@ -100,6 +103,7 @@ class Model:
                     groups.append([stairs] if is_whole or not parts else parts)
             made = self._mesh(self._mesher, chain(*groups), is_solid=True)
             meshes += [np.concatenate(own) for group in groups if (own := [made[it] for it in group if it in made])]
+
         floorings = [it for it in self._all("IfcCovering") if get_predefined_type(it) == "FLOORING"]
         slabs = _bodies_of([*(it for it in self._all("IfcSlab", "IfcRoof") if it not in of_stairs), *floorings])
         for slab, mesh in self._mesh(self._mesher, slabs, between(advance, 0.5, 1.0)).items():
@@ -113,18 +117,20 @@ class Model:
     def read_fittings(self, advance: Advance) -> Fittings:
         """The walls, doors, lifts and escalators of the whole model.
 
-        Openings are not cut out of walls, as that is far quicker in a section than in space.
+        Openings are not cut out of walls here, because that is far quicker in a section than in three dimensions.
         """
         uncut = Mesher(self._file, cuts_openings=False)
         hosts = self._all(*_SOLID)
         solids = _bodies_of(it for it in hosts if not _is_within_wall(it))
         made = self._mesh(uncut, solids, between(advance, 0.0, 0.6), is_solid=True)
+
         openings = {it: [*_openings_of(it), *_openings_of(get_aggregate(it))] for it in made}
         passages = [door for door in self._all("IfcDoor") if not door.FillsVoids]
         for host in (it for it in dict.fromkeys([*hosts, *made]) if not it.is_a("IfcColumn")):
             through = (it for it in _openings_of(host) if get_predefined_type(it) != "RECESS")
             passages += [it for it in through if _fillings_of(it) or not host.is_a("IfcPlate")]
         voids = self._mesh(uncut, chain(passages, *openings.values()), between(advance, 0.6, 0.8))
+
         lifts, escalators = (
             [*self._mesh(uncut, (it for it in self._all("IfcTransportElement") if _is_of(it, kind))).values()]
             for kind in ("ELEVATOR", "ESCALATOR")
@@ -142,7 +148,7 @@ class Model:
     def _mesh(
         self, mesher: Mesher, elements: Iterable[Any], advance: Advance = ignore, *, is_solid: bool = False
     ) -> dict[Any, Floats]:
-        """The meshes that can be made. The other elements are counted, and the places of solid ones are kept."""
+        """Return the meshes that can be made. Failed elements are counted, and the origins of solid ones are kept."""
         made = mesher.make(elements, advance)
         for element in (it for it, mesh in made.items() if not len(mesh)):
             self.failed += 1
@@ -162,7 +168,7 @@ class Model:
 
 
 def _parts_of(element: Any) -> list[Any]:
-    """All that an element is made of, at any depth."""
+    """Return all parts of an element, at any depth."""
     found = [element]
     for whole in found:
         found += [it for relation in whole.IsDecomposedBy for it in relation.RelatedObjects if it not in found]
@@ -170,7 +176,7 @@ def _parts_of(element: Any) -> list[Any]:
 
 
 def _bodies_of(elements: Iterable[Any]) -> Iterator[Any]:
-    """Each element, or the parts that have its shape, such as the layers of a wall. Doors are none of them."""
+    """Yield each element, or the parts that hold its shape, such as the layers of a wall. Doors are left out."""
     for element in elements:
         forms = element.Representation.Representations if element.Representation else ()
         has_body = any(it.RepresentationIdentifier not in ("Axis", "FootPrint", "Box") for it in forms)
@@ -179,7 +185,7 @@ def _bodies_of(elements: Iterable[Any]) -> Iterator[Any]:
 
 
 def _storey_of(element: Any) -> Any:
-    """The storey that holds an element, or what it is a part of; None if there is none."""
+    """Return the storey that holds an element, or the whole that it is a part of; None if there is none."""
     seen = set()
     while element is not None and not element.is_a("IfcBuildingStorey"):
         if element.id() in seen:
@@ -203,13 +209,13 @@ def _fillings_of(opening: Any) -> list[Any]:
 
 
 def _openings_of(element: Any) -> list[Any]:
-    """Those that are empty or hold a door. A window leaves its wall shut."""
+    """Return an element's openings that are empty or hold a door. A window leaves its wall shut."""
     openings = (void.RelatedOpeningElement for void in getattr(element, "HasOpenings", ()))
     return [opening for opening in openings if all(it.is_a("IfcDoor") for it in _fillings_of(opening))]
 
 
 def _is_within_wall(element: Any) -> bool:
-    """Whether it is a window in a wall whose own shape is whole. Other walls may come with their openings cut."""
+    """Return whether an element is a window in a wall whose shape is uncut. Other walls may have openings cut."""
     fills = element.FillsVoids if element.is_a("IfcWindow") else ()
     walls = [void.RelatingBuildingElement for it in fills for void in it.RelatingOpeningElement.VoidsElements]
     forms = (form for wall in walls if wall.Representation for form in wall.Representation.Representations)

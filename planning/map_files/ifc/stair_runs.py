@@ -23,11 +23,11 @@ from planning.map_files.storeys.flight_lines import as_ramp
 from planning.map_files.storeys.shown_joints import Stairway
 
 NEAR_STOREY_M: Final = 0.6
-"""The first and the last tread of stairs between two storeys are no farther from their floors."""
+"""Greatest height difference between the first or last tread of a staircase and its floor."""
 
 _FLUSH_M: Final = 0.1
 _RISERS_M: Final = 0.45
-"""Two risers: a flight's last tread may be that much below the next flight's first."""
+"""Height of two risers. A flight's last tread may be this far below the next flight's first."""
 
 
 class Stairs(NamedTuple):
@@ -39,12 +39,12 @@ class Stairs(NamedTuple):
 
     @property
     def is_floor(self) -> bool:
-        """Whether it is a ramp that stays within one level."""
+        """Whether these stairs are a ramp that stays within one level."""
         return self.is_ramp and bool(self.treads) and self.treads[-1].height_m - self.treads[0].height_m <= STEP_M
 
 
 def find_stairs(stairs: Sequence[Floats], ramps: Sequence[Floats]) -> list[Stairs]:
-    """The treads of some meshes. A rough model shows stairs as a slope."""
+    """Return stairs and ramps with the treads of their meshes. A rough model shows stairs as a slope."""
     stepped = ((mesh, find_treads(mesh)) for mesh in stairs)
     found = [Stairs(mesh, treads if len(treads) > 1 else slice_ramp(mesh)) for mesh, treads in stepped]
     return found + [Stairs(mesh, slice_ramp(mesh), is_ramp=True) for mesh in ramps]
@@ -55,21 +55,21 @@ class Run:
     """Stairs or a ramp between two heights. Metres, frame of the model."""
 
     shape: BaseGeometry
-    """What it takes from the floors that it touches."""
+    """The area that the run takes from the floors that it touches."""
     low_m: float
     high_m: float
     stairway: Stairway
     ends: tuple[BaseGeometry, ...] = ()
-    """Where one steps onto it from its lower and from its upper level; none unless it joins two."""
+    """The areas at which the run is entered from its lower and its upper level; empty unless it joins two levels."""
     kind: LiftKind = "closed stairs"
-    """What it is if no flight fits."""
+    """The kind of connection that the run becomes if no flight fits it."""
 
 
 class StairRuns:
     """The runs of a model.
 
     Attributes:
-        runs: also those that join no levels.
+        runs: all runs, including those that join no levels.
         landings: the parts of stairs that are the floor of a level.
     """
 
@@ -81,7 +81,7 @@ class StairRuns:
         self.runs += map(self._make_escalator, escalators)
 
     def _level_at(self, tread: Deck, down_m: float = 0.0) -> ModelLevel | None:
-        """The level that one steps on from a tread, which one expects ``down_m`` below it."""
+        """Return the level that is reached from a tread. It is expected ``down_m`` below the tread."""
         near = self._levels.at(tread.height_m, NEAR_STOREY_M)
         return min(
             near,
@@ -93,7 +93,7 @@ class StairRuns:
         )
 
     def _join(self, stairs: Sequence[Stairs]) -> Iterator[Stairs]:
-        """Stairs that end between two levels go on with the landing and the flight that begin there."""
+        """Join stairs that end between two levels with the landing and the flight that begin there."""
         slabs = [it for it in self._levels.decks if it.shape.area < HALL_M2 and not self._levels.at(it.height_m)]
         waiting = sorted((it for it in stairs if it.treads), key=lambda it: it.treads[0].height_m)
         yield from (it for it in stairs if not it.treads)
@@ -112,11 +112,12 @@ class StairRuns:
             yield Stairs(mesh, treads, is_ramp)
 
     def _cut(self, stairs: Stairs) -> Iterator[Run]:
-        """Stairs end where they have a landing at a level, or where they begin anew at one."""
+        """Cut stairs into runs where they have a landing at a level, or where they begin anew at one."""
         mesh, treads, is_ramp = stairs
         if len(treads) < 2:
             yield self._leave_out(mesh, "the model shows no treads")
             return
+
         pieces: list[list[Deck]] = [[]]
         for tread, following in zip(treads, [*treads[1:], None], strict=True):
             level = self._level_at(tread)
@@ -130,6 +131,7 @@ class StairRuns:
             if following and -STEP_M <= up_m <= _FLUSH_M and _begins_anew(tread, following):
                 pieces.append([])
         pieces = [piece for piece in pieces if piece]
+
         lows_m = mesh[..., 2].min(axis=1)
         highs_m = mesh[..., 2].max(axis=1)
         for piece in pieces:
@@ -139,6 +141,7 @@ class StairRuns:
             shape = shapely.union_all([footprint(own), *(it.shape for it in piece)])
             landings = [it.shape for it in self.landings if low_m - STEP_M <= it.height_m <= high_m + STEP_M]
             shape = shapely.difference(shape, shapely.union_all(landings))
+
             stairway = self._trace(piece, shape)
             shapes = [it.shape for it in piece]
             ends = (shapes[0], shapes[-1]) if len(stairway.levels) == 2 else ()
@@ -146,7 +149,7 @@ class StairRuns:
             yield Run(shape, low_m, high_m, as_ramp(stairway) if is_ramp else stairway, ends, kind)
 
     def _make_escalator(self, mesh: Floats) -> Run:
-        """Its truss reaches below its lower level, and its balustrade above its upper level."""
+        """Return an escalator's run. Its truss reaches below the lower level, and its balustrade above the upper."""
         shape = footprint(mesh).convex_hull
         low_m = float(mesh[..., 2].min())
         high_m = float(mesh[..., 2].max())

@@ -1,4 +1,4 @@
-"""Finds the middle line and the width of stairs and ramps from their treads."""
+"""Finds the centre line and the width of stairs and ramps from their treads."""
 
 from __future__ import annotations
 
@@ -19,29 +19,29 @@ from planning.map_files.storeys.shown_joints import Stairway
 from planning.map_files.wall_lines import widen
 
 LANDING_DEPTH_M: Final = 0.7
-"""A tread that is this deep is a landing, and treads whose middles lie this far apart belong to two flights."""
+"""Least depth of a landing. Also, treads whose centres lie this far apart belong to two flights."""
 
-_FLAT = 0.01
-_STEEPEST = 1.2
+_LEAST_SLOPE = 0.01
+_STEEPEST_SLOPE = 1.2
 """The least and the greatest rise per metre of a slope."""
 _STRIP_M: Final = 0.3
 _LEAST_TREAD_M2: Final = 0.08
 _RAIL_M: Final = 0.05
-"""Half the width of the widest top that is a rail or a string, and no tread."""
+"""Half the width of the widest top that is a rail or a stringer, and not a tread."""
 _SAME_HEIGHT_M: Final = 0.08
-"""A tread and its finish differ by less, and two treads by more."""
-_SQUARE: Final = 0.8
-"""A tread that fills less of the box around it is a winder."""
-_PARALLEL: Final = 0.95
+"""Height within which two tops are one tread. A tread and its finish differ by less, and two treads by more."""
+_STRAIGHT_TREAD_SHARE: Final = 0.8
+"""Least share of its bounding box that a straight tread fills. A tread that fills less is a winder."""
+_PARALLEL_COSINE: Final = 0.95
 """Least cosine between two legs that run the same way."""
 _STRAY_M: Final = 0.2
-_COVERED: Final = 0.9
-"""A flight and its treads cover this share of each other, if either may stray by `_STRAY_M`."""
+_COVERED_SHARE: Final = 0.9
+"""Least share of each other that a flight and its treads must cover, if either may be off by `_STRAY_M`."""
 
 
 class _End(NamedTuple):
     middle: Floats
-    """(2,): of the outer edge of the first tread."""
+    """(2,): the centre of the outer edge of the first tread."""
     inward: Floats
     """(2,): the unit vector onto the stairs."""
     width_m: float
@@ -57,9 +57,9 @@ def slice_ramp(mesh: Floats) -> list[Deck]:
     """The landings of a ramp, and its slopes in strips that are as deep as treads; from the lowest up."""
     normals = np.cross(mesh[:, 1] - mesh[:, 0], mesh[:, 2] - mesh[:, 0])
     slopes = np.hypot(normals[:, 0], normals[:, 1]) / np.maximum(normals[:, 2], 1e-12)
-    is_top = (normals[:, 2] > 0.0) & (slopes <= _STEEPEST)
-    decks = find_treads(mesh[is_top & (slopes < _FLAT)])
-    is_sloped = is_top & (slopes >= _FLAT)
+    is_top = (normals[:, 2] > 0.0) & (slopes <= _STEEPEST_SLOPE)
+    decks = find_treads(mesh[is_top & (slopes < _LEAST_SLOPE)])
+    is_sloped = is_top & (slopes >= _LEAST_SLOPE)
     if is_sloped.any():
         faces = mesh[is_sloped]
         slope = np.average(slopes[is_sloped], weights=normals[is_sloped, 2])
@@ -71,24 +71,25 @@ def slice_ramp(mesh: Floats) -> list[Deck]:
 
 
 def is_landing(tread: BaseGeometry) -> bool:
-    """Whether a tread is deep enough to stand on, and no winder."""
+    """Return whether a tread is a landing: deep enough to stand on, unlike a winder."""
     return not tread.buffer(-LANDING_DEPTH_M / 2).is_empty
 
 
 def is_spiral(treads: Sequence[BaseGeometry]) -> bool:
     """Whether all treads of stairs are winders."""
-    return not (shapely.area(treads) >= _SQUARE * shapely.area(shapely.oriented_envelope(treads))).any()
+    return not (shapely.area(treads) >= _STRAIGHT_TREAD_SHARE * shapely.area(shapely.oriented_envelope(treads))).any()
 
 
 def trace_stairs(treads: Sequence[BaseGeometry], levels: tuple[str, str]) -> Stairway:
-    """The stairs with two or more treads, which lead from the first level up to the second.
+    """Trace stairs of two or more treads, which lead from the first level up to the second.
 
-    Their middle line stays on the treads. It is that of an I, an L or a U if that covers them. Otherwise it passes the
-    middles of all treads, and may leave out the corners of a wide landing.
+    The centre line stays on the treads. It has the shape of an I, an L or a U if that covers them. Otherwise it passes
+    the centres of all treads, and may leave out the corners of a wide landing.
     """
     covered = shapely.union_all(treads)
     if is_spiral(treads):
         return Stairway(covered, levels, fault="they are a spiral")
+
     pairs = [*product(_find_ends(treads, covered), _find_ends(treads[::-1], covered))]
     middles = shapely.get_coordinates(shapely.centroid(treads))
     plain = [(_join(first, last, covered), min(first.width_m, last.width_m)) for first, last in pairs]
@@ -97,14 +98,15 @@ def trace_stairs(treads: Sequence[BaseGeometry], levels: tuple[str, str]) -> Sta
         for first, last in pairs
         if (line := shapely.LineString([first.middle, *middles, last.middle]))
     ]
+
     around = covered.buffer(_STRAY_M)
     for must_cover, (path, width_m) in (*product([True], plain), *product([False], plain + winding)):
         flight = make_flight(path, width_m).outline()
         if must_cover:
-            is_whole = covered.intersection(shapely.buffer(flight, _STRAY_M)).area > _COVERED * covered.area
+            is_whole = covered.intersection(shapely.buffer(flight, _STRAY_M)).area > _COVERED_SHARE * covered.area
         else:
             is_whole = len(path) <= MOST_TURNS + 2 and _passes_all(shapely.LineString(path), treads)
-        if is_whole and around.intersection(flight).area > _COVERED * shapely.area(flight):
+        if is_whole and around.intersection(flight).area > _COVERED_SHARE * shapely.area(flight):
             return follow_line(path, levels, width_m, [it for it in treads if is_landing(it)])
     return Stairway(covered, levels, fault=f"no line with up to {MOST_TURNS} turns follows their treads")
 
@@ -122,12 +124,12 @@ def _without_rails(shape: BaseGeometry) -> BaseGeometry:
 
 
 def _join(first: _End, last: _End, covered: BaseGeometry) -> Floats:
-    """The line (n, 2) that goes on as both ends do."""
+    """Return the line (n, 2) that continues both ends in their directions: an I, a U or an L."""
     start, inward, _ = first
     end, back, _ = last
-    if inward @ back < -_PARALLEL:
+    if inward @ back < -_PARALLEL_COSINE:
         return np.array([start, end])
-    if inward @ back > _PARALLEL:
+    if inward @ back > _PARALLEL_COSINE:
         turn_m = float((shapely.get_coordinates(covered) @ inward).max()) - 0.5 * min(first.width_m, last.width_m)
         turns = [point + (turn_m - point @ inward) * inward for point in (start, end)]
         return np.array([start, *turns, end])
@@ -136,13 +138,14 @@ def _join(first: _End, last: _End, covered: BaseGeometry) -> Floats:
 
 
 def _find_ends(treads: Sequence[BaseGeometry], covered: BaseGeometry) -> Iterator[_End]:
-    """How stairs may begin: square to their second tread, or, as winders do, along one of their longest sides."""
+    """Yield possible starts of stairs: square to their second tread, or, for winders, along a longest side."""
     middles = shapely.get_coordinates(shapely.centroid(treads[:3]))
     corners = shapely.get_coordinates(shapely.oriented_envelope(treads[1]))  # the first tread may be rounded
     sides = np.diff(corners[:3], axis=0)
-    if treads[1].area >= _SQUARE * np.hypot(*sides.T).prod():
+    if treads[1].area >= _STRAIGHT_TREAD_SHARE * np.hypot(*sides.T).prod():
         inward = min(sides, key=lambda side: float(np.hypot(*side)))
         yield _make_end(inward * np.sign((middles[-1] - middles[0]) @ inward or 1.0), treads[0], treads[1])
+
     outline = np.diff(shapely.get_coordinates(shapely.convex_hull(covered).simplify(0.02)), axis=0)
     for side in outline[np.argsort(-np.hypot(*outline.T))[:3]]:
         axes = np.array([side, -side, (-side[1], side[0]), (side[1], -side[0])])
@@ -152,7 +155,7 @@ def _find_ends(treads: Sequence[BaseGeometry], covered: BaseGeometry) -> Iterato
 
 
 def _make_end(inward: Floats, first: BaseGeometry, typical: BaseGeometry) -> _End:
-    """The end whose edge is that of the first tread, and whose sides are those of a typical one."""
+    """Return the end that has the edge of the first tread and the sides of a typical tread."""
     inward = inward / np.hypot(*inward)
     left = np.array([-inward[1], inward[0]])
     across_m = shapely.get_coordinates(typical) @ left

@@ -1,4 +1,4 @@
-"""Tells the text of a plan that may name a room from dimensions, areas, levels and signs."""
+"""Distinguishes the text of a plan that may name a room from dimensions, areas, levels and signs."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ _NOTE: Final = re.compile(
     r"^(?:to|for|from|see|and|at|of|in|on|zum|zur|vers)\s|\b(?:door|wall|plan)s?\b|:", re.IGNORECASE
 )
 _MOST_WORDS: Final = 4
-"""A longer line is a note."""
+"""Greatest number of words in a name. A longer line is a note."""
 
 _ROOM_WORDS: Final = re.compile(
     r"room|office|kitchen|pantry|corridor|hall|lobby|foyer|entry|entrance|reception|lounge|library|stor(?:e|age)"

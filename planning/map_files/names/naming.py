@@ -24,15 +24,15 @@ if TYPE_CHECKING:
     from planning.environment.environment import Environment
 
 _WHOLE_FLOOR: Final = 0.9
-"""A polygon that covers this share of the floor is named after the building or the level."""
+"""Share of the floor from which a polygon is taken to bear the name of the building or the level."""
 _LEAST_FLOOR: Final = 0.25
-"""A polygon of which a smaller share is floor is an obstacle, or lies behind walls."""
+"""Least share of a room's polygon that is floor. A polygon with less is an obstacle, or lies behind walls."""
 _LEAST_ROOM_M2: Final = 0.5
 
 _LINES_APART: Final = 3.0
-"""Lines that are fewer heights of their letters apart make one label."""
+"""Greatest distance between two lines of one label, in heights of their letters."""
 _MOST_LINES: Final = 2
-"""Of a name: its words and its number. Further lines give the flooring and the like."""
+"""Greatest number of lines in a name: its words and its number. Further lines give the flooring and the like."""
 
 _OF_ROBOTS: Final = re.compile(
     r"charg|dock|patrol|park|spawn|bot|clean|lift|door|waypoint|^[a-z]{0,2}[-\d ]*$", re.IGNORECASE
@@ -75,7 +75,7 @@ def with_lettered_rooms(environment: Environment, lines: Sequence[Label], *, are
 
     Args:
         environment: the map.
-        lines: of text.
+        lines: the lines of text on the plan.
         are_names: whether the file says that this text is about rooms. Otherwise a label needs a word for a room.
     """
     named = [replace(line, text=text) for line in lines if (text := name_in(line.text))]
@@ -91,7 +91,7 @@ def with_lettered_rooms(environment: Environment, lines: Sequence[Label], *, are
 
 
 def with_waypoint_rooms(environment: Environment, waypoints: Sequence[Label]) -> Environment:
-    """The map with the rooms that hold a single named waypoint. A waypoint in a corridor names only a spot in it."""
+    """Return the map with the rooms that hold a single named waypoint. One in a corridor names only a spot in it."""
     places = [it for it in waypoints if plain_name(it.text) and not _OF_ROBOTS.search(it.text)]
     if not places:
         return environment

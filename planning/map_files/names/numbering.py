@@ -55,7 +55,10 @@ def _is_corridor(shape: shapely.Polygon) -> bool:
 
 
 def _in_reading_order(shapes: Sequence[shapely.Polygon]) -> list[shapely.Polygon]:
-    """A room begins a new row if its centre lies below all of the first room of the row before."""
+    """Sort rooms into rows, and each row from left to right.
+
+    A room begins a new row if its centre lies wholly below the first room of the previous row.
+    """
     rows: list[list[shapely.Polygon]] = []
     for shape in sorted(shapes, key=lambda one: -one.centroid.y):
         if rows and shape.centroid.y > rows[-1][0].bounds[1]:

@@ -12,10 +12,10 @@ from planning.map_files.text_file import UnreadableMap, is_plan
 
 
 def read_rooms(path: Path, entries: Any) -> tuple[Room | Label, ...]:
-    """Rooms that have an ``outline``, and labels for those that have a position ``at``.
+    """Read the rooms that have an ``outline``, and labels for the entries that have a position ``at``.
 
     Raises:
-        UnreadableMap: an entry is neither.
+        UnreadableMap: an entry has neither form.
     """
     if not isinstance(entries, list) or len(entries) > MOST_ROOMS:
         raise UnreadableMap(f'{path}: the field "rooms" is not a list of at most {MOST_ROOMS:,}: write [] for none')
@@ -38,7 +38,7 @@ def read_rooms(path: Path, entries: Any) -> tuple[Room | Label, ...]:
 
 
 def read_plan_field(path: Path, entry: Any) -> OriginalPlan:
-    """The picture that a map file names; it may be absent.
+    """Read the field that names a map's picture. The picture's file may be absent.
 
     Raises:
         UnreadableMap: the entry has another form, or names a file in another folder.

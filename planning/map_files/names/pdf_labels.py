@@ -15,9 +15,9 @@ from planning.map_files.floor_polygon import Label
 
 _MOST_LETTERS: Final = 50_000
 _GAP: Final = 1.8
-"""Letters whose centres are more heights apart belong to different labels."""
+"""Greatest distance between the centres of two successive letters of one label, in heights of a letter."""
 _GRID: Final = 100_000
-"""Steps along each side of the page, in which the library gives positions."""
+"""Number of steps along each side of the page, in which PDFium gives positions."""
 
 
 def read_pdf_labels(plan: OriginalPlan) -> list[Label]:
@@ -49,14 +49,15 @@ def _find_lines(page: Any) -> Iterator[tuple[str, list[float], float]]:
             space = " "
             runs += [[]] if letter == "\n" else []
             continue
+
         x0, y0, x1, y1 = page.get_charbox(index, loose=True)
-        x = (x0 + x1) / 2
-        y = (y0 + y1) / 2
+        x, y = (x0 + x1) / 2, (y0 + y1) / 2
         size = max(x1 - x0, y1 - y0)
         if runs[-1] and math.dist((x, y), runs[-1][-1][1:3]) > _GAP * size:
             runs.append([])
         runs[-1].append((space + letter, x, y, size))
         space = ""
+
     for run in filter(None, runs):
         letters, xs, ys, sizes = zip(*run, strict=True)
         yield "".join(letters).strip(), np.mean([xs, ys], axis=1).tolist(), median(sizes)

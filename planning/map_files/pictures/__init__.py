@@ -1,6 +1,6 @@
-"""How does a picture of a printed plan become a map?
+"""Turns a picture of a printed plan into a map.
 
-:mod:`.sheet` reads the file, :mod:`.ink` tells ink from paper, :mod:`.walls` tells walls from other ink,
+:mod:`.sheet` reads the file, :mod:`.ink` separates ink from paper, :mod:`.walls` separates walls from other ink,
 :mod:`.printed_floor` makes the floor between them, and :mod:`.self_check` compares that floor with the picture. Start
 with :mod:`.picture_file`.
 """

@@ -1,4 +1,4 @@
-"""Tells the building on a sheet from the frame around it, and from the legends and scale bars beside it."""
+"""Separates the building on a sheet from the frame around it, and from the legends and scale bars beside it."""
 
 from __future__ import annotations
 
@@ -13,29 +13,30 @@ from planning.map_files.pictures.layout import Layout
 from planning.map_files.pictures.strokes import Blots, at_least, grown, usual_width
 
 LARGE_M: Final = 3.0
-"""A blot with a longer diagonal is no letter, sign or single piece of furniture."""
+"""Length of a blot's diagonal above which it is not a letter, a sign or a single piece of furniture."""
 
 _MOST_FRAMES: Final = 4
-"""The table under a photographed sheet, the sheet's edge, and a double line."""
-_SIMPLE: Final = 2.2
+"""Greatest number of nested frames: the table under a photographed sheet, the sheet's edge, and a double line."""
+_FRAME_LENGTH_RATIO: Final = 2.2
 """The lines of a frame and its title block are at most this many times as long as its outline."""
 _LEAST_ROOMS: Final = 4
 _BROADEST_FRAME_M: Final = 0.2
-_NEAR_M: Final = 4.0
-"""Wings of one building are at most a gate apart."""
+_WINGS_APART_M: Final = 4.0
+"""Greatest distance between two wings of one building, which is the width of a gate."""
 
 
 def without_frames(ink: Bools, cell_m: float) -> tuple[Bools, bool]:
-    """The ink (h, w) without frames, and whether there were any.
+    """Return the ink (h, w) without frames, and whether there were any.
 
-    A frame spans most of the sheet, and has a building within it that it does not touch. An outer wall around a core
-    of rooms has that, too, but is broader than the core's walls, and leaves a margin.
+    A frame spans most of the sheet, and contains a building that it does not touch. So does an outer wall around a core
+    of rooms. But such a wall is broader than the core's walls, and leaves a margin on the sheet.
     """
     blots = Blots(ink)
     is_kept = blots.lengths * cell_m > LARGE_M
     is_frame = np.zeros_like(is_kept)
     sheet = np.array(ink.shape)
     border = np.concatenate([blots.labels[0], blots.labels[-1], blots.labels[:, 0], blots.labels[:, -1]])
+
     # The table under a photographed sheet is ragged, and a frame that the picture cuts off falls into pieces.
     is_cut = blots.at_border()
     is_wall = np.mean(border > 0) < 0.1 and usual_width(blots.cells(is_cut)) * cell_m > _BROADEST_FRAME_M
@@ -44,6 +45,7 @@ def without_frames(ink: Bools, cell_m: float) -> tuple[Bools, bool]:
         if rest.rooms >= _LEAST_ROOMS and rest.area_m2 > 0.15 * ink.size * cell_m**2:
             is_frame = is_cut
             is_kept = is_kept & ~is_cut
+
     for part in np.argsort(-blots.lengths * is_kept)[:_MOST_FRAMES].tolist():
         span = float((blots.spans[part] / sheet).min())
         if span < 0.7 or not is_kept[part]:
@@ -58,25 +60,27 @@ def without_frames(ink: Bools, cell_m: float) -> tuple[Bools, bool]:
 
 
 def _framed(blots: Blots, part: int, is_kept: Bools, span: float, is_table: bool, cell_m: float) -> Ints | None:
-    """Height and width of the paper within a blot, if that is a frame around a building; else None.
+    """Return the height and width of the paper within a blot, if the blot is a frame around a building; else None.
 
     Args:
         blots: all ink.
-        part: the blot.
+        part: the number of the blot.
         is_kept: which other blots may belong to a building.
         span: the share of the sheet's height or width that the blot spans, whichever is less.
-        is_table: whether it runs along the border of the picture.
+        is_table: whether the blot runs along the border of the picture.
         cell_m: side of a cell.
     """
     box, mask = blots.around(part)
     width = usual_width(mask)
-    if not is_table and mask.sum() / width > _SIMPLE * 2 * sum(mask.shape):
+    if not is_table and mask.sum() / width > _FRAME_LENGTH_RATIO * 2 * sum(mask.shape):
         return None
+
     holes = Blots(~mask, diagonal=False)
     margin = int(holes.areas.argmax())
     within = blots.cells(is_kept)[box] & (holes.labels == margin)
     if holes.areas[margin] < 0.35 * mask.size or not within.any():
         return None
+
     inner = Layout(within, cell_m)
     footprint = inner.inside()
     reach = round(0.5 / cell_m)
@@ -84,32 +88,36 @@ def _framed(blots: Blots, part: int, is_kept: Bools, span: float, is_table: bool
     is_walled = (rim & grown(within, reach)).sum() > 0.7 * rim.sum()  # racks in a hall are not
     if not is_walled or inner.area_m2 < 0.1 * holes.areas[margin] * cell_m**2:
         return None
+
     walls = at_least(within & rim, 3)
     weight = width / usual_width(walls if walls.any() else within)
     is_light = weight < 1.15 or width * cell_m < _BROADEST_FRAME_M
     is_around_rooms = inner.rooms >= _LEAST_ROOMS and (is_light or span > 0.93)
     if is_table and inner.rooms < _LEAST_ROOMS and inner.area_m2 < 0.25 * mask.size * cell_m**2:
-        return None  # the picture is cut along the outer walls, and these stand around furniture
+        return None  # the picture is cut along the outer walls, and these walls surround furniture
     return holes.spans[margin] if is_around_rooms or is_table or weight < 0.7 else None
 
 
 def main_building(walls: Bools, ink: Blots, cell_m: float) -> Bools:
-    """Of some walls (h, w), those of the largest building; ``ink`` is all that is drawn, with windows and doors."""
+    """Return those walls (h, w) that belong to the largest building. ``ink`` is all ink, with windows and doors."""
     blots = Blots(walls)
     if len(blots.areas) == 1:
         return walls
+
     hulls = np.array([shapely.Point(), *(blots.hull(part) for part in range(1, len(blots.areas)))], dtype=np.object_)
     drawn_with = np.zeros(len(hulls), dtype=np.int64)
     drawn_with[blots.labels[walls]] = ink.labels[walls]
     is_taken = drawn_with == drawn_with[shapely.area(hulls).argmax()]
+
     # A legend is a closed box, and a scale bar encloses nothing.
     is_wing = ~is_taken & (shapely.area(hulls) * cell_m**2 > 4.0)
     for part in np.flatnonzero(is_wing).tolist():
         is_wing[part] = ndimage.binary_fill_holes(blots.around(part)[1]).sum() < 0.7 * hulls[part].area
         is_wing[part] &= not _is_box(ink.around(drawn_with[part])[1])
+
     while True:
         hull = shapely.convex_hull(shapely.geometrycollections(hulls[is_taken]))
-        more = is_wing & shapely.dwithin(hull, hulls, _NEAR_M / cell_m)
+        more = is_wing & shapely.dwithin(hull, hulls, _WINGS_APART_M / cell_m)
         more |= shapely.dwithin(hull, shapely.centroid(hulls), 0.2 / cell_m)
         if not (more & ~is_taken).any():
             return blots.cells(is_taken)
@@ -118,5 +126,5 @@ def main_building(walls: Bools, ink: Blots, cell_m: float) -> Bools:
 
 def _is_box(lines: Bools) -> bool:
     """Whether some lines (h, w) are a closed rectangle with little else, as the frame of a legend is."""
-    is_simple = lines.sum() / usual_width(lines) < _SIMPLE * 2 * sum(lines.shape)
+    is_simple = lines.sum() / usual_width(lines) < _FRAME_LENGTH_RATIO * 2 * sum(lines.shape)
     return bool(is_simple and ndimage.binary_fill_holes(lines).mean() > 0.97)

@@ -20,13 +20,13 @@ class SheetGrid:
     """Where the cells of a sheet, or of a part of it, lie in the map frame. The first row is the highest."""
 
     shape: tuple[int, ...]
-    """Rows and columns."""
+    """The numbers of rows and columns."""
     cell_m: float
     left_m: float
     top_m: float
 
     def count(self, length_m: float) -> int:
-        """The cells along a length; at least one."""
+        """Return the number of cells along a length; at least one."""
         return max(1, round(length_m / self.cell_m))
 
     def within(self, box: tuple[slice, slice]) -> SheetGrid:
@@ -69,6 +69,6 @@ class SheetGrid:
         return np.asarray((points - (self.left_m, self.top_m)) / (self.cell_m, -self.cell_m))
 
     def sample(self, cells: Bools, points: Floats) -> Bools:
-        """(...) bool: the cells (h, w) at some points (..., 2) in metres. The border goes on beyond the grid."""
+        """Look up the cells (h, w) at some points (..., 2) in metres: (...) bool. Outside, the border's cells apply."""
         places = self.to_cells(points).astype(np.int64)
         return np.asarray(cells[places[..., 1].clip(0, self.shape[0] - 1), places[..., 0].clip(0, self.shape[1] - 1)])

@@ -1,4 +1,4 @@
-"""Tells a building from the closed courtyard that it surrounds, where the yard is the larger of the two."""
+"""Separates a building from the closed courtyard that it surrounds, where the yard is the larger of the two."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from shapely.geometry.base import BaseGeometry
 from planning.environment.room_outlines import RoomOutlines
 
 _LEAST_ROOMS: Final = 4
-"""The ring between two lines of an outer wall has fewer rooms."""
+"""Least number of rooms of a building. The ring between two lines of an outer wall has fewer."""
 
 _SURROUNDED: Final = 0.9
 """Least share of a yard within the convex hull of its building. So a building may leave one side to a wall."""

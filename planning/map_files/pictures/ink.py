@@ -1,4 +1,4 @@
-"""Tells ink from paper, whatever the light, and black ink from coloured."""
+"""Separates ink from paper under any lighting, and black ink from coloured ink."""
 
 from __future__ import annotations
 
@@ -13,22 +13,22 @@ from planning.arrays import Bools, Bytes
 from planning.map_files.pictures.strokes import Blots, at_least, closed, grown, swept
 
 TINT_M: Final = 1.1
-"""A shade that is wider than this is the paper's own there: a tinted room, or a shadow."""
+"""Width above which a shade counts as the local colour of the paper: a tinted room, or a shadow."""
 
 _DARKEST_PAPER: Final = 0.4
-"""As a share of the brightest paper. What is darker is ink, however wide it is."""
+"""Least brightness of paper, as a share of the brightest paper. Anything darker is ink, however wide it is."""
 _DARK: Final = 0.3
-"""Ink takes at least this share of the paper's light,"""
+"""Least share of the paper's light that ink absorbs."""
 _HAIRLINE: Final = 0.13
-"""and a hairline this share more than what lies on both sides of it."""
+"""Least share of the paper's light by which a hairline is darker than both of its sides."""
 _FAINT: Final = 0.06
-"""A line that takes less is noise,"""
+"""Least contrast of a faint line, as a share of the paper's light. A fainter line is noise."""
 _FAINTEST: Final = 0.02
-"""and on clean paper, as a program has drawn it, a line that takes less than this."""
+"""Least contrast of a faint line on clean paper, such as a picture that a program has drawn."""
 _COLOURED: Final = 0.27
-"""Least difference between the shares of red, green and blue that coloured ink gives back."""
+"""Least difference between the shares of red, green and blue that coloured ink reflects."""
 _GREY: Final = 0.14
-"""Greatest such difference of a grey."""
+"""Greatest difference between the shares of red, green and blue that a grey reflects."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,16 +36,16 @@ class Ink:
     """The cells of a sheet that are printed on; each (h, w) bool unless it says otherwise."""
 
     black: Bools
-    """Black, grey, or nearly so."""
+    """The cells that are black, grey, or nearly so."""
     coloured: Bools
     of_main_colour: Bools
     """The coloured cells of the most frequent hue."""
     blue: Bools
     """The coloured cells that are blue or cyan, as windows are."""
     faint: Bools
-    """Hairlines, also those that are too pale to be walls."""
+    """The cells of hairlines, including those that are too pale to be walls."""
     greys: Bytes
-    """(h, w) from 0 for black to 255 for white paper. Colours count as white."""
+    """(h, w): the grey of each cell, from 0 for black to 255 for white paper. Colours count as white."""
 
     def within(self, box: tuple[slice, slice]) -> Ink:
         """The ink in some rows and columns."""
@@ -60,13 +60,15 @@ def find_ink(colours: Bytes, cell_m: float) -> Ink:
     centre = slice(height // 5, height - height // 5), slice(width // 5, width - width // 5)
     shares = np.stack([_share_of_paper(colours[..., channel], cell_m) for channel in range(3)])
     light = shares.mean(axis=0)
+
     ground = swept(swept(light, 2, np.maximum), 2, np.minimum)
     ridges = np.where(light < swept(light, 1, np.minimum) + _HAIRLINE / 2, ground - light, 0.0)
     is_ink = (light < 1.0 - _DARK) | (ridges > _HAIRLINE)
     if _is_pale(is_ink | (ridges > _FAINT), light < 1.0 - _DARK, cell_m):
         is_ink = closed(is_ink | (ground - light > _FAINT), 1)
-    elif _is_outlined(is_ink, cell_m):  # a hairline is no ridge where it meets a darker line
+    elif _is_outlined(is_ink, cell_m):  # a hairline is not a ridge where it meets a darker line
         is_ink |= closed(is_ink, 1) & (ground - light > _HAIRLINE)
+
     coloured = is_ink & (np.ptp(shares, axis=0) > _COLOURED)
     # The rim of a coloured sign is paler, and would pass for grey.
     coloured |= is_ink & (light > 0.45) & grown(coloured, 1)
@@ -74,6 +76,7 @@ def find_ink(colours: Bytes, cell_m: float) -> Ink:
     greys, is_colour = _without_colours(colours)
     beside_colour = grown(is_colour, round(TINT_M / cell_m / 2)) & (_share_of_paper(greys, cell_m) < 1.0 - _DARK)
     coloured &= ~beside_colour
+
     red, green, blue = shares[:, coloured]
     hues = np.arctan2(np.sqrt(3) * (green - blue), 2 * red - green - blue)
     # Walls are darker than signs, and the table under a sheet lies at the border.
@@ -83,6 +86,7 @@ def find_ink(colours: Bytes, cell_m: float) -> Ink:
     main[coloured] = np.cos(hues - edges[counts.argmax()] - np.pi / 24) > np.cos(np.pi / 6)
     is_blue = coloured.copy()
     is_blue[coloured] = blue - red > _COLOURED
+
     on_paper = ridges[~grown(is_ink, 3)]
     is_clean = np.count_nonzero(on_paper > _FAINTEST / 4) < 0.01 * len(on_paper)
     faint = ridges > (_FAINTEST if is_clean else _FAINT)
@@ -90,7 +94,7 @@ def find_ink(colours: Bytes, cell_m: float) -> Ink:
 
 
 def _has_light_lines(colours: Bytes, cell_m: float) -> bool:
-    """Whether the lines are lighter than their ground. Areas do not tell, as a solid core may fill half a sheet."""
+    """Return whether lines are lighter than their background. Areas cannot decide: a core may fill half a sheet."""
     greys = colours.astype(np.int16)
     reach = max(2, round(0.3 / cell_m))
     lighter = darker = 0.0
@@ -116,7 +120,7 @@ def _is_outlined(ink: Bools, cell_m: float) -> bool:
 
 
 def _share_of_paper(shades: Bytes, cell_m: float) -> NDArray[np.float32]:
-    """How much of the light of the paper around it each cell (h, w) gives back, from 0 to 1."""
+    """Return the brightness of each cell (h, w), from 0 to 1, as a share of the paper's brightness around it."""
     reach = round(TINT_M / cell_m / 2)
     paper = swept(swept(ndimage.uniform_filter(shades, 3), reach, np.maximum), reach, np.minimum)
     least = max(1.0, _DARKEST_PAPER * float(np.quantile(paper[::4, ::4], 0.9)))
@@ -124,7 +128,7 @@ def _share_of_paper(shades: Bytes, cell_m: float) -> NDArray[np.float32]:
 
 
 def _without_colours(colours: Bytes) -> tuple[Bytes, Bools]:
-    """The greys (h, w) of a sheet with white paper and without its colours; and where these were."""
+    """Return the greys (h, w) of a sheet, with white paper and without colours, and a mask of the coloured cells."""
     sample = colours[::4, ::4].reshape(-1, 3)
     brightness = sample.sum(axis=1)
     white = np.maximum(np.median(sample[brightness >= np.quantile(brightness, 0.95)], axis=0), 1.0)

@@ -1,8 +1,8 @@
 """Recognises a picture as a laser map, which is an occupancy grid without its YAML file, and gives its cells.
 
-A laser map shows white floor on a flat grey for unexplored space. A drawing may lie on a grey ground as well. So a
-picture counts as a laser map only if it has the very greys that ROS saves, if its ground meets the floor without a
-wall between them, or if the floor leads round a grey core.
+A laser map shows white floor on a flat grey for unexplored space. A drawing may lie on a grey background as well. So a
+picture counts as a laser map only in three cases: it has exactly the greys that ROS saves, its background meets the
+floor without a wall between them, or the floor leads round a grey core.
 """
 
 from __future__ import annotations
@@ -19,40 +19,40 @@ from planning.arrays import Bools, Bytes
 from planning.map_files.grid_image import SAVED_AS_UNEXPLORED, GridCells
 
 SAVED_AS_FREE: Final = 254
-"""What the map savers of ROS write."""
+"""The grey that the map savers of ROS write for free cells."""
 
 GROUNDS: Final = range(90, 236)
 """The greys that can stand for unexplored space."""
 
 WHITE: Final = 230
-"""A darker cell is never floor."""
+"""The darkest grey that can be floor."""
 
-_ALIKE: Final = 6
-"""A flat grey wavers by this many grey levels in a picture that was saved with losses."""
+_GREYS_ALIKE: Final = 6
+"""Number of grey levels by which a flat grey varies in a picture that was saved with lossy compression."""
 
-_DARKER: Final = 16
-"""A wall is darker than unexplored space by at least this."""
+_WALL_DARKER_GREYS: Final = 16
+"""Least number of grey levels by which a wall is darker than unexplored space."""
 
 _COLOURED: Final = 32
 """The least difference between red, green and blue of a coloured pixel."""
 
-_STRAY: Final = 0.01
-"""This share of a picture may be of any colour, such as a robot's track."""
+_STRAY_SHARE: Final = 0.01
+"""Share of a picture that may be of any colour, such as a robot's track."""
 
-_FLAT: Final = 0.7
-"""Unexplored space takes at least this share of a picture's border."""
+_BORDER_SHARE: Final = 0.7
+"""Least share of a picture's border that unexplored space covers."""
 
-_JOINED: Final = 2 / 3
-"""A scanner has got to all of its floor, so at least this share of the white is in one piece."""
+_JOINED_SHARE: Final = 2 / 3
+"""Least share of the white cells that is connected. A scanner has driven to all of its floor."""
 
-_BROAD: Final = 7
-"""Pixels across an unexplored area. A thinner grey may be a line, or the blur beside one."""
+_UNEXPLORED_PIXELS: Final = 7
+"""Least width of an unexplored area, in pixels. A thinner grey may be a line, or the blur beside one."""
 
-_CORE: Final = 21
-"""Pixels across a core of another grey than the ground. A thinner grey may be a drawn wall."""
+_CORE_PIXELS: Final = 21
+"""Least width, in pixels, of a core of another grey than the background. A thinner grey may be a drawn wall."""
 
-_PAGE: Final = 0.05
-"""The area of a sheet of paper differs from that within its corners by less than this share."""
+_PAGE_TOLERANCE: Final = 0.05
+"""Greatest share by which the area of a sheet of paper differs from the area within its corners."""
 
 
 def is_laser_map(picture: Image.Image) -> bool:
@@ -60,23 +60,26 @@ def is_laser_map(picture: Image.Image) -> bool:
     grey = picture.convert("L")
     shares = np.array(grey.histogram()) / (grey.width * grey.height)
     saved = shares[[SAVED_AS_UNEXPLORED, SAVED_AS_FREE]]
-    if saved.min() > _STRAY and saved.sum() + shares[0] + shares[-1] > 1.0 - _STRAY:
+    if saved.min() > _STRAY_SHARE and saved.sum() + shares[0] + shares[-1] > 1.0 - _STRAY_SHARE:
         return True
+
     greys = np.asarray(grey)
     ground, share = _find_ground(greys)
-    if ground not in GROUNDS or share < _FLAT:
+    if ground not in GROUNDS or share < _BORDER_SHARE:
         return False
-    if np.mean(np.ptp(np.asarray(picture)[::3, ::3], axis=2) >= _COLOURED) > _STRAY:
+    if np.mean(np.ptp(np.asarray(picture)[::3, ::3], axis=2) >= _COLOURED) > _STRAY_SHARE:
         return False
+
     white = greys >= _darkest_floor(ground)
     floor = _largest(white)
-    if not np.count_nonzero(floor) > max(_JOINED * np.count_nonzero(white), _CORE**2):
+    if not np.count_nonzero(floor) > max(_JOINED_SHARE * np.count_nonzero(white), _CORE_PIXELS**2):
         return False
-    unexplored = _broad((greys >= ground - _ALIKE) & (greys <= ground + _ALIKE), _BROAD)
-    frontier = floor & scipy.ndimage.binary_dilation(unexplored, iterations=2, mask=greys >= ground - _ALIKE)
-    if np.count_nonzero(frontier) >= _BROAD:
+
+    unexplored = _broad((greys >= ground - _GREYS_ALIKE) & (greys <= ground + _GREYS_ALIKE), _UNEXPLORED_PIXELS)
+    frontier = floor & scipy.ndimage.binary_dilation(unexplored, iterations=2, mask=greys >= ground - _GREYS_ALIKE)
+    if np.count_nonzero(frontier) >= _UNEXPLORED_PIXELS:
         return not _is_page(frontier, int(np.count_nonzero(~unexplored)))
-    cores = unexplored | _broad(~white & (greys >= GROUNDS.start), _CORE)
+    cores = unexplored | _broad(~white & (greys >= GROUNDS.start), _CORE_PIXELS)
     return bool((cores & scipy.ndimage.binary_fill_holes(floor)).any())
 
 
@@ -87,7 +90,7 @@ def read_laser_cells(picture: Image.Image) -> tuple[GridCells, str]:
     if ground not in GROUNDS:
         ground = SAVED_AS_UNEXPLORED
     free = greys >= _darkest_floor(ground)
-    unexplored = ~free & (greys > ground - _DARKER)
+    unexplored = ~free & (greys > ground - _WALL_DARKER_GREYS)
     return GridCells(free, unexplored), f"white is floor, grey {ground} is unexplored, and darker cells are walls"
 
 
@@ -105,7 +108,7 @@ def _find_ground(greys: Bytes) -> tuple[int, float]:
     """The most frequent grey on the border of a picture (h, w), and the share of the border that is like it."""
     counts = np.bincount(np.concatenate([greys[0], greys[-1], greys[:, 0], greys[:, -1]]))
     ground = int(counts.argmax())
-    return ground, float(counts[max(ground - _ALIKE, 0) : ground + _ALIKE + 1].sum() / counts.sum())
+    return ground, float(counts[max(ground - _GREYS_ALIKE, 0) : ground + _GREYS_ALIKE + 1].sum() / counts.sum())
 
 
 def _darkest_floor(ground: int) -> int:
@@ -124,6 +127,6 @@ def _largest(cells: Bools) -> Bools:
 
 
 def _is_page(edge: Bools, pixels: int) -> bool:
-    """Whether the edge (h, w) at which white meets grey is that of a sheet of paper of the size ``pixels``."""
+    """Return whether the edge (h, w) between white and grey bounds a sheet of paper with an area of ``pixels``."""
     hull = shapely.MultiPoint(np.argwhere(edge)).convex_hull
-    return bool(abs(hull.area - pixels) < _PAGE * pixels and np.count_nonzero(edge) > 0.5 * hull.length)
+    return bool(abs(hull.area - pixels) < _PAGE_TOLERANCE * pixels and np.count_nonzero(edge) > 0.5 * hull.length)

@@ -17,17 +17,17 @@ _LETTER_GAP_M: Final = 0.3
 _SMALL_LETTER_M: Final = (0.6, 1.5)
 """Greatest height and length of a stroke of small print."""
 _COLUMN_M: Final = 0.35
-"""No small letter holds a square of this side."""
+"""Side of a square that fits into a column, but into no small letter."""
 _LARGE_LETTERS_M: Final = (0.3, 2.0)
-"""Their least and greatest height."""
+"""Least and greatest height of large letters."""
 _WIDEST_GAP_M: Final = 0.5
-"""Pieces of wall are at least a door apart."""
+"""Greatest gap between two letters of a word. Pieces of wall are at least a door apart."""
 _MOST_INK: Final = 0.65
-"""A word covers less of the box around it, and a row of columns or a dashed wall covers more."""
+"""Greatest share of its bounding box that a word covers. A row of columns or a dashed wall covers more."""
 
 
 def small_print(marks: Bools, broad: Bools, cell_m: float) -> Bools:
-    """Of the small marks, the broad cells that stand close to finer marks: bold or blurred letters, and no columns."""
+    """Return the broad cells of small marks that stand close to finer marks: bold or blurred letters, not columns."""
     groups = Blots(grown(marks, round(_LETTER_GAP_M / 2 / cell_m)))
     letters, count = ndimage.label(marks, np.ones((3, 3)))
     group_of = np.zeros(count + 1, dtype=np.int64)
@@ -41,7 +41,7 @@ def small_print(marks: Bools, broad: Bools, cell_m: float) -> Bools:
 
 
 def large_print(blots: Blots, cell_m: float) -> Bools:
-    """The level and the upright words: blots of one height that stand close together on one line."""
+    """Return the horizontal and vertical words: blots of one height that stand close together on one line."""
     return blots.cells(_in_words(blots, 0, cell_m) | _in_words(blots, 1, cell_m))
 
 
@@ -54,6 +54,8 @@ def _in_words(blots: Blots, up: int, cell_m: float) -> Bools:
     parts = np.flatnonzero(is_letter)
     if len(parts) < 3:
         return np.zeros_like(is_letter)
+
+    # Link each letter to the next one on its line.
     height = heights[parts]
     width = widths[parts]
     top = blots.corners[parts, up]
@@ -65,6 +67,8 @@ def _in_words(blots: Blots, up: int, cell_m: float) -> Bools:
     before = np.broadcast_to(np.arange(len(parts))[:, None], after.shape)
     is_next = (np.abs(left[after] - (left + width)[before]) < gaps[before]) & (after != before)
     is_next &= np.abs(top[after] - top[before]) + np.abs(foot[after] - foot[before]) < 0.4 * height[before]
+
+    # A word is a component of these links with enough letters and little ink.
     links = coo_array((np.ones(is_next.sum()), (before[is_next], after[is_next])), shape=(len(parts), len(parts)))
     word = connected_components(links, directed=False)[1]
     inked = np.bincount(word, blots.areas[parts]) / np.bincount(word, height * width)

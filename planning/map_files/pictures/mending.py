@@ -1,6 +1,7 @@
-"""Adds to the walls what is drawn like them: pieces between doors, pillars, fills, and solid cores.
+"""Completes the walls with everything that is drawn like them: pieces between doors, pillars, fills, solid cores.
 
-Lengths and widths alone leave these out. Once the walls are known, their own pen and shade tell what else is wall.
+Tests of length and width alone leave these out. Once the walls are known, their pen width and grey show what else is
+wall.
 """
 
 from __future__ import annotations
@@ -17,11 +18,11 @@ from planning.map_files.pictures.strokes import Blots, at_least, grown, opened, 
 
 _SHORTEST_M: Final = 0.5
 _CRACK_M: Final = 0.12
-"""A piece that is this near to a wall belongs to it."""
+"""Distance within which a piece belongs to a wall."""
 _DOOR_M: Final = 2.0
 _PILLARS_M: Final = (0.3, 1.5)
 _SAME_GREY: Final = 14
-"""Of 255."""
+"""Number of grey levels, out of 255, within which two greys count as the same."""
 _FILLS: Final = (140, 232)
 """Greys that are too pale for ink, and are not paper."""
 
@@ -32,24 +33,26 @@ def like_walls(drawn: Bools, walls: Bools, cell_m: float) -> Bools:
 
 
 def with_pieces(walls: Bools, drawn: Bools, inside: Bools, cell_m: float) -> Bools:
-    """The walls with the strokes of their pen that continue a wall, or are the outline of a pillar.
+    """Return the walls with the strokes of their pen width that continue a wall, or are the outline of a pillar.
 
     Args:
-        walls: (h, w).
-        drawn: (h, w): the ink of their colour, with hollow walls filled.
-        inside: (h, w): the building.
+        walls: (h, w): the walls so far.
+        drawn: (h, w): the ink of the walls' colour, with hollow walls filled.
+        inside: (h, w): the cells of the building.
         cell_m: side of a cell.
     """
     like = like_walls(drawn, walls, cell_m) & inside
     blots = Blots(like)
     lengths_m = blots.lengths * cell_m
     is_straight = blots.shares(straight(like, like, round(_SHORTEST_M / cell_m))) > 0.85
-    # What hangs on thinner lines is a part of something else, such as the leaf of a door.
+
+    # A stroke that is attached to thinner lines is a part of something else, such as the leaf of a door.
     whole = Blots(drawn & ~walls)
     is_whole = blots.shares(whole.cells(whole.shares(grown(like, 1)) > 0.8)) > 0.5
     is_near = blots.shares(grown(walls, round(_CRACK_M / cell_m))) > 0.0
     words = Blots(grown(drawn & ~grown(walls, 1), round(0.15 / cell_m)))
     is_alone = blots.shares(words.cells(words.lengths * cell_m < _PILLARS_M[1] * 1.5 + 0.5)) > 0.5
+
     is_wall = np.zeros(len(lengths_m), dtype=np.bool_)
     ends = walls | blots.cells(is_straight & is_whole & (lengths_m > _SHORTEST_M))
     mended = walls.copy()
@@ -93,6 +96,7 @@ def with_cores(walls: Bools, greys: Bytes, inside: Bools, cell_m: float) -> Bool
     middles = greys[~grown(~(walls & (greys < 200)), 2)]
     if len(middles) < 0.05 * np.count_nonzero(walls) or not len(middles):
         return walls
+
     grey = int(np.median(middles))
     same = (greys >= max(grey - _SAME_GREY, 0)) & (greys <= grey + _SAME_GREY)
     cores = Blots(opened(same, round(TINT_M / 2 / cell_m)))
@@ -106,11 +110,13 @@ def with_fills(walls: Bools, ink: Ink, inside: Bools, cell_m: float) -> Bools:
     in_walls = ink.greys[pale & walls & ~ink.black]
     if len(in_walls) <= 0.01 * np.count_nonzero(walls):
         return walls
+
     grey = int(np.bincount(in_walls).argmax())
     same = opened(pale & (ink.greys > grey - _SAME_GREY) & (ink.greys < grey + _SAME_GREY), 1)
     broad = opened(same, round(1.3 * TINT_M / 2 / cell_m))
     if np.count_nonzero(broad) > 0.25 * np.count_nonzero(same):  # rooms have this grey, too
         return walls
+
     fills = Blots(same)
     rim = same & grown(~same, 1)
     is_fill = fills.shares(rim & grown(ink.black, 3)) > 0.7 * fills.shares(rim)

@@ -15,7 +15,7 @@ from planning.map_files.pictures.layout import Layout
 MOST_OFFERED: Final = 4
 
 _DIFFERENT: Final = 0.03
-"""Two floors differ if this share of them does."""
+"""Least share of their area in which two floors must differ to count as different."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,7 +23,7 @@ class OtherReading:
     """Another way to read a picture.
 
     Attributes:
-        label: how it differs, for people.
+        label: a readable text that says how this reading differs.
         choices: the keys and values behind ``#`` that select it.
         floor: its connected floor, to about 0.2 m; metres, map frame.
     """
@@ -39,7 +39,7 @@ def pick_readings(
     """The readings whose floors differ from the one taken and from each other, and are not much smaller.
 
     Args:
-        taken: what the chosen walls enclose.
+        taken: the layout of the chosen walls.
         tried: the label, the key, the value and the layout of each other reading, the most promising first.
         top_m: the height of the sheet.
     """

@@ -42,22 +42,22 @@ if TYPE_CHECKING:
     from planning.map_files.pictures.walls import PrintedWalls
 
 SHEETS_M: Final = (3.0, 600.0)
-"""Least and greatest length of what a sheet shows."""
+"""Least and greatest length of the area that a sheet shows."""
 
 _DRAWING_KEYS: Final = ("walls", "colour", "frame")
 _KEYS: Final = ("resolution", "length", "scale", "page", *_DRAWING_KEYS, "kind")
 _LEAST_OF_SHEET: Final = 0.1
-"""Walls that enclose a smaller share of the sheet may be a legend, beside a building that is too faint."""
+"""Least share of the sheet that the walls must enclose. Less may be a legend, beside a building that is too faint."""
 _MOST_MISSED: Final = 0.5
 """A floor is refused if the lines on it that may be walls are longer than this share of its own walls."""
 
 
 @dataclass(frozen=True, eq=False)
 class PictureReading:
-    """What a picture gave.
+    """The result of reading a picture.
 
     Attributes:
-        floor: with its doubts.
+        floor: the floor, with its doubts.
         grave_doubt: why the floor is probably wrong as a whole, as a sentence without a full stop; else empty.
         remedy: the choices that may mend a grave doubt, as the start of a list; or empty.
         others: the other ways of reading that were tried.
@@ -70,14 +70,14 @@ class PictureReading:
 
 
 def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Environment:
-    """The floor of the largest building in a picture, with the places at which it is in doubt.
+    """Read the floor of the largest building in a picture, with its doubts.
 
     If no lettering names its rooms, they get numbers.
 
     Args:
         path: an image, a PDF or an SVG.
         wanted: the choices behind ``#``; `maps/README.md` lists them.
-        containing: (2,) metres: take the part of the floor that holds this point; else the largest that is no
+        containing: (2,) metres: take the part of the floor that holds this point; else the largest that is not a
             courtyard.
 
     Raises:
@@ -99,12 +99,13 @@ def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Envi
 def read_picture(path: Path, wanted: str | None, containing: Floats | None = None) -> PictureReading:
     """As :func:`read_plan`, but a floor that is in grave doubt is a result, for a user who will correct it.
 
-    Its rooms have no numbers, because a correction may join or part them.
+    The rooms have no numbers, because a correction may join or split them.
     """
     choices = Choices(path, wanted, *_KEYS)
     picture, pixel_m, said, is_laser = _open_to_scale(choices)
     if is_laser:
-        return PictureReading(_read_laser_map(choices, picture, pixel_m, said, containing), "", "", ())
+        laser_floor = _read_laser_map(choices, picture, pixel_m, said, containing)
+        return PictureReading(laser_floor, grave_doubt="", remedy="", others=())
     from planning.environment.environment import Environment  # slow to import
     from planning.map_files.pictures.printed_floor import GAP_M, floor_within
     from planning.map_files.pictures.self_check import find_doubts
@@ -112,12 +113,14 @@ def read_picture(path: Path, wanted: str | None, containing: Floats | None = Non
     walls, solid = _read_walls(choices, picture, pixel_m)
     printed = floor_within(walls, solid)
     check_corners(path, int(shapely.get_num_coordinates(printed.space)), "cut out the part of the plan that you need")
+
     is_chosen = containing is not None or choices.accepts_part
     space, yards = (printed.space, []) if is_chosen else split_off_courtyards(printed.space)
     try:
         part = find_part(space, containing, least_width_m=2 * GAP_M)
     except NoSpace:
         raise _no_building(choices) from None
+
     area = shapely.Polygon(part.outer, part.holes)
     assumptions = [said, *_describe(walls, area.area, part.share), *describe_openings(printed.openings)]
     assumptions += map(_describe_yard, yards)
@@ -125,10 +128,11 @@ def read_picture(path: Path, wanted: str | None, containing: Floats | None = Non
     floor = Environment(
         part.outer, part.holes, path.stem, source=f"plan {path.name}", assumptions=assumptions, cut_off=cut_off
     ).with_doubts(find_doubts(walls, printed, area, cut_off))
+
     plan = _place_plan(choices, picture, pixel_m)
     sheet_m2 = plan.bounds[2] * plan.bounds[3]
     floor = with_lettered_rooms(floor, _read_labels(plan), are_names=False).with_plan(plan)
-    grave = None if choices.accepts_part else _doubt_gravely(choices, walls, floor, containing, sheet_m2, yards)
+    grave = None if choices.accepts_part else _find_grave_doubt(choices, walls, floor, containing, sheet_m2, yards)
     return PictureReading(floor, *(grave or ("", "")), walls.others)
 
 
@@ -155,7 +159,7 @@ def _place_plan(choices: Choices, picture: Image.Image, pixel_m: float) -> Origi
     return OriginalPlan(choices.path.absolute(), bounds, None if page is None else int(page))
 
 
-def _doubt_gravely(
+def _find_grave_doubt(
     choices: Choices,
     walls: PrintedWalls,
     floor: Environment,
@@ -163,7 +167,7 @@ def _doubt_gravely(
     sheet_m2: float,
     yards: Sequence[BaseGeometry],
 ) -> tuple[str, str] | None:
-    """Why a floor cannot be right, and which choices may mend it; None if it may be right."""
+    """Return why a floor cannot be right, and which choices may correct it; None if it may be right."""
     cell_m = walls.grid.cell_m
     drawn_m2 = floor.area + sum(part.area for part in floor.cut_off)
     drawn_m2 += max(walls.beyond_m2, sum(it.size for it in floor.doubts if it.kind == "area" and _is_beside(it, floor)))
@@ -173,11 +177,13 @@ def _doubt_gravely(
             f"the largest connected floor has only {floor.area:,.0f} m² of the {drawn_m2:,.0f} m² that are drawn",
             f"check the scale, take only broader lines for walls with {thicker}, ",
         )
+
     if drawn_m2 + walls.other_m2 < _LEAST_OF_SHEET * sheet_m2:
         return (
             f"the walls that were found enclose only {drawn_m2 / sheet_m2:.0%} of the sheet",
             "give a sharper picture of the building alone, ",
         )
+
     if choices.number("walls", ""):  # the user has said which lines are walls
         return None
     every_line = choices.spell(walls=f"{cell_m:.2g}", colour="walls")
@@ -186,6 +192,7 @@ def _doubt_gravely(
             f"its walls make an empty hall of {floor.area:,.0f} m², and other lines draw rooms in it",
             f"write {every_line} if these are walls, ",
         )
+
     edge = floor.polygon.boundary  # lines that stand free are furniture
     missed = [doubt for doubt in floor.doubts if doubt.kind == "line" and doubt.shape.dwithin(edge, 0.3)]
     if (missed_m := sum(doubt.size for doubt in missed)) > _MOST_MISSED * floor.polygon.length / 2:
@@ -203,10 +210,11 @@ def _is_beside(doubt: PlanDoubt, floor: Environment) -> bool:
 
 
 def _open_to_scale(choices: Choices) -> tuple[Image.Image, float, str, bool]:
-    """The picture of a plan, the side of its pixels in metres, that scale in words, and whether it is a laser map."""
+    """Return a plan's picture, the side of its pixels in metres, that scale in words, and whether it is a laser map."""
     path = choices.path
     if choices.name is not None:
         raise UnreadableMap(f"{path}: there is no choice '{choices.name}' for a picture: it has {'=, '.join(_KEYS)}=")
+
     on_paper = is_page(path)
     key, other = ("scale", "resolution") if on_paper else ("resolution", "scale")
     given = choices.number(key, "the scale, as 1:100" if on_paper else "the metres along a pixel, as 0.025")
@@ -218,6 +226,7 @@ def _open_to_scale(choices: Choices) -> tuple[Image.Image, float, str, bool]:
             f"{path}: a picture of a plan needs one scale: give the metres along the longer side of the building, as "
             f"in {path.name}#length=30, or {own.format(path.name)}{grid}"
         )
+
     if on_paper:
         picture, unit = open_page(path, choices.number("page", "its number"), choices.spell(page=1))
     else:
@@ -228,15 +237,17 @@ def _open_to_scale(choices: Choices) -> tuple[Image.Image, float, str, bool]:
             f"{path}: at this scale it is {pixel_m * max(picture.size):,.1f} m long, and plans of {SHEETS_M[0]:g} to "
             f"{SHEETS_M[1]:g} m are read: correct the scale, or cut out the part that you need"
         )
+
     if kind := choices.word("kind", "drawing", "laser"):
         is_laser = kind == "laser"
     else:
         is_laser = not (on_paper or any(map(choices.has, _DRAWING_KEYS))) and is_laser_map(picture)
+
     if length_m is not None and is_laser:
         if (hull := measure_floor(read_laser_cells(picture)[0])).is_empty:
             raise _no_white(choices)
         pixel_m = length_m / _length_of(hull)
-    elif length_m is not None:  # a first reading at a guessed scale tells how much of the sheet the building takes
+    elif length_m is not None:  # a first reading at a guessed scale shows how much of the sheet the building takes
         footprint, _ = enclose(_read_walls(choices, picture, pixel_m)[1])
         pixel_m *= length_m / _length_of(max(shapely.get_parts(footprint), key=shapely.area))
     said = f"scale 1:{pixel_m / unit:.4g}" if on_paper else f"{pixel_m / unit:.4g} m per pixel"
@@ -292,7 +303,7 @@ def _describe_yard(yard: BaseGeometry) -> str:
 
 
 def _describe(walls: PrintedWalls, area_m2: float, share: float) -> list[str]:
-    """Lines about what was taken for walls, and what was left out."""
+    """Return lines about which strokes were taken for walls, and what was left out."""
     cell_m = walls.grid.cell_m
     kind = "lines" if walls.has_colour else "black and grey lines"
     if walls.thinnest_m > cell_m:

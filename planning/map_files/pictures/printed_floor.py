@@ -16,7 +16,7 @@ from planning.map_files.pictures.walls import PrintedWalls
 from planning.map_files.wall_lines import close_gaps, widen
 
 GAP_M: Final = 0.3
-"""Narrower gaps and nooks are no floor."""
+"""Least width of floor. Narrower gaps and nooks are filled."""
 
 _LEAST_ROOM_M2: Final = 1.5
 _OUTLINED: Final = 0.85
@@ -29,10 +29,10 @@ class PrintedFloor:
 
     Attributes:
         space: all floor, connected or not.
-        openings: the gaps in the outer walls at which it ends.
+        openings: the gaps in the outer walls at which the floor ends.
         beside: areas outside the walls that may be rooms, too.
         opened: the doors that are drawn shut with their swing, each with the square metres behind it.
-        thin: likewise, the thin places of walls that were taken for doors.
+        thin: the thin stretches of walls that were taken for doors, each with the square metres behind it.
     """
 
     space: BaseGeometry
@@ -52,19 +52,22 @@ def floor_within(walls: PrintedWalls, solid: BaseGeometry) -> PrintedFloor:
     grid = walls.grid
     footprint, openings = enclose(solid)
     if shapely.is_empty(footprint):
-        return PrintedFloor(shapely.Polygon(), [], [], [], [])
+        return PrintedFloor(shapely.Polygon(), openings=[], beside=[], opened=[], thin=[])
+
     rooms, beside = find_outer_rooms(grid, walls.lines, walls.cells, footprint)
     space = shapely.difference(shapely.union_all([footprint, *rooms]), solid)
     space = widen(widen(space, -GAP_M / 2), GAP_M / 2)
     pieces = shapely.get_parts(shapely.simplify(shapely.difference(space, solid), 1.5 * grid.cell_m))
     parts = sorted(shapely.make_valid(pieces[shapely.area(pieces) > _LEAST_ROOM_M2]), key=lambda part: -part.area)
     parts[1:] = _indoors(walls, parts[1:])
+
     doors = find_swung_doors(grid, walls.lines, walls.cells, parts)
     space = shapely.union_all([*parts, *(door for door, _ in doors)])
     thin = find_thin_doors(
         grid, walls.ink.black, walls.cells, sorted(shapely.get_parts(space), key=lambda it: -it.area)
     )
     space = shapely.union_all([space, *(door for door, _ in thin)])
+
     known = shapely.union_all([*rooms, *beside])
     beside += [bay for bay in find_bays(footprint, space) if bay.intersection(known).area < 0.5 * bay.area]
     inner = widen(shapely.union_all(rooms), GAP_M)

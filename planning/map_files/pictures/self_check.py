@@ -1,4 +1,4 @@
-"""Compares a floor with the picture that it was read from, and finds the places at which they may differ."""
+"""Compares a floor with the picture that it was read from, and finds the areas in which they may differ."""
 
 from __future__ import annotations
 
@@ -22,37 +22,37 @@ from planning.map_files.pictures.walls import PrintedWalls
 from planning.map_files.wall_lines import widen
 
 _LEAST_WALL_M: Final = 1.2
-"""A shorter line is the leaf of a door, or hides nobody."""
+"""Least length of a line that may be a wall. A shorter line is the leaf of a door, or too short to hide a person."""
 _HEAVY_M: Final = (0.07, 0.1)
-"""No thinner line is heavy, and every broader one is."""
+"""Range of the width from which a line is heavy. No thinner line is heavy, and every broader line is."""
 _DOUBLE_M: Final = (0.07, 0.32)
 """Least and greatest distance between the two lines of a hollow wall."""
 _ROOM_M: Final = 1.2
-"""A room is wider than this, and a door is not."""
+"""Width that separates rooms, which are wider, from doors."""
 _TREADS_M: Final = (0.14, 0.42)
 _FLIGHTS_M: Final = (0.65, 3.5)
-"""Widths of stairs."""
+"""Least and greatest width of stairs."""
 _LEAST_TREADS: Final = 4
 _SHADED: Final = 0.7
-"""A grey area is in doubt if it gives back less than this share of the light that most of the floor does."""
-_THINGS_M2: Final = (0.3, 3.0)
-_LONGEST_THING_M: Final = 4.0
+"""A grey area is in doubt if its brightness is below this share of the brightness of most of the floor."""
+_SMALL_OBSTACLES_M2: Final = (0.3, 3.0)
+_LONGEST_SMALL_OBSTACLE_M: Final = 4.0
 _HALL_M2: Final = 40.0
-"""If more lies behind a door that only its swing shows, that may be a yard behind a window."""
+"""Area behind a door that only its swing shows, above which it is in doubt. It may be a yard behind a window."""
 _ROOM_OF_LINE_M: Final = 3.0
-"""A line matters as much as a room of this depth along it."""
+"""Weight of a doubtful line when doubts are sorted: it counts like a room of this depth along it."""
 
 
 def find_doubts(
     walls: PrintedWalls, printed: PrintedFloor, floor: shapely.Polygon, cut_off: Sequence[shapely.Polygon]
 ) -> list[PlanDoubt]:
-    """The doubts about a floor, the weightiest first. All areas are in metres, map frame.
+    """Return the doubts about a floor, the most important first. All areas are in metres, map frame.
 
     Args:
-        walls: what the floor was made from.
+        walls: the walls that the floor was made from.
         printed: the whole floor.
-        floor: its connected part.
-        cut_off: its other parts.
+        floor: the connected part that was chosen.
+        cut_off: the other parts.
     """
     on_floor = walls.grid.cells(floor)
     stairs = _stairs(walls, on_floor)
@@ -61,7 +61,7 @@ def find_doubts(
         *_as_doubts("line", walls.grid, _missed_walls(walls, on_floor & ~grown(stairs, 3)), 0.05),
         *_as_doubts("shade", walls.grid, _shades(walls, on_floor), 0.03),
         *_as_doubts("obstacle", walls.grid, _thin_walls(walls, on_floor), 0.06),
-        *_things(walls, floor),
+        *_small_obstacles(walls, floor),
         *_lost_rooms(walls, floor, cut_off, printed.beside),
         *(PlanDoubt("swing", door, behind_m2) for door, behind_m2 in printed.opened if behind_m2 > _HALL_M2),
         *(PlanDoubt("thin", door, behind_m2) for door, behind_m2 in printed.thin),
@@ -79,18 +79,19 @@ def _as_doubts(kind: DoubtKind, grid: SheetGrid, cells: Bools, margin_m: float) 
 
 
 def _missed_walls(walls: PrintedWalls, on_floor: Bools) -> Bools:
-    """The straight strokes on the floor that are drawn like walls, or that part two rooms however thin they are."""
+    """Return the straight strokes on the floor that are drawn like walls, or separate two rooms however thin."""
     grid = walls.grid
     clear = on_floor & ~grown(walls.cells, 2)
     # Inner walls may be much thinner than those that were found, but they are heavier than furniture.
     pen = round(pen_width(walls.ink.black & clear, grid.cell_m, 0.5))
     heavy = max(grid.count(_HEAVY_M[0]), min(pen + 2, max(4, grid.count(_HEAVY_M[1]))))
     like = (like_walls(walls.drawn, walls.cells, grid.cell_m) | at_least(walls.drawn, heavy)) & clear
+
     near = closed(walls.lines, 1)
     lines = straight(near, walls.lines & clear, grid.count(_LEAST_WALL_M)) & on_floor
     like = straight(like, like, grid.count(_LEAST_WALL_M))
     rim = grid.count(0.1)
-    like &= grown(like & ~grown(~on_floor, rim), rim + 1)  # not the rim of a wall, but up to the walls at its ends
+    like &= grown(like & ~grown(~on_floor, rim), rim + 1)  # excludes a wall's rim, but reaches the walls at both ends
     like |= _double_lines(walls, on_floor)
     return closed((like | _partitions(grid, lines, on_floor)) & on_floor, grid.count(0.15))  # a window is one doubt
 
@@ -106,10 +107,12 @@ def _double_lines(printed: PrintedWalls, on_floor: Bools) -> Bools:
     cell_m = printed.grid.cell_m
     if np.count_nonzero(walls & printed.drawn & ~black) < 0.3 * np.count_nonzero(walls):
         return np.zeros_like(walls)
+
     free = lines & ~grown(walls, 1)
     long = straight(closed(lines, 1), free, round(0.7 / cell_m)) & free
     pairs = closed(long, round(_DOUBLE_M[1] / 2 / cell_m))
     pairs &= ~grown(opened(pairs, round(_DOUBLE_M[1] / cell_m)), 2)  # hatching, tiles and stairs
+
     strips = Blots(at_least(pairs & ~long, max(2, round(_DOUBLE_M[0] / cell_m))))
     is_wall = strips.lengths * cell_m > _LEAST_WALL_M / 2
     is_wall &= strips.shares(grown(black & free, 2)) > 0.25 * strips.shares(grown(free, 2))
@@ -119,18 +122,20 @@ def _double_lines(printed: PrintedWalls, on_floor: Bools) -> Bools:
 
 
 def _partitions(grid: SheetGrid, lines: Bools, on_floor: Bools) -> Bools:
-    """Of some lines, those that begin at a wall and have the space of a room on both sides."""
+    """Return those lines that begin at a wall and have the space of a room on both sides."""
     step = grid.count(0.1)
     step_m = step * grid.cell_m
     blocked = coarse(~on_floor, step)
     drawn = coarse(lines, step)
     clear_m = ndimage.distance_transform_edt(~blocked & ~drawn) * step_m
+
     rooms = Blots(clear_m > _ROOM_M / 2, diagonal=False)
     middles = rooms.cells(rooms.areas * step_m**2 > 1.0)
     if not middles.any():
         return np.zeros_like(lines)
     apart, nearest = ndimage.distance_transform_edt(~middles, return_indices=True)
     room = np.where(apart * step_m < _ROOM_M, rooms.labels[tuple(nearest)], 0)
+
     most = ndimage.maximum_filter(room, 3)
     least = ndimage.minimum_filter(room, 3)
     parting = Blots((most != least) & (least > 0) & grown(drawn, 1) & ~blocked)
@@ -148,6 +153,7 @@ def _stairs(walls: PrintedWalls, on_floor: Bools) -> Bools:
     is_tread = (_TREADS_M[0] < depths_m) & (depths_m < _TREADS_M[1]) & (lengths_m < _FLIGHTS_M[1])
     is_tread &= lengths_m > np.maximum(0.6 * _FLIGHTS_M[0], 2.2 * depths_m)
     treads = paper.cells(is_tread & (paper.shares(grown(~paper.cells(is_tread), grid.count(_TREADS_M[1] / 2))) == 1.0))
+
     flights = Blots(opened(closed(treads, grid.count(0.06)), grid.count(_FLIGHTS_M[0] / 2)))
     pairs = np.unique(flights.labels[treads].astype(np.int64) * len(paper.areas) + paper.labels[treads])
     flight, tread = np.divmod(pairs, len(paper.areas))
@@ -180,13 +186,15 @@ def _thin_walls(walls: PrintedWalls, on_floor: Bools) -> Bools:
     return blots.cells(blots.lengths * grid.cell_m > 1.5 * _LEAST_WALL_M)
 
 
-def _things(walls: PrintedWalls, floor: shapely.Polygon) -> Iterator[PlanDoubt]:
-    """The small free-standing obstacles that are no solid ink, as columns are, and no piece of a wall."""
+def _small_obstacles(walls: PrintedWalls, floor: shapely.Polygon) -> Iterator[PlanDoubt]:
+    """Yield doubts about small free-standing obstacles that are neither solid ink, like columns, nor wall pieces."""
     solid = grown(opened(walls.ink.black & (walls.ink.greys < 200), walls.grid.count(0.08)), 1)
     for hole in map(shapely.Polygon, floor.interiors):
-        if _THINGS_M2[0] < hole.area < _THINGS_M2[1] and (core := hole.buffer(-0.16)).area:
+        if _SMALL_OBSTACLES_M2[0] < hole.area < _SMALL_OBSTACLES_M2[1] and (core := hole.buffer(-0.16)).area:
             points = shapely.get_coordinates(core.boundary.segmentize(0.05))
-            is_compact = shapely.minimum_bounding_radius(hole) < _LONGEST_THING_M / 2  # or it has walls on it
+            is_compact = (
+                shapely.minimum_bounding_radius(hole) < _LONGEST_SMALL_OBSTACLE_M / 2
+            )  # else walls are attached
             if is_compact and walls.grid.sample(solid, points).mean() < 0.8:
                 yield PlanDoubt("thing", hole.buffer(0.02, join_style="mitre"), hole.area)
 
@@ -194,7 +202,7 @@ def _things(walls: PrintedWalls, floor: shapely.Polygon) -> Iterator[PlanDoubt]:
 def _lost_rooms(
     walls: PrintedWalls, floor: BaseGeometry, cut_off: Sequence[shapely.Polygon], beside: Sequence[BaseGeometry]
 ) -> Iterator[PlanDoubt]:
-    """Rooms without a door, and areas like rooms that are no floor: those beside the walls, and broad parts of them."""
+    """Yield doubts about rooms without a door, and about room-like areas beside the walls or within broad walls."""
     grid = walls.grid
     broad = Blots(opened(closed(walls.cells, grid.count(0.15)), grid.count(0.7)))
     solids = [widen(grid.area_of(broad, part), -0.15) for part in range(1, len(broad.areas))]

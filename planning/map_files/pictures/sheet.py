@@ -22,20 +22,20 @@ MOST_FILE_BYTES: Final = 200_000_000
 CELL_M: Final = 0.02
 """Side of a cell: the thinnest walls are four cells wide, and most other lines one or two."""
 MOST_CELLS: Final = 6_000_000
-"""A larger sheet gets larger cells."""
+"""Greatest number of cells. A larger sheet gets larger cells."""
 
 POINT_M: Final = 0.0254 / 72
 """The unit of a PDF on paper."""
 
 _KEPT_PIXELS: Final = 4 * MOST_CELLS
-"""A larger picture is reduced as soon as it is read."""
+"""Greatest number of pixels that is kept. A larger picture is reduced as soon as it is read."""
 
 
 def open_picture(path: Path) -> tuple[Image.Image, float]:
-    """A picture, upright, in RGB on white; and how many pixels of the file lie along one of its own.
+    """Return a picture, upright, in RGB on white, and the factor by which its sides were reduced.
 
     Raises:
-        UnreadableMap: the file is no picture, is damaged, or is too large.
+        UnreadableMap: the file is not a picture, is damaged, or is too large.
     """
     check_size(path, MOST_FILE_BYTES)
     try:
@@ -64,7 +64,7 @@ _ORIENTATION: Final = 0x0112
 
 
 def _reduced(image: Image.Image, factor: int) -> Image.Image:
-    """The image in RGB on white, smaller by a factor. In strips, as each conversion of the whole takes 300 MB."""
+    """Return the image in RGB on white, reduced by a factor. It works in strips: a whole conversion takes 300 MB."""
     result = Image.new("RGB", (math.ceil(image.width / factor), math.ceil(image.height / factor)))
     for top in range(0, image.height, 256 * factor):
         strip = image.crop((0, top, image.width, min(top + 256 * factor, image.height)))
@@ -81,7 +81,7 @@ def open_page(path: Path, page: float | None, example: str) -> tuple[Image.Image
 
     Args:
         path: the file.
-        page: its number from 1; None: the only one.
+        page: the page's number from 1; None: the only page.
         example: how the user would name a page.
 
     Raises:
@@ -91,6 +91,7 @@ def open_page(path: Path, page: float | None, example: str) -> tuple[Image.Image
         if page not in (None, 1):
             raise UnreadableMap(f"{path}: it has 1 page: leave page= out")
         return SvgDrawing(path).render(2 * MOST_CELLS)
+
     import pypdfium2
 
     check_size(path, MOST_FILE_BYTES)
@@ -98,7 +99,8 @@ def open_page(path: Path, page: float | None, example: str) -> tuple[Image.Image
         with pypdfium2.PdfDocument(path) as document:
             pages = len(document)
             if (page is None and pages > 1) or (page or 1) not in range(1, pages + 1):
-                raise UnreadableMap(f"{path}: it has {pages} page{'s' * (pages != 1)}: name one, as in {example}")
+                noun = "page" if pages == 1 else "pages"
+                raise UnreadableMap(f"{path}: it has {pages} {noun}: name one, as in {example}")
             chosen = document[int(page or 1) - 1]
             zoom = math.sqrt(2 * MOST_CELLS / math.prod(chosen.get_size()))
             unit_m = POINT_M * _user_unit(document, int(page or 1) - 1)
@@ -110,7 +112,7 @@ def open_page(path: Path, page: float | None, example: str) -> tuple[Image.Image
 
 
 def _user_unit(document: Any, index: int) -> float:
-    """How many points a unit of a page has. Large sheets say so by ``/UserUnit``, which pdfium does not tell.
+    """Return the points per unit of a page. Large sheets state this as ``/UserUnit``, which pdfium does not report.
 
     So the page is saved alone: pdfium then writes its dictionary as plain text, even if the original was packed.
     """
@@ -129,7 +131,7 @@ def _user_unit(document: Any, index: int) -> float:
 def in_cells(picture: Image.Image, pixel_m: float) -> tuple[Bytes, float]:
     """The colours (h, w, 3) of a picture whose pixels have a side of ``pixel_m``, and the side of a cell, metres."""
     cell_m = max(CELL_M, pixel_m / 2, pixel_m * math.sqrt(picture.width * picture.height / MOST_CELLS))
-    if 1.0 <= pixel_m / cell_m <= 1.3:  # to resample by so little only blurs
+    if 1.0 <= pixel_m / cell_m <= 1.3:  # resampling by such a small factor only blurs
         return np.asarray(picture), pixel_m
     size = [max(1, math.floor(side * pixel_m / cell_m)) for side in picture.size]
     width, height = (min(side * cell_m / pixel_m, most) for side, most in zip(size, picture.size, strict=True))

@@ -1,4 +1,4 @@
-"""Finds the ways into rooms that are shut: doors that show by a swing or a thin line, or else the likeliest place."""
+"""Finds the doors of shut rooms: doors that show by a swing or a thin line, or else their likeliest position."""
 
 from __future__ import annotations
 
@@ -16,23 +16,23 @@ from planning.map_files.pictures.strokes import at_least, grown, pen_width
 DOOR_M: Final = 0.9
 """Width of a door that is suggested."""
 LEAST_ROOM_M2: Final = 3.0
-"""A smaller area that is no floor is a shaft or a cupboard."""
+"""Least area of a room. A smaller area that is not floor is a shaft or a cupboard."""
 
-_THIN: Final = 0.55
+_THIN_DOOR_SHARE: Final = 0.55
 """A door has less than this share of the ink of the wall around it."""
 _WALLED: Final = (0.65, 0.95)
-"""Least shares of a room's outline that run along heavy walls, and along any."""
+"""Least shares of a room's outline that run along heavy walls, and along any walls."""
 _THICKEST_M: Final = 1.0
 _FARTHEST_M: Final = 1.6
-"""A room that is farther from the floor belongs to another building."""
+"""Greatest distance of a room from the floor. A farther room belongs to another building."""
 _LEAVES_M: Final = np.arange(0.6, 1.25, 0.05)
 _RAYS: Final = 48
-"""Directions around a hinge; a quarter of them span a swing."""
+"""Number of directions around a hinge; a quarter of them span a swing."""
 _MOST_HINGES: Final = 20_000
 _OUT_M: Final = (0.02, 0.08, 0.15, 0.24)
 """Distances outside a room at which a hinge is looked for."""
-_WITHIN: Final = (0.35, 0.45, 0.55, 0.65, 0.75)
-"""At these shares of its radius, a swing is paper and a leaf is ink."""
+_RADIUS_SHARES: Final = (0.35, 0.45, 0.55, 0.65, 0.75)
+"""Shares of a swing's radius at which the swing must be paper, and the door's leaf must be ink."""
 _AHEAD_M: Final = (0.08, 0.14, 0.2, 0.26)
 
 
@@ -44,10 +44,10 @@ def find_swung_doors(
     Areas are in metres, map frame.
 
     Args:
-        grid: of the masks.
-        lines: (h, w): all that is drawn.
-        walls: (h, w).
-        parts: of the floor, the largest first.
+        grid: the grid of the masks.
+        lines: (h, w): all ink.
+        walls: (h, w): the cells of the walls.
+        parts: the parts of the floor, the largest first.
     """
     tree = shapely.STRtree(parts)
     near = grown(lines, 1)
@@ -91,21 +91,27 @@ def _find_swings(
     for leaf_m in _LEAVES_M.tolist():
         on_arc = around(near, leaf_m, np.arange(len(flat)), np.arange(_RAYS + quarter)[:, None])
         first, hinge = np.nonzero(np.logical_and.reduce([on_arc[ray : ray + _RAYS] for ray in range(1, quarter)]))
-        for radius_m in (*(share * leaf_m for share in _WITHIN), leaf_m + 0.16):  # an arc has paper on both sides
+        for radius_m in (
+            *(share * leaf_m for share in _RADIUS_SHARES),
+            leaf_m + 0.16,
+        ):  # an arc has paper on both sides
             is_clear = around(lines, radius_m, hinge, first + np.arange(3, quarter - 2)[:, None]).sum(axis=0) <= 1
             first = first[is_clear]
             hinge = hinge[is_clear]
+
         # The wall goes on beyond the jamb and behind the hinge, and not beyond the tip of the leaf.
         ends = np.stack([first, first + quarter])
         ahead = np.mean([around(walls, leaf_m + out_m, hinge, ends) for out_m in _AHEAD_M], axis=0)
         tips, jambs = np.take_along_axis(ends, ahead.argsort(axis=0), axis=0)
         is_swing = (np.ptp(ahead, axis=0) > 0.5) & around(walls, _AHEAD_M[0], hinge, jambs + _RAYS // 2)
-        is_swing &= np.all([around(near, share * leaf_m, hinge, tips) for share in _WITHIN], axis=0)
+        is_swing &= np.all([around(near, share * leaf_m, hinge, tips) for share in _RADIUS_SHARES], axis=0)
+
         for swing in np.flatnonzero(is_swing).tolist():
             at = hinges[hinge[swing]]
             arc = rays[(first[swing] + np.arange(2, quarter - 1)) % _RAYS]
             if (uneven_m := _unevenness(grid, lines, at, arc, leaf_m)) < 0.03 + 1.5 * grid.cell_m:
                 found.append((uneven_m, at, *(at + leaf_m * rays[end[swing] % _RAYS] for end in (jambs, tips))))
+
     taken: list[Floats] = []
     for _, pivot, jamb, tip in sorted(found, key=lambda swing: swing[0]):
         if all(np.hypot(*(pivot + jamb - other)) > 1.0 for other in taken):
@@ -114,7 +120,7 @@ def _find_swings(
 
 
 def _unevenness(grid: SheetGrid, lines: Bools, hinge: Floats, rays: Floats, leaf_m: float) -> float:
-    """By how many metres the first ink along some rays (n, 2) from a hinge (2,) departs from a circle."""
+    """Return by how many metres the first ink along some rays (n, 2) from a hinge (2,) departs from a circle."""
     radii_m = np.arange(0.75 * leaf_m, leaf_m + 0.1, grid.cell_m / 2)
     return float(np.ptp(radii_m[grid.sample(lines, hinge + radii_m[:, None, None] * rays).argmax(axis=0)]))
 
@@ -133,6 +139,7 @@ def find_thin_doors(
         outline = shapely.get_coordinates(shapely.segmentize(room.boundary, 0.05))
         if grid.sample(heavy, outline).mean() > _WALLED[0] and grid.sample(walled, outline).mean() > _WALLED[1]:
             shut.append(room)
+
     doors: list[tuple[shapely.Polygon, float]] = []
     reached = list(parts[:1])
     while reached and shut:
@@ -140,7 +147,7 @@ def find_thin_doors(
         reached = []
         for room in list(shut):
             door, weight = _weakest_place(grid, ink, room, beyond)
-            if isinstance(door, shapely.Polygon) and weight < _THIN:
+            if isinstance(door, shapely.Polygon) and weight < _THIN_DOOR_SHARE:
                 doors.append((door, room.area))
                 reached.append(room)
                 shut.remove(room)
@@ -175,7 +182,7 @@ def suggest_doors(
 
 
 def _weakest_place(grid: SheetGrid, ink: Bools, room: BaseGeometry, beyond: Bools) -> tuple[BaseGeometry | None, float]:
-    """The rectangle from a room to the cells ``beyond`` that holds least ink, and that as a share of the usual."""
+    """Return the doorway from a room to the cells ``beyond`` with the least ink, and its ink relative to the median."""
     ring = max(shapely.get_parts(shapely.orient_polygons(room)), key=shapely.area).exterior
     along_m = np.arange(0.0, ring.length, 0.1)
     first, last = (
@@ -184,6 +191,7 @@ def _weakest_place(grid: SheetGrid, ink: Bools, room: BaseGeometry, beyond: Bool
     )
     widths_m = np.maximum(np.hypot(*(last - first).T), 1e-9)
     outwards = (last - first)[:, ::-1] * (1.0, -1.0) / widths_m[:, None]
+
     depths_m = np.arange(0.0, _THICKEST_M, grid.cell_m)
     starts = first[:, None] + np.linspace(0.1, 0.9, 5)[:, None] * (last - first)[:, None]
     points = starts[:, :, None] + depths_m[:, None] * outwards[:, None, None]  # (place, ray, depth, 2)
@@ -191,6 +199,7 @@ def _weakest_place(grid: SheetGrid, ink: Bools, room: BaseGeometry, beyond: Bool
     is_way = arrived[:, :, -1].all(axis=1) & (widths_m > 0.8 * DOOR_M)
     if not is_way.any():
         return None, 1.0
+
     costs = (~arrived * (0.3 + grid.sample(ink, points))).mean(axis=(1, 2))
     best = int(np.where(is_way, costs, np.inf).argmin())
     depth_m = depths_m[arrived[best].all(axis=0).argmax()] + 0.1

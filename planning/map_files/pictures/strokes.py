@@ -28,10 +28,10 @@ class Blots:
 
     Attributes:
         labels: (h, w) int, the part of each cell.
-        areas: (n + 1,) int, cells.
+        areas: (n + 1,) int, the number of cells of each part.
         corners: (n + 1, 2) int, first row and column of the bounding box.
         spans: (n + 1, 2) int, height and width of the bounding box.
-        lengths: (n + 1,) float, its diagonal.
+        lengths: (n + 1,) float, the diagonal of the bounding box.
     """
 
     def __init__(self, mask: Bools, *, diagonal: bool = True) -> None:
@@ -53,7 +53,7 @@ class Blots:
         return mask
 
     def shares(self, mask: Bools) -> Floats:
-        """(n + 1,) float: how much of each part lies in a mask."""
+        """Return the share of each part that lies in a mask: (n + 1,) float."""
         return np.asarray(np.bincount(self.labels[mask], minlength=len(self.areas)) / np.maximum(self.areas, 1))
 
     def at_border(self) -> Bools:
@@ -82,7 +82,7 @@ def _shifts(mask: Bools, width: int, sign: int) -> Iterator[Bools]:
 
 
 def at_least(mask: Bools, width: int) -> Bools:
-    """The strokes that are at least ``width`` wide: an opening by a disc, several times as fast as that of scipy."""
+    """Return the strokes that are at least ``width`` wide: an opening by a disc, several times faster than scipy's."""
     core = np.ones_like(mask)
     wide = np.zeros_like(mask)
     for shifted in _shifts(mask, width, 1):
@@ -93,7 +93,7 @@ def at_least(mask: Bools, width: int) -> Bools:
 
 
 def grown(mask: Bools, reach: int) -> Bools:
-    """The mask with all cells that are at most ``reach`` rows and columns away."""
+    """Dilate a mask: add all cells that are at most ``reach`` rows and columns away."""
     return swept(mask, reach, np.logical_or)
 
 
@@ -103,7 +103,7 @@ def opened(mask: Bools, reach: int) -> Bools:
 
 
 def closed(mask: Bools, reach: int) -> Bools:
-    """The mask with the gaps that hold no square of ``2 * reach + 1`` cells."""
+    """Close a mask: fill the gaps that hold no square of ``2 * reach + 1`` cells."""
     return ~opened(~mask, reach)
 
 
@@ -151,13 +151,13 @@ def straight(mask: Bools, among: Bools, length: int) -> Bools:
 
 
 def usual_width(mask: Bools) -> float:
-    """The mean width of the strokes of a mask: twice their area by their outline."""
+    """Return the mean width of the strokes of a mask: twice their area, divided by the length of their outline."""
     outline = np.count_nonzero(mask[1:] != mask[:-1]) + np.count_nonzero(mask[:, 1:] != mask[:, :-1])
     return 2 * int(np.count_nonzero(mask)) / max(int(outline), 1)
 
 
 def pen_width(mask: Bools, cell_m: float, share: float) -> float:
-    """The width in cells that a share of the length of some strokes does not exceed."""
+    """Return a quantile of the strokes' widths, in cells. This share of the strokes' length is no wider."""
     cuts = []
     for lines in (mask[::3], mask[:, ::3].T):
         edges = np.flatnonzero(np.diff(lines, axis=1, prepend=False, append=False))

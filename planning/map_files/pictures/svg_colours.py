@@ -1,4 +1,4 @@
-"""Works out the functions of CSS that the renderer lacks. It would leave out each line that has such a colour."""
+"""Evaluates the CSS functions that the renderer lacks. It would leave out each line that has such a colour."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ _PAINT: Final = re.compile(
 )
 _WITH_ALPHA: Final = re.compile(r"\b(rgb|hsl)a?\(([^(),/]{5,60})/\s*(\d*\.?\d+)(%?)\s*\)", re.I)
 _DEEPEST: Final = 8
-"""Functions within each other that are worked out. Variables may refer to each other in a circle."""
+"""Greatest depth to which nested functions are evaluated. Variables may refer to each other in a circle."""
 _LONGEST: Final = 80
-"""A longer value of a variable is no colour."""
+"""Greatest length of a variable's value. A longer value is not a colour."""
 
 
 def with_plain_colours(text: str) -> str:

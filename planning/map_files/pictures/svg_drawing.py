@@ -21,7 +21,7 @@ from planning.map_files.text_file import UnreadableMap, read_text
 _PIXELS_PER_INCH: Final = 96.0
 _INCH_M: Final = 0.0254
 _UNITS: Final = {"": 1.0, "px": 1.0, "pt": 96 / 72, "pc": 16.0, "in": 96.0, "cm": 96 / 2.54, "mm": 96 / 25.4}
-"""In the pixels of CSS."""
+"""The length of each unit in CSS pixels."""
 _NUMBER: Final = r"[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?"
 _UNDRAWN: Final = frozenset({"defs", "symbol", "clipPath", "mask", "pattern", "marker"})
 _FONT_SIZE: Final = 16.0
@@ -32,7 +32,7 @@ class SvgDrawing:
     """An SVG file. A drawing without a unit has 96 pixels to the inch, as browsers print it.
 
     Raises:
-        UnreadableMap: the file is no SVG, or has no size.
+        UnreadableMap: the file is not SVG, or has no size.
     """
 
     def __init__(self, path: Path) -> None:
@@ -45,12 +45,14 @@ class SvgDrawing:
             self._root = ElementTree.fromstring(self._text)
         except ElementTree.ParseError as fault:
             raise self._refusal(str(fault)) from None
+
         box = _numbers(self._root.get("viewBox", ""))
         sides = [_length(self._root.get(side, "")) for side in ("width", "height")]
         if len(box) != 4:
             box = [0.0, 0.0, *sides]
         if _tag(self._root) != "svg" or not 0.0 < min(box[2:]) <= max(box[2:]) < math.inf:
             raise self._refusal("it has no svg element with a viewBox, or with a width and a height")
+
         zoom = min((side / span for side, span in zip(sides, box[2:], strict=True) if side > 0.0), default=1.0)
         self._box = np.array(box)
         self._sides = np.array([side or zoom * span for side, span in zip(sides, box[2:], strict=True)])
@@ -123,8 +125,7 @@ def _transform(text: str) -> Floats:
             matrix = matrix @ _matrix(values[0], 0, 0, values[-1], 0, 0)
         elif name == "rotate":
             degrees, x, y = [*values, 0, 0, 0][:3]
-            cos = math.cos(math.radians(degrees))
-            sin = math.sin(math.radians(degrees))
+            cos, sin = math.cos(math.radians(degrees)), math.sin(math.radians(degrees))
             matrix = matrix @ _matrix(cos, sin, -sin, cos, x, y) @ _matrix(1, 0, 0, 1, -x, -y)
     return matrix
 
@@ -140,7 +141,7 @@ def _style(element: ElementTree.Element, name: str) -> str:
 
 
 def _length(text: str) -> float:
-    """In the pixels of CSS; 0 if the length is relative or missing."""
+    """Return a length in CSS pixels; 0 if the length is relative or missing."""
     found = re.fullmatch(rf"\s*({_NUMBER})\s*([a-z]*)\s*", text)
     return float(found[1]) * _UNITS.get(found[2], 0.0) if found else 0.0
 

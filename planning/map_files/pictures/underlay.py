@@ -13,7 +13,7 @@ from planning.map_files.pictures.sheet import open_page, open_picture
 from planning.map_files.text_file import is_page
 
 LONGEST_SIDE: Final = 2400
-"""Pixels."""
+"""Greatest width and height of the picture, in pixels."""
 
 _MOST_COPIED_BYTES: Final = 2_000_000
 
@@ -43,7 +43,7 @@ def open_underlay(plan: OriginalPlan) -> Image.Image:
 
 
 def _fit(plan: OriginalPlan) -> tuple[tuple[int, int], tuple[float, float]]:
-    """The width and height of a drawn plan in pixels, and those of a pixel in metres."""
+    """Return the width and height of a drawn plan in pixels, and the width and height of a pixel in metres."""
     west, south, east, north = plan.bounds
     pixel_m = max(east - west, north - south) / LONGEST_SIDE
     width = max(1, round((east - west) / pixel_m))
@@ -52,7 +52,7 @@ def _fit(plan: OriginalPlan) -> tuple[tuple[int, int], tuple[float, float]]:
 
 
 def _draw_dxf(plan: OriginalPlan) -> Image.Image:
-    """The lines of all visible layers, so that those show which were not taken for walls."""
+    """Draw the lines of all visible layers, so that the lines that were not taken for walls show too."""
     from planning.map_files.cad.dxf_file import read_visible_lines
 
     size, (wide_m, high_m) = _fit(plan)
@@ -75,6 +75,7 @@ def _draw_grid(plan: OriginalPlan) -> Image.Image:
     greys = np.full(cells.free.shape, _OCCUPIED, np.uint8)
     greys[cells.unexplored] = _UNEXPLORED
     greys[cells.free] = _FREE
+
     size, (wide_m, high_m) = _fit(plan)
     shrunk = max(1, int(wide_m / grid.resolution_m))  # else thin walls would fall between the samples
     west = plan.bounds[0]

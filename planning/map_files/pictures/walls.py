@@ -1,7 +1,7 @@
-"""Tells walls from the other ink of a plan: words, door swings, furniture, signs.
+"""Separates walls from the other ink of a plan: words, door swings, furniture, signs.
 
-No one width of stroke parts them in all plans. So thinner strokes are left out step by step, and the floor tells when
-to stop: door swings have gone when the rooms are connected, and walls begin to go when rooms merge.
+No single stroke width separates them in all plans. So thinner strokes are left out step by step, and the floor shows
+when to stop: door swings have gone when the rooms are connected, and walls begin to go when rooms merge.
 """
 
 from __future__ import annotations
@@ -25,16 +25,16 @@ from planning.map_files.pictures.other_readings import OtherReading, pick_readin
 from planning.map_files.pictures.strokes import Blots, at_least, grown, opened, straight
 
 BROAD_M: Final = 0.14
-"""A stroke of this width is a wall, also if it is short or bent."""
+"""Width from which a stroke is a wall, even if it is short or bent."""
 
 _STRAIGHT_M: Final = 0.8
 """A thinner wall is straight over this length, and the swing of a door is not."""
-_JOINED: Final = 0.85
+_JOINED_SHARE: Final = 0.85
 """Doors are open if this share of the floor is connected: lifts and cupboards are shut in any plan."""
-_MERGED: Final = 0.08
+_MERGED_SHARE: Final = 0.08
 """Walls have gone if this share of the rooms has merged with others."""
-_KEPT: Final = 0.6
-"""Outer walls have gone if the building has shrunk below this share; less is lost with terraces and dimensions."""
+_KEPT_SHARE: Final = 0.6
+"""Outer walls have gone if the building has shrunk below this share. Terraces and dimension lines account for less."""
 _FINE_M: Final = 0.08
 _WINDOWS_M: Final = (0.5, 6.0)
 _SIGN_M: Final = 1.5
@@ -47,12 +47,12 @@ class PrintedWalls:
     """The walls of a plan, and what was decided on the way. All masks are (h, w) bool, and cover only the building.
 
     Attributes:
-        grid: of the masks.
+        grid: the grid of the masks.
         cells: the walls.
         ink: all ink.
         drawn: the ink of the walls' colours, with hollow walls filled.
-        lines: all that is drawn, in any colour and however faint, but no coloured areas.
-        thinnest_m: thinner strokes were left out.
+        lines: all ink, in any colour and however faint, but without coloured areas.
+        thinnest_m: the width of the thinnest wall. Thinner strokes were left out.
         has_frame: whether a frame was left out.
         has_colour: whether walls may be coloured.
         beyond_m2: area beside the building that only thinner strokes enclose.
@@ -81,7 +81,7 @@ def find_walls(
     """The walls of the largest building on a sheet; None if it has none.
 
     Args:
-        ink: of the sheet.
+        ink: the ink of the sheet.
         cell_m: side of a cell.
         thinnest_m: width of the thinnest wall; None: find it.
         colour: whether walls are drawn in colour, too; None: if black ink alone makes no building with rooms.
@@ -95,21 +95,24 @@ def find_walls(
         coloured = _Drawing(ink.black | (ink.of_main_colour & strokes), cell_m, frame)
         black = drawing.reading(2)[1]
         both = coloured.reading(2)[1]
-        colour = both.area_m2 > 2 * black.area_m2 or (both.rooms > 2 * black.rooms and both.joined > _JOINED)
+        colour = both.area_m2 > 2 * black.area_m2 or (both.rooms > 2 * black.rooms and both.joined > _JOINED_SHARE)
         drawing = coloured if colour else drawing
         word, layout = ("signs", black) if colour else ("walls", both)
         others.append((f"coloured lines are {word}", "colour", word, layout))
+
     width = drawing.choose_width() if thinnest_m is None else min(max(1, round(thinnest_m / cell_m)), 25)
     walls, layout = drawing.reading(width)
     if not walls.any():
         return None
+
     inside = layout.inside()
     whole = drawing.reading(1)[1]
     is_emptied = layout.rooms <= 3 and Layout((ink.black | ink.coloured) & inside, cell_m).rooms > 3 * layout.rooms + 1
     other = Layout(drawing.large & ~grown(whole.inside(), round(0.5 / cell_m)), cell_m)
-    drawing.reading(width + 2)  # to be offered
+    drawing.reading(width + 2)  # computed only so that it is among the other readings
     for tried, enclosed in sorted(drawing.tried(), key=lambda it: abs(it[0] - width)):
         others.append((f"walls from {100 * tried * cell_m:.0f} cm", "walls", f"{tried * cell_m:.3g}", enclosed))
+
     top_m = len(walls) * cell_m
     box = _box_around(walls | inside, round(_MARGIN_M / cell_m))
     walls = walls[box]
@@ -119,18 +122,18 @@ def find_walls(
     walls = with_windows(walls, drawing.panes[box] & grown(inside, round(0.3 / cell_m)), inside, cell_m)
     walls = with_fills(walls, ink, inside, cell_m)
     return PrintedWalls(
-        SheetGrid(drawing.large.shape, cell_m, 0.0, top_m).within(box),
-        with_cores(with_pieces(walls, drawn, inside, cell_m), ink.greys, inside, cell_m),
-        ink,
-        drawn,
-        ink.black | ink.faint | strokes[box],
-        width * cell_m,
-        drawing.has_frame,
-        bool(colour),
-        whole.area_m2 - layout.area_m2,
-        is_emptied,
-        other.area_m2 if other.rooms >= 3 and other.area_m2 > 0.2 * layout.area_m2 else 0.0,
-        pick_readings(layout, others, top_m),
+        grid=SheetGrid(drawing.large.shape, cell_m, 0.0, top_m).within(box),
+        cells=with_cores(with_pieces(walls, drawn, inside, cell_m), ink.greys, inside, cell_m),
+        ink=ink,
+        drawn=drawn,
+        lines=ink.black | ink.faint | strokes[box],
+        thinnest_m=width * cell_m,
+        has_frame=drawing.has_frame,
+        has_colour=bool(colour),
+        beyond_m2=whole.area_m2 - layout.area_m2,
+        is_emptied=is_emptied,
+        other_m2=other.area_m2 if other.rooms >= 3 and other.area_m2 > 0.2 * layout.area_m2 else 0.0,
+        others=pick_readings(layout, others, top_m),
     )
 
 
@@ -186,7 +189,7 @@ class _Drawing:
         self._readings: dict[int, tuple[Bools, Layout]] = {}
 
     def reading(self, width: int) -> tuple[Bools, Layout]:
-        """The walls, and what they enclose."""
+        """Return the walls whose strokes are at least ``width`` cells wide, and their layout."""
         if width not in self._readings:
             cell_m = self._cell_m
             wide = at_least(self.filled, width)
@@ -200,7 +203,7 @@ class _Drawing:
         return self._readings[width]
 
     def tried(self) -> list[tuple[int, Layout]]:
-        """The widths that have been read so far, with what the walls enclose at each."""
+        """Return the widths that have been read so far, each with the layout of its walls."""
         return [(width, layout) for width, (_, layout) in sorted(self._readings.items())]
 
     def _may_be_walls(self, blots: Blots) -> Bools:
@@ -213,12 +216,15 @@ class _Drawing:
         return np.asarray((lengths_m > LARGE_M) | is_piece | is_block | is_wall)
 
     def _loses_walls(self, width: int) -> bool:
-        """Whether the strokes that go at a width are broad, and enclose or part rooms: no shut room is worth that."""
+        """Return whether the strokes that go at a width are broad, and enclose or separate rooms.
+
+        Opening a shut room is not worth the loss of such strokes.
+        """
         if width == 1 or (width - 1) * self._cell_m < _FINE_M:
             return False
         before = self.reading(width - 1)[1]
         after = self.reading(width)[1]
-        return after.merged_since(before) > _MERGED or after.area_m2 < 0.8 * before.area_m2
+        return after.merged_since(before) > _MERGED_SHARE or after.area_m2 < 0.8 * before.area_m2
 
     def choose_width(self) -> int:
         """The width in cells of the thinnest wall."""
@@ -230,10 +236,11 @@ class _Drawing:
             if layout.area_m2 < 0.4 * whole_m2 or self._loses_walls(width):
                 break
             joined[width] = layout.joined
-            if layout.joined >= _JOINED:
+            if layout.joined >= _JOINED_SHARE:
                 break
-        first = next(width for width, share in joined.items() if share >= _JOINED * max(joined.values()))
-        # The thin strokes end where the first peak of the lengths of strokes, by their width, is over.
+        first = next(width for width, share in joined.items() if share >= _JOINED_SHARE * max(joined.values()))
+
+        # The histogram of stroke length by width has a first peak for the thin strokes. They end in the next valley.
         areas = [np.count_nonzero(at_least(self.filled, width)) for width in range(1, self._broadest + 2)]
         lengths = np.array([(more - less) / width for width, (more, less) in zip(widths, pairwise(areas), strict=True)])
         peak = int(np.argmax(lengths >= 0.5 * lengths.max()))
@@ -242,12 +249,13 @@ class _Drawing:
             if lengths[valley] > lengths[valley - 1] and lengths[valley - 1] < 0.5 * lengths[peak]:
                 break
             valley += 1
+
         before = self.reading(first)[1]
-        # Terraces and dimensions have fine lines. What broader ones enclose is a part of the building.
+        # Terraces and dimensions have fine lines. The area that broader lines enclose is a part of the building.
         fine = max(first, round(_FINE_M / self._cell_m))
         for width in range(valley, first, -1):
             layout = self.reading(width)[1]
-            least_m2 = max(_KEPT * before.area_m2, 0.99 * self.reading(min(width, fine))[1].area_m2)
-            if layout.area_m2 >= least_m2 and layout.merged_since(before) < _MERGED:
+            least_m2 = max(_KEPT_SHARE * before.area_m2, 0.99 * self.reading(min(width, fine))[1].area_m2)
+            if layout.area_m2 >= least_m2 and layout.merged_since(before) < _MERGED_SHARE:
                 return width
         return first

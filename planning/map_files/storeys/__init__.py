@@ -1,1 +1,1 @@
-"""How do the maps of several storeys become one building?"""
+"""Joins the maps of several storeys, with their stairs and lifts, into one building."""

@@ -1,4 +1,4 @@
-"""What a building file leaves in doubt whatever its format, and which doubts its stairs and lifts have settled."""
+"""The doubts that a building file of any format can raise, and the test whether stairs and lifts settle them."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from planning.environment.environment import Environment
 from planning.environment.plan_doubts import DoubtKind, PlanDoubt
 
 LEAST_ROOM_M2: Final = 3.0
-"""A smaller area that is left out is a duct or a cupboard, and raises no doubt."""
+"""Least area of a left-out part that raises a doubt. A smaller part is a duct or a cupboard."""
 
 _THICKEST_WALL_M: Final = 0.7
 _DOOR_M: Final = 0.9
@@ -20,12 +20,20 @@ _OVERLAP_M: Final = 0.05
 _MARK_M: Final = 0.5
 """Half the width of the mark of a doubt that has no area of its own."""
 
-_WEIGHTS: Final[tuple[DoubtKind, ...]] = ("unsupported", "element", "storey", "flight", "entrance", "drop", "lift")
-"""What can make a robot fall or touch comes first. Rooms that are left out come after all of these."""
+_KINDS_BY_IMPORTANCE: Final[tuple[DoubtKind, ...]] = (
+    "unsupported",
+    "element",
+    "storey",
+    "flight",
+    "entrance",
+    "drop",
+    "lift",
+)
+"""The kinds of doubts by importance: first those that can make a robot fall or collide. Left-out rooms come last."""
 
 
 def doubt_at(kind: DoubtKind, shape: shapely.Geometry, detail: str = "") -> PlanDoubt:
-    """A doubt about an area, or about what lies around a line or a point; metres."""
+    """Return a doubt about an area, or about the surroundings of a line or a point; metres."""
     areas = [it for it in shapely.get_parts(shapely.buffer(shape, 0.0).simplify(0.01)) if it.area > 0.01]
     marked = shapely.MultiPolygon(areas) if areas else shapely.buffer(shape, _MARK_M, quad_segs=2)
     return PlanDoubt(kind, marked, marked.area, detail)
@@ -38,14 +46,14 @@ def doubt_storey(floor: Environment) -> PlanDoubt:
 
 
 def with_parts_in_doubt(floor: Environment) -> Environment:
-    """A map with a doubt about each room that is cut off from it, and with all its doubts in order of weight."""
+    """Return a map with a doubt about each room that is cut off, and with all doubts sorted by importance."""
     parts = [part for part in floor.cut_off if part.area >= LEAST_ROOM_M2 and not part.buffer(-_DOOR_M / 2).is_empty]
     beside = floor.polygon.buffer(_THICKEST_WALL_M, join_style="mitre") if parts else floor.polygon
     doubts = [*floor.doubts]
     for part in parts:
         door = _find_door(part, floor.polygon, beside)
         doubts.append(doubt_at("apart", part) if door is None else PlanDoubt("door", door, part.area))
-    ranks = {kind: rank for rank, kind in enumerate(_WEIGHTS)}
+    ranks = {kind: rank for rank, kind in enumerate(_KINDS_BY_IMPORTANCE)}
     return floor.with_doubts(sorted(doubts, key=lambda it: (ranks.get(it.kind, len(ranks)), -it.size)))
 
 
@@ -80,7 +88,7 @@ def is_settled(doubt: PlanDoubt, building: Building, storey: int) -> bool:
 
 
 def _find_reached(building: Building, start: int) -> set[int]:
-    """The storeys to which stairs and lifts lead from one."""
+    """Return the storeys that can be reached from ``start`` by stairs and lifts."""
     joints = [*({it.foot, it.head} for it in building.flights), *(set(it.storeys) for it in building.lifts)]
     reached = {start}
     for _ in building.storeys:

@@ -39,7 +39,7 @@ class DrawnStairs(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fiel
     """With ``true``, each turn is a level landing, as in a dog-leg. With ``false``, the steps wind round the turns. A
     list gives each level stretch by two distances along the middle line, from the first end."""
     ramp: bool = False
-    """Whether it is a ramp, which robots on wheels take too."""
+    """Whether the flight is a ramp, which wheeled robots can use too."""
 
 
 class DrawnLift(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit_defaults=True):
@@ -50,7 +50,7 @@ class DrawnLift(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     storeys: tuple[str, ...] = ()
     """The names of the storeys at which the lift stops. Default: all."""
     kind: LiftKind = "lift"
-    """The kind of connection. For an escalator or stairs, the outline is all that they cover."""
+    """The kind of connection. For an escalator or stairs, the outline is the whole area that they cover."""
 
 
 class DrawnStorey(NamedTuple):
@@ -63,7 +63,7 @@ class DrawnStorey(NamedTuple):
 
 @dataclass(frozen=True)
 class DrawnBuilding:
-    """All that :func:`planning.map_files.storeys.stacking.stack` needs."""
+    """The storeys, stairs and lifts from which :func:`planning.map_files.storeys.stacking.stack` makes a floor."""
 
     name: str
     storeys: tuple[DrawnStorey, ...]

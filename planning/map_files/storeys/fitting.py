@@ -1,4 +1,4 @@
-"""Adds the stairs and lifts of a file to its storeys as far as they fit, and names the others."""
+"""Adds those stairs and lifts of a file to its storeys that fit, and reports the others."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from planning.map_files.storeys.site import Site
 from planning.map_files.storeys.stacking import LANDING_M
 
 _MOST_LISTED: Final = 4
-"""Stairs or lifts that one sentence names."""
+"""Greatest number of stairs or lifts that one sentence names."""
 
 
 class _Place(NamedTuple):
@@ -30,7 +30,7 @@ class _Place(NamedTuple):
 
 
 def add_joints(site: Site, stairways: Sequence[Stairway], cabins: Sequence[Cabin]) -> list[str]:
-    """Add the flights, then the lifts, and then the stairs that only persons take. Returns what to say about them.
+    """Add the flights, then the lifts, and then the stairs that only persons take. Return the assumptions about them.
 
     Wings are opened only after the flights between the storeys, whose landings may join a wing to its storey.
     """
@@ -39,6 +39,7 @@ def add_joints(site: Site, stairways: Sequence[Stairway], cabins: Sequence[Cabin
     site.open_wings([it.reach for it in failed] + [it.doorways for it in cabins])
     placed = [site.place_stairway(it) for it in failed]
     laid += _add_flights(site, [it for it, old in zip(placed, failed, strict=True) if it.levels != old.levels])
+
     lifts = [(cabin, _add_cabin(site, site.place_cabin(cabin))) for cabin in cabins]
     others = [
         (stairway, it.closed is not None and _add_closed(site, it.closed))
@@ -46,16 +47,17 @@ def add_joints(site: Site, stairways: Sequence[Stairway], cabins: Sequence[Cabin
         if not _is_laid(site, it) and not (it.closed and _is_closed_already(site, it.closed))
     ]
     site.close_wings()
+
     for stairway in (it for it in laid if it.doubt):
         site.doubt("entrance", stairway.shape, stairway.levels, stairway.doubt)
     said = [*filter(None, dict.fromkeys(guess for it in laid for guess in it.guesses))]
     if site.wings:
         said.append(f"parts of a level that have their own stairs or lift are storeys too: {', '.join(site.wings)}")
-    return [*said, *_tell_of_stairs(site, others), *_tell_of_lifts(site, lifts)]
+    return [*said, *_report_stairs(site, others), *_report_lifts(site, lifts)]
 
 
-def _tell_of_stairs(site: Site, stairways: Sequence[tuple[Stairway, bool]]) -> list[str]:
-    """Doubt and name the stairs without a flight. Each comes with whether it was kept for persons."""
+def _report_stairs(site: Site, stairways: Sequence[tuple[Stairway, bool]]) -> list[str]:
+    """Raise doubts about the stairs without a flight, and list them. Each flag says if they were kept for persons."""
     left_out: list[_Place] = []
     closed: list[_Place] = []
     for shown, is_kept in stairways:
@@ -80,16 +82,17 @@ def _find_fault(site: Site, stairway: Stairway) -> str:
     if not stairway.fits:
         return stairway.fault
     if not all(site.storey(it).floor.polygon.dwithin(stairway.shape, LANDING_M) for it in stairway.levels):
-        limit = f", and a building has at most {MOST_STOREYS} storeys" * (len(site.numbers) == MOST_STOREYS)
+        is_at_limit = len(site.numbers) == MOST_STOREYS
+        limit = f", and a building has at most {MOST_STOREYS} storeys" if is_at_limit else ""
         return f"they lie apart from the part of the floor that is taken{limit}"
     is_full = len(site.drawn.stairs) == MOST_FLIGHTS
     return f"a building has at most {MOST_FLIGHTS} flights of stairs" if is_full else stairway.fault
 
 
 def _add_flights(site: Site, stairways: Sequence[Stairway]) -> list[Stairway]:
-    """Add the first fit of each stairway. Returns those that have got a flight.
+    """Add the first fit of each stairway, and return the stairways that have got a flight.
 
-    A flight may bar the next one in its well. The flights of that well are then laid once more, from the top down.
+    A flight may block the next one in its well. The flights of that well are then laid once more, from the top down.
     """
     laid: list[Stairway] = []
     well: list[Stairway] = []
@@ -124,7 +127,7 @@ def _add_flight(site: Site, stairway: Stairway) -> Fit | None:
 
 
 def _is_laid(site: Site, stairway: Stairway) -> bool:
-    """Whether a flight lies in the place of some stairs. Files show some both as a way and as a room."""
+    """Return whether a flight already lies where some stairs are. Files may show stairs as both a way and a room."""
     names = [site.storey(it).name for it in stairway.levels]
     return any(
         shapely.LineString([it.ends[0][:2], *it.turns, it.ends[1][:2]])
@@ -157,7 +160,7 @@ def _is_closed_already(site: Site, cabin: Cabin) -> bool:
 
 
 def _add_closed(site: Site, cabin: Cabin) -> bool:
-    """Add stairs that only persons take, without what the flights beside them need. Returns whether they fit."""
+    """Add stairs that only persons take, without the space that flights beside them need. Return whether they fit."""
     building = number_building(site.drawn)
     numbers = {site.numbers[level] for level in cabin.doorways}
     taken = [it.outline(2.0 * RAIL_M) for it in building.flights if numbers & {it.foot, it.head}]
@@ -168,7 +171,7 @@ def _add_closed(site: Site, cabin: Cabin) -> bool:
 
 
 def _add_cabin(site: Site, cabin: Cabin) -> list[str]:
-    """Add a cabin with the levels whose floor its doorways reach. Returns these, or none if it does not fit."""
+    """Add a cabin that stops at the levels that its doorways reach. Return these levels; none if it does not fit."""
     stops = {}
     for level in (it for it in site.numbers if it in cabin.doorways):
         floor = site.storey(level).floor.polygon
@@ -186,8 +189,8 @@ def _add_cabin(site: Site, cabin: Cabin) -> list[str]:
     return [*stops] if is_taken else []
 
 
-def _tell_of_lifts(site: Site, lifts: Sequence[tuple[Cabin, Sequence[str]]]) -> list[str]:
-    """Doubt and name the lifts that miss a storey. Each comes with the keys of those at which it stops."""
+def _report_lifts(site: Site, lifts: Sequence[tuple[Cabin, Sequence[str]]]) -> list[str]:
+    """Raise doubts about the lifts that miss a storey, and list them. Each lift comes with the keys of its stops."""
     places = []
     for cabin, stops in ((site.place_cabin(cabin), stops) for cabin, stops in lifts):
         shown = [key for key in site.numbers if key in cabin.doorways]
@@ -209,7 +212,7 @@ def _name_place(shape: shapely.Geometry, levels: Sequence[str]) -> str:
 
 
 def _list_places(heading: str, places: Sequence[_Place], remedy: str) -> list[str]:
-    """One sentence for each reason."""
+    """Return one sentence for each reason, which lists the positions that it applies to."""
     lines = []
     for what, fault in dict.fromkeys((it.what, it.fault) for it in places):
         these = [it.where for it in places if (it.what, it.fault) == (what, fault)]

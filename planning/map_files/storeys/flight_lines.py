@@ -1,4 +1,4 @@
-"""Makes flights of the middle lines that files have for stairs and ramps, or that readers derive."""
+"""Makes flights from the centre lines of stairs and ramps, which files state or readers derive."""
 
 from __future__ import annotations
 
@@ -22,21 +22,21 @@ LEAST_WIDTH_M: Final = 0.6
 MOST_WIDTH_M: Final = 10.0
 
 BETWEEN_LEGS_M: Final = 2.0 * RAIL_M + 0.02
-"""Between the two legs of a flight that turns back: their rails, and room for rounding."""
+"""Gap between the two legs of a flight that turns back: their rails, and room for rounding."""
 
 STRAY_M: Final = 0.25
-"""A line that strays less from a straight one has no turn."""
+"""Greatest deviation from a straight line that does not count as a turn."""
 
 _FARTHEST_M: Final = 2.5
-"""Floor that lies farther from the end of a flight is not the one that it leads to."""
+"""Greatest distance between the end of a flight and the floor that it leads to."""
 
 _SHARES: Final = (0.5, 1.0, 0.0, 0.75, 0.25)
-"""How much of the length that a short flight lacks is added at its foot, in the order in which that is tried."""
+"""Shares of a short flight's missing length that are added at its foot, in the order in which they are tried."""
 
-_LONGER: Final = (
+_LENGTHENED_NOTE: Final = (
     "stairs that are short, or that turn near an end, were made longer by some of the floor in front of them"
 )
-_ONWARD: Final = f"stairs that end up to {_FARTHEST_M:g} m short of their floor were given a landing"
+_ADDED_LANDING_NOTE: Final = f"stairs that end up to {_FARTHEST_M:g} m short of their floor were given a landing"
 
 
 def make_flight(path: Sequence[Position] | Floats, width_m: float) -> Flight:
@@ -47,11 +47,11 @@ def make_flight(path: Sequence[Position] | Floats, width_m: float) -> Flight:
 def follow_line(
     line: Floats, levels: tuple[str, str], width_m: float | None, landings: Sequence[shapely.Geometry] = ()
 ) -> Stairway:
-    """The stairs along a line (n, 2), metres, that runs from the lower level to the upper one.
+    """Return the stairs along a line (n, 2), metres, that runs from the lower level to the upper one.
 
-    They are level where the line crosses one of ``landings``. A flight that turns back is made so narrow that its legs
-    stay apart. One that is too short for its gates begins on the floor in front of its steps. Its last fits are
-    narrower, for a landing that it shares with other stairs.
+    The stairs are level where the line crosses one of ``landings``. A flight that turns back is narrowed until its legs
+    stay apart. A flight that is too short for its gates begins on the floor in front of its steps. The last fits are
+    narrower, for a landing that is shared with other stairs.
     """
     shape = shapely.LineString(line)
     path = shapely.get_coordinates(shape.simplify(STRAY_M))
@@ -59,6 +59,7 @@ def follow_line(
         return Stairway(shape, levels, fault=f"a flight of stairs has at most {MOST_TURNS} turns")
     if not np.diff(path, axis=0).any(axis=1).all():
         return Stairway(shape, levels, fault="they end where they begin")
+
     guess = ""
     if width_m is None:
         width_m = FLIGHT_WIDTH_M
@@ -68,23 +69,24 @@ def follow_line(
     width_m = min(width_m, MOST_WIDTH_M, *(it - BETWEEN_LEGS_M for it in apart_m))
     if width_m < LEAST_WIDTH_M:
         return Stairway(shape, levels, fault=f"a flight of stairs is at least {LEAST_WIDTH_M:g} m wide")
+
     level_m = _find_level_stretches(shapely.LineString(path), landings)
     widths_m = dict.fromkeys(max(it, LEAST_WIDTH_M) for it in (width_m, width_m - BETWEEN_LEGS_M, 0.7 * width_m))
     fits = [fit for it in widths_m for fit in _lengthen(path, it, level_m)]
-    return Stairway(shape, levels, fits, guesses=(guess, _LONGER if any(fits[0].longer_m) else ""))
+    return Stairway(shape, levels, fits, guesses=(guess, _LENGTHENED_NOTE if any(fits[0].longer_m) else ""))
 
 
 def reach_floors(
     stairway: Stairway, floors: Sequence[shapely.Geometry], grounds: Sequence[shapely.Geometry]
 ) -> Stairway:
-    """The same stairs with further fits, which go on level from their ends until they meet the floor.
+    """Return the same stairs with further fits, which continue level from their ends until they meet the floor.
 
-    A flight is cut out of both its storeys. So a longer flight overhead parts the end of a shorter one from its floor.
+    A flight is cut out of both its storeys. So a longer flight overhead separates a shorter one's end from its floor.
 
     Args:
-        stairway: between two levels.
-        floors: of the lower and of the upper one.
-        grounds: where a flight may go on, on each of them.
+        stairway: stairs between two levels.
+        floors: the floor of the lower level and of the upper level.
+        grounds: the area over which a flight may continue, on each of these levels.
     """
     fits = []
     for fit in stairway.fits:
@@ -102,14 +104,14 @@ def reach_floors(
             landings_m = tuple((a + before_m, b + before_m) for a, b in stretches if b > a)
             longer = replace(flight, path=make_flight(path, flight.width_m).path, landings_m=landings_m)
             longer_m = fit.longer_m[0] * (not before_m), fit.longer_m[1] * (not after_m)
-            fits.append(Fit(longer, fit.added, longer_m, _ONWARD))
+            fits.append(Fit(longer, fit.added, longer_m, _ADDED_LANDING_NOTE))
     return replace(stairway, fits=[*stairway.fits, *fits])
 
 
 def _measure_gap(
     step: Floats, outward: Floats, longer_m: float, floor: shapely.Geometry, ground: shapely.Geometry, width_m: float
 ) -> float:
-    """How much a flight has to go on if it reaches ``longer_m`` beyond its last step (2,); infinite if it cannot."""
+    """Return how far a flight that reaches ``longer_m`` beyond its last step (2,) must continue; inf if it cannot."""
 
     def strip(from_m: float, to_m: float, share: float) -> shapely.Polygon:
         line = shapely.LineString([step + from_m * outward, step + to_m * outward])
@@ -125,13 +127,13 @@ def _measure_gap(
 
 
 def as_ramp(stairway: Stairway) -> Stairway:
-    """The same way without steps."""
+    """Return the same stairway as a ramp."""
     fits = [fit._replace(flight=replace(fit.flight, is_ramp=True)) for fit in stairway.fits]
     return replace(stairway, fits=fits, is_ramp=True)
 
 
 def _find_level_stretches(path: shapely.LineString, landings: Sequence[shapely.Geometry]) -> list[tuple[float, float]]:
-    """From and to how many metres along a path it lies on each of some landings."""
+    """Return the distances along a path, in metres, at which it enters and leaves each of some landings."""
     crossed = (shapely.get_coordinates(path.intersection(landing)) for landing in landings)
     along_m = (shapely.line_locate_point(path, shapely.points(points)) for points in crossed if len(points))
     return [(float(it.min()), float(it.max())) for it in along_m][: MOST_LANDINGS - 2]

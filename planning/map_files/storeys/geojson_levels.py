@@ -39,7 +39,7 @@ _GROUND: Final = re.compile(r"(g|gf|eg|rdc|ground|ground floor|erdgeschoss)", re
 _NUMBERED: Final = re.compile(r"((?:b|ug|basement) ?|(?:l|f|og|level|floor|storey)?[ _]?)(-?\d{1,3}(?:\.\d+)?)f?", re.I)
 
 _LARGEST_CABIN_M2: Final = 15.0
-"""A larger room around the point of a lift is its lobby."""
+"""Greatest area of a lift's cabin. A larger room around the point of a lift is its lobby."""
 
 
 def read_levels(
@@ -48,11 +48,11 @@ def read_levels(
     containing: Floats | None,
     bound: Callable[[FloorPolygon, Floats | None], Environment],
 ) -> Environment | None:
-    """The building of the levels that are chosen; None if the choice is the name of one level, or the file has none.
+    """Read the building of the chosen levels; None if the choice is the name of one level, or the file has no levels.
 
     Args:
-        file: its features.
-        choices: ``height`` is the distance between two levels.
+        file: the file's features.
+        choices: the user's choices; ``height`` is the distance between two levels.
         containing: (2,) metres, in the plane, or None.
         bound: turns the rings of one level into its map: the part that holds a point.
 
@@ -62,6 +62,7 @@ def read_levels(
     ids = list_levels(file.features, file.level_names)
     if not ids or choices.name in ids or choices.name in ids.values():
         return None
+
     numbers = _number_levels(file, ids)
     called = {id_: name for name, id_ in ids.items()}
     choices = copy.copy(choices)
@@ -76,6 +77,7 @@ def read_levels(
             )
         numbers = {name: float(number) for number, name in enumerate(names)}
     elevations_m = {name: round(number * (height_m or STOREY_HEIGHT_M), 3) for name, number in numbers.items()}
+
     conversion = file.find_conversion(file.features)
     lenient = copy.copy(choices)
     lenient.accepts_part = True
@@ -92,11 +94,12 @@ def read_levels(
 
     if len(names) == 1:
         return read(names[0], containing)
+
     levels = [Level(name, elevations_m[name], partial(read, name)) for name in names]
     spaces = {level.name: shapely.union_all(level.parts) for level in levels}
     wells: dict[Climb, list[Shaft]] = {climb: [] for climb in CLOSED_KINDS}
     shafts = []
-    for name in elevations_m:  # also those that are not chosen, so that no stairs pass through one
+    for name in elevations_m:  # including the levels that are not chosen, so that no stairs pass through one
         on_it = [it for it in file.features if not it.levels or ids[name] in it.levels]
         find = partial(_find_shafts, file, conversion, name, drawings.get(name), spaces.get(name))
         for climb, of_kind in wells.items():
@@ -107,21 +110,23 @@ def read_levels(
                 found = [open_towards(it, corridors) for it in found]
             of_kind += found
         shafts += find(_find_lifts(file, conversion, on_it))
+
     called = {id_: name for id_, name in called.items() if name in elevations_m}
     lines = _list_ways(file, conversion)
     obstacles = {name: _find_obstacles(drawing) if lines else [] for name, drawing in drawings.items()}
     ways = MappedWays(lines, called, elevations_m, spaces, wells[Climb.STAIRS], obstacles)
     cabins = [*find_cabins(shafts, elevations_m), *_lifts_without_cabins(file, conversion, shafts)]
-    said = [*file.assumptions, *_tell_of_unknown_levels(file, ids)]
+
+    said = [*file.assumptions, *_report_unknown_levels(file, ids)]
     if count := sum(len(it.polygons) for it in features[names[0]] if not it.levels):
-        said.append(
-            f"taken to lie on every level: {count} area{'s' * (count > 1)} without a level; give each its level"
-        )
+        noun = "areas" if count > 1 else "area"
+        said.append(f"taken to lie on every level: {count} {noun} without a level; give each its level")
     if height_m is None:
         said.append(
             f"the levels are {STOREY_HEIGHT_M:g} m apart, as the file has no heights; otherwise write "
             f"{choices.spell(height=4)}"
         )
+
     stairways = [*ways.find_stairways()]
     for climb, of_kind in wells.items():
         stairways += find_stairways(of_kind, climb, elevations_m, spaces)
@@ -129,7 +134,7 @@ def read_levels(
 
 
 def _number_levels(file: FeatureFile, ids: Mapping[str, str]) -> dict[str, float]:
-    """How many storeys each level is above the ground, as far as its ordinal or its name tells."""
+    """Return how many storeys each level is above the ground, where its ordinal or its name shows that."""
     ordinals = {it.id: it.level for it in file.features if it.kind == "level" and it.level}
     numbers = {}
     for name, id_ in ids.items():
@@ -143,7 +148,7 @@ def _number_levels(file: FeatureFile, ids: Mapping[str, str]) -> dict[str, float
     return numbers
 
 
-def _tell_of_unknown_levels(file: FeatureFile, ids: Mapping[str, str]) -> Iterator[str]:
+def _report_unknown_levels(file: FeatureFile, ids: Mapping[str, str]) -> Iterator[str]:
     """A sentence on the doors, walls, stairs and lifts whose level is neither a number nor one with floor."""
     known = {*ids.values(), *file.level_names}
     counting = (it for it in file.features if it.climb or it.role in (FeatureRole.OPENING, FeatureRole.SOLID))
@@ -167,7 +172,7 @@ def _find_corridors(
 
 
 def _find_obstacles(drawing: LevelDrawing) -> list[shapely.Geometry]:
-    """The walls of a level without their doorways, and its areas that are no floor."""
+    """Return the walls of a level without their doorways, and its areas that are not floor."""
     shapes = [(role, shape_of(it)) for role, it in drawing.polygons if role in (FeatureRole.ROOM, FeatureRole.SOLID)]
     walls = [*map(shapely.LineString, drawing.walls), *(it.boundary for role, it in shapes if role is FeatureRole.ROOM)]
     doors = shapely.union_all([shapely.LineString(it).buffer(WALL_THICKNESS_M) for it in find_openings(drawing)])

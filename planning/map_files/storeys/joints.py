@@ -19,32 +19,32 @@ from planning.map_files.storeys.drawn_building import BadBuilding, DrawnBuilding
 Stretches: TypeAlias = tuple[tuple[float, float], ...]
 
 RAIL_M: Final = 0.05
-"""The thickness of what parts a flight from the floor beside it."""
+"""The thickness of the rail between a flight and the floor beside it."""
 
 SILL_M: Final = 0.3
 """The floor may end this far in front of a flight, as it does where a plan draws the stairs as an obstacle."""
 
 STEEPEST_RAMP: Final = 0.25
-"""Rise per run. Chosen: three times that of a ramp for wheelchairs."""
+"""Greatest slope of a ramp, as rise per run. It is chosen as three times the slope of a ramp for wheelchairs."""
 
 SHORTEST_M: Final = 2.0 * OVERLAP_M + 0.2
-"""A shorter flight would let the floors of two flights above each other meet."""
+"""Least length of a flight. A shorter one would let the floors of two flights above each other meet."""
 
 STRAIGHT_M: Final = 0.7
 """A flight that turns runs straight this far behind each gate. A robot heads this far beyond a gate, and the feasible
 set grows in shorter strides, so neither meets the turn while it is still in the layer of the storey."""
 
 LEAST_RUN_M: Final = 0.2
-"""One tread."""
+"""Least length of a flight without its landings: one tread."""
 
 WELL_M: Final = 0.5
-"""Two turns share one landing if less lies between their own landings."""
+"""Distance between the landings of two turns below which the turns share one landing."""
 
 ROUNDING_M: Final = 0.005
-"""A flight that is made longer gets this much more, as its ends are rounded to millimetres."""
+"""Extra length that a lengthened flight gets, because its ends are rounded to millimetres."""
 
 LEAST_RISE_M: Final = 0.1
-"""Storeys with less between them are at the same height."""
+"""Height difference below which two storeys count as being at the same height."""
 
 LONGEST_NAME: Final = 32
 
@@ -53,7 +53,7 @@ def number_building(drawn: DrawnBuilding) -> Building:
     """The building with numbers in place of names.
 
     Raises:
-        BadBuilding: a limit is passed, a name is unknown, or a flight or a lift has no proper shape.
+        BadBuilding: a limit is exceeded, a name is unknown, or a flight or a lift has no proper shape.
     """
     storeys = tuple(Storey(one.name, one.elevation_m) for one in drawn.storeys)
     check_count(len(storeys))
@@ -64,16 +64,19 @@ def number_building(drawn: DrawnBuilding) -> Building:
             raise BadBuilding(f"{storey.name!r} cannot name a storey; use 1 to {LONGEST_NAME} printable characters")
         if storey.name in (other.name for other in storeys[:number]):
             raise BadBuilding(f"two storeys are named '{storey.name}'; rename one")
+
     west, _, east, _ = shapely.total_bounds([shapely.box(*one.floor.bounds) for one in drawn.storeys]).tolist()
     if east - west > WIDEST_M:
         raise BadBuilding(
             f"the storeys reach from x = {west:.1f} to {east:.1f} m, which is more than the {WIDEST_M:g} m that a "
             "building may have; draw all storeys in one frame"
         )
+
     flights = tuple(_number_flight(f"stairs[{index}]", one, drawn.storeys) for index, one in enumerate(drawn.stairs))
     for (index, one), (other_index, other) in combinations(enumerate(flights), 2):
         if (one.foot, one.head) == (other.foot, other.head) and shapely.intersects(one.outline(), other.outline()):
             raise BadBuilding(f"stairs[{index}] and stairs[{other_index}] run through each other; move or remove one")
+
     lifts = tuple(_number_lift(f"lifts[{index}]", one, storeys) for index, one in enumerate(drawn.lifts))
     building = Building(storeys, flights, lifts, round(0.5 * (west + east), 3))
     _check_gates(building)
@@ -87,7 +90,7 @@ def check_count(storeys: int) -> None:
 
 
 def _check_gates(building: Building) -> None:
-    """Whoever steps off a storey has to be on one flight only."""
+    """Raise BadBuilding unless a body that steps off a storey is on one flight only."""
     for number, storey in enumerate(building.storeys):
         for one, other in combinations(building.gates_of[number], 2):
             if one.strip(0, 0.0, OVERLAP_M).intersects(other.strip(0, 0.0, OVERLAP_M)):
@@ -99,10 +102,10 @@ def _check_gates(building: Building) -> None:
 
 
 def find_storey(place: str, name: str, names: Sequence[str]) -> int:
-    """The number of the storey with a name, which a file gives at some place.
+    """Return the number of the storey with a name. ``place`` is the key under which the file gives that name.
 
     Raises:
-        BadBuilding: there is none.
+        BadBuilding: no storey has this name.
     """
     if name not in names:
         raise BadBuilding(f"{place} names the storey '{name}'; choose one of {', '.join(names)}")
@@ -114,10 +117,12 @@ def _number_flight(place: str, stairs: DrawnStairs, storeys: Sequence[DrawnStore
     rise_m = storeys[last].elevation_m - storeys[first].elevation_m
     if abs(rise_m) < LEAST_RISE_M:
         raise BadBuilding(f"both ends of {place} are at the same height; name two storeys with different elevation_m")
+
     path = (stairs.ends[0][:2], *stairs.turns, stairs.ends[1][:2])
     if any(one == other for one, other in pairwise(path)):
         raise BadBuilding(f"{place} has the same position twice in a row; give its first step, its bends and its last")
-    flight = Flight(path, first, last, stairs.width_m, _find_landings(place, stairs, path), stairs.ramp)
+    landings_m = _find_landings(place, stairs, path)
+    flight = Flight(path, foot=first, head=last, width_m=stairs.width_m, landings_m=landings_m, is_ramp=stairs.ramp)
     if flight.run_m < LEAST_RUN_M:
         raise BadBuilding(f"{place} has {flight.run_m:.2f} m of steps; move its ends apart, or shorten its landings")
     if stairs.ramp and (slope := abs(rise_m) / flight.run_m) > STEEPEST_RAMP:
@@ -125,6 +130,7 @@ def _number_flight(place: str, stairs: DrawnStairs, storeys: Sequence[DrawnStore
             f"{place} is a ramp with a slope of {100.0 * slope:.0f} %, and wheels take {100.0 * STEEPEST_RAMP:.0f} % "
             "at most; check its ends and the storeys' elevation_m, or leave out ramp"
         )
+
     stated = flight if rise_m > 0.0 else _turn_round(flight)
     flight = _lengthen(stated)
     for end, storey in ((0, storeys[flight.foot]), (-1, storeys[flight.head])):
@@ -134,6 +140,7 @@ def _number_flight(place: str, stairs: DrawnStairs, storeys: Sequence[DrawnStore
                 f"{place} is short, and lacks the floor that it needs in front of its end on '{storey.name}'; move it "
                 "away from the wall, or make it longer"
             )
+
     if len(flight.landings_m) > MOST_LANDINGS:
         raise BadBuilding(f"{place} has too many landings for the floor that it needs at its ends; leave one out")
     if _is_tight(flight):

@@ -18,20 +18,20 @@ def is_all(choices: Choices) -> bool:
 
 
 def may_be_several(choices: Choices) -> bool:
-    """Whether what is chosen reads like more than one level. A level of that very name goes first."""
+    """Return whether the choice looks like more than one level. A level with exactly that name takes precedence."""
     return is_all(choices) or "," in (choices.name or "")
 
 
 def choose_levels(choices: Choices, names: Sequence[str]) -> list[str]:
-    """The levels that are wanted: one, those that are named in their order, or all in the order of ``names``.
+    """Return the wanted levels: one level, the named levels in their order, or all in the order of ``names``.
 
     Args:
-        choices: what stands behind the name of the file.
-        names: of the file's levels, at least one; for a building, as :func:`ground_first` orders them.
+        choices: the user's choices after the name of the file.
+        names: the names of the file's levels, at least one; for a building, as :func:`ground_first` orders them.
 
     Raises:
         LevelNeeded: a level is unknown, or none is named and there are several.
-        UnreadableMap: they are more than a building may have.
+        UnreadableMap: more levels are wanted than a building may have.
     """
     if choices.name in names or (choices.name is None and len(names) == 1):
         return [choices.name or names[0]]
@@ -65,5 +65,5 @@ def ground_first(heights: dict[str, float]) -> list[str]:
 
 
 def tell_of_others(choices: Choices, levels: int) -> tuple[str, ...]:
-    """What to say about one level of a file that has ``levels`` of them; nothing if it is the only one."""
+    """Return the note that a floor is one of a file's ``levels`` levels; nothing if it is the only one."""
     return (f"one of {levels} levels; {choices.path.name}#{ALL} gives the building",) if levels > 1 else ()

@@ -1,4 +1,4 @@
-"""Makes a building of the levels of one file, with those of its stairs and lifts that fit, and names the others."""
+"""Makes a building from the levels of one file and the stairs and lifts that fit, and reports the others."""
 
 from __future__ import annotations
 
@@ -35,16 +35,16 @@ class Level:
     name: str
     elevation_m: float
     read: Callable[[Floats | None], Environment]
-    """Gives the part of its floor that holds a point (2,), or else the largest, however small that is."""
+    """Reads the part of the level's floor that holds a point (2,), or else the largest part, however small."""
 
     @cached_property
     def largest(self) -> Environment:
-        """The largest part of its floor."""
+        """The largest part of the level's floor."""
         return self.read(None)
 
     @cached_property
     def parts(self) -> list[shapely.Polygon]:
-        """All parts of its floor, the largest first."""
+        """All parts of the level's floor, the largest first."""
         return [self.largest.polygon, *sorted(self.largest.cut_off, key=lambda part: -part.area)]
 
 
@@ -57,31 +57,33 @@ def join_levels(
     said: Sequence[str],
     containing: Floats | None,
 ) -> BuildingFloor:
-    """The building of some levels.
+    """Join some levels into a building.
 
     Args:
-        choices: what stands behind the name of the file.
-        name: of the building.
-        levels: in the order of the storeys. Their wings (:mod:`planning.map_files.storeys.wings`) follow.
-        stairways: those that lead to other levels of the file are passed over.
-        cabins: of the lifts.
-        said: what the reader has assumed about the whole building.
+        choices: the user's choices after the name of the file.
+        name: the name of the building.
+        levels: the levels in the order of the storeys. Their wings (:mod:`planning.map_files.storeys.wings`) follow.
+        stairways: the stairs and ramps. Those that lead to other levels of the file are ignored.
+        cabins: the cabins of the lifts.
+        said: the reader's assumptions about the whole building.
         containing: (2,) metres, in the plane: its storey is the part that holds it, and the others follow the stairs.
 
     Raises:
-        UnreadableMap: the levels are no building, or little of the first one is connected.
+        UnreadableMap: the levels do not form a building, or little of the first one is connected.
     """
     if is_all(choices) and (far := _find_far_levels(levels, stairways, cabins)):
         levels = [level for level in levels if level.name not in far]
         said = [*said, f"left out: the levels of other buildings, {', '.join(far)}; name them behind # to read them"]
     names = [level.name for level in levels]
     stairways = [it for it in stairways if set(it.levels) <= set(names)]
+
     floors = _choose_parts(levels, stairways, cabins, containing)
     if (width_m := measure_width([floor.polygon for floor in floors])) > WIDEST_M:
         raise UnreadableMap(
             f"{choices.path}: its levels {', '.join(names)} reach over {width_m:,.0f} m along x, and a building "
             f"has at most {WIDEST_M:g} m: name the levels of one building, or cut it out of the file"
         )
+
     storeys = (
         DrawnStorey(plain_name(level.name)[:LONGEST_NAME], float(level.elevation_m), floor)
         for level, floor in zip(levels, floors, strict=True)
@@ -115,9 +117,9 @@ def _find_far_levels(levels: Sequence[Level], stairways: Sequence[Stairway], cab
 def _choose_parts(
     levels: Sequence[Level], stairways: Sequence[Stairway], cabins: Sequence[Cabin], containing: Floats | None
 ) -> list[Environment]:
-    """Of each level a part to which stairs or lifts lead from the parts chosen so far, or else the largest.
+    """Choose for each level a part to which stairs or lifts lead from the parts chosen so far, or else the largest.
 
-    A small one counts only if other stairs go on from it.
+    A small part counts only if other stairs go on from it.
     """
     joints = [it.doorways for it in cabins] + [it.reach for it in stairways]
     chosen: dict[str, shapely.Polygon] = {}
@@ -125,6 +127,7 @@ def _choose_parts(
         point = shapely.Point(np.subtract(np.asarray(containing), (number * PITCH_M, 0.0)))
         if holding := [part for part in level.parts if part.covers(point)]:
             chosen[level.name] = holding[0]
+
     while waiting := [level for level in levels if level.name not in chosen]:
         open_joints = [it for it in joints if any(chosen[name].intersects(it[name]) for name in chosen.keys() & it)]
         reached = [
@@ -133,6 +136,7 @@ def _choose_parts(
             for part in level.parts
             if any(level.name in it and part.intersects(it[level.name]) for it in open_joints)
         ]
+
         onward = [it for it in joints if it.keys().isdisjoint(chosen)]
         roomy = (it for it in reached if it[1].area >= min(LEAST_SHARE * it[0].parts[0].area, ROOMY_M2))
         passed = (
@@ -145,6 +149,7 @@ def _choose_parts(
             _choose_unreached(waiting[0], [*chosen.values()]),
         )
         chosen[level.name] = part
+
     return [
         level.largest if chosen[level.name] is level.parts[0] else level.read(point_in(chosen[level.name]))
         for level in levels
@@ -152,7 +157,7 @@ def _choose_parts(
 
 
 def _choose_unreached(level: Level, chosen: Sequence[shapely.Polygon]) -> shapely.Polygon:
-    """The largest part of a level. If that is in another building, the largest above or below some chosen parts."""
+    """Return a level's largest part or, if that is in another building, the largest above or below chosen parts."""
     if measure_width([*chosen, level.parts[0]]) <= WIDEST_M:
         return level.parts[0]
     return next((part for part in level.parts if shapely.intersects(chosen, part).any()), level.parts[0])

@@ -32,10 +32,10 @@ _LONGEST_LANDING_M: Final = 8.0
 _DEEPEST_LANDING_M: Final = 3.0
 """Greatest depth of a landing. A stairwell is floor up to this far in front of a way."""
 _MOST_RUNS: Final = 6
-"""Of one flight."""
+"""Greatest number of runs in one flight."""
 
-_TURNED: Final = "these stairs lead to no floor in the direction of their incline, and were turned round"
-_UNDRAWN: Final = "these stairs end short of their floor, and were given a landing that the file lacks"
+_TURNED_DOUBT: Final = "these stairs lead to no floor in the direction of their incline, and were turned round"
+_ADDED_LANDING_DOUBT: Final = "these stairs end short of their floor, and were given a landing that the file lacks"
 
 
 @dataclass(frozen=True, eq=False)
@@ -44,13 +44,13 @@ class MappedWay:
 
     feature: FloorFeature
     line: Floats
-    """(n, 2): metres, building's frame."""
+    """(n, 2): the points of the way; metres, building's frame."""
     landings: tuple[shapely.Geometry, ...] = ()
-    """Its level stretches, if it was joined from several."""
+    """The level stretches of the way, if it was joined from several."""
 
     @property
     def ends(self) -> tuple[Position, Position]:
-        """In centimetres, so that the ends of ways with a common node are equal."""
+        """The first and the last point, rounded to centimetres so that ways with a common node have equal ends."""
         first, last = map(tuple, self.line[[0, -1]].round(2).tolist())
         return first, last
 
@@ -59,12 +59,12 @@ class MappedWays:
     """The ways of a file.
 
     Args:
-        ways: all its lines and points.
+        ways: all lines and points of the file.
         called: the name of each level with floor, by its id.
-        elevations_m: of these levels, by name.
-        spaces: the floor of those that are chosen.
+        elevations_m: the elevations of these levels, by name.
+        spaces: the floor of each chosen level.
         wells: the areas of stairs.
-        obstacles: of the chosen levels: their walls as lines, and the areas that are no floor.
+        obstacles: for each chosen level, its walls as lines, and the areas that are not floor.
     """
 
     def __init__(
@@ -93,7 +93,7 @@ class MappedWays:
                 self._footways[way.ends[1]].append(way.line[::-1])
 
     def find_stairways(self) -> Iterator[Stairway]:
-        """One for each pair of levels that a way joins, and one for each way that joins none."""
+        """Yield a stairway for each pair of levels that a way joins, and for each way that joins none."""
         for way in self._join_runs():
             feature = way.feature
             named = (self._called[id_] for id_ in feature.levels if id_ in self._called)
@@ -107,7 +107,7 @@ class MappedWays:
                 yield from (self._follow(way, pair) for pair in pairs if self._spaces.keys() >= set(pair))
 
     def _join_runs(self) -> Iterator[MappedWay]:
-        """Each way from the lowest run of a flight to its highest. A way with an incline leads up."""
+        """Yield the runs of each flight joined into one way, from the lowest run up. A way with an incline leads up."""
         runs = [replace(it, line=it.line[:: it.feature.incline or 1]) for it in self._runs]
         starting = defaultdict(list)
         for run in (it for it in runs if it.feature.incline):
@@ -160,7 +160,7 @@ class MappedWays:
             lines = [way.line, way.line[::-1]] if feature.incline else self._find_directions(way, levels)
             found = [self._with_landings(follow_line(it, levels, feature.width_m, way.landings)) for it in lines]
             if feature.incline:
-                found[1] = replace(found[1], doubt=_TURNED)
+                found[1] = replace(found[1], doubt=_TURNED_DOUBT)
             drawn = [it for it in found if it.fits and self._has_floor(it.fits[0], levels)]
             if feature.incline and not (drawn and drawn[0] is found[0]):  # a landing is likelier than a wrong incline
                 drawn = self._reach_floors(found[:1], shape, levels) or drawn
@@ -169,6 +169,7 @@ class MappedWays:
             stairway = possible[0] if len(possible) == 1 or feature.incline else unknown
         else:
             stairway = Stairway(shape, levels, fault="robots do not take them")
+
         assert feature.climb is not None
         steps = shape.buffer(0.5 * (feature.width_m or FLIGHT_WIDTH_M), cap_style="flat", join_style="mitre")
         doorways = {
@@ -183,7 +184,7 @@ class MappedWays:
     def _reach_floors(
         self, found: Sequence[Stairway], way: shapely.LineString, levels: tuple[str, str]
     ) -> list[Stairway]:
-        """Those of some stairs that a landing joins to both floors. Mappers may draw none behind the last step."""
+        """Return those stairs that a landing joins to both floors. Mappers may draw no landing behind the last step."""
         around = way.buffer(2.0 * _DEEPEST_LANDING_M)
         middle = way.interpolate(0.5, normalized=True)
         floors = [self._spaces[level] for level in levels]
@@ -191,16 +192,18 @@ class MappedWays:
         for level in levels:  # the area in which the way lies is its own well
             near = [it for it in self._obstacles[level] if around.intersects(it) and not middle.covered_by(it)]
             grounds.append(shapely.difference(around, shapely.union_all(shapely.buffer(near, RAIL_M))))
-        longer = (replace(reach_floors(it, floors, grounds), doubt=it.doubt or _UNDRAWN) for it in found)
+        longer = (replace(reach_floors(it, floors, grounds), doubt=it.doubt or _ADDED_LANDING_DOUBT) for it in found)
         return [it for it in longer if any(self._has_floor(fit, levels) for fit in it.fits)]
 
     def _find_directions(self, way: MappedWay, levels: tuple[str, str]) -> list[Floats]:
-        """The line of a way from its foot up, by the levels of what meets its ends; both directions if nothing does."""
+        """Return a way's line from its foot up, by the levels of the ways at its ends; both directions in a tie."""
         ahead, back = (
             sum(bool(self._levels_at[it]) for it in zip(ends, levels, strict=True))
             for ends in (way.ends, way.ends[::-1])
         )
-        return [way.line] * (ahead >= back) + [way.line[::-1]] * (back >= ahead)
+        if ahead == back:
+            return [way.line, way.line[::-1]]
+        return [way.line] if ahead > back else [way.line[::-1]]
 
     def _with_landings(self, stairway: Stairway) -> Stairway:
         fits = []
@@ -210,7 +213,7 @@ class MappedWays:
         return replace(stairway, fits=fits)
 
     def _find_landing(self, front: shapely.LineString, level: str) -> list[shapely.Geometry]:
-        """What the stairwell at one end of a flight has in front of it, with the doorways there."""
+        """Return the part of the stairwell in front of one end of a flight, with the doorways there."""
         before = shapely.Point(front.interpolate(SILL_M))
         for well in self._wells:
             if well.level == level and well.shape.covers(before):

@@ -46,7 +46,7 @@ class _BuildingFile(msgspec.Struct, forbid_unknown_fields=True):
 def read_own_building(
     choices: Choices, content: dict[str, Any], bound: Callable[[FloorPolygon], Environment]
 ) -> Environment:
-    """The building of a parsed file, or those of its storeys that are chosen; a single one is a plain floor.
+    """Read the building of a parsed file, or its chosen storeys. A single chosen storey gives a plain floor.
 
     ``bound`` turns the rings of one storey into its map.
 

@@ -1,4 +1,4 @@
-"""Stairwells and the shafts of lifts, which files draw as one area on each level: which belong together?"""
+"""Finds which stairwells and lift shafts belong together. Files draw them as one area on each level."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ CLOSED_KINDS: Final[Mapping[Climb, LiftKind]] = {
     Climb.SPIRAL: "spiral stairs",
     Climb.ESCALATOR: "escalator",
 }
-"""What a way between levels is called if robots do not take it."""
+"""The kind of each connection between levels, if robots do not take it."""
 
 _THROUGH_WALL_M: Final = 0.45
 """A doorway reaches this far to either side of its door."""
@@ -39,19 +39,19 @@ class Shaft:
     level: str
     shape: shapely.Polygon
     entrances: shapely.Geometry
-    """The lines across which one enters it."""
+    """The lines across which the shaft is entered."""
     reach_m: float = _THROUGH_WALL_M
-    """How far from these lines the floor and the inside of the shaft may be."""
+    """Greatest distance of the floor, and of the inside of the shaft, from the entrances."""
     is_open_by_guess: bool = False
-    """Whether the file shows walls and no door at these lines."""
+    """Whether the entrances are guessed, because the file shows walls and no door there."""
 
     @property
     def has_doors(self) -> bool:
-        """Whether its entrances are doors that the file shows, and not merely the sides at which floor lies."""
+        """Whether the entrances are doors that the file shows, and not merely the sides at which floor lies."""
         return self.reach_m == _THROUGH_WALL_M
 
     def doorways(self, within: shapely.Geometry | None = None) -> list[shapely.Polygon]:
-        """The floor across its entrances, or across what lies of them within an area."""
+        """Return the floor across the entrances, or across their parts within an area."""
         lines = self.entrances if within is None else shapely.intersection(self.entrances, within)
         strips = shapely.buffer(shapely.get_parts(lines), self.reach_m, cap_style="flat", join_style="mitre")
         return [strip for strip in strips if strip.area > 0.0]
@@ -78,11 +78,12 @@ def find_shaft(
 
 
 def open_towards(shaft: Shaft, corridors: shapely.Geometry) -> Shaft:
-    """A stairwell that has no entrance is open wherever it borders a corridor. Mappers often leave out its doors."""
+    """Open a stairwell without an entrance wherever it borders a corridor. Mappers often leave out its doors."""
     if not shapely.is_empty(shaft.entrances):
         return shaft
     outside = shapely.intersection(corridors, shaft.shape.buffer(2 * _THROUGH_WALL_M)).difference(shaft.shape)
-    return Shaft(shaft.level, shaft.shape, _find_contacts(shaft.shape, outside), 2 * (WALL_M + _TOUCHING_M), True)
+    entrances = _find_contacts(shaft.shape, outside)
+    return Shaft(shaft.level, shaft.shape, entrances, reach_m=2 * (WALL_M + _TOUCHING_M), is_open_by_guess=True)
 
 
 def _find_contacts(shape: shapely.Polygon, outside: BaseGeometry) -> shapely.MultiLineString:
@@ -110,7 +111,7 @@ def stack_shafts(shafts: Sequence[Shaft], elevations_m: Mapping[str, float]) -> 
 
 
 def find_cabins(shafts: Sequence[Shaft], elevations_m: Mapping[str, float]) -> Iterator[Cabin]:
-    """The lifts that run in some shafts. A cabin is what its shaft has on all levels."""
+    """Yield the lifts that run in some shafts. A cabin is the area that its shaft has on all levels."""
     for stack in stack_shafts(shafts, elevations_m):
         common = shapely.buffer(shapely.intersection_all([it.shape for it in stack]), -WALL_M, join_style="mitre")
         if isinstance(common, shapely.Polygon) and not common.is_empty:

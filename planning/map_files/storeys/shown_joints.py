@@ -14,20 +14,20 @@ from planning.building_limits import LiftKind
 from planning.map_files.storeys.stacking import LANDING_M
 
 Reach: TypeAlias = Mapping[str, shapely.Geometry]
-"""Where one steps off stairs or a lift, by level."""
+"""Level → the area in which a person steps off stairs or a lift."""
 
 
 class Fit(NamedTuple):
-    """One way to lay a flight."""
+    """One candidate for laying a flight."""
 
     flight: Flight
-    """Its ``foot`` and ``head`` do not count."""
+    """The flight's geometry. Its ``foot`` and ``head`` are ignored."""
     added: tuple[Sequence[shapely.Geometry], Sequence[shapely.Geometry]] = ((), ())
-    """Landings and doorways that become floor with it, on the lower and on the upper level."""
+    """The landings and doorways that become floor with this flight, on the lower and on the upper level."""
     longer_m: tuple[float, float] = (0.0, 0.0)
-    """How far it reaches beyond its first and its last step, over what has to be floor."""
+    """Distances by which the flight reaches beyond its first and its last step. There must be floor under both."""
     guess: str = ""
-    """What is taken for granted if it is laid."""
+    """The assumption that is reported if this flight is laid."""
 
 
 @dataclass(frozen=True)
@@ -36,25 +36,27 @@ class Stairway:
 
     shape: shapely.Geometry
     levels: tuple[str, ...]
-    """The lower and the upper level. Without any fit, there may be fewer."""
+    """The lower and the upper level. A stairway without any fit may have fewer."""
     fits: Sequence[Fit] = ()
-    """The likeliest first."""
+    """The candidate flights, the likeliest first."""
     fault: str = f"there are not {LANDING_M:g} m of connected floor in front of both ends, or the stairs are too tight"
-    """Why they are left out if none fits."""
+    """The reason for leaving the stairs out if no flight fits."""
     guesses: tuple[str, ...] = ()
-    """What is taken for granted if one does."""
+    """The assumptions that are reported if a flight fits."""
     doubt: str = ""
-    """What a user should check at their place if one does."""
+    """The doubt that a user should check at these stairs if a flight fits."""
     is_ramp: bool = False
     closed: Cabin | None = None
-    """What they are if none fits: a way that only persons take."""
+    """The fallback if no flight fits: a connection that only persons take."""
 
     @property
     def reach(self) -> Reach:
-        """That of their likeliest flight, or else of the way for persons. It is empty if they are neither."""
+        """The areas at the ends of the likeliest flight, or else the doorways of ``closed``; empty without either."""
         if not self.fits:
             return self.closed.doorways if self.closed else {}
-        flight, added, *_ = self.fits[0]
+
+        flight = self.fits[0].flight
+        added = self.fits[0].added
         ends = (shapely.Point(end).buffer(LANDING_M / 2) for end in (flight.path[0], flight.path[-1]))
         reach = (shapely.union_all([end, *more]) for end, more in zip(ends, added, strict=True))
         return dict(zip(self.levels, reach, strict=True))
@@ -62,11 +64,11 @@ class Stairway:
 
 @dataclass(frozen=True)
 class Cabin:
-    """A lift as a file shows it, or another way that only persons take. Metres, building's frame."""
+    """A lift as a file shows it, or another connection that only persons take. Metres, building's frame."""
 
     shape: BaseGeometry
     doorways: Reach = field(default_factory=dict)
-    """By level: what leads from the floor into the cabin."""
+    """Level → the area that leads from the floor into the cabin."""
     fault: str = "no door joins the cabin to the floor of two storeys"
-    """Why it is left out if it does not fit."""
+    """The reason for leaving the lift out if it does not fit."""
     kind: LiftKind = "lift"

@@ -1,4 +1,4 @@
-"""A building while it is put together: its storeys and their wings, with what fits so far and what is in doubt."""
+"""A building under assembly: its storeys and wings, the stairs and lifts that fit so far, and its doubts."""
 
 from __future__ import annotations
 
@@ -27,10 +27,10 @@ from planning.map_files.storeys.stacking import lay_storey
 from planning.map_files.storeys.wings import FloorPart, choose_wings
 
 _MOST_LOST: Final = 0.25
-"""Stairs that would cut off a greater share of a storey are not as they were derived."""
+"""Greatest share of a storey that stairs may cut off. Stairs that cut off more have been derived wrongly."""
 
 _BESIDE_M: Final = 1.5
-"""What is left out is a doubt of a storey if it lies within this distance of its floor."""
+"""Distance from a storey's floor within which left-out stairs or lifts become a doubt of that storey."""
 
 
 class Site:
@@ -39,8 +39,8 @@ class Site:
     Each storey has a *key*: the file's name of its level, or for a wing its own name.
 
     Args:
-        drawn: has a storey for each level.
-        readers: for each level in that order, what gives the part of its floor that holds a point (2,).
+        drawn: the building so far, with a storey for each level.
+        readers: for each level in that order, a function that reads the part of its floor that holds a point (2,).
     """
 
     def __init__(self, drawn: DrawnBuilding, readers: Mapping[str, Callable[[Floats], Environment]]) -> None:
@@ -48,30 +48,31 @@ class Site:
         self.drawn = drawn
         self._readers = readers
         self._levels = {level: level for level in readers}
-        """By key, in the order of the storeys."""
+        """Key → the level of that storey, in the order of the storeys."""
         self._doubts: defaultdict[str, list[PlanDoubt]] = defaultdict(list)
 
     @property
     def numbers(self) -> dict[str, int]:
-        """Of the storeys, by key."""
+        """Key → the number of that storey."""
         return {key: number for number, key in enumerate(self._levels)}
 
     @property
     def wings(self) -> list[str]:
-        """Their keys."""
+        """The keys of the wings."""
         return [*self._levels][len(self._readers) :]
 
     def keys_of(self, level: str) -> list[str]:
-        """Those of the storey of a level, and of its wings."""
+        """Return the keys of a level's storey and of its wings."""
         return [key for key, own in self._levels.items() if own == level]
 
     def open_wings(self, joints: Sequence[Reach]) -> None:
-        """Make storeys of the other parts to which some stairs and lifts lead."""
+        """Make storeys of the levels' other parts to which some stairs and lifts lead."""
         floors = {level: self.storey(level).floor for level in self._readers}
         storeys = [FloorPart(level, floor.polygon) for level, floor in floors.items()]
         others = [FloorPart(level, part) for level, floor in floors.items() for part in floor.cut_off]
         first, *said = (floor.assumptions for floor in floors.values())
         common = tuple(it for it in first if all(it in other for other in said))
+
         for level, shape in sorted(choose_wings(storeys, others, joints), key=lambda it: self.numbers[it.level]):
             storey = self.storey(level)
             known = {*self._levels, *(it.name for it in self.drawn.storeys)}
@@ -83,7 +84,7 @@ class Site:
             self._share_out(level, [it for it in self._parts_of(level) if it is not shape])
 
     def close_wings(self) -> None:
-        """Give up the wings to which no stairs and no lift have been added."""
+        """Remove the wings to which no stairs and no lift have been added."""
         joined = {end[2] for it in self.drawn.stairs for end in it.ends}.union(*(it.storeys for it in self.drawn.lifts))
         for key in (it for it in self.wings if it not in joined):
             wing = self.storey(key)
@@ -92,14 +93,14 @@ class Site:
             self._share_out(level, [wing.floor.polygon, *wing.floor.cut_off, *self._parts_of(level)], wing.floor.doubts)
 
     def place_stairway(self, stairway: Stairway) -> Stairway:
-        """Stairs of the file, with the keys of the storeys that they lead to in place of their levels."""
+        """Return stairs of the file, with their levels replaced by the keys of the storeys that they lead to."""
         keys = {level: self._find_key(level, stairway.reach.get(level), stairway.shape) for level in stairway.levels}
         if closed := stairway.closed:
             closed = replace(closed, doorways={keys[level]: shape for level, shape in closed.doorways.items()})
         return replace(stairway, levels=tuple(keys.values()), closed=closed)
 
     def place_cabin(self, cabin: Cabin) -> Cabin:
-        """The same for a lift."""
+        """Return a lift of the file, with its levels replaced by the keys of the storeys that it stops at."""
         doorways = {self._find_key(level, shape, cabin.shape): shape for level, shape in cabin.doorways.items()}
         return replace(cabin, doorways=doorways)
 
@@ -108,7 +109,7 @@ class Site:
         return min(self.keys_of(level), key=lambda key: self.storey(key).floor.polygon.distance(near), default=level)
 
     def _parts_of(self, level: str) -> list[shapely.Polygon]:
-        """The floor of a level that is no storey."""
+        """Return the parts of a level's floor that belong to no storey."""
         return [part for key in self.keys_of(level) for part in self.storey(key).floor.cut_off]
 
     def _share_out(self, level: str, parts: Sequence[shapely.Polygon], more: Sequence[PlanDoubt] = ()) -> None:
@@ -127,7 +128,7 @@ class Site:
         self.drawn = replace(self.drawn, storeys=tuple(storeys))
 
     def doubt(self, kind: DoubtKind, shape: shapely.Geometry, keys: Sequence[str], detail: str = "") -> None:
-        """Note a doubt on the first of some storeys, or else of all, whose floor lies beside or around a shape."""
+        """Note a doubt on the first storey of ``keys``, or of all, whose floor lies beside or around a shape."""
         for key in keys or self.numbers:
             floor = self.storey(key).floor.polygon
             if floor.dwithin(shape, _BESIDE_M) or (keys and floor.convex_hull.intersects(shape)):
@@ -135,7 +136,7 @@ class Site:
                 return
 
     def with_doubts(self) -> DrawnBuilding:
-        """The building with the doubts of each storey. Stacking settles those of the storeys that are reached."""
+        """Return the building with each storey's doubts. Stacking later settles the doubts about reachable storeys."""
         storeys = []
         for key, storey in zip(self.numbers, self.drawn.storeys, strict=True):
             doubts = (*storey.floor.doubts, *self._doubts[key], doubt_storey(storey.floor))
@@ -147,7 +148,7 @@ class Site:
         return self.drawn.storeys[self.numbers[key]]
 
     def take(self, drawn: DrawnBuilding, added: Mapping[str, Sequence[shapely.Geometry]]) -> bool:
-        """Go on with this building, and with more floor on the storeys at which it has changed, if all of it fits."""
+        """Adopt a changed building, with more floor on the changed storeys, if it all fits. Return whether it does."""
         storeys = [*drawn.storeys]
         try:
             building = number_building(drawn)

@@ -21,13 +21,13 @@ from planning.map_files.wall_lines import close_gaps
 from planning.plane import PITCH_M
 
 LANDING_M: Final = 0.8
-"""There has to be floor up to this far in front of a flight."""
+"""Depth of the floor that is needed in front of a flight."""
 
 EYE_M: Final = 1.0
-"""A narrower gap between the legs of a flight that turns back is no floor."""
+"""Width below which the gap between the legs of a flight that turns back is not floor."""
 
 LOST_M2: Final = 1.0
-"""Floor that stairs cut off is mentioned from this area on."""
+"""Least area of floor cut off by stairs that is reported."""
 
 
 def stack(drawn: DrawnBuilding) -> BuildingFloor:
@@ -41,6 +41,7 @@ def stack(drawn: DrawnBuilding) -> BuildingFloor:
     first, *others = (storey.floor.assumptions for storey in drawn.storeys)
     common = [assumption for assumption in first if all(assumption in other for other in others)]
     said += common
+
     storeys = []
     for number, storey in enumerate(drawn.storeys):
         layer, lost_m2 = lay_storey(building, number, storey.floor)
@@ -48,6 +49,7 @@ def stack(drawn: DrawnBuilding) -> BuildingFloor:
         said += [f"{storey.name}: {assumption}" for assumption in storey.floor.assumptions if assumption not in common]
         if lost_m2 >= LOST_M2:
             said.append(f"{storey.name}: left out: {lost_m2:,.0f} m² that the stairs cut off from the rest")
+
     flights = [_lay_flight(building, layer, storeys) for layer in range(len(storeys), building.layers)]
     floors = [
         storey.floor.with_doubts([doubt for doubt in storey.floor.doubts if not is_settled(doubt, building, number)])
@@ -57,7 +59,7 @@ def stack(drawn: DrawnBuilding) -> BuildingFloor:
 
 
 def unstack(floor: BuildingFloor) -> DrawnBuilding:
-    """What :func:`stack` has made a floor from, except the assumptions."""
+    """Return the building from which :func:`stack` has made a floor, except its assumptions."""
     building = floor.building
     names = [storey.name for storey in building.storeys]
     storeys = (
@@ -100,6 +102,7 @@ def lay_storey(building: Building, number: int, drawn: Environment) -> tuple[Env
                 f"{_name_end(building, gate)} in a wall or off the map; put that end on the middle of its step, with "
                 f"{LANDING_M:g} m of floor in front of it"
             )
+
     cabins = []
     for index, lift in enumerate(building.lifts):
         if number in lift.storeys:
@@ -109,6 +112,7 @@ def lay_storey(building: Building, number: int, drawn: Environment) -> tuple[Env
                     f"lifts[{index}] does not reach the floor of '{name}', or lies on stairs; let its outline include "
                     "its doorway, or leave that storey out of its storeys"
                 )
+
     added = [*cabins, *(gate.strip(number, -SILL_M - RAIL_M, OVERLAP_M) for gate in gates)]
     inside = gates[0].at(number, -SILL_M) if gates else None
 
@@ -130,6 +134,7 @@ def lay_storey(building: Building, number: int, drawn: Environment) -> tuple[Env
         raise BadBuilding(
             f"stairs bar the way to a lift on '{name}'; move them, or leave that storey out of the lift's storeys"
         )
+
     covered = shapely.union_all([shapely.buffer(shape, RAIL_M, join_style="mitre") for shape in (wells, *added)])
     open_areas = shapely.get_parts([translate(area, shift_m).difference(covered) for area in drawn.see_through])
     rooms = [Room(room.name, room.outline + np.array([shift_m, 0.0])) for room in drawn.rooms]
@@ -138,7 +143,7 @@ def lay_storey(building: Building, number: int, drawn: Environment) -> tuple[Env
 
 
 def _find_well(flight: Flight) -> shapely.Geometry:
-    """What a flight takes from its storeys; building's frame."""
+    """Return the area that a flight takes from its storeys; building's frame."""
     outline = flight.outline(RAIL_M)
     return close_gaps(outline, 0.5 * EYE_M) if len(flight.path) > 3 else outline
 

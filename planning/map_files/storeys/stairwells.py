@@ -30,20 +30,20 @@ _LANDINGS_M: Final = (1.3, 1.0, 2.0, 2.8)
 """The depths of a landing that are tried."""
 _DOOR_M: Final = 0.6
 """Least length of an entrance that has to open onto a landing."""
-_OPEN: Final = 0.7
-"""An end of a well needs no landing if this share of it is an entrance."""
+_OPEN_SHARE: Final = 0.7
+"""Share of a well's end that must be an entrance for that end to need no landing."""
 _AROUND_M: Final = 0.5
-"""The entrances of a well lie no farther outside it."""
-_RECTANGLE: Final = 0.8
-"""A well that fills less of the box around it may be an L."""
+"""Greatest distance of a well's entrances outside it."""
+_RECTANGLE_SHARE: Final = 0.8
+"""Share of its bounding box below which a well may have the shape of an L."""
 
 _ASKEW_M: Final = 0.6
 """The far wall of a well may lie this much nearer on one side."""
-_ROUND: Final = 0.9
-"""A well that fills more of the circle around it holds a spiral."""
+_ROUND_SHARE: Final = 0.9
+"""Share of its bounding circle above which a well holds a spiral."""
 
 _STEEP_M: Final = 4.0
-"""A shorter flight between two doors is tried last, as it is too steep for a storey."""
+"""Length below which a flight between two doors is tried last, because it is too steep for a storey."""
 
 _GUESS: Final = (
     "the file shows stairwells without steps: each flight was laid from the entrance below to the one above, and "
@@ -72,18 +72,18 @@ class _End:
         return shapely.Polygon([self.at(from_m, low), self.at(to_m, low), self.at(to_m, high), self.at(from_m, high)])
 
     def reach_m(self, well: BaseGeometry) -> float:
-        """How far from this end a well has its whole width. The far wall of a well that is drawn by hand is askew."""
+        """Return how far from this end a well has its whole width. The far wall of a hand-drawn well is askew."""
         beyond = self.box(self.length_m - _ASKEW_M, self.length_m, -SIDE_M).difference(well.buffer(WALL_M))
         along_m = (shapely.get_coordinates(beyond) - self.corner) @ self.along
         return float(along_m.min(initial=self.length_m))
 
     def is_open(self, shaft: Shaft) -> bool:
-        """Whether one walks straight onto the steps at this end."""
+        """Return whether a person walks straight onto the steps at this end."""
         entrance = shapely.intersection(shaft.entrances, self.box(-_AROUND_M, 0.2, -SIDE_M / 2))
-        return entrance.length >= _OPEN * self.width_m
+        return entrance.length >= _OPEN_SHARE * self.width_m
 
     def landings(self, shaft: Shaft) -> dict[float, list[shapely.Geometry]]:
-        """The floor that leads from a level to a flight at this end, by how far in the flight begins."""
+        """Return the floor that leads from a level to a flight at this end, by the depth at which the flight begins."""
         if self.is_open(shaft):
             return {0.0: [*shaft.doorways(self.box(-_AROUND_M, 0.2, -SIDE_M / 2))]}
         found: dict[float, list[shapely.Geometry]] = {}
@@ -98,14 +98,14 @@ class _End:
 def find_stairways(
     wells: Sequence[Shaft], climb: Climb, elevations_m: Mapping[str, float], spaces: Mapping[str, shapely.Geometry]
 ) -> Iterator[Stairway]:
-    """The ways of one kind between each well and the next one above it. ``spaces`` has the floor of the levels."""
+    """Yield the stairways of one kind from each well to the next above it. ``spaces`` has each level's floor."""
     for stack in stack_shafts(wells, elevations_m):
-        if len(stack) == 1 and climb is not Climb.RAMP:  # that is floor
+        if len(stack) == 1 and climb is not Climb.RAMP:  # a ramp on a single level is floor
             yield Stairway(stack[0].shape, (stack[0].level,), fault="no other level has stairs there")
         for lower, upper in pairwise(stack):
             levels = (lower.level, upper.level)
             whole = shapely.union(lower.shape, upper.shape)
-            is_round = climb is Climb.STAIRS and whole.area > _ROUND * shapely.minimum_bounding_circle(whole).area
+            is_round = climb is Climb.STAIRS and whole.area > _ROUND_SHARE * shapely.minimum_bounding_circle(whole).area
             kind = Climb.SPIRAL if is_round else climb
             stairway = _find_flights(lower, upper, kind)
             floors = shapely.union_all([shapely.intersection(spaces.get(it), whole.envelope) for it in levels])
@@ -123,6 +123,7 @@ def _find_flights(lower: Shaft, upper: Shaft, climb: Climb) -> Stairway:
         return Stairway(common, levels)
     if shapely.is_empty([lower.entrances, upper.entrances]).any():
         return Stairway(common, levels, fault="no door leads into the stairwell on both levels")
+
     may_search = climb is Climb.STAIRS and lower.has_doors and upper.has_doors
     # A level may show only the steps that it does not cover, so that its entrance lies beyond the other's area.
     fits = _fill(common, lower, upper) or _fill(whole, lower, upper)
@@ -130,9 +131,10 @@ def _find_flights(lower: Shaft, upper: Shaft, climb: Climb) -> Stairway:
         return Stairway(common, levels, fault="the file does not show which end is the lower one")
     fits = [*(fits or ()), *(search_well(whole, lower, upper) if climb is Climb.STAIRS else ())]
     fits.sort(key=lambda it: it.flight.length_m < _STEEP_M and may_search)
+
     doubt = OPEN_STAIRS if lower.is_open_by_guess or upper.is_open_by_guess else ""
     fault = "no flight of stairs fits between the entrances of the stairwell"
-    return Stairway(common, levels, fits, fault, (_GUESS, _NO_DOOR if doubt else ""), doubt)
+    return Stairway(common, levels, fits, fault=fault, guesses=(_GUESS, _NO_DOOR if doubt else ""), doubt=doubt)
 
 
 def _fill(well: BaseGeometry, lower: Shaft, upper: Shaft) -> list[Fit] | None:
@@ -140,7 +142,9 @@ def _fill(well: BaseGeometry, lower: Shaft, upper: Shaft) -> list[Fit] | None:
     ends = _find_ends(well)
     room = well.buffer(WALL_M)
     fits = (
-        [*_bent(ends, well.area, lower, upper)] if well.area < _RECTANGLE * ends[0].length_m * ends[0].width_m else []
+        [*_bent(ends, well.area, lower, upper)]
+        if well.area < _RECTANGLE_SHARE * ends[0].length_m * ends[0].width_m
+        else []
     )
     for one, other in (ends[::2], ends[1::2]):
         feet, heads = (_entered(shaft, one, other) for shaft in (lower, upper))
@@ -171,7 +175,7 @@ def _find_ends(well: shapely.Geometry) -> list[_End]:
 
 
 def _entered(shaft: Shaft, *ends: _End) -> list[_End]:
-    """At which of some ends a level enters a well. Open ends go before doors."""
+    """Return the ends at which a level enters a well. Open ends take precedence over doors."""
     return [end for end in ends if end.is_open(shaft)] or [end for end in ends if end.landings(shaft)]
 
 
@@ -219,6 +223,10 @@ def _bent(ends: Sequence[_End], area_m2: float, lower: Shaft, upper: Shaft) -> l
 
 
 def _in_front(flight: Flight, index: int, shaft: Shaft) -> list[shapely.Polygon]:
-    """The doorways of a shaft at one end of a flight; none if they are much narrower than it."""
+    """Return a shaft's doorways at one end of a flight; none if they are much narrower than the flight."""
     near = shapely.Point(flight.path[index]).buffer(0.5 * flight.width_m)
-    return shaft.doorways(near) if shapely.intersection(shaft.entrances, near).length >= _OPEN * flight.width_m else []
+    return (
+        shaft.doorways(near)
+        if shapely.intersection(shaft.entrances, near).length >= _OPEN_SHARE * flight.width_m
+        else []
+    )

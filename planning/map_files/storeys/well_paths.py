@@ -24,27 +24,28 @@ from planning.map_files.storeys.shafts import WALL_M, Shaft
 from planning.map_files.storeys.shown_joints import Fit
 
 SIDE_M: Final = 0.1
-"""Between a flight and the outline of its well."""
+"""Gap between a flight and the outline of its well."""
 
 _WIDTHS_M: Final = (1.2, 0.9, 0.7)
 _SHORTEST_M = 3.0
+"""Least length of a flight. A storey can hardly be climbed within less."""
 _USUAL_M = 5.0
-"""A storey is hardly climbed within less, and seldom within less than the second."""
+"""Usual least length of a flight. Shorter flights are tried last."""
 _MOST_TURNS: Final = 3
 _MOST_LINES: Final = 10
-"""A well with more lines in one direction is round or ragged, and its outline tells nothing of its steps."""
+"""Greatest number of grid lines in one direction. A well with more is round or ragged, and does not show its steps."""
 _MOST_DOORS: Final = 4
 _MOST_FITS: Final = 5
-"""For each width."""
+"""Greatest number of flights that are tried for each width."""
 _ASKEW_M: Final = 0.08
-"""Walls that are drawn by hand stray this far from a line."""
+"""Greatest deviation of a hand-drawn wall from a straight line."""
 
 
 class _Landing(NamedTuple):
     middle: Position
-    """Metres, frame of the well."""
+    """The centre of the landing; metres, frame of the well."""
     floor: list[shapely.Geometry]
-    """With its doorway; building's frame."""
+    """The floor of the landing, with its doorway; building's frame."""
 
 
 def search_well(well: BaseGeometry, lower: Shaft, upper: Shaft) -> Iterator[Fit]:
@@ -112,7 +113,7 @@ class _Search:
                     yield from self._walk([*path, point], 1 - axis, goal, lines)
 
     def _trim(self, points: list[Position]) -> shapely.LineString | None:
-        """What lies of a path between its landings; None if a flight on it would be short, or run into something."""
+        """Return the part of a path between its landings; None if a flight on it would be short, or would collide."""
         path = np.array(points)
         inward = path[[1, -2]] - path[[0, -1]]
         legs_m = np.hypot(*inward.T)
@@ -135,5 +136,6 @@ def _thin_out(values: Sequence[float]) -> list[float]:
     """Some values without those that are about the same as an earlier one."""
     kept: list[float] = []
     for value in values:
-        kept += [value] * all(abs(value - it) > _ASKEW_M for it in kept)
+        if all(abs(value - it) > _ASKEW_M for it in kept):
+            kept.append(value)
     return kept

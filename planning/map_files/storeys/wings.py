@@ -15,7 +15,7 @@ from planning.building_limits import MOST_STOREYS, WIDEST_M
 from planning.map_files.storeys.shown_joints import Reach
 
 ROOMY_M2: Final = 20.0
-"""A part of a level to which stairs lead is more than a shut stairwell if it is this large."""
+"""Least area of a part of a level, reached by stairs, that is more than a shut stairwell."""
 
 
 class FloorPart(NamedTuple):
@@ -28,10 +28,10 @@ class FloorPart(NamedTuple):
 def choose_wings(
     storeys: Sequence[FloorPart], others: Sequence[FloorPart], joints: Sequence[Reach]
 ) -> Iterator[FloorPart]:
-    """Those of the other parts that become storeys, up to the number of storeys that a building may have.
+    """Yield the other parts that become storeys, up to the number of storeys that a building may have.
 
     Parts to which a joint leads from a storey come first, the largest first. Then come flats and houses that nothing
-    joins to the rest. A small part counts only if one passes it on the way to a roomy one.
+    joins to the rest. A small part counts only if it lies on the way to a roomy one.
     """
     groups = [{*_find_parts(joint, storeys, others)} for joint in joints]
     roomy = {it for it in others if it.shape.area >= ROOMY_M2}
@@ -67,7 +67,7 @@ def measure_width(shapes: Sequence[shapely.Geometry]) -> float:
 
 
 def _find_parts(joint: Reach, storeys: Sequence[FloorPart], others: Sequence[FloorPart]) -> Iterator[FloorPart]:
-    """On each level, the part that a joint leads to: the storey if it does, or else the largest."""
+    """Yield for each level the part that a joint leads to: the storey if possible, or else the largest part."""
     for level, reach in joint.items():
         met = ([it for it in parts if it.level == level and it.shape.intersects(reach)] for parts in (storeys, others))
         if parts := next(met) or next(met):
