@@ -57,7 +57,7 @@ def virtual_weights(
     Args:
         cells: the N cells; areas in square metres, centroids in metres.
         seen: (N, N) bool, symmetric: which cells are mutually visible.
-        form: see above.
+        form: ``"normalised"`` or ``"combined"``, as described above.
         distance_weight: k_a of eq. 20; combined form only.
         area_weight: k_b of eq. 21–22; combined form only.
         area_cost: exp(−area) of both cells (eq. 22), or 1 / area of both (eq. 21), with areas of at least

@@ -38,7 +38,7 @@ def geodesic_weights(geodesics: GeodesicMap, positions: ArrayLike, places: Array
     Args:
         geodesics: the shortest paths in the space where the robots' centres may be.
         positions: as for :func:`euclidean_weights`.
-        places: likewise.
+        places: as for :func:`euclidean_weights`.
 
     Returns:
         (k, N) float, metres; inf for robots and places outside that space. O(k (t r + N (t w + r))) as

@@ -50,7 +50,7 @@ class LossTable:
     Args:
         shape: the free space; metres, map frame.
         wall_db: the loss of a ray that meets a wall squarely.
-        frequency_ghz: of the carrier.
+        frequency_ghz: the frequency of the carrier.
         most_db: rays that have lost more are not followed.
     """
 

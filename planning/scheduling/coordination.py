@@ -57,8 +57,8 @@ def collision_sections(segment_i: ArrayLike, segment_j: ArrayLike, separation_m:
     """The exact collision region, row by row: the κ_i that collide with each κ_j.
 
     Args:
-        segment_i: (2, 2) float, metres, map frame.
-        segment_j: the same.
+        segment_i: (2, 2) float, metres, map frame: start and end of robot i's motion.
+        segment_j: the same for robot j.
         separation_m: S, metres, not negative.
         shares_j: (n,) float: values of κ_j in [0, 1].
 
