@@ -1,4 +1,4 @@
-"""Which peers are there, which one leads, what did each report last, and which links has the team agreed on?
+"""A peer's knowledge of its team: who is present, who leads, the latest reports, and the state of the links.
 
 Start with :mod:`agents.team.allegiance`.
 """

@@ -1,7 +1,8 @@
-"""Whom this peer obeys, and who is present: election and membership as a part of its mind.
+"""The component that runs election and membership: which leader this peer obeys, and which peers are present.
 
-A leader asks :meth:`Allegiance.warrant` for the warrant that each order bears. A peer that hears an order asks
-:meth:`Allegiance.take` whether it counts, and follows it only while :meth:`Allegiance.obeyed` names its term.
+A leader gets the warrant for each order from :meth:`Allegiance.warrant`. A peer that receives an order asks
+:meth:`Allegiance.take` whether the order is valid, and follows it only while :meth:`Allegiance.obeyed` returns its
+term.
 """
 
 from __future__ import annotations
@@ -29,17 +30,17 @@ from protocol.election.roster import Roster
 from protocol.messages import Authority, Term, Vote, VoteRequest, Warrant
 
 AT_ONCE_S: Final = float("-inf")
-"""A time in the past: whoever asks to be woken then is woken immediately."""
+"""A time in the past. A component that asks to be woken at this time is woken immediately."""
 
 TICK: Final = Tick()
 
 TOKENS: Final = (PeerAppeared, PeerVanished)
 
-WORDS: Final = (Vote, VoteRequest)
-"""Messages of elections."""
+ELECTION_MESSAGES: Final = (Vote, VoteRequest)
+"""The message types of elections."""
 
 INSTRUCTIONS: Final = 0
-"""Token of writes that only add operators' instructions; those of promises are greater."""
+"""Token of the writes that only add operators' instructions. The tokens of promises are greater."""
 
 WRITE_AGAIN_S: Final = 1.0
 """Instructions whose write has failed are written again after this time."""
@@ -52,7 +53,7 @@ RARE_LAPSE_S: Final = 10.0
 
 
 class Allegiance:
-    """Runs this peer's election and membership, and tells whom it obeys.
+    """Runs this peer's election and membership, and says which leader it obeys.
 
     Times are of this peer's own clock, in seconds.
 
@@ -60,15 +61,15 @@ class Allegiance:
         roster: the team's voters and other peers.
         team, name, incarnation: identity of this peer. An incarnation must never be used twice.
         promise: the last promise on this voter's disk.
-        instructed: what operators had ordered, from there too.
+        instructed: the operators' orders on this voter's disk.
         seed: seed of the waiting times.
         heartbeat_s: time between two heartbeats.
         now_s: the present time.
-        load: returns the share of its time for which this peer is at work; None if that is not measured.
+        load: returns the share of the time for which this peer is busy; None if that is not measured.
     """
 
     hears = frozenset({"vote", "vote_request", "heartbeat", "state", "intent", "range_reply"})
-    """The last three only as signs of life: where messages are lost, heartbeats alone are too few."""
+    """The last three kinds count only as signs of life: where messages are lost, heartbeats alone are too few."""
 
     def __init__(
         self,
@@ -92,28 +93,32 @@ class Allegiance:
         self.election = Election(
             roster, team=team, name=name, incarnation=incarnation, promise=promise, seed=seed, now_s=now_s
         )
+
         self.instructed = instructed
-        """What operators have ordered: from the disk, and then the ledger of :meth:`remember`."""
+        """The operators' orders: at first those from the disk, and then the ledger given to :meth:`remember`."""
         self._stored = instructed
+        """The operators' orders that are on disk."""
         self._writing: deque[StoredOrders | None] = deque()
-        """What is on disk, and what each write has that is under way."""
+        """The operators' orders in each write that is under way."""
         self._file = encode_promise(promise, team=team, voter=name, incarnation=incarnation)
         """The voter's file with the last promise, without instructions."""
         self._write_s = now_s
         """Instructions are not written before this time."""
+
         self.membership = Membership(roster, name, heartbeat_s)
         self.is_there = self.membership.is_there
         self._election_s = self._membership_s = now_s
         self._recorded = TermChange(incarnation=incarnation, standing="", leads=None, obeys=None)
-        """The last record of whom this peer obeys, and whether it leads."""
+        """The last record of which leader this peer obeys, and whether it leads."""
         self._lapsed_s = -math.inf
+        """The time at which this peer's lease last expired."""
         self._warns_s = math.inf
-        """When this peer's lease last expired, and when it warns unless it obeys a leader again."""
+        """The time at which this peer warns, unless it obeys a leader again before."""
         self._effects: list[Effect] = []
 
     @property
     def next_s(self) -> float:
-        """When election or membership needs attention next."""
+        """The next time at which the election or the membership is due."""
         return self._election_s if self._election_s < self._membership_s else self._membership_s
 
     @property
@@ -128,12 +133,12 @@ class Allegiance:
 
     @property
     def obeyed_until_s(self) -> float:
-        """When the present orders run out unless their leader is heard again."""
+        """The time at which the present orders expire, unless their leader is heard again."""
         return self.election.obedience.until_s
 
     @property
     def confirmed_s(self) -> float:
-        """A majority has heard this peer's request for votes that was sent then, and voted for it."""
+        """The time at which this peer sent the last request for votes that a majority has granted."""
         return self.election.lease_until_s - CAUTION * LEASE_S
 
     def leads(self, now_s: float) -> bool:
@@ -141,7 +146,7 @@ class Allegiance:
         return self.election.leads(now_s)
 
     def obeyed(self, now_s: float) -> Term | None:
-        """The term whose orders are in force; None: the peer holds."""
+        """Return the term whose orders are in force; None if there is none, and the peer holds."""
         return self.election.obedience.obeyed(now_s)
 
     def warrant(self, now_s: float) -> Warrant | None:
@@ -151,7 +156,7 @@ class Allegiance:
     def take(
         self, kind: str, authority: Authority, sender: str, incarnation: int, warrant: Warrant, now_s: float
     ) -> str:
-        """Judge an order, also one of this peer itself.
+        """Check whether an order is valid. It may be this peer's own order.
 
         Args:
             kind: kind of the message. Orders of one kind replace each other.
@@ -159,10 +164,10 @@ class Allegiance:
             sender: sender of its envelope.
             incarnation: incarnation of the sender.
             warrant: warrant of the order.
-            now_s: when it arrived.
+            now_s: the order's time of arrival.
 
         Returns:
-            Why the order does not count; empty if it does, for as long as its term is obeyed.
+            The reason why the order is refused; empty if it is valid. It stays valid while its term is obeyed.
         """
         term = Term(epoch=authority.epoch, leader=sender, incarnation=incarnation)
         before = self.obeyed(now_s)
@@ -172,7 +177,7 @@ class Allegiance:
         return refusal
 
     def note_obeyed(self, until_s: float, now_s: float) -> Iterable[Effect]:
-        """The record of whom it obeys, if an order has changed that: on a busy host the next wake-up comes late.
+        """Return a record if an order has changed the obeyed leader. On a busy host the next wake-up comes late.
 
         Args:
             until_s: :attr:`obeyed_until_s` before the order was taken.
@@ -184,7 +189,7 @@ class Allegiance:
         return effects
 
     def given_after_s(self, warrant: Warrant) -> float:
-        """A time before which the order with this warrant was not given; -inf if none is known."""
+        """Return a lower bound on the time at which the order with this warrant was given; -inf if none is known."""
         return self.election.obedience.given_after_s(warrant)
 
     @property
@@ -193,20 +198,21 @@ class Allegiance:
         return self._stored is self.instructed
 
     def remember(self, instructed: StoredOrders) -> None:
-        """Keep what operators have ordered, also for a later process of this voter."""
+        """Store the operators' orders, also for a later process of this voter."""
         self.instructed = instructed
-        self._election_s = AT_ONCE_S  # it is to be on disk soon
+        self._election_s = AT_ONCE_S  # so that the orders are written to disk soon
 
     def presence(self, peer: str) -> Presence:
         """Whether a peer is present."""
         return self.membership.presence(peer)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Pass an event on to election and membership if it concerns them or they are due; return what they want."""
+        """Pass an event to election and membership if it concerns them or they are due. Return their effects."""
         if now_s >= self._warns_s:
             self._warns_s = math.inf
             self._log("warning", f"no leader lease for more than {BRIEF_LAPSE_S:g} s")
-        word: core.PeerSaid | Written | None = None
+
+        election_event: core.PeerSaid | Written | None = None
         if isinstance(event, Heard):
             envelope = event.envelope
             peer = envelope.sender
@@ -215,38 +221,41 @@ class Allegiance:
             if self.membership.refresh(peer, incarnation, now_s):
                 self._membership_s = self.membership.due_s
             else:
-                self._join(self.membership.handle(core.PeerSaid(peer, incarnation, body), now_s))
-            if isinstance(body, WORDS):
-                word = core.PeerSaid(peer, incarnation, body)
+                self._apply_membership(self.membership.handle(core.PeerSaid(peer, incarnation, body), now_s))
+            if isinstance(body, ELECTION_MESSAGES):
+                election_event = core.PeerSaid(peer, incarnation, body)
         elif isinstance(event, TOKENS):
-            self._join(self.membership.handle(event, now_s))
+            self._apply_membership(self.membership.handle(event, now_s))
             if isinstance(event, PeerAppeared):
                 self.election.hasten(now_s)
                 self._election_s = now_s
         elif isinstance(event, Written):
-            word = event
+            election_event = event
             written = self._writing.popleft() if self._writing else self._stored
             if event.failure:
                 self._write_s = now_s + WRITE_AGAIN_S
             else:
                 self._stored = written
         elif now_s >= self._membership_s:
-            self._join(self.membership.handle(TICK, now_s))
-        if word is not None or now_s >= self._election_s:
+            self._apply_membership(self.membership.handle(TICK, now_s))
+
+        if election_event is not None or now_s >= self._election_s:
             if self.term is None:  # the work of leading must not count against a leader whose lease lapses
                 self.election.load = self._load()
             ended_s = self.election.lease_until_s, self.obeyed_until_s
-            self._vote(self.election.handle(word or TICK, now_s), now_s)
+            self._apply_election(self.election.handle(election_event or TICK, now_s), now_s)
             self._note_terms(*ended_s, now_s)
+
         if self.instructed is not self._stored and not self._writing and now_s >= self._write_s:
             self._effects.append(self._persist(self._file, INSTRUCTIONS))
+
         if not self._effects:
             return ()
         effects = self._effects
         self._effects = []
         return effects
 
-    def _vote(self, effects: Iterable[ElectionEffect], now_s: float) -> None:
+    def _apply_election(self, effects: Iterable[ElectionEffect], now_s: float) -> None:
         for effect in effects:
             match effect:
                 case Say(body):
@@ -271,11 +280,11 @@ class Allegiance:
                     self._warns_s = now_s + BRIEF_LAPSE_S
 
     def _persist(self, content: bytes, token: int) -> Persist:
-        """Write the voter's file with the instructions known now."""
+        """Return the effect that writes the voter's file with the present instructions."""
         self._writing.append(self.instructed)
         return Persist(content if self.instructed is None else add_instructions(content, self.instructed), token)
 
-    def _join(self, effects: Iterable[MembershipEffect]) -> None:
+    def _apply_membership(self, effects: Iterable[MembershipEffect]) -> None:
         for effect in effects:
             match effect:
                 case TickAt(time_s):
@@ -285,12 +294,12 @@ class Allegiance:
                 case Restarted(peer, incarnation):
                     self._log("info", f"{peer} restarted as incarnation {incarnation}: its earlier plans are discarded")
                 case Changed(peer, before, presence, reason):
-                    self._log(_gravity(before, presence), _describe_presence(peer, presence, reason))
+                    self._log(_log_level(before, presence), _describe_presence(peer, presence, reason))
 
     def _note_terms(self, lease_until_s: float, obeyed_until_s: float, now_s: float) -> None:
         """Record who leads and who is obeyed if that has changed.
 
-        A peer that hung finds out late that a lease ran out. The record says when that was.
+        A peer that hung finds out late that a lease has expired. The record gives the true time of expiry.
         """
         before = self._recorded
         standing = self.election.standing.value
@@ -298,6 +307,7 @@ class Allegiance:
         obeys = self.obeyed(now_s)
         if standing == before.standing and leads == before.leads and obeys == before.obeys:
             return
+
         self._recorded = change = structs.replace(before, standing=standing, leads=leads, obeys=obeys)
         self._effects.append(
             Record(
@@ -317,7 +327,7 @@ def _describe_presence(peer: str, presence: Presence, reason: str) -> str:
     return f"lost contact with {peer}" if presence is Presence.GONE else f"{peer} is {presence.value}: {reason}"
 
 
-def _gravity(before: Presence, presence: Presence) -> Literal["debug", "info", "warning"]:
+def _log_level(before: Presence, presence: Presence) -> Literal["debug", "info", "warning"]:
     if presence is Presence.PRESENT:
         return "info"
     return "warning" if before is Presence.PRESENT else "debug"

@@ -1,6 +1,6 @@
-"""The base station's body: it stands, reports its place, and records who sees whom.
+"""The base station's body. It stands still, reports its position, and records which members are linked.
 
-Leading is a separate part, which every voter has (:mod:`agents.leading.leadership`).
+Leading is a separate component, which every voter has (:mod:`agents.leading.leadership`).
 """
 
 from __future__ import annotations
@@ -25,14 +25,14 @@ class BaseStation:
 
     Args:
         team: the members of the mission.
-        rates: of its reports.
-        radio: has the routers.
+        rates: the rates of the base station's reports.
+        radio: gives the routers.
         links: returns the link model on the present map.
         revision: returns the revision of that map.
         orders: the leader's orders.
         reports: the latest reports of the others.
         now_s: the present time.
-        ground: returns which ``grants`` it has heard; None if the team drives in stages.
+        ground: returns a report of the ``grants`` messages received; None if the team drives in stages.
     """
 
     hears = frozenset[str]()
@@ -59,17 +59,18 @@ class BaseStation:
         self._report = SelfReport(rates, "base_station", team.envelope.radius_m, now_s)
         self._others = (team.first_person.name, *team.robots)
         self._expected = 1 + len(team.robots) + team.all_announce
-        """Number of members that say where they are."""
+        """Number of members that report their positions."""
 
     @property
     def next_s(self) -> float:
-        """When the next report is due."""
+        """The time at which the next report is due."""
         return self._report.next_s
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Report and record its place, and who sees whom."""
+        """Publish and record the base station's state, and record which members are linked."""
         if not isinstance(event, Woken) or now_s < self.next_s - EARLY_S:
             return ()
+
         latest = self._orders.latest
         state = State(
             position=event.position,

@@ -1,4 +1,4 @@
-"""Which routers are still carried, and which have been put down. A router that is carried is no relay.
+"""Tracks which routers are still carried, and which have been put down. A carried router is not a relay.
 
 Each carrier repeats ``router_down`` for the rest of the mission, so a peer that restarts learns it again.
 """
@@ -14,23 +14,25 @@ from agents.role import Effect, Event, Heard, Publish
 from protocol.messages import DeploymentOrder, Point, RouterDown
 
 SOON_S = 0.5
+"""Interval at which a carrier repeats a report that is younger than ``REPEAT_S``."""
+
 REPEAT_S = 3.0
-"""A carrier repeats a new report at the first interval, and at the second when it is older than that."""
+"""Interval at which a carrier repeats an older report."""
 
 PAUSE_S: Final = 5.0
-"""A request that returns within this time is still the same one. It pauses if the link improves while the person walks
-to a wall, which takes up to this long."""
+"""A request that returns within this time counts as the same request. A request pauses if the link improves while the
+person walks to a wall, and that walk takes up to this time."""
 
 
 class PutDown(NamedTuple):
-    """When a router was put down, by this peer's clock, and where; metres, map frame, or None if that is unknown."""
+    """The time (this peer's clock) and position (metres, map frame; None if unknown) of a router's drop."""
 
     time_s: float
     position: Point | None = None
 
 
 class Asked(NamedTuple):
-    """When a person was asked for a router, their estimated position then, and the path that they had come."""
+    """A request for a router: its time, the person's estimated position then, and the path that they had come."""
 
     time_s: float
     position: Point
@@ -39,26 +41,26 @@ class Asked(NamedTuple):
 
 
 class CarriedRouters:
-    """Keeps what one peer knows of the routers that persons and robots carry, and reports those that it puts down."""
+    """Keeps one peer's knowledge of the routers that persons and robots carry. Reports the peer's own drops."""
 
     hears = frozenset({"router_down", "deployment"})
 
     def __init__(self, team: Team) -> None:
         numbers = range(1, team.nodes_per_robot + 1)
         self.carriers = {name: one.carried_by for name, one in team.routers.items() if one.carried_by}
-        """Router → who carries it at the start."""
+        """Router → its carrier at the start."""
         self.carriers |= {f"{robot}_node{number}": robot for robot in team.robots for number in numbers}
         self.down: dict[str, PutDown] = {}
         self.asked: dict[str, Asked] = {}
         """Router → the beginning of this peer's last request for it."""
         self._repeated_s: dict[str, float] = {}
-        """Router → when this peer last repeated that request."""
+        """Router → the time at which this peer last repeated its request for that router."""
         self._reports_s: dict[str, float] = {}
-        """Router that this peer has put down → when it reports that next."""
+        """Router that this peer has put down → the time of the next report of that drop."""
 
     @property
     def next_s(self) -> float:
-        """When a report is due."""
+        """The time at which the next report is due."""
         return min(self._reports_s.values(), default=math.inf)
 
     @property
@@ -71,7 +73,7 @@ class CarriedRouters:
         return next((name for name, by in self.carriers.items() if by == carrier and name not in self.down), None)
 
     def last_down_s(self, carrier: str) -> float:
-        """When a person or robot last put a router down; minus infinity if they have not."""
+        """Return the time at which a person or robot last put a router down; minus infinity if they have not."""
         return max((one.time_s for name, one in self.down.items() if self.carriers[name] == carrier), default=-math.inf)
 
     def note_request(self, router: str, asked: Asked) -> None:
@@ -87,7 +89,7 @@ class CarriedRouters:
             self._reports_s[router] = -math.inf
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Take in a carrier's report or the leader's list, or publish the reports that are due."""
+        """Receive a carrier's report or the leader's list, or publish the reports that are due."""
         if isinstance(event, Heard):
             body = event.envelope.body
             if isinstance(body, RouterDown) and self.carriers.get(body.router) == event.envelope.sender:

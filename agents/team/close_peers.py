@@ -1,7 +1,8 @@
-"""Which peers need every state of a voter. Where peers relay, the others get one now and then.
+"""Chooses the peers that need every ``state`` of a voter. Where peers relay, the others get one now and then.
 
-Robots often drive in a crowd, where all are near each other. So in a team that is whole and led, a robot gets every
-state only of its nearest teammates, and of those that it is about to meet. Their number does not grow with the team.
+Robots often drive in a crowd, where all are near each other. So in a team that has a leader and no gap, a robot gets
+every state only from its nearest teammates, and from those that it is about to meet. The number of these teammates does
+not grow with the team.
 """
 
 from __future__ import annotations
@@ -24,7 +25,7 @@ NEAR_M: Final = 8.0
 """Two robots that are farther apart do not meet within the time for which each plans its motion."""
 
 NEAREST: Final = 2
-"""Number of nearest teammates of which a robot gets every state. In a file, these are the one ahead and the one
+"""Number of nearest teammates from which a robot gets every state. In single file, these are the robots ahead and
 behind."""
 
 MEETS_M = 1.5
@@ -33,7 +34,7 @@ MEETS_M = 1.5
 MEETS_S = 2.0
 """Time ahead within which a meeting of two robots is predicted."""
 
-LOOK_S: Final = 0.29
+UPDATE_PERIOD_S: Final = 0.29
 
 
 class Disc(NamedTuple):
@@ -45,7 +46,7 @@ class Disc(NamedTuple):
 
 
 def needs_states(hearer: str, sender: str, robots: Mapping[str, Disc], tasks: Sequence[RobotTask]) -> bool:
-    """Whether a robot needs every state of another that is near it, in a team that is whole and led. O(n)."""
+    """Whether a robot needs every state of a nearby robot, in a team with a leader and no gap. O(n)."""
     escorts = {task.robot: task for task in tasks if task.escorts}
     if (task := escorts.get(hearer)) is not None:
         # The first escort uses everybody's sightings of the person. Each other escort follows the one ahead.
@@ -60,28 +61,26 @@ def needs_states(hearer: str, sender: str, robots: Mapping[str, Disc], tasks: Se
 
 def _least_gap_m(one: Disc, other: Disc) -> float:
     """The gap between two bodies at their closest approach within :data:`MEETS_S`."""
-    x = other.position[0] - one.position[0]
-    y = other.position[1] - one.position[1]
-    u = other.velocity[0] - one.velocity[0]
-    v = other.velocity[1] - one.velocity[1]
+    x, y = other.position[0] - one.position[0], other.position[1] - one.position[1]
+    u, v = other.velocity[0] - one.velocity[0], other.velocity[1] - one.velocity[1]
     time_s = min(max(-(x * u + y * v) / max(u * u + v * v, 1e-9), 0.0), MEETS_S)
     return math.hypot(x + time_s * u, y + time_s * v) - one.radius_m - other.radius_m
 
 
 class ClosePeers:
-    """Keeps the names of those who direct a voter, who are near it, or whom the plan links to it.
+    """Keeps the names of the peers that lead a voter, are near it, or have a planned link to it.
 
-    It needs no wake-ups of its own: every body wakes its mind often.
+    It needs no wake-ups of its own, because every body wakes its role often.
 
     Args:
-        team: has the peers.
-        name: of this voter.
-        direction: knows who grants it ground.
-        orders: has the planned links.
-        reports: has the others' positions.
+        team: names the peers.
+        name: this voter's name.
+        direction: knows which leader grants this voter its reserved area.
+        orders: gives the planned links.
+        reports: gives the other peers' positions.
         is_near: each simulated person → whether they may be within a distance of a position at a time. Such a person
             sees robots by their states.
-        space: of the positions.
+        space: the space in which the positions lie.
     """
 
     hears = frozenset[str]()
@@ -100,7 +99,7 @@ class ClosePeers:
         self._space = space
         self._traits = team.robots
         self.names: tuple[str, ...] = team.peers
-        """Replaced whole, so that other threads may read it."""
+        """The close peers. The tuple is replaced as a whole, so that other threads may read it."""
         self._name = name
         self._robots = [robot for robot in team.robots if robot != name]
         self._direction = direction
@@ -108,29 +107,31 @@ class ClosePeers:
         self._reports = reports
         self._is_near = is_near
         self._near: list[str] = []
-        self._looked_s = -math.inf
+        self._updated_s = -math.inf
         self._position = team.starts[name]
-        """When and where it has last looked."""
+        """This voter's position at the last update."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Look who is close now."""
+        """Update the close peers."""
         if not isinstance(event, Woken):
             return ()
-        if now_s >= self._looked_s + LOOK_S:
+
+        if now_s >= self._updated_s + UPDATE_PERIOD_S:
             here = event.position
             order = self._orders.latest
             self._near = self._find_robots(here, now_s)
-            self._looked_s = now_s
+            self._updated_s = now_s
             self._position = here
             self._near += [person for person, is_near in self._is_near.items() if is_near(NEAR_M, here, now_s)]
             edges = () if order is None else order.edges
             self._near += [end for ends in edges if self._name in ends for end in ends]
+
         granter = self._direction.granter()
         self.names = (*self._near, *(() if granter is None else (granter.leader,)))
         return ()
 
     def _find_robots(self, here: Point, now_s: float) -> list[str]:
-        """The robots that need every state because of where they are."""
+        """Return the robots that need every state because of their positions."""
         space = self._space
         order = self._orders.in_force(now_s)
         places = {robot: self._reports.heard_at(robot) for robot in self._robots}
@@ -139,8 +140,9 @@ class ClosePeers:
             return near
         if self._name not in self._traits:  # the base station never moves
             return []
+
         x, y = space.project(self._position, here)
-        since_s = now_s - self._looked_s
+        since_s = now_s - self._updated_s
         velocity = (here[0] - x) / since_s, (here[1] - y) / since_s
         discs = {self._name: Disc(here, velocity, self._traits[self._name].radius_m)}
         for robot in near:  # one on another level hides no teammate, and gets every state

@@ -17,13 +17,13 @@ from protocol.carrying.routes import KnownLinks
 
 
 class DataRoutes:
-    """Makes the carrier of users' data, and tells it who is there.
+    """Builds the carrier of users' data, and tells it which peers are present.
 
     Args:
         team: names the peers.
         radio: says whether peers relay.
-        channels: for users' data, besides the built-in ones.
-        name: of this peer.
+        channels: the channels for users' data, besides the built-in ones.
+        name: this peer's name.
     """
 
     hears = frozenset[str]()
@@ -35,7 +35,8 @@ class DataRoutes:
         self._channels = channels
         self._helpers = () if radio.is_relayed else tuple(team.robots)
         self._linked = frozenset[str]()
-        """The peers whose tokens are there. Replaced whole, so that other threads may read it."""
+        """The peers whose liveliness tokens are present. The set is replaced as a whole, so that other threads may read
+        it."""
         self._carrier: Carrier | None = None
 
     def past_texts(self) -> tuple[PastText, ...]:
@@ -43,7 +44,7 @@ class DataRoutes:
         return () if self._carrier is None else self._carrier.past_texts
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - tokens do not age
-        """Note who is there."""
+        """Note which peers are present."""
         if isinstance(event, PeerAppeared):
             self._linked |= {event.peer}
         elif isinstance(event, PeerVanished):
@@ -54,9 +55,10 @@ class DataRoutes:
         """The carrier of a process of this peer.
 
         Args:
-            incarnation: of the process.
-            kept: by the process before.
-            reached: returns the peers that its relay reaches, which the mind may learn later; None: it has no relay.
+            incarnation: the incarnation of the process.
+            kept: the data that the previous process has kept.
+            reached: returns the peers that this peer's relay reaches, which the role may learn only later; None if the
+                peer has no relay.
         """
         team = self._team
         to: str | list[str] | None = team.base

@@ -1,12 +1,15 @@
-"""Whose tasks this voter follows, and whether it acts as the leader of a part that has none.
+"""Decides whose tasks this voter follows, and whether it acts as the leader of a partition that has none.
 
-The voters that reach each other are a *part*. While a voter obeys an elected leader, only that leader's tasks count.
-Otherwise, in a team that may drive in parts, one voter *acts*, without any vote:
+While a voter obeys an elected leader, only that leader's tasks count. Otherwise, if the team may drive in partitions,
+one voter becomes the acting leader, without any vote:
 
-- A leader that loses its lease goes on acting. Else the first voter of the roster does that hears no other.
-- A voter follows only one whose tasks name it, so a link that carries one way leaves nobody waiting.
-- It keeps to that one until it falls silent.
-- One that acts yields to a leader at once, and to an earlier voter after they have heard each other for a while.
+- A leader that loses its lease goes on as the acting leader. Otherwise the first voter of the roster that hears no
+  acting leader becomes one.
+- A voter follows only an acting leader whose tasks name it. So a link that works in one direction leaves nobody
+  waiting.
+- A voter stays with its acting leader until that leader falls silent.
+- An acting leader yields to an elected leader at once. It yields to a voter that is earlier in the roster after they
+  have heard each other for a while.
 """
 
 from __future__ import annotations
@@ -24,36 +27,36 @@ from agents.team.standing_orders import StandingOrders
 from protocol.messages import ActingTasks, DeploymentOrder, Gap, MapArea, RobotTask, Term
 
 EXPIRES_S: Final = 2.0
-"""Time for which tasks count after they have arrived, where a team may drive in parts."""
+"""Time for which tasks stay valid after they have arrived, if the team may drive in partitions."""
 
 KEPT_S: Final = 1.0
-"""A voter keeps to an acting leader until that leader has been silent for this long."""
+"""A voter stays with an acting leader until that leader has been silent for this time."""
 
 YIELDS_S: Final = 3.0
 """Time after which an acting leader yields to an earlier voter. A link that comes and goes changes nothing."""
 
 DEFERS_S: Final = 0.6
-"""Time that a voter gives its last leader, or an earlier voter, to act."""
+"""Time that a voter waits for its last leader, or for an earlier voter, to begin acting."""
 
 BEGINS_S: Final = 2.5
-"""Time after its start during which no voter acts: an election takes less."""
+"""Time after a voter's start during which it does not act. An election takes less time."""
 
 
 class Directive(NamedTuple):
     """The tasks that a leader or an acting leader has given."""
 
     term: Term
-    """Of the leader; for an acting leader, with the epoch 0."""
+    """The leader's term. An acting leader's term has the epoch 0."""
     tasks: tuple[RobotTask, ...]
     gap: Gap | None
     given_s: float
-    """When they arrived."""
+    """The time at which the tasks arrived."""
     areas: tuple[MapArea, ...] = ()
-    """The obstacles that an acting leader's part has found."""
+    """The obstacles that an acting leader's partition has found."""
 
 
 class _Offer(NamedTuple):
-    """What another voter gives this one to do while it acts."""
+    """The tasks that another voter, as an acting leader, gives to this voter."""
 
     directive: Directive
     sequence: int
@@ -63,15 +66,15 @@ class _Offer(NamedTuple):
 class Direction:
     """Chooses between the leader's order and the tasks of acting leaders. Times are this peer's, in seconds.
 
-    It needs no wake-ups of its own: every body wakes its mind often.
+    It needs no wake-ups of its own, because every body wakes its role often.
 
     Args:
-        team: has the roster.
+        team: gives the roster.
         allegiance: says who leads.
-        orders: has the leader's order.
-        silences: says who is heard.
+        orders: gives the leader's order.
+        silences: says which voters are heard.
         now_s: the present time.
-        drives_in_parts: whether anybody may act.
+        drives_in_parts: whether any voter may become an acting leader.
     """
 
     hears = frozenset({"acting_tasks", "deployment"})
@@ -111,11 +114,11 @@ class Direction:
 
     @property
     def last(self) -> Directive | None:
-        """What this voter has followed last, however long ago."""
+        """The tasks that this voter followed last, however long ago."""
         return self._last
 
     def granter(self) -> Term | None:
-        """The term of the voter whose grants this one takes."""
+        """Return the term of the leader whose grants this voter accepts."""
         if not self.drives_in_parts:
             return self._allegiance.followed
         return self.term or (self._allegiance.followed if self._last is None else self._last.term)
@@ -129,7 +132,7 @@ class Direction:
         return self._orders.in_force(now_s) is not None
 
     def is_heard(self, now_s: float) -> bool:
-        """Whether this voter obeys a leader, or its part shows that its radio sends. Acting alone shows nothing."""
+        """Whether this voter obeys a leader, or its partition shows that its radio sends. Acting alone does not."""
         if self._allegiance.obeyed(now_s) is not None:
             return True
         if self.acts:
@@ -137,32 +140,39 @@ class Direction:
         return any(self._is_offered(one, now_s) for one in self._offers)
 
     def current(self, now_s: float) -> tuple[Directive, float] | None:
-        """What this voter is to follow, and for how much longer; None: it holds."""
+        """Return the tasks to follow, and the time for which they stay valid; None if this voter holds."""
         left_s = 0.0
         if (order := self._orders.in_force(now_s)) is not None:
             left_s = self._allegiance.obeyed_until_s - now_s
             term = self._allegiance.followed
             if order is not self._order and term is not None:
-                self._order, self._last = order, Directive(term, order.tasks, order.gap, now_s)
+                self._order = order
+                self._last = Directive(term, order.tasks, order.gap, now_s)
         if self.drives_in_parts and self._last is not None:
             left_s = max(left_s, self._last.given_s + EXPIRES_S - now_s)
         return (self._last, left_s) if self._last is not None and left_s > 0.0 else None
 
     def give(self, tasks: tuple[RobotTask, ...], gap: Gap | None, now_s: float) -> ActingTasks:
-        """The message with which this voter, acting, gives some tasks to all that it hears and to itself."""
-        self._last, self._order, unheard = Directive(self._own, tasks, gap, now_s), None, self._silences.names(now_s)
-        return self._say(tuple(one for one in self._voters if one not in unheard), tasks, gap)
+        """Return the message in which this acting leader gives tasks to itself and to all voters that it hears."""
+        self._last = Directive(self._own, tasks, gap, now_s)
+        self._order = None
+        unheard = self._silences.names(now_s)
+        return self._message(tuple(one for one in self._voters if one not in unheard), tasks, gap)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take the tasks of an acting leader, and begin or cease to act."""
         self.current(now_s)
         if not self.drives_in_parts:
             return ()
+
         if isinstance(event, Heard) and isinstance(body := event.envelope.body, ActingTasks):
-            self._hear(Term(epoch=0, leader=event.envelope.sender, incarnation=event.envelope.incarnation), body, now_s)
+            self._receive(
+                Term(epoch=0, leader=event.envelope.sender, incarnation=event.envelope.incarnation), body, now_s
+            )
         if self._allegiance.term is not None or self.is_led(now_s):
             self._directed_s = now_s
             return self._yield("a leader is elected") if self.acts else ()
+
         offers = [self._offers[one] for one in self._voters if self._is_offered(one, now_s)]
         if self.acts:
             earlier = [one for one in offers if self._is_earlier(one.directive.term.leader)]
@@ -170,6 +180,7 @@ class Direction:
                 return ()
             self._follow(earlier[0], now_s)
             return self._yield(f"{earlier[0].directive.term.leader} acts")
+
         has_led = self._last is not None and self._last.term.leader == self._own.leader
         if offers and not has_led:
             kept = (one for one in offers if self._last is not None and _is_same(one.directive.term, self._last.term))
@@ -179,17 +190,17 @@ class Direction:
             return (Record(LogLine(level="info", text="acting as the leader of those who can be reached")),)
         return ()
 
-    def _hear(self, term: Term, said: ActingTasks, now_s: float) -> None:
+    def _receive(self, term: Term, message: ActingTasks, now_s: float) -> None:
         if term.leader not in self._voters:
             return
         if (before := self._offers.get(term.leader)) is not None:
             latest = before.directive.term.incarnation, before.sequence
-            if (term.incarnation, said.sequence) <= latest:
+            if (term.incarnation, message.sequence) <= latest:
                 return
         since_s = before.since_s if before is not None and self._is_offered(term.leader, now_s) else now_s
-        given_s = now_s if self._own.leader in said.members else -math.inf
+        given_s = now_s if self._own.leader in message.members else -math.inf
         self._offers[term.leader] = _Offer(
-            Directive(term, said.tasks, said.gap, given_s, said.areas), said.sequence, since_s
+            Directive(term, message.tasks, message.gap, given_s, message.areas), message.sequence, since_s
         )
 
     def _is_offered(self, voter: str, now_s: float) -> bool:
@@ -213,15 +224,15 @@ class Direction:
         return not defers or now_s >= self._directed_s + DEFERS_S
 
     def _yield(self, reason: str) -> Iterable[Effect]:
-        """A last message names nobody, so that the members turn to another at once."""
+        """Stop acting. The last message names no members, so that they turn to another leader at once."""
         self.acts = False
-        return Publish(self._say((), (), None)), Record(LogLine(level="info", text=f"no longer acting: {reason}"))
+        return Publish(self._message((), (), None)), Record(LogLine(level="info", text=f"no longer acting: {reason}"))
 
-    def _say(self, members: tuple[str, ...], tasks: tuple[RobotTask, ...], gap: Gap | None) -> ActingTasks:
+    def _message(self, members: tuple[str, ...], tasks: tuple[RobotTask, ...], gap: Gap | None) -> ActingTasks:
         self._sequence += 1
         return ActingTasks(sequence=self._sequence, members=members, tasks=tasks, gap=gap, areas=self.areas)
 
 
 def _is_same(one: Term, other: Term) -> bool:
-    """Whether two terms are of one process."""
+    """Whether two terms belong to the same process."""
     return (one.leader, one.incarnation) == (other.leader, other.incarnation)

@@ -11,10 +11,12 @@ from agents.team.direction import Direction
 
 
 class DirectionLog:
-    """Records each change, but none of the figures alone. Every body wakes its mind often.
+    """Records each change of the acting role or of a gap's plan, but not a change of figures alone.
+
+    It needs no wake-ups of its own, because every body wakes its role often.
 
     Args:
-        direction: has the tasks that this voter gives.
+        direction: holds the tasks that this voter gives.
     """
 
     hears = frozenset[str]()
@@ -25,7 +27,7 @@ class DirectionLog:
         self._recorded: object = (False, None)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - any event may change it
-        """Record what is new."""
+        """Record the state if it has changed."""
         direction = self._direction
         last = self._direction.last
         gap = None if last is None or last.gap is None or last.term != direction.term else last.gap

@@ -1,7 +1,7 @@
-"""What one voter knows of radio in the building, kept equal to what the others know.
+"""One voter's radio map of the building, kept equal to the maps of the other voters.
 
-Only the leader learns (:mod:`agents.leading.radio_survey`). Of two maps, the one that rests on more readings counts. A
-voter that has heard no map as good as its own for a while publishes its own, and so a new leader gets it.
+Only the leader learns (:mod:`agents.leading.radio_survey`). Of two maps, the one that rests on more readings wins. A
+voter publishes its own map if it has received none as good for a while. That is how a new leader gets the map.
 """
 
 from __future__ import annotations
@@ -19,18 +19,18 @@ from planning.links.link_model import LinkModel
 from planning.radio.radio_map import RadioMap
 from protocol.messages import CoverageReport, LearnedRadio
 
-SILENT_S: Final = 5.0
-"""A voter publishes its map if it has heard none that is as good for this long."""
+REPUBLISH_S: Final = 5.0
+"""A voter publishes its map if it has received none that is as good for this time."""
 
 KEPT_MODELS: Final = 8
 
 
 class KnownRadio:
-    """Holds the radio map in force. It needs no wake-ups of its own: every body wakes its mind often.
+    """Holds the radio map in force. It needs no wake-ups of its own, because every body wakes its role often.
 
     Args:
-        radio: has what is known when the mission begins.
-        voters: the names of those who may say something of it.
+        radio: gives the map that is known when the mission begins.
+        voters: the names of the peers that may publish a map.
         now_s: the present time.
     """
 
@@ -44,7 +44,7 @@ class KnownRadio:
         self._models: dict[LinkModel, LinkModel] = {}
 
     def inform(self, links: LinkModel) -> LinkModel:
-        """A link model with this map: the same object each time, so that its tables are built once."""
+        """Return a link model with this map. It is the same object each time, so that its tables are built once."""
         if links.radio is None or links.radio.known is self.map:
             return links
         if links not in self._models:
@@ -54,18 +54,18 @@ class KnownRadio:
         return self._models[links]
 
     def adopt(self, known: RadioMap, now_s: float) -> None:
-        """Put a map into force that all others have been told of."""
+        """Adopt a map that has been published to all other voters."""
         self._agreed_s = now_s
         if known != self.map:
             self.map = known
             self._models = {}
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Take a better map, and pass on one that the others lack."""
+        """Adopt a better map, or publish this voter's map if the others lack it."""
         if isinstance(event, Heard) and isinstance(report := event.envelope.body, CoverageReport):
             if event.envelope.sender in self._voters and report.learned.readings >= self.map.readings:
                 self.adopt(map_of(report.learned), now_s)
-        elif isinstance(event, Woken) and now_s >= self._agreed_s + SILENT_S and self.map is not self._first:
+        elif isinstance(event, Woken) and now_s >= self._agreed_s + REPUBLISH_S and self.map is not self._first:
             self._agreed_s = now_s
             return (Publish(CoverageReport(epoch=0, learned=message_of(self.map))),)
         return ()

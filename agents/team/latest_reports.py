@@ -1,8 +1,8 @@
-"""The latest reports: what each peer said last. So a new leader knows at once where everybody is.
+"""The latest report of each peer, from which a new leader knows at once where everybody is.
 
-Peers repeat all that stands: ``state`` and ``intent`` at the control rate, orders several times a second. So a peer
-that joins late or loses messages knows everything within a second, without asking. A peer that has fallen silent
-repeats nothing, so the voters pass on its last report: the leader may have been cut off when that was sent.
+Peers repeat everything that is still valid: ``state`` and ``intent`` at the control rate, and orders several times a
+second. So a peer that joins late or loses messages knows everything within a second, without asking. A silent peer
+repeats nothing, so the voters pass on its last report: the leader may have been cut off when that report was sent.
 """
 
 from __future__ import annotations
@@ -20,14 +20,16 @@ from planning.space import ONE_FLOOR, Space
 from protocol.messages import Intent, LastReport, Point, State, Term
 
 MOST_WAYPOINTS: Final = 1000
-"""Waypoints remembered of the way that each robot has come; it says far fewer."""
+"""Greatest number of waypoints that are kept of each robot's past path. A robot reports far fewer."""
 
 PASSES_S = 3.0
+"""Time after a change of leader for which a voter passes on the reports of silent robots."""
+
 SILENT_S = 1.0
-"""How long after a change of leader a voter passes on robots' reports, and after how long a robot counts as silent."""
+"""Time without a report after which a robot counts as silent."""
 
 UNHEARD_S: Final = 1.5
-"""An agent that is a robot is unheard if its last report is older. One that stands reports once a second."""
+"""An agent that is a robot is unheard if its last report is older than this. At rest it reports once a second."""
 
 MOST_PASSED: Final = 64
 """Greatest number of silent peers that one ``state`` message sums up."""
@@ -50,9 +52,9 @@ class LatestReports:
     Args:
         allegiance: tells who is present.
         agent: name of the first person. Only a person's ``intent`` counts.
-        start: where that person is assumed to be until they are heard, if radio may not reach them there.
-        crew: the name of each person → such a start.
-        space: of the positions.
+        start: that person's assumed position until they are heard, if radio may not reach them there.
+        crew: the name of each person → their assumed start, like ``start``.
+        space: the space in which the positions lie.
         staged_robots: the robots of a team that drives in stages. Reserved areas keep other robots apart.
         robot_agents: the agents that are robots. Without a pose, their peers stay present but report nothing.
     """
@@ -79,20 +81,22 @@ class LatestReports:
         self._is_there = allegiance.is_there
         self._agent = agent
         self._starts = {agent: start, **(crew or {})}
+
         self._known: dict[str, Known] = {}
         self._reported_s: dict[str, float] = {}
-        """When each peer's last report came."""
+        """The time of arrival of each peer's last report."""
         self._lost: set[str] = set()
-        """Robots that do not know where they are: nothing that they say or have said of their bodies counts."""
+        """The robots that do not know where they are. Their present and earlier reports of their bodies do not
+        count."""
         self._behind: dict[str, tuple[Point, ...]] = {}
-        """Robot → the way that it has come, the latest place first."""
+        """Robot → its past path, the latest position first."""
         self._hears: dict[str, frozenset[str]] = {}
-        """Peer → whom it hears straight."""
+        """Peer → the peers that it hears directly."""
         self._own: frozenset[str] | None = None
-        """Whom this peer hears straight itself."""
+        """The peers that this peer hears directly."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Remember a report, and whom this peer hears itself."""
+        """Remember a report, and the peers that this peer hears directly."""
         if isinstance(event, Heard):  # the most frequent first
             peer = event.envelope.sender
             body = event.envelope.body
@@ -106,10 +110,12 @@ class LatestReports:
                         self._lost.add(peer)
                         return ()
                     self._follow(peer, body)
+
                 if self._lost:
                     self._lost.discard(peer)
                 self._known[peer] = Known(body, event.envelope.incarnation, event.envelope.sequence)
                 self._reported_s[peer] = now_s
+
         elif isinstance(event, Woken):
             self._own = None if event.hears is None else frozenset(event.hears)
             for agent in self._robot_agents:
@@ -145,13 +151,14 @@ class LatestReports:
         )
 
     def _take_passed(self, last: LastReport, now_s: float) -> None:
-        """Take a report that another voter passes on, if it is a later one of a peer that is not heard here."""
+        """Accept a report that another voter passes on, if it is newer and its peer is not heard here."""
         peer = last.peer
         known = self._known.get(last.peer)
         if peer == self._allegiance.name or self.body(peer) is not None:
             return
         if known is not None and (known.incarnation, known.sequence) >= (last.incarnation, last.sequence):
             return
+
         body: State | Intent
         if peer in self._starts:
             body = Intent(position=last.position, velocity=last.velocity, mode=last.mode, path=last.path)
@@ -167,10 +174,12 @@ class LatestReports:
             )
         else:
             return
-        self._known[peer], self._reported_s[peer] = Known(body, last.incarnation, last.sequence), now_s - last.age_s
+
+        self._known[peer] = Known(body, last.incarnation, last.sequence)
+        self._reported_s[peer] = now_s - last.age_s
 
     def _follow(self, robot: str, now: State) -> None:
-        """Note the way that a robot has come: what it says of it now and then, and what it has passed since."""
+        """Update a robot's past path: the path that it reports now and then, and the waypoints passed since."""
         if now.behind is not None:
             self._behind[robot] = now.behind
             return
@@ -196,11 +205,11 @@ class LatestReports:
         return body if isinstance(body, State) else None
 
     def reported_s(self, peer: str) -> float:
-        """When a peer's last report came; minus infinity if none has."""
+        """Return the time of arrival of a peer's last report; minus infinity if none has come."""
         return self._reported_s.get(peer, -math.inf)
 
     def last_report_s(self) -> float:
-        """When the last report of any other peer came; minus infinity if none has."""
+        """Return the time of arrival of the last report of any other peer; minus infinity if none has come."""
         return max(self._reported_s.values(), default=-math.inf)
 
     def last_state(self, robot: str) -> State | None:
@@ -221,7 +230,7 @@ class LatestReports:
     def agent_way(self, now_s: float, person: str = "") -> tuple[Point, ...]:
         """The announced path that a person has ahead, from their position on; empty if nothing is known.
 
-        One that is not heard any more is supposed to have gone on as it said.
+        A person who is no longer heard is assumed to have walked on as announced.
         """
         person = person or self._agent
         known = self._known.get(person)
@@ -235,18 +244,18 @@ class LatestReports:
         return _ahead(way, math.hypot(*intent.velocity) * (now_s - self._reported_s[person]), self._space)
 
     def neighbours(self, peer: str) -> frozenset[str] | None:
-        """Whom a robot or the base station hears straight; None if it is absent, or has not said so."""
+        """Return the peers that a robot or the base station hears directly; None if it is absent, or has not said."""
         if peer == self._allegiance.name:
             return self._own
         return None if self.state(peer) is None else self._hears.get(peer)
 
     def behind(self, robot: str) -> tuple[Point, ...]:
-        """The way that a robot has come, the latest place first, by its last reports."""
+        """Return a robot's past path according to its reports, the latest position first."""
         return self._behind.get(robot, ())
 
 
 def _ahead(way: tuple[Point, ...], walked_m: float, space: Space) -> tuple[Point, ...]:
-    """What is left of a way after ``walked_m``; its end at least. O(n) for n waypoints."""
+    """Return the rest of a path after ``walked_m``, which is at least its end. O(n) for n waypoints."""
     for number, (one, other) in enumerate(pairwise(way), 1):
         is_transition = not space.share_level(one, other) and space.find_transitions((one, other))
         length_m = 0.0 if is_transition else math.dist(one, other)

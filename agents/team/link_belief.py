@@ -1,8 +1,8 @@
-"""What a voter believes of the link between any two positions. Planners, leash, ladder and advice all ask it.
+"""A voter's belief about the link between any two positions. Planners, leash, ladder and advice all use it.
 
-The model gives a first margin. The nearest reading corrects it, be that of a present link or of one that has failed
-(after M. A. Hsieh et al., "Maintaining network connectivity and performance in robot teams"). The doubt is zero at a
-reading, and grows to that of the model.
+The model gives a first margin. The nearest reading corrects it, whether that reading is of a present link or of a
+failed one (after M. A. Hsieh et al., "Maintaining network connectivity and performance in robot teams"). The doubt is
+zero at a reading, and grows with the distance until it equals the model's doubt.
 
 The evidence consists of positions and decibels, and every voter gathers it (:mod:`agents.team.margin_watch`). So the
 belief outlasts a change of planner, leader or map.
@@ -30,26 +30,32 @@ from planning.links.radio_links import NOTHING_DB
 from planning.radio.path_loss import path_loss_db
 
 SHADOW_M = 6.0
-LACK_M = 4.0
+"""Distance over which the gain that a reading adds to the model falls to 1/e, as shadowing does."""
+
+LOSS_FADE_M = 4.0
+"""Distance over which the loss that a reading adds to the model falls to 1/e. The loss may come from an unknown wall,
+so it stays almost whole for half of this distance."""
+
 FARTHEST_M = 12.0
-"""What a reading adds to the model falls to 1/e over the first distance, as shadowing does. What it takes away may be
-an unknown wall, and stays almost whole for half of the second distance. Beyond the third, a reading says nothing."""
+"""Distance beyond which a reading has no effect."""
 
 SAME_M: Final = 1.5
 """A link whose ends are within this distance of the ends of a failed link is not tried again."""
 
 WALL_DB: Final = 6.0
-"""A link that loses this much more than a measured one passes another wall, so the reading lessens no doubt of it."""
+"""A link that loses this much more than a measured link passes another wall. The reading does not reduce its doubt."""
 
 GRAZING_DB: Final = 9.0
 """A link that just misses a wall counts as only this much better than one that passes it."""
 
 WHOLE_DB: Final = GOOD_DB + 1.0
-"""The least margin of a link that loses too few packets to tell, and has no signal strength."""
+"""Least margin assumed for a link that has no signal strength, and loses too few packets for an estimate."""
 
 SPREAD_DB = 3.0
+"""Gain of margin with which the odds of reaching a person grow by the factor e."""
+
 SURE = 0.95
-"""The odds of reaching a person grow e-fold with each spread, up to this chance: the model may be wrong."""
+"""Greatest probability of reaching a person. It is below 1 because the model may be wrong."""
 
 
 class Believed(NamedTuple):
@@ -60,12 +66,12 @@ class Believed(NamedTuple):
 
     @property
     def sure_db(self) -> Floats:
-        """The margins to count on."""
+        """The margins minus their doubts, on which a plan may count."""
         return self.margins_db - self.doubts_db
 
     @property
     def holds(self) -> Bools:
-        """Which links a plan may rely on."""
+        """A mask of the links on which a plan may rely."""
         return self.sure_db >= GOOD_DB
 
 
@@ -89,13 +95,14 @@ class LinkBelief:
         return _on_floor(self.links, self.floor)
 
     def between(self, points: Floats, others: Floats, model_db: Floats | None = None) -> Believed:
-        """The links between members at some points (m, 2) and at others (n, 2).
+        """Return the belief about the links between members at some points (m, 2) and at others (n, 2).
 
-        ``model_db`` (m, n) is what the model says of them, for a caller who keeps that in a table.
+        ``model_db`` (m, n) are the model's margins of these links, for a caller that keeps them in a table.
         """
         model_db = self.predict_db(points[:, None], others) if model_db is None else model_db
         margins_db = model_db.copy()
         doubts_db = self._doubt_model(points, others, model_db)
+
         if self.measured.readings:
             ends, read_db, surprises_db = self._surprises
             rows, away_m = find_nearest_links(cdist(ends[:, 0], points), cdist(ends[:, 1], others), FARTHEST_M)
@@ -103,17 +110,20 @@ class LinkBelief:
             rows = rows[is_near]
             away_m = away_m[is_near]
             near_db = model_db[is_near]
+
             likeness = np.exp(-away_m / SHADOW_M)
             lost_db = read_db[rows] - near_db
-            # A link with a wall less has gained in the model what the reading may have had round that wall.
+            # A reading's gain may have come round a wall. For a link without that wall, the model has it already.
             credit_db = np.maximum(surprises_db[rows] + np.minimum(lost_db + WALL_DB, 0.0), 0.0) * likeness
-            margins_db[is_near] += credit_db + np.minimum(surprises_db[rows], 0.0) * np.exp(-((away_m / LACK_M) ** 2))
-            # What the model cannot explain, such as a signal that comes round a corner, may end with any step.
+            margins_db[is_near] += credit_db + np.minimum(surprises_db[rows], 0.0) * np.exp(
+                -((away_m / LOSS_FADE_M) ** 2)
+            )
+            # A gain that the model cannot explain, such as a signal that comes round a corner, may end with any step.
             doubts_db[is_near] = np.hypot(doubts_db[is_near], credit_db) * (1.0 - likeness * (lost_db <= WALL_DB))
         return Believed(margins_db, doubts_db)
 
     def drop_failed(self, linked: Bools, stops: Floats) -> Bools:
-        """Some links (n, n) among stops (n, 2), without those that are measured to fail against the model.
+        """Return the links (n, n) among stops (n, 2), without those that fail by measurement against the model.
 
         It costs little, and serves the planners that keep large tables of the model's links.
         """
@@ -129,15 +139,15 @@ class LinkBelief:
         return linked
 
     def predict_db(self, p: Floats, q: Floats) -> Floats:
-        """The model's own margins from p to q, whose poses are not exact. Shapes (..., 2) broadcast."""
+        """Return the model's own margins from p to q, allowing for pose errors. Shapes (..., 2) broadcast."""
         inside = (pulled_inside(self.links.sight, one).reshape(one.shape) for one in (p, q))
         return np.minimum(self.drawn.expected_margins_db(p, q), self.links.expected_margins_db(*inside) + GRAZING_DB)
 
     def cover(self, radios: Floats, spots: Floats) -> Floats:
-        """The chance (m, n) that a radio at each of some positions (m, 2) keeps a person at each of others (n, 2).
+        """Return the probability (m, n) that a radio at each position (m, 2) reaches a person at each spot (n, 2).
 
-        It takes an ample margin for an even chance. Most breaks are on this link, because the person's body shades it
-        and their position is in doubt. For the same reasons, no reading of it corrects the model.
+        An even chance needs an ample margin. Most breaks are on this link, because the person's body shades it and
+        their position is uncertain. For the same reasons, no reading of this link corrects the model.
         """
         margins_db = self.drawn.expected_margins_db(radios[:, None], spots)
         return np.asarray(SURE * expit((margins_db - AMPLE_DB) / SPREAD_DB) * (margins_db > NOTHING_DB))
@@ -155,7 +165,7 @@ class LinkBelief:
         return np.reshape(found, (-1, len(points)))
 
     def _doubt_model(self, points: Floats, others: Floats, model_db: Floats) -> Floats:
-        """The doubt grows with the number of walls, which is read off the loss that the distance does not explain."""
+        """The model's doubt. It grows with the number of walls, estimated from the loss beyond that of distance."""
         if (radio := self.links.radio) is None:
             return np.zeros_like(model_db)
         known = radio.known
@@ -166,21 +176,27 @@ class LinkBelief:
 
     @cached_property
     def _surprises(self) -> tuple[Floats, Floats, Floats]:
-        """The ends (r, 2, 2) of the readings that tell anything, both ways; the model's margins; what they add."""
+        """The informative readings in both directions: ends (r, 2, 2), the model's margins, and the residuals."""
         readings = self.measured.readings
         ends = np.array([(one.ends, one.before) for one in readings])
         measured_db = [one.margin_db for one in readings]
         p = ends[:, :, 0]
         q = ends[:, :, 1]
+
         # A report is up to a second old, so it is no surprise if the model explains it anywhere on that stretch.
         model_db = self.predict_db(p, q)
         most_db = self.drawn.expected_margins_db(p, q).max(axis=1)
         most_db = np.where(np.ptp(ends, axis=1).max(axis=(1, 2)) > MOVED_M, most_db, model_db.max(axis=1))
         known_db = np.where(np.equal(measured_db, math.inf), most_db.clip(WHOLE_DB), measured_db).clip(NOTHING_DB)
         surprises_db = known_db - known_db.clip(model_db.min(axis=1), most_db)
-        tells = (known_db > NOTHING_DB) | (surprises_db < 0.0)
-        now = ends[tells, 0]
-        return np.vstack([now, now[:, ::-1]]), np.tile(model_db[tells, 0], 2), np.tile(surprises_db[tells], 2)
+
+        is_informative = (known_db > NOTHING_DB) | (surprises_db < 0.0)
+        now = ends[is_informative, 0]
+        return (
+            np.vstack([now, now[:, ::-1]]),
+            np.tile(model_db[is_informative, 0], 2),
+            np.tile(surprises_db[is_informative], 2),
+        )
 
 
 @lru_cache(8)

@@ -1,4 +1,4 @@
-"""The one record of where a person's link has failed. A person who is sent back from there still wants to go there.
+"""The single record of where a person's link has failed. A person who is sent back still wants to go there.
 
 Positions are metres in the map frame, and times are mission time. A link by sight has a margin of inf or -inf.
 """
@@ -15,28 +15,32 @@ from planning.space import Space
 from protocol.messages import Point
 
 WEAK_DB: Final = 7.0
-"""With less margin, a record begins."""
+"""Margin below which a record begins."""
 
 GAINED_DB: Final = 3.0
-"""A smaller gain may be fading."""
+"""Least gain of margin that counts. A smaller gain may be due to fading."""
 
 BREAK_S = 1.25
+"""Time after the beginning of a record from which a failing link counts as a break."""
+
 RESTS_S = 4.0
+"""Time after a break within which the person has stopped."""
+
 KEPT_S = 60.0
-"""A break counts after the first time. The person stands by the second time after it. A record is forgotten when the
-link has been ample for the third, because the building may have changed."""
+"""A record is forgotten when the link has been ample for this time, because the building may have changed."""
 
 AT_LOSS_M: Final = 0.7
-"""A person within this distance of where they were lost is at that place."""
+"""A person within this distance of the position at which they were lost counts as being there."""
 
 SAME_M: Final = 4.0
 """Two breaks within this distance of each other are at the same place."""
 
 LEFT_M: Final = 6.0
-"""A person beyond this distance has left a place; beyond twice that unless their link has gained, as tracks jump."""
+"""A person beyond this distance has left the place of a failure. Without a gain of margin the distance is doubled,
+because tracks jump."""
 
 NEARER_M: Final = 2.0
-"""Earlier breaks no longer count when a radio has come nearer by this distance, or by two fifths of its way."""
+"""Earlier breaks no longer count when a radio has come nearer by this distance, or by two fifths of its distance."""
 
 
 def locate_particles(places: Floats, space: Space) -> tuple[Point, float]:
@@ -56,17 +60,17 @@ def follow_failure(
     is_seen: bool = False,
     error_m: float = 0.0,
 ) -> LinkFailure | None:
-    """The record after one more look at a person's link; None if there is nothing to remember.
+    """Return the record, updated with the present margin of a person's link; None if there is nothing to remember.
 
     Args:
         last: the record so far.
-        margin_db: of the link now.
-        person: their likeliest position; None if it is unknown.
-        radios: where the base station and the robots are.
+        margin_db: the link's present margin.
+        person: the person's likeliest position; None if it is unknown.
+        radios: the positions of the base station and the robots.
         space: measures distances.
         now_s: the present time.
         is_seen: whether a member ranges the person, so that a break lies elsewhere in the chain.
-        error_m: of that position. An estimate that wanders within its error does not show that the person has left.
+        error_m: the error of ``person``. An estimate that wanders within it does not show that the person has left.
     """
 
     def apart_m(one: Point | None, other: Point | None) -> float:
@@ -75,7 +79,7 @@ def follow_failure(
     state = "holds" if last is None else last.state
     away_m = 0.0 if last is None else apart_m(person, last.place) - error_m - last.error_m
     if (state == "holds" and margin_db < WEAK_DB) or (state == "weak" and margin_db < FAILING_DB):
-        new = LinkFailure(person, radios, now_s, now_s, error_m=error_m)
+        new = LinkFailure(place=person, radios=radios, began_s=now_s, weak_s=now_s, error_m=error_m)
         state = "weak"
         if last is not None and away_m <= SAME_M:
             new = new._replace(breaks_s=last.breaks_s, lost_at=last.lost_at, had_broken=last.had_broken)
@@ -86,12 +90,14 @@ def follow_failure(
         last = new
     if last is None:
         return None
+
     last = last._replace(place=last.place or person, weak_s=now_s if margin_db < AMPLE_DB else last.weak_s)
     then_m, now_m = (min((apart_m(at, last.place) for at in one), default=0.0) for one in (last.radios, radios))
     if margin_db < (0.5 * (FAILING_DB + GOOD_DB) if state == "failing" else FAILING_DB):
         if now_s >= last.began_s + BREAK_S and last.began_s not in last.breaks_s:
             last = last._replace(breaks_s=(*last.breaks_s[-1:], last.began_s), lost_at=None if is_seen else person)
         return last._replace(state="failing", failed_s=now_s)
+
     left_m = LEFT_M if margin_db >= last.rested_db + GAINED_DB else 2.0 * LEFT_M
     if margin_db >= GOOD_DB and (away_m > left_m or now_s > last.weak_s + KEPT_S):
         return None

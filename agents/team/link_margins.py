@@ -1,7 +1,7 @@
-"""How far each measured link is from failing, and where each robot last had a good route to the base station.
+"""The margin of each measured link, and the position at which each robot last had a good route to the base station.
 
-A link's *margin* is its received power above that which a packet needs. It comes from the signal strengths where the
-radios give them, and else from the delivery. No model of the building enters.
+A margin comes from the signal strength where the radios report it, and otherwise from the delivery rate. No model of
+the building is used.
 """
 
 from __future__ import annotations
@@ -25,10 +25,10 @@ AMPLE_DB: Final = 12.0
 """With this margin, a link stays good when one of its ends moves by a step or two."""
 
 WHOLE_SHARE: Final = 0.85
-"""A few packets cannot tell a link that delivers more from a perfect one."""
+"""Delivery rate above which a few packets cannot distinguish a link from a perfect one."""
 
 MOVED_M: Final = 0.2
-"""A robot that has moved less since a link was good has not caused its failure."""
+"""A robot that has moved less than this since a link was good has not caused the link's failure."""
 
 
 class Reading(NamedTuple):
@@ -36,7 +36,7 @@ class Reading(NamedTuple):
 
     ends: tuple[Point, Point]
     before: tuple[Point, Point]
-    """Where the two were a second earlier."""
+    """The positions of the two members a second earlier."""
     margin_db: float
 
 
@@ -44,52 +44,54 @@ class GoodRoute(NamedTuple):
     """A member's route from the base station, as it was when it was last good."""
 
     robots: Mapping[str, Point]
-    """Where the robots on it were, from the base station outward; metres, map frame."""
+    """The positions of the robots on the route, from the base station outward; metres, map frame."""
     stops: Mapping[str, Point]
-    """The same together with the base station and the routers."""
+    """The positions of the base station, the robots and the routers on the route."""
     margins_db: tuple[float, ...]
-    """Of each link."""
+    """The margin of each link of the route."""
     failed_s: float = math.inf
-    """The mission time at which it has failed since."""
+    """The mission time at which the route has failed; infinite if it has not."""
 
 
 class LinkFailure(NamedTuple):
     """Where a person's link has become weak or has broken (:mod:`agents.team.link_failure`); metres, mission time."""
 
     place: Point | None
-    """None while the person's position is unknown."""
+    """The person's position at the failure; None while it is unknown."""
     radios: tuple[Point, ...]
-    """Where the base station and the robots were."""
+    """The positions of the base station and the robots at the failure."""
     began_s: float
+    """The time at which the record began."""
     weak_s: float
+    """The last time at which the margin was below ample."""
     failed_s: float = -math.inf
-    """When the record began, when the margin was last below ample, and when the link was last failing."""
+    """The last time at which the link was failing."""
     state: Literal["weak", "failing", "holds"] = "weak"
     rested_db: float = -math.inf
     """The best margin where the person has stopped."""
     breaks_s: tuple[float, ...] = ()
-    """When the last two long breaks at this place began."""
+    """The times at which the last two long breaks at this place began."""
     lost_at: Point | None = None
-    """Where the person probably was during the last of these, unseen."""
+    """The person's probable position during the last long break, if no member ranged them."""
     error_m: float = 0.0
-    """Of ``place``."""
+    """The error of ``place``."""
     had_broken: bool = False
-    """Whether the link had been more than weak at this place before the record began."""
+    """Whether the link had broken at this place before the record began."""
 
     @property
     def has_broken(self) -> bool:
-        """Whether the link was more than weak."""
+        """Whether the link has broken, and not only become weak."""
         return self.failed_s > -math.inf
 
     @property
     def stopped_s(self) -> float:
-        """Since when the person has had reason to stand."""
+        """The time since which the person has had reason to stand."""
         return max(self.began_s, self.failed_s)
 
 
 @dataclass(frozen=True)
 class Margins:
-    """What one voter knows of the links at one moment."""
+    """One voter's knowledge of the links at one moment."""
 
     base: str = ""
     links_db: Mapping[frozenset[str], float] = field(default_factory=dict)
@@ -99,15 +101,16 @@ class Margins:
     steady: frozenset[str] = frozenset()
     """The members whose routes have been good for some seconds."""
     good_routes: Mapping[str, GoodRoute] = field(default_factory=dict)
-    """Of each robot and person that has had one by radio."""
+    """The last good route of each robot and person that has had one by radio."""
     readings: tuple[Reading, ...] = ()
-    """Of the present links, of those that have lately been weak or broken, and of silent members' last good ones."""
+    """The readings of the present links, of links that were lately weak or broken, and of silent members' last good
+    links."""
     places: Mapping[str, Point] = field(default_factory=dict)
-    """Where each robot is that reports a position. One that takes no part in plans still relays."""
+    """The position of each robot that reports one. A robot that takes no part in plans still relays."""
     persons: frozenset[str] = frozenset()
-    """The peers that pass nothing on."""
+    """The persons' peers, which do not relay."""
     failures: Mapping[str, LinkFailure] = field(default_factory=dict)
-    """Of each person whose own link has lately failed."""
+    """The failure record of each person whose own link has lately failed."""
 
     def joining_db(self, person: str) -> float | None:
         """The margin of a person's best link to a member that has a route; None if none of their links is measured."""
@@ -123,15 +126,15 @@ class Margins:
     def routes_db(self) -> dict[str, float]:
         """Peer that has a route to the base station → the least margin on its best route, dB. O(n²)."""
         found = {}
-        border = {self.base: math.inf}
+        frontier = {self.base: math.inf}
         peers = sorted({end for ends in self.links_db for end in ends})
-        while border:
-            peer = max(border, key=border.__getitem__)
-            found[peer] = border.pop(peer)
+        while frontier:
+            peer = max(frontier, key=frontier.__getitem__)
+            found[peer] = frontier.pop(peer)
             for other in (one for one in peers if one not in found and peer not in self.persons):
                 over_db = min(found[peer], self.links_db.get(frozenset((peer, other)), -math.inf))
-                if over_db > border.get(other, -math.inf):
-                    border[other] = over_db
+                if over_db > frontier.get(other, -math.inf):
+                    frontier[other] = over_db
         return found
 
     @cached_property
@@ -140,14 +143,15 @@ class Margins:
         return self.find_routes(GOOD_DB)
 
     def find_routes(self, least_db: float, without: str = "") -> dict[str, tuple[str, ...]]:
-        """Peer → its shortest route over links with at least some margin, if one peer relays nothing."""
+        """Peer → its shortest route over links of at least ``least_db``, on which the peer ``without`` is no relay."""
         routes: dict[str, tuple[str, ...]] = {self.base: (self.base,)}
         relays = [self.base]
         for relay in relays:
             for other, link_db in self.of(relay).items():
                 if link_db >= least_db and other not in routes:
                     routes[other] = (*routes[relay], other)
-                    relays += [other] * (other not in self.persons and other != without)
+                    if other not in self.persons and other != without:
+                        relays.append(other)
         return routes
 
 
@@ -162,6 +166,7 @@ def margin_db(link: MeasuredLink, sensitivity_dbm: float, *, has_routers: bool =
     by_delivery_db = math.inf if link.delivery > WHOLE_SHARE else fading_margin_db(link.delivery)
     if not link.signal_dbm:
         return by_delivery_db
+
     by_signal_db = link.signal_dbm - sensitivity_dbm
     mean_db = 0.5 * (by_signal_db + by_delivery_db)
     is_direct = link.by == "driver" or not has_routers

@@ -1,13 +1,13 @@
 """Measures the links of one peer, and tells the team: message ``links``.
 
-Each link is judged by the first of these that covers it:
+Each link is judged by the first of these sources that covers it:
 
 1. A peer that is not heard directly has no link, where peers relay.
 2. The driver's report of the link's quality, once it has named that peer; else a sensor's table of direct neighbours.
 3. The messages that are heard directly, where peers relay.
 4. Ranges to that peer, if they need line of sight and the radio has measured them steadily.
 
-On a network that may route by itself, to hear a peer says nothing of the link, so the first and the third do not count.
+On a network that may route by itself, hearing a peer says nothing about the link, so sources 1 and 3 do not count.
 A link also has the strength of its signal, where the radio gives it.
 
 Ranges to the person need no report, because every peer has them (:mod:`agents.situation.agent_in_view`).
@@ -52,12 +52,12 @@ LEAST_SHARE: Final = 0.01
 class LinkMeter:
     """Measures this peer's links, and publishes them.
 
-    It needs no wake-ups of its own: every body wakes its mind often.
+    It needs no wake-ups of its own, because every body wakes its role often.
 
     Args:
         team: names the peers.
-        ranging: has the rate of ranges.
-        name: of this peer.
+        ranging: gives the rate of ranges.
+        name: this peer's name.
         needs_sight: says whether walls are known to stop ranges.
     """
 
@@ -66,40 +66,43 @@ class LinkMeter:
 
     def __init__(self, team: Team, ranging: Ranging, name: str, needs_sight: Callable[[], bool]) -> None:
         self.links: Mapping[str, MeasuredLink] = {}
-        """Other end → what is measured of the link. Replaced whole, so that other threads may read it."""
+        """Other end → the measured link. The mapping is replaced as a whole, so that other threads may read it."""
         self.is_routed = False
         """Whether peers relay on a network that may route by itself."""
+
         self._peers = tuple(peer for peer in team.peers if peer != name)
         self._persons = frozenset(team.persons)
         self._needs_sight = needs_sight
         self._period_s = 1.0 / ranging.rate_hz
         self._silent_s = 2.5 * self._period_s
+
         self._ranged_s: dict[str, deque[float]] = {}
         self._steady: set[str] = set()
         self._named: set[str] = set()
-        """The peers of whose links the driver has ever said something."""
+        """The peers whose links the driver has ever reported."""
         self.built_in_signals_dbm: Mapping[str, float] = {}
-        """What the built-in radio has last said of its signals. A driver's answer goes before it."""
+        """The built-in radio's last signal strengths. A driver's values take precedence."""
+
         self._inputs: object = None
-        self._told: frozenset[str] | None = None
-        """The peers that the last report gave a link that holds."""
-        self._told_links: Mapping[str, MeasuredLink] = {}
-        self._told_s = -math.inf
-        self._tells_s = math.inf
+        self._reported: frozenset[str] | None = None
+        """The peers to which a link held in the last report."""
+        self._reported_links: Mapping[str, MeasuredLink] = {}
+        self._reported_s = -math.inf
+        self._next_report_s = math.inf
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Note a range to a team member; look at the links when woken."""
+        """Note a range to a team member. When woken, update the links, and publish them if that is due."""
         if isinstance(event, Ranged) and event.to and event.to not in self._persons:
             self.ranged(event.to, now_s)
         if not isinstance(event, Woken):
             return ()
+
         ranged = self._ranged(now_s) if self._steady and event.delivery is None and self._needs_sight() else {}
         signals_dbm = event.signals_dbm or self.built_in_signals_dbm
         routed = event.hears if event.delivery is None else None
         self.is_routed = routed is not None
-        if (
-            inputs := (event.delivery, event.link_qualities, event.neighbours, ranged, signals_dbm, routed)
-        ) != self._inputs:
+        inputs = (event.delivery, event.link_qualities, event.neighbours, ranged, signals_dbm, routed)
+        if inputs != self._inputs:
             links = self._judge(event.delivery, event.link_qualities or {}, event.neighbours or {}, ranged)
             for other in signals_dbm.keys() & set(routed or ()) - links.keys():  # the radio's own table of neighbours
                 links[other] = MeasuredLink(to=other, by="driver", delivery=1.0)
@@ -107,24 +110,26 @@ class LinkMeter:
                 links[other] = structs.replace(links[other], signal_dbm=float(min(round(signals_dbm[other]), -1)))
             self._inputs = inputs
             self.links = links
+
             holding = self._holding()
-            if (self.links or self._told) and holding != self._told:
-                is_lost = self._told is None or not self._told <= holding
-                self._tells_s = min(self._tells_s, now_s if is_lost else self._told_s + AGAIN_S)
-            elif any(_is_news(links.get(one), self._told_links.get(one)) for one in self._persons):
-                self._tells_s = min(self._tells_s, self._told_s + AGAIN_S)
-        if now_s < self._tells_s:
+            if (self.links or self._reported) and holding != self._reported:
+                is_lost = self._reported is None or not self._reported <= holding
+                self._next_report_s = min(self._next_report_s, now_s if is_lost else self._reported_s + AGAIN_S)
+            elif any(_is_news(links.get(one), self._reported_links.get(one)) for one in self._persons):
+                self._next_report_s = min(self._next_report_s, self._reported_s + AGAIN_S)
+
+        if now_s < self._next_report_s:
             return ()
         holding = self._holding()
-        self._tells_s = now_s + (REPEAT_S if holding == self._told else AGAIN_S)
-        self._told = holding
-        self._told_s = now_s
-        self._told_links = self.links
+        self._next_report_s = now_s + (REPEAT_S if holding == self._reported else AGAIN_S)
+        self._reported = holding
+        self._reported_s = now_s
+        self._reported_links = self.links
         report = LinkReport(links=tuple(self.links.values()))
         return Publish(report), Record(Measured(links=report.links))
 
     def ranged(self, other: str, now_s: float) -> None:
-        """The radio has measured a range to a team member."""
+        """Note that the radio has measured a range to a team member."""
         times_s = self._ranged_s.setdefault(other, deque(maxlen=COUNTED))
         if times_s and now_s < times_s[-1] + 0.5 * self._period_s:
             return
@@ -133,7 +138,7 @@ class LinkMeter:
             self._steady.add(other)
 
     def expect_ranges(self, others: Iterable[str]) -> None:
-        """The radio is known to try a range to each of these team members in every period."""
+        """Note that the radio tries a range to each of these team members in every period."""
         self._steady.update(others)
 
     def _holding(self) -> frozenset[str]:
@@ -171,8 +176,8 @@ class LinkMeter:
         return links
 
 
-def _is_news(link: MeasuredLink | None, told: MeasuredLink | None) -> bool:
-    if link is None or told is None:
+def _is_news(link: MeasuredLink | None, reported: MeasuredLink | None) -> bool:
+    if link is None or reported is None:
         return False
-    changed_db = abs((link.signal_dbm or 0.0) - (told.signal_dbm or 0.0))
-    return changed_db >= NEWS_DB or abs(link.delivery - told.delivery) >= NEWS_SHARE
+    changed_db = abs((link.signal_dbm or 0.0) - (reported.signal_dbm or 0.0))
+    return changed_db >= NEWS_DB or abs(link.delivery - reported.delivery) >= NEWS_SHARE

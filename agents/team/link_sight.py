@@ -1,9 +1,9 @@
-"""From which stage of a motion on two members see each other.
+"""Finds the stage of a motion from which two members see each other.
 
 A link of the team's tree holds from a stage on if the certificate of motions (:mod:`planning.certificate`) says so. The
-leader and the peers at both ends use the same test. It covers all places where the two members can be within two
-successive stages. While one of them leaves the other farther behind, they may lose sight of each other; then other
-links join the network.
+leader and the peers at both ends use the same test. It covers all positions that the two members can have within two
+successive stages. If one member gets farther ahead of the other, they may lose sight of each other; other links then
+keep the network connected.
 
 The person's motion has no certificate. A relay is linked with the person if it sees some position where the person may
 be, from where each stage of the relay begins and ends. Before the first range the person may be anywhere, so every
@@ -28,22 +28,22 @@ from planning.paths.polyline import length, walk
 from protocol.messages import LinkView, MemberWay, NamedEdge, NewLink, OrderedMotion, Point
 
 AHEAD_M: Final = 16.0
-"""Length of an announced path on which the person may be."""
+"""Length of the first part of an announced path, on which the person may be."""
 
 PIECE_M: Final = 0.5
-"""Distance between the places on it that are checked."""
+"""Spacing of the positions that are checked on an announced path."""
 
 
 @dataclass(frozen=True, eq=False)
 class Scene:
-    """All that links are judged by."""
+    """The map, the positions and the motion by which links are judged."""
 
     environment: Environment | LinkModel
     """The links that plans rely on, or the map that lines of sight are planned in."""
     motion: OrderedMotion | None
-    """The motion under way or proposed; None: everybody stands."""
+    """The motion that is under way or proposed; None if everybody stands."""
     places: Mapping[str, Point]
-    """Positions of base station and robots; members of the motion are where that says."""
+    """The positions of the base station and the robots. For its own members, the motion overrides them."""
     agent: str
     """Name of the person."""
     may_be: Sequence[Point] | None = field(default=())
@@ -52,18 +52,19 @@ class Scene:
     routers: Collection[str] = ()
     """Names of the routers among ``places``."""
     crew: Mapping[str, Sequence[Point] | None] = field(default_factory=dict)
-    """Each person of a crew → the same as ``may_be``."""
+    """Each person of a crew → the positions where they may be, as in ``may_be``."""
     intended: Sequence[Mapping[str, Point]] = ()
-    """Where robots that steer themselves want to be at some later moments. A link may hold at any of them."""
+    """The intended positions of robots that steer themselves, at some later moments. A link may hold at any of these
+    moments."""
 
     @property
     def persons(self) -> Mapping[str, Sequence[Point] | None]:
-        """Each person → the same as ``may_be``, with or without a crew."""
+        """Each person → the positions where they may be, as in ``may_be``, with or without a crew."""
         return self.crew or {self.agent: self.may_be}
 
 
 def places_on(way: Sequence[Point]) -> tuple[Point, ...]:
-    """Places on the first part of an announced path."""
+    """Return evenly spaced positions on the first part of an announced path."""
     pieces = walk(way, np.arange(0.0, min(AHEAD_M, length(way)) + PIECE_M, PIECE_M))
     return tuple((float(x), float(y)) for x, y in pieces)
 
@@ -107,32 +108,36 @@ def _first_stage(scene: Scene, link: NamedEdge) -> int | None:
     if scene.intended:
         moments = (replace(scene, places={**scene.places, **places}, intended=()) for places in ({}, *scene.intended))
         return next((number for number, one in enumerate(moments) if _first_stage(one, link) is not None), None)
+
     for person in scene.crew.keys() & link:
         scene = replace(scene, agent=person, may_be=scene.crew[person])
     motion = scene.motion
     links = LinkModel.of(scene.environment)
     moving = {}
     if motion is not None:
-        # A router that is somewhere on its way is where it always is.
+        # A router stands still, so it counts as scheduled even if the motion does not schedule it.
         ways = (structs.replace(way, scheduled=True) if way.member in scene.routers else way for way in motion.ways)
         moving = {way.member: way for way in ways if way.scheduled}
+
     if scene.agent in link:
         (relay,) = (end for end in link if end != scene.agent)
         if motion is not None and relay in moving:
             return _first_stage_with_agent(scene, motion, moving[relay])
         return 0 if relay in scene.places and _sees_some(scene, scene.places[relay]) else None
+
     if motion is None or any(end not in moving for end in link):
         known = {**scene.places, **{name: way.waypoints[-1] for name, way in moving.items()}}
         if any(end not in known for end in link):
             return None
         sees = links.direct(known[link[0]], known[link[1]])
         return (0 if motion is None else end_stage(motion)) if sees else None
+
     both = [moving[end] for end in link]
     if not _links_all(links) and not links.direct(both[0].waypoints[-1], both[1].waypoints[-1]):
         return None
-    # If two see each other from a stage on, they do from any later one on.
-    low = 0
-    high = len(both[0].stages) - 1
+
+    # If two members see each other from a stage on, they also do from any later stage on. So bisect.
+    low, high = 0, len(both[0].stages) - 1
     while low < high:
         middle = (low + high) // 2
         if _see_each_other(links, motion, both, middle):

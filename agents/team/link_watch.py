@@ -1,8 +1,8 @@
-"""Notices dead links: two peers should be linked, and yet one does not hear the other straight.
+"""Detects dead links: two peers should be linked, and yet one does not hear the other directly.
 
-Others may pass on the words of both, so nobody is missing. Ranges and drivers' reports count as hearing does
-(:mod:`agents.team.link_meter`). Where nothing is measured, no link is dead. Every voter watches the chain's links, so
-that a new leader knows what was measured.
+Other peers may relay the messages of both, so that neither is missing. Ranges and drivers' reports count like received
+messages (:mod:`agents.team.link_meter`). Where nothing is measured, no link is dead. Every voter watches the chain's
+links, so that a new leader knows what was measured.
 """
 
 from __future__ import annotations
@@ -20,8 +20,8 @@ from protocol.messages import NamedEdge, Point
 PlacePair: TypeAlias = tuple[Point, Point]
 
 PATIENCE_S: Final = 2.5
-"""A link is dead after both ends have stood this long in sight and in silence. Peers count a second back, and say once
-a second whom they hear."""
+"""A link is dead after both ends have stood in sight and in silence for this time. Once a second, each peer reports
+which peers it has heard in the last second."""
 
 STOOD_M: Final = 0.5
 """A peer that has moved less than this counts as standing. Positions are rounded to it, so that one link is measured
@@ -31,11 +31,11 @@ LOOKED_S: Final = 1.0
 """A pair of peers that has not been checked for this time may have been out of sight."""
 
 TRIED_AGAIN_S: Final = 120.0
-"""Time for which plans do without a dead link, unless two peers hear each other from its ends before. By then something
-may have been moved out of its way."""
+"""Time for which plans avoid a dead link, unless two peers hear each other from its ends before. By then an obstacle
+may have been moved away."""
 
 MOST: Final = 8
-"""Dead links that plans do without, the latest."""
+"""Greatest number of dead links that plans avoid. The latest ones are kept."""
 
 
 @dataclass(slots=True)
@@ -55,8 +55,8 @@ class LinkWatch:
 
     Args:
         peers: names on the roster. Links of routers are watched by :attr:`routers`.
-        hears: says whom a peer hears straight; None: it has not said so.
-        measured: says what has been measured of the link between two peers by a time; None: nothing.
+        hears: returns the peers that a peer hears directly; None if it has not reported them.
+        measured: returns the measurement of the link between two peers at a time; None if there is none.
         inform: gives a link model what the team has learned of its radio.
         missed: returns the routers that run Sightline, should be heard, and are not.
     """
@@ -77,23 +77,28 @@ class LinkWatch:
         self.routers = RouterWatch(peers, hears)
         self._silences: dict[frozenset[str], _Silence] = {}
         self._found_s: dict[PlacePair, float] = {}
-        """Ends of dead links → when each was dead last."""
+        """The ends of each dead link → the last time at which it was dead."""
 
     def is_peer(self, name: str) -> bool:
         """Whether a member of a chain is on the roster; all others are routers."""
         return name in self._peers
 
     def note(self, ends: NamedEdge, places: PlacePair, now_s: float) -> bool:
-        """Take note that two members see each other from these places, metres; whether their link is dead. O(1)."""
+        """Note that two members see each other from these positions (metres). Return whether their link is dead.
+
+        Complexity: O(1).
+        """
         key = frozenset(ends)
         if not key <= self._peers:
             return False
+
         found = self._measured(*ends, now_s)
         if self._hear(*ends) if found is None else found.holds:
             self._silences.pop(key, None)
             if self._found_s and now_s >= self._found_s.get(_link(places), math.inf) + PATIENCE_S:
                 del self._found_s[_link(places)]
             return False
+
         places = places if ends[0] < ends[1] else places[::-1]
         silence = self._silences.get(key)
         if silence is None or now_s > silence.looked_s + LOOKED_S:
@@ -102,6 +107,7 @@ class LinkWatch:
             silence.places = places
             silence.since_s = now_s
         silence.looked_s = now_s
+
         if now_s >= silence.since_s + PATIENCE_S:
             silence.dead = True
             link = _link(silence.places)
@@ -110,21 +116,25 @@ class LinkWatch:
         return silence.dead
 
     def places(self, now_s: float) -> tuple[PlacePair, ...]:
-        """Ends of the links that plans should do without at present, in a fixed order."""
+        """Return the ends of the links that plans should avoid at present, in a fixed order."""
         self._found_s = {ends: at_s for ends, at_s in self._found_s.items() if now_s < at_s + TRIED_AGAIN_S}
         return tuple(sorted([*self._found_s][-MOST:]))
 
     def measure(self, links: LinkModel, routers: Mapping[str, Point], now_s: float) -> LinkModel:
-        """A link model with these routers and what is measured now; the same object, with its tables, if it has all."""
+        """Return a link model with these routers and the present measurements.
+
+        If ``links`` already has all of them, the same object is returned, so that its tables are kept.
+        """
         links = self._inform(links)
         silent = self.routers.silent(now_s).union(routers.keys() & self._missed())
-        known = tuple(routers.items()), self.places(now_s), silent
-        if known == (links.routers, links.dead, links.silent_routers):
+        placed = tuple(routers.items())
+        dead = self.places(now_s)
+        if (placed, dead, silent) == (links.routers, links.dead, links.silent_routers):
             return links
-        return replace(links, routers=known[0], dead=known[1], silent_routers=known[2])
+        return replace(links, routers=placed, dead=dead, silent_routers=silent)
 
     def _hear(self, one: str, other: str) -> bool:
-        """Whether both hear each other, as far as they say."""
+        """Whether two peers hear each other, as far as they have reported."""
         first = self._hears(one)
         second = self._hears(other)
         return (first is None or other in first) and (second is None or one in second)

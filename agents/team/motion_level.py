@@ -1,12 +1,12 @@
-"""Which lines of sight a motion is certified to keep."""
+"""The level of a motion, which says which lines of sight it is certified to keep."""
 
 from __future__ import annotations
 
 from protocol.messages import OrderedMotion
 
 NOTHING, CHAIN, TEAM, AGENT = range(4)
-"""Levels. Nothing; the chain: base station and last relays; the team: all scheduled members; the team and the person
-for the next moments."""
+"""The levels. ``NOTHING`` keeps no link. ``CHAIN`` connects the base station and the last relays. ``TEAM`` connects all
+scheduled members. ``AGENT`` connects the team, and also the person for the next moments."""
 
 
 def joined_members(motion: OrderedMotion) -> frozenset[str]:
@@ -17,7 +17,7 @@ def joined_members(motion: OrderedMotion) -> frozenset[str]:
 
 
 def certified_level(motion: OrderedMotion, agent: str) -> int:
-    """The level of a motion."""
+    """Return the highest level that a motion is certified to keep."""
     joined = joined_members(motion)
     if len(joined) < 2:
         return NOTHING

@@ -18,7 +18,7 @@ from planning.scheduling.continuation import assemble
 from protocol.messages import Connection, MemberWay, OrderedMotion, Point
 
 FASTEST_M_S = 1e7
-"""Stands for "no limit" in a message."""
+"""The speed that stands for "no limit" in a message."""
 
 SLOWEST_M_S = 1e-6
 """Least speed of a member that moves, so that times stay finite."""
@@ -49,13 +49,15 @@ def to_motion(
             for stage in range(schedule.stage_count)
         ]
         scheduled = name not in schedule.unscheduled
-        if not scheduled:  # then each piece is the whole way
+        if not scheduled:  # then each piece is the whole path
             pieces[1:] = [pieces[0][-1:]] * (schedule.stage_count - 1)
+
         waypoints = pieces[0][:1]
         marks = [0]
         for piece in pieces:
             waypoints += [place for before, place in pairwise(piece) if place != before]
             marks.append(len(waypoints) - 1)
+
         ways.append(
             MemberWay(
                 member=name,
@@ -66,6 +68,7 @@ def to_motion(
                 scheduled=scheduled,
             )
         )
+
     return OrderedMotion(
         plan=plan,
         revision=revision,
@@ -85,7 +88,7 @@ def to_schedule(motion: OrderedMotion) -> Schedule:
     return _assemble(motion.ways)
 
 
-@lru_cache(maxsize=64)  # several ask about the same ways: who certifies them, and who has to wait for whom
+@lru_cache(maxsize=64)  # both the certificate and the order of waiting need the schedule of the same paths
 def _assemble(every: tuple[MemberWay, ...]) -> Schedule:
     _check(every)
     scheduled = [way for way in every if way.scheduled]
@@ -106,7 +109,7 @@ def _assemble(every: tuple[MemberWay, ...]) -> Schedule:
 
 
 def check(motion: OrderedMotion) -> None:
-    """Raise InvalidMotion unless members are distinct, have equally many stages, and these cover their whole ways."""
+    """Raise InvalidMotion unless members are distinct, and have equally many stages that cover their whole paths."""
     _check(motion.ways)
 
 
@@ -130,7 +133,7 @@ def _check(ways: tuple[MemberWay, ...]) -> None:
 
 
 def put_off(motion: OrderedMotion, stages: Mapping[str, int]) -> OrderedMotion:
-    """The motion in which some scheduled members stand for their ``stages`` first. It has to be certified anew."""
+    """Return the motion in which some scheduled members first wait for their ``stages``. It needs a new certificate."""
     most = max(stages.values(), default=0)
     ways = []
     for way in motion.ways:
@@ -150,7 +153,7 @@ def piece(way: MemberWay, stage: int) -> tuple[Point, ...]:
 
 
 def _time(way: MemberWay) -> TimedPath:
-    """The way, driven at full speed from 0 s on."""
+    """Return the member's path, timed at full speed from 0 s on."""
     points = np.array(way.waypoints)
     points = points[np.append(True, np.any(np.diff(points, axis=0) != 0.0, axis=1))]
     times_s = [0.0]

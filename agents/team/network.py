@@ -52,16 +52,18 @@ def describe_network(
     complete: bool,
     routers: Collection[str],
 ) -> Connectivity:
-    """As :func:`judge_network`, given which of ``places``, routers included, are linked: (n, n) bool."""
+    """Like :func:`judge_network`, given the links ``seen``, (n, n) bool, among ``places``, routers included."""
     if routers:
         label = component_labels(seen)
         useful = [name not in routers or label[row] == label[[*places].index(base)] for row, name in enumerate(places)]
         places = {name: place for (name, place), counts in zip(places.items(), useful, strict=True) if counts}
         seen = seen[np.ix_(useful, useful)]
+
     names = list(places)
     points = list(places.values())
     rows = seen.tolist()
     component, lambda2 = _join(tuple(map(tuple, rows)))
+
     here = names.index(base)
     there = names.index(agent) if agent in places else None
     return Connectivity(
@@ -77,5 +79,5 @@ def describe_network(
 
 @lru_cache(maxsize=64)
 def _join(visible: tuple[tuple[bool, ...], ...]) -> tuple[tuple[int, ...], float]:
-    """Components and λ₂ of a visibility graph; kept, since the same graphs come again and again."""
+    """The components and λ₂ of a visibility graph. The result is cached, because the same graphs recur."""
     return tuple(component_labels(visible).tolist()), algebraic_connectivity(visible)

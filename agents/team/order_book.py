@@ -1,4 +1,4 @@
-"""A voter's ledger of the operators' orders. Every change goes through here, and from here to the disk."""
+"""A voter's ledger of the operators' orders. Every change passes through this module, and is written to disk."""
 
 from __future__ import annotations
 
@@ -16,14 +16,14 @@ from protocol.orders.receipts import Receipts
 from protocol.orders.subjects import AREAS
 
 LISTED_AREAS: Final = 6
-"""Most closed areas in a report of the orders in force: the latest ones."""
+"""Greatest number of closed areas in a report of the orders in force. The latest ones are listed."""
 
 
 class OrderBook:
-    """Holds the ledger of one voter, and who has confirmed its entries.
+    """Holds the ledger of one voter, and the receipts of the voters that have confirmed its entries.
 
     Args:
-        allegiance: has what was on this voter's disk, and writes each change there.
+        allegiance: gives the ledger from this voter's disk, and writes each change there.
         began_s: when the run began, seconds since 1970.
     """
 
@@ -58,7 +58,7 @@ class OrderBook:
         self.add([structs.replace(entry, done=True) for entry in entries])
 
     def describe(self, voters: Sequence[str]) -> tuple[OrderInForce, ...]:
-        """The orders in force for operators, each with those of the voters that have not confirmed it."""
+        """Return the orders in force for operators, each with the voters that have not confirmed it."""
         ledger = self.ledger
         listed = [(one.instruction, one.entry, ledger.live(one.entry.subject)) for one in ledger.standing]
         closes = [one for one in ledger.about(AREAS) if one.order.what == "close" and not one.done]

@@ -1,4 +1,4 @@
-"""The part of a real robot agent's peer that tells the team where the robot is: message ``intent``."""
+"""The component of a real robot agent's peer that publishes the robot's position: message ``intent``."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ class PoseReporter:
     """Publishes the agent's position and route. Without a trusted pose, it shows only that the peer is alive.
 
     Args:
-        agent: has the radius.
-        rates: of the reports.
-        read: returns what the driver has said at this wake-up; None if there is no trusted pose.
+        agent: gives the radius.
+        rates: the rates of the reports.
+        read: returns the driver's report at this wake-up; None if there is no trusted pose.
         now_s: the present time.
     """
 
@@ -28,7 +28,7 @@ class PoseReporter:
 
     @property
     def next_s(self) -> float:
-        """When the next report is due."""
+        """The time at which the next report is due."""
         return self._report.next_s
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:

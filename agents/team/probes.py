@@ -1,7 +1,7 @@
 """Shows that messages get from the base station to the far end of the chain, and back.
 
 The base station sends numbered probes. The peer of each person replies, and so do the robots if a person has no peer.
-Each probe tells all voters who has replied, so whoever leads knows it. Probes travel as voice does.
+Each probe tells all voters which peers have replied, so any leader knows that. Probes travel as voice does.
 """
 
 from __future__ import annotations
@@ -23,16 +23,16 @@ COUNTS_S: Final = 1.0
 
 
 class Probes:
-    """One peer's part in probing the chain.
+    """Sends, answers and counts probes for one peer.
 
     Args:
-        team: has the peers.
-        name: of this peer.
+        team: names the peers.
+        name: this peer's name.
     """
 
     def __init__(self, team: Team, name: str) -> None:
         self.changes = 0
-        """Rises whenever a peer begins to reply."""
+        """A counter that rises whenever a peer begins to reply."""
         self._base = team.base
         self._is_base = name == team.base
         self._peers = frozenset(team.peers)
@@ -47,11 +47,11 @@ class Probes:
 
     @property
     def next_s(self) -> float:
-        """When the next probe is due."""
+        """The time at which the next probe is due."""
         return self._probing.next_s if self._is_base else math.inf
 
     def came_back(self, peer: str, now_s: float) -> bool:
-        """Whether a probe has lately come back from a peer, as far as this one has heard."""
+        """Whether a peer has lately replied to a probe, as far as this peer has heard."""
         return peer == self._base or now_s < self._replied_s.get(peer, -math.inf) + COUNTS_S
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:

@@ -1,4 +1,4 @@
-"""The mind of a router: it reports its links, shows that it is alive, and records where it stands.
+"""The role of a router: it reports its links, shows that it is alive, and records where it stands.
 
 The peer's relay forwards the messages (:mod:`protocol.relaying`), also while the router is carried. So a router needs
 no state to do its job after a reboot. The voters decide whether to count on it. A router has no map, and this module
@@ -25,9 +25,9 @@ class RouterReport:
     """Publishes a router's heartbeats, and records its track once it stands at a known position.
 
     Args:
-        name: of the router.
-        rates: of the heartbeats and the track.
-        locate: returns where the router stands, metres; None: the leader's orders have to say so.
+        name: the router's name.
+        rates: the rates of the heartbeats and the track.
+        locate: returns the router's position in metres; None if only the leader's orders can give it.
         now_s: the present time.
     """
 
@@ -43,11 +43,11 @@ class RouterReport:
 
     @property
     def next_s(self) -> float:
-        """When the next record or heartbeat is due."""
+        """The time at which the next record or heartbeat is due."""
         return min(self._tracking.next_s, self._beating.next_s)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Note where the leader takes the router to be, and report when that is due."""
+        """Note the router's position in the leader's order, and report when that is due."""
         if isinstance(event, Heard) and isinstance(order := event.envelope.body, DeploymentOrder):
             self._ordered = next((node.position for node in order.nodes if node.name == self._name), self._ordered)
         elif isinstance(event, Woken):
@@ -65,13 +65,13 @@ def router_parts(
     put_down_at: Callable[[], Point | None] = lambda: None,
     signals: Callable[[LinkMeter], Iterable[Part]] = lambda _: (),
 ) -> list[Part]:
-    """The components of a router's mind, in their order.
+    """Return the components of a router's role, in their order.
 
     Args:
-        briefing: of the mission.
-        name: of the router.
+        briefing: the mission's briefing.
+        name: the router's name.
         now_s: the present time.
-        put_down_at: returns where a simulated carrier has truly put the router down, metres; None: it has not.
+        put_down_at: returns where a simulated carrier has truly put the router down, in metres; None if it has not.
         signals: returns the components that give a meter the signal strengths of a simulated radio.
     """
     meter = LinkMeter(briefing.team, briefing.ranging, name, needs_sight=lambda: False)

@@ -1,14 +1,16 @@
-"""Notices routers that pass nothing on. A router says nothing itself, so it is known by those that it should join.
+"""Detects routers that relay nothing. Such a router reports nothing, so it is judged by the members that it joins.
 
-Every voter looks at the chain's links over routers, so that a new leader knows what was found. A router is *silent*
+Every voter checks the chain's links over routers, so that a new leader knows what was found. A router is *silent* in
+any of these cases:
 
-- when two members that it joins have not heard each other for :data:`PATIENCE_S`, though it sees both,
-- when a robot is gone that the others hear over it alone: the next plan sends another one there, or
-- when the member before it is heard again after the robot behind it has moved: the next plan would send that back.
+- Two members that it joins have not heard each other for :data:`PATIENCE_S`, though it sees both.
+- A robot is gone that the others hear only over this router. Otherwise the next plan would send another robot there.
+- The member before it is heard again after the robot behind it has moved. Otherwise the next plan would send that robot
+  back.
 
 A member that is gone may have failed instead; the others cannot tell.
 
-Of several routers in a row all count as silent, since nobody knows which it is.
+If several routers are in a row, all count as silent, because nobody knows which one has failed.
 """
 
 from __future__ import annotations
@@ -21,17 +23,18 @@ from typing import Final, NamedTuple
 from protocol.messages import NamedEdge, Point
 
 PATIENCE_S: Final = 2.5
-"""As for links without routers (:mod:`agents.team.link_watch`)."""
+"""Time after which a router between two members that do not hear each other is silent. It is the same as for links
+without routers (:mod:`agents.team.link_watch`)."""
 
 MOVED_M: Final = 0.1
 """A robot that is this far from where it was has moved."""
 
 TRIED_AGAIN_S: Final = 120.0
-"""Time for which plans do without a silent router, if they can. By then it may have been mended."""
+"""Time for which plans avoid a silent router, if they can. By then it may have been repaired."""
 
 
 class _Run(NamedTuple):
-    """A part of the chain between two members."""
+    """A section of the chain between two members, with the routers between them."""
 
     near: str
     routers: tuple[str, ...]
@@ -39,33 +42,33 @@ class _Run(NamedTuple):
 
 
 class _Chain(NamedTuple):
-    """What was found of one chain."""
+    """The state of one chain at its last check."""
 
     runs: tuple[_Run, ...] = ()
     """The runs that are in sight."""
     there: frozenset[str] = frozenset()
     """The peers that were heard."""
     since_s: Mapping[_Run, float] = {}
-    """Run → since when its ends do not hear each other."""
+    """Run → the time since which its ends have not heard each other."""
 
 
 class RouterWatch:
-    """Finds the routers that pass nothing on.
+    """Finds the routers that relay nothing.
 
     Args:
         peers: names on the roster; all others in a chain are routers.
-        hears: says whom a peer hears straight or over routers; None: it has not said so.
+        hears: returns the peers that a peer hears directly or over routers; None if it has not reported them.
     """
 
     def __init__(self, peers: Collection[str], hears: Callable[[str], frozenset[str] | None]) -> None:
         self._peers = frozenset(peers)
         self._hears = hears
         self._chains: dict[str, _Chain] = {}
-        """Person → the chain to them at the last look."""
+        """Person → the chain to them at the last check."""
         self._found_s: dict[str, float] = {}
-        """Silent router → when it was found so last."""
+        """Silent router → the last time at which it was found silent."""
         self._left_from: dict[_Run, Point] = {}
-        """Run whose near end is gone → where its far end was then."""
+        """Run whose near end is gone → the position of its far end at that time."""
 
     def look(
         self,
@@ -75,14 +78,14 @@ class RouterWatch:
         now_s: float,
         person: str = "",
     ) -> None:
-        """Take note of how the chain is. O(k) for k links.
+        """Check the routers of one chain. O(k) for k links.
 
         Args:
             edges: the planned links, from the base station outward.
-            sees: link → whether its ends see each other; None: nobody knows.
-            places: of each router, and of each member that is heard.
+            sees: link → whether its ends see each other; None if that is unknown.
+            places: the position of each router, and of each member that is heard.
             now_s: the present time.
-            person: to whom the chain leads.
+            person: the person to whom the chain leads.
         """
         before = self._chains.get(person, _Chain())
         for run in before.runs:
@@ -93,7 +96,8 @@ class RouterWatch:
             elif run.near in places and (left := self._left_from.pop(run, None)) is not None:
                 has_moved = math.dist(left, places.get(run.far, left)) > MOVED_M
                 self._found_s |= dict.fromkeys(run.routers if has_moved else (), now_s)
-        # The person says nothing of whom they hear, so a run from the base station to them fails when that is gone.
+
+        # The person does not report whom they hear. So a run from the base station to them fails if the base is gone.
         cut_off = {
             run
             for run in self._over_routers(edges)
@@ -105,6 +109,7 @@ class RouterWatch:
             if (run.near in places or run.far in places or run in cut_off)
             and all(sees[frozenset(ends)] is not False for ends in _links(run))
         )
+
         unheard = {run: before.since_s.get(run, now_s) for run in runs if run in cut_off or not self._is_heard(run)}
         self._chains[person] = _Chain(runs, self._peers & places.keys(), unheard)
         for run, since_s in unheard.items():
@@ -112,7 +117,7 @@ class RouterWatch:
                 self._found_s |= dict.fromkeys(run.routers, now_s)
 
     def silent(self, now_s: float) -> frozenset[str]:
-        """Names of the routers that plans should do without at present."""
+        """Return the names of the routers that plans should avoid at present."""
         return frozenset(name for name, found_s in self._found_s.items() if now_s < found_s + TRIED_AGAIN_S)
 
     def _over_routers(self, edges: Sequence[NamedEdge]) -> Iterator[_Run]:
@@ -128,7 +133,7 @@ class RouterWatch:
                 yield _Run(near, tuple(routers), other)
 
     def _is_heard(self, run: _Run) -> bool:
-        """Whether its ends hear each other, as far as they say."""
+        """Whether the ends of a run hear each other, as far as they have reported."""
         near = self._hears(run.near)
         far = self._hears(run.far)
         return (near is None or run.far in near) and (far is None or run.near in far)

@@ -1,4 +1,4 @@
-"""What a peer reports about its own body: to the others, and for the recording."""
+"""A peer's reports about its own body, for the other peers and for the recording."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from agents.role import Effect, Publish, Record
 from protocol.messages import Heartbeat, Intent, RoleName, State
 
 WAY_TOLD_S: Final = 1.0
-"""How often a robot says which way it has come."""
+"""Interval at which a robot reports its past path."""
 
 CALM_S: Final = 0.5
 """Longest time for which a peer keeps an unchanged report from the other peers."""
@@ -24,15 +24,15 @@ def silence_s(control_hz: float) -> float:
 
 
 class SelfReport:
-    """Reports the body at ``control_hz``, and that the mind is alive at ``heartbeat_hz``.
+    """Reports the body at ``control_hz``, and that the role is alive at ``heartbeat_hz``.
 
     A report of the body is a sign of life, too. So a heartbeat is needed only if there was no report for its period.
 
-    While the team is calm, a body that stands tells the other peers of changes only, and repeats itself to them every
+    While the team is calm, a body that stands sends the other peers only changes, and repeats its report every
     :data:`CALM_S`. Programs that watch get every report.
 
     Args:
-        rates: of the reports and the heartbeats.
+        rates: the rates of the reports and the heartbeats.
         role: role of the peer.
         radius_m: radius of its body.
         now_s: when both rhythms begin.
@@ -45,22 +45,22 @@ class SelfReport:
         self._control = Rhythm(self._control_s, now_s)
         self._heartbeat_s = 1.0 / rates.heartbeat_hz
         self._heartbeat = Rhythm(self._heartbeat_s, now_s)
-        self._said_s = -math.inf
+        self._published_s = -math.inf
         """Time of the last report."""
         self._calm_s = min(CALM_S, self._heartbeat_s)
         self._sent: State | Intent | None = None
         self._sent_s = -math.inf
         """The last report that went to the other peers, and its time."""
-        self._told_s = -math.inf
-        """When it said last which way the body has come."""
+        self._path_reported_s = -math.inf
+        """The time at which the body's past path was last reported."""
 
     def tells_way(self, now_s: float) -> bool:
-        """Whether the next report should say which way the body has come."""
-        return now_s >= self._told_s + WAY_TOLD_S - EARLY_S
+        """Whether the next report should contain the body's past path."""
+        return now_s >= self._path_reported_s + WAY_TOLD_S - EARLY_S
 
     @property
     def next_s(self) -> float:
-        """When the next report is due."""
+        """The time at which the next report is due."""
         control_s = self._control.next_s
         heartbeat_s = self._heartbeat.next_s
         return control_s if control_s < heartbeat_s else heartbeat_s
@@ -77,23 +77,26 @@ class SelfReport:
         Args:
             now_s: the present time.
             body: the report.
-            urgent: publish it now, before it is due. If it is due soon after, it is then only recorded.
-            silent: only record it.
+            urgent: whether to publish the report now, before it is due. If it is due soon after, it is then only
+                recorded.
+            silent: whether only to record the report.
             calm: whether a leader is obeyed and no messages get lost, so that the others need no repetitions.
         """
         effects: list[Effect] = []
         due = self._control.due(now_s)
-        stale = now_s >= self._said_s + 0.5 * self._control_s - EARLY_S
+        stale = now_s >= self._published_s + 0.5 * self._control_s - EARLY_S
+
         if (urgent or (due and stale)) and not silent:
-            self._said_s = now_s
+            self._published_s = now_s
             may_wait = calm and not urgent and now_s + self._control_s <= self._sent_s + self._calm_s + EARLY_S
             repeats = may_wait and _stands_as_before(body, self._sent)
             if not repeats:
                 self._sent = body
                 self._sent_s = now_s
                 if isinstance(body, State) and body.behind is not None:
-                    self._told_s = now_s
+                    self._path_reported_s = now_s
             effects.append(Publish(body, repeats))
+
         if due:
             track = Track(
                 role=self._role,
@@ -106,6 +109,7 @@ class SelfReport:
                 driving=body.driving if isinstance(body, State) else None,
             )
             effects.append(Record(track))
+
         if self._heartbeat.due(now_s) and now_s >= self._sent_s + self._heartbeat_s - EARLY_S:
             effects.append(Publish(Heartbeat(role=self._role, mode=body.mode)))
         return effects

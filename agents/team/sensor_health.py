@@ -1,6 +1,7 @@
 """Peers tell the voters which of their sensors have failed: message ``sensor_faults``.
 
-A peer repeats its faults while they last, so a lost message or a new leader changes nothing. A sound peer is silent.
+A peer repeats its faults while they last, so a lost message or a new leader changes nothing. A peer without faults
+publishes nothing.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ REPEAT_S: Final = 2.0
 """Time between two messages of a peer whose faults stay the same."""
 
 VOID_S: Final = 5.0 * REPEAT_S
-"""An older message says nothing."""
+"""Age at which a message of faults expires."""
 
 LONGEST: Final = 300
 """Greatest number of characters in a sensor's name, and in the text of its fault."""
@@ -26,10 +27,10 @@ LONGEST: Final = 300
 class SensorHealth:
     """Publishes the faults of this peer's sensors, and keeps those of the other peers.
 
-    It needs no wake-ups of its own: every body wakes its mind often.
+    It needs no wake-ups of its own, because every body wakes its role often.
 
     Args:
-        name: of this peer.
+        name: this peer's name.
         listens: whether this peer is a voter, and so may have to raise the alarms.
     """
 
@@ -38,10 +39,10 @@ class SensorHealth:
     def __init__(self, name: str, *, listens: bool = False) -> None:
         self.hears = frozenset({"sensor_faults"} if listens else ())
         self.sources: list[Callable[[], Mapping[str, str]]] = []
-        """Each returns some failed sensors of this peer, and what is wrong with them."""
+        """Functions that each return some failed sensors of this peer, with the text of each fault."""
         self._name = name
-        self._told = frozenset[str]()
-        self._told_s = -math.inf
+        self._published = frozenset[str]()
+        self._published_s = -math.inf
         self._reports: dict[str, tuple[tuple[SensorFault, ...], float]] = {}
         """Peer → its faults, and when they were last reported."""
 
@@ -51,15 +52,16 @@ class SensorHealth:
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note another peer's faults, and publish this peer's when that is due."""
-        if isinstance(event, Heard) and isinstance(said := event.envelope.body, SensorFaults):
-            self._reports[event.envelope.sender] = said.faults, now_s
+        if isinstance(event, Heard) and isinstance(message := event.envelope.body, SensorFaults):
+            self._reports[event.envelope.sender] = message.faults, now_s
+
         if not (self.sources and isinstance(event, Woken)):
             return ()
         failed = {sensor: text for source in self.sources for sensor, text in source().items()}
-        if failed.keys() == self._told and not (failed and now_s >= self._told_s + REPEAT_S):
+        if failed.keys() == self._published and not (failed and now_s >= self._published_s + REPEAT_S):
             return ()
         own = tuple(SensorFault(sensor=sensor[:LONGEST], text=text[:LONGEST]) for sensor, text in failed.items())
-        self._told = frozenset(failed)
-        self._told_s = now_s
+        self._published = frozenset(failed)
+        self._published_s = now_s
         self._reports[self._name] = (own, now_s)
         return (Publish(SensorFaults(faults=own[:MOST_SENSOR_FAULTS])),)

@@ -1,8 +1,8 @@
-"""Which voters this one no longer hears, and which of them it should hear.
+"""Tracks which voters this voter no longer hears, and which of them it should hear.
 
-An unheard robot is most likely alive at its post, beyond a gap. It is *missed* only when a member of this part has had
-a link to that post for a while, by the map, and has still heard nothing. Every voter keeps this account, because any
-may have to close the gap.
+An unheard robot is most likely alive at its post, beyond a gap. It is *missed* only when a member of this partition has
+had a link to that post for a while, according to the map, and has still heard nothing. Every voter keeps this account,
+because any voter may have to close the gap.
 """
 
 from __future__ import annotations
@@ -28,14 +28,16 @@ SILENT_REPORTS = 1.4
 """Least number of reporting periods without a message after which a voter is unheard."""
 
 REROUTED_S: Final = 0.2
-"""Further delay of a message where peers relay, because a link has failed under it."""
+"""Additional delay of a message where peers relay, when a link on its route has failed."""
 
 LOOK_S: Final = 0.2
+"""Time between two checks of which unheard voters should be heard."""
 
 MOVED_M: Final = 0.3
+"""Distance by which a sighting has to move to count as new."""
 
 PITCH_M: Final = 0.1
-"""The position of an obstacle is rounded to this, so that the noise of a pose makes no new one."""
+"""An obstacle's position is rounded to this spacing, so that the noise of a pose makes no new obstacle."""
 
 ESCORTS_S: Final = 20.0
 """Time for which an unheard escort is taken to stay with its person."""
@@ -44,59 +46,60 @@ WINDING: Final = 1.5
 """Factor by which a robot takes longer to its post than it would on a straight line at full speed."""
 
 APART_M = 1.0
-"""Least distance between two of the places from which a voter is missed."""
+"""Least distance between two of the positions from which a voter is missed."""
 
 MOST_PLACES = 8
-"""Number of the latest places from which a voter is missed that are kept."""
+"""Greatest number of positions from which a voter is missed. The latest ones are kept."""
 
 
 class Unheard(NamedTuple):
     """A voter that another does not hear. Positions are metres in the map frame."""
 
     position: Point
+    """The voter's position when it was last heard."""
     heard_s: float
-    """Where and when it was last heard."""
+    """The time at which the voter was last heard."""
     post: Point | None
-    """Where it is likely to stay; None for an escort."""
+    """The position at which the voter is likely to stay; None for an escort."""
     escorts: str | None = None
     missed_from: tuple[Point, ...] = ()
-    """Positions from which it should have been heard."""
+    """The positions from which the voter should have been heard."""
     sighting: Sighting | None = None
-    """What a scanner has last shown on its ground."""
+    """The last scan result for the voter's reserved area."""
     may_escort: str | None = None
-    """The person with whom it probably still is, since it drives on without a leader."""
+    """The person with whom the voter probably still is, because it drives on without a leader."""
 
 
 @dataclass(eq=False)
 class _Voter:
-    """What is known of one other voter."""
+    """The known facts about one other voter."""
 
     position: Point
     heard_s: float
     state: State | None = None
     linked_s: float | None = None
-    """Since when a member has had a link to its post; None while none has."""
+    """The time since which a member has had a link to the voter's post; None while none has."""
     missed_from: list[Point] = field(default_factory=list)
     sighting: Sighting | None = None
     sightings: dict[str, Sighting] = field(default_factory=dict)
-    """What each member has last said of it."""
+    """Member → its last sighting of the voter."""
 
     @property
     def post(self) -> Point | None:
-        """Where it is likely to stay; None for an escort."""
+        """The position at which the voter is likely to stay; None for an escort."""
         if (state := self.state) is None or state.driving is None:
             return self.position
         return None if state.driving.escorts else state.target or self.position
 
 
 class Silences:
-    """Keeps the account of the unheard for one voter. Positions are metres in the map frame.
+    """Keeps one voter's account of the unheard voters. Positions are metres in the map frame.
 
-    It needs no wake-ups of its own: every body wakes its mind often.
+    It needs no wake-ups of its own, because every body wakes its role often.
 
     Args:
-        briefing: has the voters, their starts, and how often they speak.
-        name: of this voter.
+        briefing: gives the voters, their starts, and the rates of their messages.
+        name: this voter's name.
         links: returns the links that plans rely on.
         now_s: the present time. A voter that has never been heard counts as heard then, at its start.
     """
@@ -113,17 +116,18 @@ class Silences:
         self._voters = {one: _Voter(team.starts[one], now_s) for one in team.voters.voters if one != name}
         self._team = team
         self._hears_all = not briefing.radio.is_relayed
-        """Where every peer hears every other, no gap explains a silence."""
+        """Whether every peer hears every other directly. No gap can then explain a silence."""
         self._links = links
         self._position = team.starts[name]
         self._looking = Rhythm(LOOK_S, now_s)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Note who is heard, and look who should be."""
+        """Note which voters are heard, and check which others should be."""
         if isinstance(event, Heard) and (voter := self._voters.get(event.envelope.sender)) is not None:
             voter.heard_s = now_s
             if isinstance(state := event.envelope.body, State):
-                voter.state, voter.position = state, state.position
+                voter.state = state
+                voter.position = state.position
                 self.note_sightings(state.sightings, now_s, event.envelope.sender)
             if voter.linked_s is not None or voter.missed_from or voter.sighting is not None:
                 voter.linked_s = None
@@ -133,13 +137,13 @@ class Silences:
         elif isinstance(event, Woken):
             self._position = event.position
             if self._looking.due(now_s) and (names := self.names(now_s)):
-                self._look(names, now_s)
+                self._find_missed(names, now_s)
         return ()
 
     def note_sightings(self, sightings: Iterable[Sighting], now_s: float, member: str = "") -> None:
-        """Take what the scanner of a member shows; by default that is this voter.
+        """Note the sightings by a member's scanner. By default the member is this voter.
 
-        A member repeats its sighting long after it has looked. So only a change counts, and the latest one wins.
+        A member repeats its sighting long after the scan. So only a change counts, and the latest change wins.
         """
         for sighting in sightings:
             voter = self._voters.get(sighting.robot)
@@ -154,7 +158,7 @@ class Silences:
         return [name for name, one in self._voters.items() if now_s > one.heard_s + self.silent_s]
 
     def unheard(self, now_s: float) -> dict[str, Unheard]:
-        """What is known of each voter that is unheard."""
+        """Return the known facts about each unheard voter."""
         found = {}
         for name in self.names(now_s):
             one = self._voters[name]
@@ -162,11 +166,20 @@ class Silences:
             # A revision of the map may explain the silence, as by a door that has shut.
             post = one.post or one.position
             stands = one.sighting is not None and one.sighting.position is not None
-            missed = tuple(at for at in one.missed_from if stands or _joins(links, [at], post) is not None)
+            missed = tuple(at for at in one.missed_from if stands or _nearest_linked(links, [at], post) is not None)
             missed = (post,) if self._hears_all else missed
+
             escorts = None if one.state is None or one.state.driving is None else one.state.driving.escorts
             goes_on = escorts if self._drives_in_parts and not stands and now_s < one.heard_s + ESCORTS_S else None
-            found[name] = Unheard(one.position, one.heard_s, one.post, escorts, missed, one.sighting, goes_on)
+            found[name] = Unheard(
+                position=one.position,
+                heard_s=one.heard_s,
+                post=one.post,
+                escorts=escorts,
+                missed_from=missed,
+                sighting=one.sighting,
+                may_escort=goes_on,
+            )
         return found
 
     def lacks_base(self, now_s: float) -> bool:
@@ -174,7 +187,7 @@ class Silences:
         return self._team.base in self.names(now_s)
 
     def is_answered(self, keeper: str, now_s: float) -> bool:
-        """Whether a voter that is heard reports that it takes the grants of some keeper."""
+        """Whether a voter that is heard reports that it accepts the grants of the leader ``keeper``."""
         states = (one.state for one in self._voters.values() if now_s <= one.heard_s + self.silent_s)
         return any(one and one.ground and one.ground.heard and one.ground.heard.leader == keeper for one in states)
 
@@ -183,7 +196,7 @@ class Silences:
         return [name for name in self.names(now_s) if name in self._team.robots and name not in freed]
 
     def unaccounted(self, now_s: float, freed: Collection[str] = ()) -> list[Point]:
-        """Where these robots were last, except those that a scanner has found standing."""
+        """Return the last positions of the :meth:`absent` robots, except those that a scanner has found standing."""
         robots = (self._voters[name] for name in self.absent(now_s, freed))
         return [one.position for one in robots if one.sighting is None or one.sighting.position is None]
 
@@ -195,35 +208,44 @@ class Silences:
         """A value that changes when a voter falls silent, is heard again, is first missed, or is sighted."""
         return [(name, bool(self._voters[name].missed_from), self._voters[name].sighting) for name in self.names(now_s)]
 
-    def _look(self, names: list[str], now_s: float) -> None:
+    def _find_missed(self, names: list[str], now_s: float) -> None:
         links = self._links()
         heard = [one for name, one in self._voters.items() if name not in names]
         members = [self._position, *(member.position for member in heard)]
+
         for name in names:
             one = self._voters[name]
             post = one.post or one.position
-            if _joins(links, members, post) is None:
+            if _nearest_linked(links, members, post) is None:
                 one.linked_s = None
                 continue
+
             if one.linked_s is None:
                 is_first_look = now_s < one.heard_s + self.silent_s + 1.5 * LOOK_S
                 one.linked_s = one.heard_s if is_first_look else now_s
-                if post != one.position and _joins(links, members, one.position) is None:  # it is still on its way
+                if (
+                    post != one.position and _nearest_linked(links, members, one.position) is None
+                ):  # it is still on its way
                     drives_s = WINDING * links.sight.space.from_above_m(one.position, post) / self._team.speed_of(name)
                     one.linked_s = max(one.linked_s, one.heard_s + drives_s)
-            # A member that has not spoken since may be beyond the same gap, and only about to count as unheard.
+
+            # A member that has sent nothing since may be beyond the same gap, and about to count as unheard.
             due_s = one.linked_s + self.silent_s
-            witnesses = [self._position] * (now_s >= due_s) + [each.position for each in heard if each.heard_s >= due_s]
-            place = _joins(links, witnesses, post)
+            witnesses = [self._position] if now_s >= due_s else []
+            witnesses += [each.position for each in heard if each.heard_s >= due_s]
+
+            place = _nearest_linked(links, witnesses, post)
             near = [] if place is None else [at for at in one.missed_from if math.dist(place, at) <= APART_M]
-            if place is not None and _joins(links, near, post) is None:  # a revision may have hidden those
+            if (
+                place is not None and _nearest_linked(links, near, post) is None
+            ):  # a map revision may have hidden the near ones
                 one.missed_from = [*(at for at in one.missed_from if at not in near), place][-MOST_PLACES:]
 
 
 def list_wrecks(team: Team, sightings: Mapping[str, Sighting | None]) -> tuple[Capsule, ...]:
-    """The bodies of those of some unheard robots that a scanner has found. Leader and robots plan round the same.
+    """Return the bodies of the unheard robots that a scanner has found. Leader and robots plan round the same ones.
 
-    A robot that drives no more needs no margin of its own, and may leave just enough room in a corridor.
+    A robot that no longer drives needs no margin of its own, and may leave just enough room in a corridor.
     """
     return tuple(
         make_disc(one.position, team.robots[name].radius_m)
@@ -233,19 +255,19 @@ def list_wrecks(team: Team, sightings: Mapping[str, Sighting | None]) -> tuple[C
 
 
 def make_disc(position: Point, radius_m: float) -> Capsule:
-    """The ground of a robot that stands at a position; metres, map frame."""
+    """Return the reserved area of a robot that stands at a position; metres, map frame."""
     x, y = (PITCH_M * round(one / PITCH_M) for one in position)
     return x, y, x, y, radius_m
 
 
 def _is_news(sighting: Sighting, before: Sighting | None) -> bool:
-    """Noise must not move an obstacle, or all paths round it are worked out again."""
+    """Whether a sighting is new. Noise must not move an obstacle, or all paths round it are computed again."""
     if before is None or before.position is None or sighting.position is None:
         return sighting != before
     return math.dist(before.position, sighting.position) > MOVED_M
 
 
-def _joins(links: LinkModel, members: list[Point], post: Point) -> Point | None:
+def _nearest_linked(links: LinkModel, members: list[Point], post: Point) -> Point | None:
     """The position of the nearest member that has a link to a post; None if none has."""
     if not members:
         return None

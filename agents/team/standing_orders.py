@@ -1,6 +1,6 @@
 """The standing order: the last deployment that this peer has taken, and whether it is in force.
 
-This part judges every deployment once, also the peer's own, so that all parts of its mind follow the same order.
+This component checks every deployment once, also the peer's own, so that all components follow the same order.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from protocol.orders.subjects import stops_robots
 KIND = "deployment"
 
 REMEMBERED: Final = 200
-"""Number of orders of which it is remembered when they were given."""
+"""Number of orders whose times are remembered."""
 
 UNEASY_S: Final = 5.0
 """Time after a missed order for which a peer assumes that its own messages get lost, too."""
@@ -39,18 +39,18 @@ class StandingOrders:
 
     def __init__(self, allegiance: Allegiance, began_s: float = 0.0) -> None:
         self.latest: DeploymentOrder | None = None
-        """The last order taken, in force or not: the latest that this peer knows of the team's plan."""
+        """The last accepted order, in force or not. It is this peer's latest knowledge of the team's plan."""
         self.motions: dict[str, tuple[int, OrderedMotion]] = {}
-        """Robot → epoch and latest revision of the last motion in which it takes part. One that is not heard may follow
-        that, and know of no order since."""
+        """Robot → the epoch and the latest revision of the last motion in which it takes part. An unheard robot may
+        still follow that motion, and know of no later order."""
         self.book = OrderBook(allegiance, began_s)
         """The ledger of the operators' orders."""
         self._allegiance = allegiance
         self._term: Term | None = None
         self._given: deque[tuple[int, int, float]] = deque(maxlen=REMEMBERED)
-        """Epoch and sequence of the orders taken, and a time before which each was not given."""
+        """The epoch and sequence of each accepted order, and a lower bound on the time at which it was given."""
         self._missed_s = -math.inf
-        """When it last found that it had missed an order."""
+        """The last time at which this peer found that it had missed an order."""
         self._refused: tuple[str, str] = ("", "")
         """Sender of the last order refused, and why."""
 
@@ -64,7 +64,7 @@ class StandingOrders:
         return any(stops_robots(one) and one.robot in (None, robot) for one in self.instructions)
 
     def in_force(self, now_s: float) -> DeploymentOrder | None:
-        """The order to follow; None: hold. This peer obeys nobody then, or its leader has given no order yet."""
+        """Return the order to follow; None means hold, because this peer has no leader or no order from it yet."""
         term = self._allegiance.obeyed(now_s)
         return self.latest if term is not None and term == self._term else None
 
@@ -73,9 +73,9 @@ class StandingOrders:
         return now_s > self._missed_s + UNEASY_S and self.in_force(now_s) is not None
 
     def given_after_s(self, authority: Authority | None) -> float:
-        """A time before which an order was not given, by this peer's clock; -inf if none is known.
+        """Return a lower bound on the time at which an order was given, by this peer's clock; -inf if none is known.
 
-        An order that this peer has not taken itself was given after those before it.
+        An order that this peer has not accepted itself was given after the orders that precede it.
         """
         if authority is None:
             return -math.inf
@@ -83,21 +83,23 @@ class StandingOrders:
         return next((given_s for *known, given_s in reversed(self._given) if tuple(known) <= order), -math.inf)
 
     def give(self, orders: DeploymentOrder, now_s: float) -> str:
-        """Judge an order of this peer itself: why it does not count, or empty."""
+        """Check this peer's own order. Return the reason why it is refused; empty if it is accepted."""
         return self._judge(orders, self._allegiance.name, self._allegiance.incarnation, now_s)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Take an order, or log once why not. One that a later order has merely overtaken needs no log line."""
+        """Accept an order, or log once why it is refused. An order that a later one has overtaken is not logged."""
         if not isinstance(event, Heard) or not isinstance(event.envelope.body, DeploymentOrder):
             return ()
+
         envelope = event.envelope
         orders = event.envelope.body
         before = self.latest
         overtaken = self._term == _term(orders, envelope.sender, envelope.incarnation)
         until_s = self._allegiance.obeyed_until_s
         refusal = self._judge(orders, envelope.sender, envelope.incarnation, now_s)
-        if not refusal and not (overtaken and before is not None and _what(before) == _what(orders)):
+        if not refusal and not (overtaken and before is not None and _identity(before) == _identity(orders)):
             return (*self._allegiance.note_obeyed(until_s, now_s), Record(_describe(orders, envelope.sent_at_s)))
+
         if not refusal or overtaken or (envelope.sender, refusal) == self._refused:
             return ()
         self._refused = envelope.sender, refusal
@@ -111,7 +113,8 @@ class StandingOrders:
         if not refusal:
             if self.latest is not None and orders.authority.sequence > self.latest.authority.sequence + 1:
                 self._missed_s = now_s
-            self.latest, self._term = orders, _term(orders, sender, incarnation)
+            self.latest = orders
+            self._term = _term(orders, sender, incarnation)
             self._refused = ("", "")
             given_s = self._allegiance.given_after_s(orders.warrant)
             self._given.append((orders.authority.epoch, orders.authority.sequence, given_s))
@@ -129,21 +132,21 @@ class StandingOrders:
                 self.motions[way.member] = epoch, motion
 
 
-def _what(orders: DeploymentOrder) -> tuple[int, tuple[int, int] | None]:
-    """Decision, and plan and revision of the motion: what all repetitions of an order have in common."""
+def _identity(orders: DeploymentOrder) -> tuple[int, tuple[int, int] | None]:
+    """The decision, and the motion's plan and revision. All repetitions of an order share these."""
     motion = orders.motion
     return orders.decision, None if motion is None else (motion.plan, motion.revision)
 
 
 def _revision(orders: DeploymentOrder) -> tuple[int, ...]:
-    """What all orders of one revision of a motion have in common."""
+    """The epoch, plan and revision, which all orders of one revision of a motion share."""
     motion = orders.motion
     return (orders.authority.epoch, *(() if motion is None else (motion.plan, motion.revision)))
 
 
 def _describe(orders: DeploymentOrder, sent_at_s: float) -> Taken:
-    """An order taken, as a record."""
-    decision, motion = _what(orders)
+    """Return the record of an accepted order."""
+    decision, motion = _identity(orders)
     authority = orders.authority
     return Taken(
         epoch=authority.epoch,

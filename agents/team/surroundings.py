@@ -1,4 +1,4 @@
-"""What a peer knows itself about positions and motions, by which it judges links."""
+"""A peer's own knowledge of positions and motions, by which it judges links."""
 
 from __future__ import annotations
 
@@ -48,12 +48,12 @@ class Surroundings:
 
     Args:
         team: the members of the mission.
-        radio: has the routers.
+        radio: gives the routers.
         links: returns the links that plans rely on, on the present map.
         name: name of this peer.
-        orders: the orders that it has taken.
-        others: latest reports of the others.
-        body: its own body, if it is a robot. The base station stands, and accepts any motion.
+        orders: the orders that this peer has accepted.
+        others: the latest reports of the other peers.
+        body: this peer's body, if it is a robot. The base station stands, and accepts any motion.
         estimates: the shared estimate of each person who announces nothing.
         steers: whether robots steer themselves. Otherwise they drive in stages.
     """
@@ -83,16 +83,17 @@ class Surroundings:
 
     @property
     def routers(self) -> dict[str, Point]:
-        """Where routers stand."""
+        """The positions of the routers."""
         return self._radio.known_routers(self._orders.latest)
 
     def scene(self, motion: OrderedMotion | None, now_s: float) -> Scene:
-        """What to judge links by, for a motion that this peer has accepted or is about to propose."""
+        """Return the scene for judging links in a motion that this peer has accepted or is about to propose."""
         states = {name: self._others.state(name) for name in self._team.robots}
         if self._body is not None:
             states[self._name] = self._body.state
         places = {self._team.base: self._team.base_position, **self.routers}
         places |= {name: state.position for name, state in states.items() if state is not None}
+
         if not self._steers:
             return self.among(places, motion, now_s)
         intentions = {name: one.driving.intention for name, one in states.items() if one is not None and one.driving}
@@ -101,12 +102,20 @@ class Surroundings:
         return replace(self.among(places, None, now_s), intended=intended)
 
     def among(self, places: Mapping[str, Point], motion: OrderedMotion | None, now_s: float) -> Scene:
-        """What to judge links by, with base station, routers and robots at these positions, metres."""
+        """Return the scene for judging links, with base station, routers and robots at these positions (metres)."""
         crew = {name: self.may_be(now_s, name) for name in self._team.persons}
-        return Scene(self._links(), motion, places, self._team.first_person.name, (), self.routers, crew)
+        return Scene(
+            environment=self._links(),
+            motion=motion,
+            places=places,
+            agent=self._team.first_person.name,
+            may_be=(),
+            routers=self.routers,
+            crew=crew,
+        )
 
     def may_be(self, now_s: float, person: str) -> Sequence[Point] | None:
-        """Where a person may be, now or on their path. None: anywhere; empty: not announced yet."""
+        """Return the positions where a person may be, now or on their path. None: anywhere; empty: not announced."""
         if (estimate := self._estimates.get(person)) is not None:
             target = estimate.target(now_s)
             return None if target is None else self._in_sight(target.samples)
@@ -114,13 +123,13 @@ class Surroundings:
         return self._in_sight(places_on(way)) if way else ()
 
     def _in_sight(self, places: Sequence[Point]) -> Sequence[Point]:
-        """The person's positions, which may be nearer to a wall than sight is planned if bodies are inexact."""
+        """Pull the person's positions into the map in which sight is planned, whose walls may be grown."""
         if not self._team.envelope.margin_m:
             return places
         return tuple((float(x), float(y)) for x, y in pulled_inside(self._links().sight, places))
 
     def ready_to_judge(self, links: Sequence[NewLink], now_s: float) -> tuple[Scene, tuple[NewLink, ...]]:
-        """The links that this peer can judge now, since it has accepted their motion, and what to judge them by."""
+        """Return the scene, and the links that this peer can judge now because it has accepted their motion."""
         orders = self._orders.in_force(now_s)
         if orders is None:
             return self.scene(None, now_s), ()

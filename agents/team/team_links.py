@@ -1,4 +1,4 @@
-"""What all peers have measured of their links, as far as this peer has heard."""
+"""The link measurements of all peers, as far as this peer has received them."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from protocol.buses.bus import PeerVanished
 from protocol.messages import Evidence, LinkReport, MeasuredLink
 
 VOID_S: Final = 3.0 * REPEAT_S
-"""An older report says nothing."""
+"""Age at which a report of links expires."""
 
 
 class LinkFinding(NamedTuple):
@@ -27,8 +27,8 @@ class TeamLinks:
     """Keeps the measurements of links that this peer has heard from all others.
 
     Args:
-        name: of this peer.
-        meter: measures its own links.
+        name: this peer's name.
+        meter: measures this peer's own links.
     """
 
     hears = frozenset({"links"})
@@ -36,11 +36,11 @@ class TeamLinks:
 
     def __init__(self, name: str, meter: LinkMeter) -> None:
         self.changes = 0
-        """Rises whenever a link comes or goes."""
+        """A counter that rises whenever a link comes or goes."""
         self._name = name
         self._meter = meter
         self._reports: dict[str, tuple[Mapping[str, MeasuredLink], float]] = {}
-        """Peer → its links, and when they were heard. Replaced whole, so that other threads may read it."""
+        """Peer → its links, and their time of arrival. It is replaced as a whole, so that other threads may read it."""
 
     @property
     def is_routed(self) -> bool:
@@ -62,7 +62,7 @@ class TeamLinks:
         return ()
 
     def between(self, one: str, other: str, now_s: float) -> LinkFinding | None:
-        """The worse of what the two ends of a link have measured; None if neither measures it."""
+        """Return the worse of the measurements by the two ends of a link; None if neither measures it."""
         worst: MeasuredLink | None = None
         for end, to in ((one, other), (other, one)):
             report = self._reports.get(end)

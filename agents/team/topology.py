@@ -1,9 +1,9 @@
-"""The team's tree as a part of every voter's mind: which tree is in force, which is proposed, and this peer's answer.
+"""The component of every voter that holds the tree in force and the proposed tree, and gives this peer's answer.
 
-The rules of the negotiation stand in :mod:`protocol.tree.negotiation` (the leader's side) and
-:mod:`protocol.tree.held_tree` (everybody's side). This part connects them to the mind. It drops messages of peers that
-are not obeyed, has links judged beside the control loop by what this peer knows itself (:mod:`agents.team.link_sight`),
-and records the outcome.
+The rules of the negotiation are in :mod:`protocol.tree.negotiation` (the leader's side) and
+:mod:`protocol.tree.held_tree` (every peer's side). This component connects them to the role. It drops the messages of
+peers that are not obeyed, and records the outcome. Jobs beside the control loop judge the links by this peer's own
+knowledge (:mod:`agents.team.link_sight`).
 
 A leader releases a motion to another tree only when :meth:`TeamTree.is_in_force` says so.
 """
@@ -48,8 +48,10 @@ from protocol.tree.negotiation_states import Phase
 from protocol.tree.topologies import in_words
 
 JUDGING: Final = "judging links"
+"""Name of the job in which a peer judges its own links."""
+
 FORESEEING: Final = "foreseeing links"
-"""Names of the jobs: of a peer that judges its own links, and of the leader before it proposes some."""
+"""Name of the job in which the leader checks links before it proposes them."""
 
 ANSWER_S: Final = 1.0
 """Time after which a peer repeats its answer."""
@@ -59,7 +61,7 @@ ANSWER_EARLY_S: Final = 0.1
 
 
 @dataclass(frozen=True, slots=True)
-class _Wish:
+class _Draft:
     """A tree that the leader is about to propose."""
 
     members: tuple[str, ...]
@@ -74,14 +76,14 @@ class TeamTree:
 
     Args:
         team: the members of the mission.
-        allegiance: tells whom this peer obeys, and whether it leads.
-        orders: the orders that it has taken.
-        others: latest reports of the others.
-        surroundings: has the positions and motions by which this peer judges links.
+        allegiance: says which leader this peer obeys, and whether it leads.
+        orders: the orders that this peer has accepted.
+        others: the latest reports of the other peers.
+        surroundings: gives the positions and motions by which this peer judges links.
     """
 
     hears = frozenset({"topology", "confirmation", "deployment"})
-    """Also ``deployment``: links can be judged as soon as the motion to which they refer is ordered."""
+    """``deployment`` is included because links can be judged as soon as their motion is ordered."""
 
     def __init__(
         self, team: Team, allegiance: Allegiance, orders: StandingOrders, others: Others, surroundings: Surroundings
@@ -94,20 +96,23 @@ class TeamTree:
         self._orders = orders
         self._others = others
         self._surroundings = surroundings
+
         self._negotiation = Negotiation(self._voters)
         self._term: Term | None = None
         """The term of this peer's negotiation; None while it does not lead."""
-        self._said = 0
+        self._sequence = 0
         """Number of ``topology`` messages in this term."""
-        self._wish: _Wish | None = None
+        self._draft: _Draft | None = None
+
         self._judging: tuple[TreeNumber, tuple[NewLink, ...]] | None = None
-        """The proposal, and the links of it, that a job judges now."""
+        """The number of the proposal, and those of its links that a job is judging."""
         self._epoch = -1
-        """Epoch of the last ``topology`` message taken."""
+        """The epoch of the last accepted ``topology`` message."""
         self._answer: Confirmation | None = None
         """The last answer published."""
         self._answer_at_s = -math.inf
         self._tick_s = math.inf
+
         self._news = False
         """Whether a proposal was settled, or became possible, during the present event."""
         self._complaints: dict[str, str] = {}
@@ -116,7 +121,7 @@ class TeamTree:
 
     @property
     def next_s(self) -> float:
-        """When something is due to be published."""
+        """The time at which the next message is due."""
         if self._news:
             return AT_ONCE_S
         return self._answer_at_s if self._answer_at_s < self._tick_s else self._tick_s
@@ -129,11 +134,11 @@ class TeamTree:
     @property
     def busy(self) -> bool:
         """Whether this leader prepares a proposal, or has an open one."""
-        return self._wish is not None or self._negotiation.proposal is not None
+        return self._draft is not None or self._negotiation.proposal is not None
 
     @property
     def base_answers(self) -> bool:
-        """Whether the base station is present and can confirm links: for a lease after its start it obeys nobody."""
+        """Whether the base station is present and can confirm links. For one lease after its start, it cannot."""
         base = self._voters[0]
         said = self._others.state(base)
         return self._allegiance.presence(base) is Presence.PRESENT and (said is None or said.obeying is not None)
@@ -166,18 +171,18 @@ class TeamTree:
 
         Args:
             edges: links of the tree. Its members are all that they name; without links it is the base station alone.
-            motion: the motion that leads to the tree; None: everybody stands.
+            motion: the motion that leads to the tree; None if everybody stands.
             method: how the tree was found.
-            reason: why it should replace the one before.
+            reason: why the tree should replace the previous one.
             now_s: the present time.
         """
-        self._wish = _Wish(self._members(edges), tuple(edges), motion, method, reason)
+        self._draft = _Draft(self._members(edges), tuple(edges), motion, method, reason)
         scene = self._surroundings.scene(motion, now_s)
-        return [Compute(FORESEEING, stages_in_sight, (scene, self._wish.edges))]
+        return [Compute(FORESEEING, stages_in_sight, (scene, self._draft.edges))]
 
     def withdraw(self, gone: tuple[str, ...], now_s: float) -> list[Effect]:
-        """Withdraw the proposal, because these members are gone; if none is, because its motion has ended."""
-        self._wish = None
+        """Withdraw the proposal because these members are gone, or, if ``gone`` is empty, because its motion ended."""
+        self._draft = None
         self._negotiate(Withdraw(gone), now_s)
         return self._collect()
 
@@ -189,12 +194,13 @@ class TeamTree:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Begin or end a term, take messages and results of jobs, judge links, and publish what is due."""
         self._news = False
-        if self._term is None and self._allegiance.term is None and self._is_nothing(event, now_s):
+        if self._term is None and self._allegiance.term is None and self._is_irrelevant(event, now_s):
             return ()
+
         self._follow_term(now_s)
         match event:
             case Heard(_, envelope) if isinstance(envelope.body, Topology):
-                self._hear_word(envelope.body, envelope.sender, envelope.incarnation, now_s)
+                self._receive_topology(envelope.body, envelope.sender, envelope.incarnation, now_s)
             case Heard(_, envelope) if isinstance(envelope.body, Confirmation):
                 if self._allegiance.leads(now_s):
                     self._negotiate(core.PeerSaid(envelope.sender, envelope.incarnation, envelope.body), now_s)
@@ -202,14 +208,15 @@ class TeamTree:
                 self._judged(event)
             case JobDone(job=name) if name == FORESEEING:
                 self._foreseen(event, now_s)
+
         if self._term is not None and now_s >= self._tick_s:
             self._negotiate(Tick(), now_s)
         self._judge(now_s)
         self._confirm(now_s)
         return self._collect()
 
-    def _is_nothing(self, event: Event, now_s: float) -> bool:
-        """Whether an event means nothing to a peer that does not lead. Most are answers to the leader."""
+    def _is_irrelevant(self, event: Event, now_s: float) -> bool:
+        """Whether an event is irrelevant to a peer that does not lead. Most such events are answers to the leader."""
         if isinstance(event, Heard):
             return isinstance(event.envelope.body, Confirmation)
         return isinstance(event, Woken) and self.held.proposal is None and now_s < self._answer_at_s - ANSWER_EARLY_S
@@ -228,8 +235,8 @@ class TeamTree:
         if term == self._term:
             return
         self._term = term
-        self._said = 0
-        self._wish = None
+        self._sequence = 0
+        self._draft = None
         if term is None:
             self._negotiate(Deposed(), now_s)
         else:
@@ -243,7 +250,7 @@ class TeamTree:
         for effect in effects:
             match effect:
                 case SayTopology():
-                    self._say(effect, now_s)
+                    self._publish(effect, now_s)
                 case Settled():
                     self._settle(effect)
                 case Note(level, text):
@@ -251,25 +258,25 @@ class TeamTree:
                 case TickAt(time_s):
                     self._tick_s = time_s
 
-    def _say(self, word: SayTopology, now_s: float) -> None:
-        """Publish the trees in force and proposed, and take that message like all others; nothing without a lease."""
+    def _publish(self, message: SayTopology, now_s: float) -> None:
+        """Publish the tree in force and the proposal, and receive that message like any other. This needs a lease."""
         warrant = self._allegiance.warrant(now_s)
         if warrant is None or self._term is None:
             return
-        self._said += 1
-        authority = Authority(epoch=self._term.epoch, leader=self._name, sequence=self._said)
-        body = Topology(authority=authority, warrant=warrant, committed=word.committed, proposal=word.proposal)
+        self._sequence += 1
+        authority = Authority(epoch=self._term.epoch, leader=self._name, sequence=self._sequence)
+        body = Topology(authority=authority, warrant=warrant, committed=message.committed, proposal=message.proposal)
         self._effects.append(Publish(body))
-        self._hear_word(body, self._name, self._allegiance.incarnation, now_s)
+        self._receive_topology(body, self._name, self._allegiance.incarnation, now_s)
 
-    def _hear_word(self, word: Topology, sender: str, incarnation: int, now_s: float) -> None:
-        if self._allegiance.take("topology", word.authority, sender, incarnation, word.warrant, now_s):
+    def _receive_topology(self, message: Topology, sender: str, incarnation: int, now_s: float) -> None:
+        if self._allegiance.take("topology", message.authority, sender, incarnation, message.warrant, now_s):
             return
-        fault = self.held.take(word)
+        fault = self.held.take(message)
         self._complain("warning", f"refused the tree of {sender}: ", fault)
-        if word.proposal is not None or word.authority.epoch != self._epoch:
+        if message.proposal is not None or message.authority.epoch != self._epoch:
             self._answer_at_s = AT_ONCE_S
-        self._epoch = word.authority.epoch
+        self._epoch = message.authority.epoch
 
     def _judge(self, now_s: float) -> None:
         """Start a job that judges links, as soon as this peer has accepted their motion."""
@@ -297,37 +304,41 @@ class TeamTree:
         self.held.judge(number, views)
 
     def _foreseen(self, done: JobDone, now_s: float) -> None:
-        """Propose the wished tree, now that the job has found from which stage on its links hold."""
-        wish = self._wish
-        self._wish = None
-        if wish is None or self._term is None:
+        """Propose the drafted tree, now that the job has found the stage from which each link holds."""
+        draft = self._draft
+        self._draft = None
+        if draft is None or self._term is None:
             return
+
         self._news = True
-        stages: Sequence[int | None] = [None] * len(wish.edges) if done.failure else done.result
-        blind = [edge for edge, stage in zip(wish.edges, stages, strict=True) if stage is None]
+        stages: Sequence[int | None] = [None] * len(draft.edges) if done.failure else done.result
+        blind = [edge for edge, stage in zip(draft.edges, stages, strict=True) if stage is None]
         why = done.failure or "their ends do not see each other at their final positions"
         fault = f"{in_words(blind)}: {why}" if blind else ""
         # Robots that steer themselves do not wait for the tree, and their next plan brings another one.
-        is_harmless = wish.motion is None and not done.failure
+        is_harmless = draft.motion is None and not done.failure
         self._complain("info" if is_harmless else "warning", "cannot propose the links ", fault)
         if fault:
             return
-        motion = wish.motion
+
+        motion = draft.motion
         epoch = self._term.epoch
         since = {
             frozenset(edge): Milestone(epoch=epoch, plan=motion.plan, revision=motion.revision, stage=stage)
-            for edge, stage in zip(wish.edges, stages, strict=True)
+            for edge, stage in zip(draft.edges, stages, strict=True)
             if motion is not None and stage is not None
         }
+
         # Everybody knows where routers and base station stand, so the team need not wait for its process.
         absent = frozenset((*self._surroundings.routers, *(() if self.base_answers else self._voters[:1])))
-        self._negotiate(Propose(wish.members, wish.edges, since, wish.method, wish.reason, absent), now_s)
+        self._negotiate(Propose(draft.members, draft.edges, since, draft.method, draft.reason, absent), now_s)
 
     def _settle(self, done: Settled) -> None:
         self._news = True
         proposal = done.proposal
         before = done.before
         since = next((link.since for link in proposal.links if link.since is not None), None)
+
         self._effects.append(
             Record(
                 TopologyChange(
@@ -349,7 +360,7 @@ class TeamTree:
         )
 
     def _confirm(self, now_s: float) -> None:
-        """Publish this peer's answer if it has changed or is due. A leader takes its own like any other."""
+        """Publish this peer's answer if it has changed or is due. A leader counts its own answer like any other."""
         answer = self.held.confirmation
         if now_s < self._answer_at_s - ANSWER_EARLY_S and (answer is self._answer or answer == self._answer):
             return
@@ -374,7 +385,7 @@ class TeamTree:
 
 
 def _describe(answer: Confirmation) -> TreeAnswer:
-    """An answer as a record."""
+    """Return the record of an answer."""
     return TreeAnswer(
         proposal=answer.proposal,
         confirmed=tuple(view.peer for view in answer.views if view.verdict != "refuses"),
