@@ -1,1 +1,1 @@
-"""How do robots and programs that speak ROS 2 take part?"""
+"""Connects robots and programs that use ROS 2: drivers, both middlewares, and the topics for RViz."""

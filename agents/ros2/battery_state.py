@@ -1,4 +1,4 @@
-"""A ``sensor_msgs/BatteryState`` as what a driver says of its battery."""
+"""Converts a ``sensor_msgs/BatteryState`` to a driver's report on its battery."""
 
 from __future__ import annotations
 
@@ -14,20 +14,20 @@ UNKNOWN: Final = 0
 """``POWER_SUPPLY_STATUS_UNKNOWN``, as from a TurtleBot 4 even on its dock. A positive current then means charging."""
 
 OVERFULL: Final = 1.2
-"""A robot that derives its charge from the voltage reports a little more than 1 when it is full."""
+"""Greatest valid charge. A robot that derives it from the voltage reports a little more than 1 when it is full."""
 
 
 def battery_of(message: Any, topic: str, full: float = 1.0, empty: float = 0.0) -> Battery:
-    """The battery by ``percentage``, or by ``charge`` and ``capacity`` if that is not measured.
+    """Return the battery's state from ``percentage``, or from ``charge`` and ``capacity`` if that is not measured.
 
     Args:
-        message: as it came.
-        topic: of the message, for the text of an error.
+        message: the received message.
+        topic: the message's topic, for the text of an error.
         full: the ``percentage`` of a full battery.
-        empty: the one at which the robot switches its motors off. That is a charge of 0.
+        empty: the ``percentage`` at which the robot switches its motors off. It maps to a charge of 0.
 
     Raises:
-        ValueError: the message tells no charge from 0 to 1.
+        ValueError: the message gives no charge from 0 to 1.
     """
     charge = message.percentage / full
     if math.isnan(charge) and message.capacity > 0.0:

@@ -1,8 +1,7 @@
-"""Where a body is, from its odometry and from poses in the map.
+"""Tracks the pose of a body from its odometry and from a localiser's poses in the map.
 
-Odometry is always fresh, but drifts. What localises a robot in a map, such as AMCL, says a pose now and then, and
-mostly only of a robot that drives. Together they tell at any time where the body is. One of them is enough if it is
-fresh and in the frame of the map.
+Odometry is always fresh, but drifts. A localiser such as AMCL publishes a pose now and then, and mostly only while the
+robot drives. Together they give the pose at any time. One of them is enough if it is fresh and in the frame of the map.
 """
 
 from __future__ import annotations
@@ -23,29 +22,30 @@ SIGMAS: Final = 3.0
 """Number of standard deviations that is given as a pose's error; 1.1 % of normally distributed errors are greater."""
 
 DRIFT: Final = 0.05
-"""Between two estimates, the error of a pose is taken to grow by this share of the distance driven."""
+"""Share of the distance driven by which the error of a pose is assumed to grow between two estimates."""
 
 ROUNDING: Final = 1e-9
-"""A variance this near to zero is zero. AMCL takes it as a difference of squares, which can be just below zero."""
+"""Greatest variance that counts as zero. AMCL computes a difference of squares, which can be just below zero."""
 
 KEPT: Final = 100
 """Number of odometry poses that are kept, to be compared with poses that come late."""
 
 FITS_S: Final = 0.2
-"""A pose counts only if odometry was heard within this time of its stamp. Older poses date from before anybody
-listened."""
+"""Greatest time between a pose's stamp and the nearest odometry. An older pose dates from before the subscription."""
 
 PACE_S: Final = 0.07
+"""Time before the last pose over which the velocity is measured, to extrapolate a track."""
+
 AHEAD_S: Final = 0.5
-"""A track goes on beyond its last pose at the pace that it had for the first of these times, and for the second."""
+"""Longest time for which a track is extrapolated beyond its last pose."""
 
 
 class BodyPlace:
     """The latest pose of a body, and those of the last seconds.
 
     Args:
-        frame: that of the map.
-        odometry, localisation: where the two are said; empty: nowhere.
+        frame: the frame of the map.
+        odometry, localisation: the topics of the two sources; empty: there is none.
         is_spread: whether the localiser's covariance is the spread of a filter, and no bound on its error.
     """
 
@@ -57,48 +57,50 @@ class BodyPlace:
         self._odometry = odometry
         self._localisation = localisation
         self._driven: deque[tuple[float, Place, float]] = deque(maxlen=KEPT)
-        """Stamp, place, and metres driven until then, by odometry."""
+        """Stamp, pose, and metres driven until then, by odometry."""
         self._origin: tuple[Place, float, float] | None = None
-        """Where the odometry began, in the map; the error of that; and metres driven when it was found out."""
+        """The odometry's origin in the map, its error, and the metres driven when it was estimated."""
         self._heard_s = -math.inf
         self._pose: Pose | None = None
         self._recent: deque[tuple[float, Place]] = deque(maxlen=KEPT)
-        """Stamp and place in the odometry's frame of the last poses. A localiser's jumps are not in it."""
+        """Stamp and pose, in the odometry's frame, of the last poses. A localiser's jumps do not show here."""
 
     def hear_odometry(self, message: Any, now_s: float) -> None:
-        """Take in a ``nav_msgs/Odometry``.
+        """Process a ``nav_msgs/Odometry``.
 
         Args:
-            message: as it came.
+            message: the received message.
             now_s: the time by this machine's clock.
 
         Raises:
-            ValueError: it has no numbers; or it alone says where the body is, and its frame is not that of the map.
+            ValueError: the pose is not finite; or odometry is the only source, and is not in the frame of the map.
         """
         place = place_of(message)
         if not self._localisation:
             self._check(message, self._odometry)
             self.take(place, error_of(message), stamp_of(message), now_s)
             return
-        gone_m = 0.0
+
+        driven_m = 0.0
         if self._driven:
-            _, before, gone_m = self._driven[-1]
-            gone_m += math.dist(before[:2], place[:2])
-        self._driven.append((stamp_of(message), place, gone_m))
+            _, before, driven_m = self._driven[-1]
+            driven_m += math.dist(before[:2], place[:2])
+        self._driven.append((stamp_of(message), place, driven_m))
+
         if self._origin is not None:
             origin, error_m, since_m = self._origin
-            error_m += DRIFT * (gone_m - since_m)
+            error_m += DRIFT * (driven_m - since_m)
             self.take(composed(origin, place), error_m, stamp_of(message), now_s, place, is_spread=self._is_spread)
 
     def hear_localisation(self, message: Any, now_s: float) -> None:
-        """Take in a ``geometry_msgs/PoseWithCovarianceStamped``.
+        """Process a ``geometry_msgs/PoseWithCovarianceStamped``.
 
         Args:
-            message: as it came.
+            message: the received message.
             now_s: the time by this machine's clock.
 
         Raises:
-            ValueError: it has no numbers, or its frame is not that of the map.
+            ValueError: the pose is not finite, or is not in the frame of the map.
         """
         self._check(message, self._localisation)
         place = place_of(message)
@@ -114,14 +116,14 @@ class BodyPlace:
                 self._origin = composed(place, inverted(then)), error_m + 0.5 * between_m, since_m
 
     def pose(self, now_s: float, within_s: float) -> Pose:
-        """Where the body is.
+        """Return the body's latest pose.
 
         Args:
             now_s: the time by this machine's clock.
-            within_s: greatest age of what was heard.
+            within_s: greatest age of that pose.
 
         Raises:
-            LookupError: nothing fresh was heard; the text says where.
+            LookupError: there is no fresh pose; the text names the topic.
         """
         if self._pose is None and self._driven:
             raise LookupError(f"no new pose on {self._localisation} yet; tell the robot where it is, or move it")
@@ -130,11 +132,11 @@ class BodyPlace:
         return self._pose
 
     def sensor_pose(self, message: Any, mount: Place) -> Pose | None:
-        """Where a sensor was at the stamp of its message; None if no pose has a stamp near to that.
+        """Return a sensor's pose at the stamp of its message; None if no pose of the body has a stamp near to that.
 
         Args:
-            message: with a header.
-            mount: the sensor's place on the body.
+            message: a message with a header.
+            mount: the sensor's pose on the body.
         """
         place = place_at(self._recent, stamp_of(message))
         return None if place is None else Pose(*composed(self.frame, composed(place, mount)))
@@ -149,13 +151,13 @@ class BodyPlace:
         return self._recent[-1][0]
 
     def silent_s(self, now_s: float) -> float:
-        """How long ago the last pose has arrived."""
+        """Return the time since the last pose arrived."""
         return max(now_s - self._heard_s, 0.0)
 
     def track(self, stamps_s: Floats, mount: Place) -> Floats:
-        """The places (n, 3) of a sensor in the odometry's frame at some stamps (n,). There must have been a pose.
+        """Return a sensor's poses (n, 3) in the odometry's frame at some stamps (n,). There must have been a pose.
 
-        Headings do not wrap. After the last pose, the body is taken to go on as it did.
+        Headings do not wrap. After the last pose, the body is assumed to keep its velocity.
         """
         times_s, rows = np.unique([at_s for at_s, _ in self._recent], return_index=True)
         places = np.array([place for _, place in self._recent])[rows]
@@ -165,9 +167,9 @@ class BodyPlace:
             pace = (places[-1] - places[before]) / (times_s[-1] - times_s[before])
             times_s = np.append(times_s, times_s[-1] + AHEAD_S)
             places = np.vstack([places, places[-1] + AHEAD_S * pace])
+
         x, y, heading = (np.interp(stamps_s, times_s, column) for column in places.T)
-        cos = np.cos(heading)
-        sin = np.sin(heading)
+        cos, sin = np.cos(heading), np.sin(heading)
         u, v, turn = mount
         return np.column_stack([x + cos * u - sin * v, y + sin * u + cos * v, heading + turn])
 
@@ -181,14 +183,14 @@ class BodyPlace:
         *,
         is_spread: bool = False,
     ) -> None:
-        """Take in a pose, unless a newer one has just arrived.
+        """Store a pose, unless a newer one has just arrived.
 
         Args:
-            place: in the map.
-            error_m: of that.
-            stamp_s: the robot's time of it.
-            now_s: when it has arrived.
-            odometry: the same place in the odometry's frame; None if there is no other frame than the map's.
+            place: the pose in the map.
+            error_m: the error of that pose.
+            stamp_s: the pose's stamp, in the robot's time.
+            now_s: the time of its arrival.
+            odometry: the same pose in the odometry's frame; None if there is no other frame than the map's.
             is_spread: whether the error is only the spread of a filter.
         """
         if self._recent and is_overtaken(stamp_s, now_s, self.newest_stamp_s, self._heard_s):
@@ -213,7 +215,7 @@ class BodyPlace:
 
 
 def place_at(track: Iterable[tuple[float, Place]], stamp_s: float) -> Place | None:
-    """The place at a stamp, interpolated in a track of stamps and places; None if none is within :data:`FITS_S`."""
+    """Interpolate the pose at a stamp in a track of stamps and poses; None if none is within :data:`FITS_S`."""
     nearest = sorted(track, key=lambda one: abs(one[0] - stamp_s))[:2]
     if not nearest or abs(nearest[0][0] - stamp_s) > FITS_S:
         return None
@@ -226,12 +228,9 @@ def place_at(track: Iterable[tuple[float, Place]], stamp_s: float) -> Place | No
 
 
 def place_of(message: Any) -> Place:
-    """The place in a message with a ``PoseWithCovariance``. Raises ValueError if it is not finite."""
+    """Return the pose in a message with a ``PoseWithCovariance``. Raises ValueError if it is not finite."""
     pose = message.pose.pose
-    x = pose.orientation.x
-    y = pose.orientation.y
-    z = pose.orientation.z
-    w = pose.orientation.w
+    x, y, z, w = pose.orientation.x, pose.orientation.y, pose.orientation.z, pose.orientation.w
     place = pose.position.x, pose.position.y, math.atan2(2.0 * (w * z + x * y), 1.0 - 2.0 * (y * y + z * z))
     if not all(map(math.isfinite, place)):
         raise ValueError(f"a pose is not finite: {place}")
@@ -239,13 +238,13 @@ def place_of(message: Any) -> Place:
 
 
 def error_of(message: Any) -> float:
-    """The error in metres of the place in such a message, by its covariance; NaN if that cannot be."""
+    """Return the position error of a message with a ``PoseWithCovariance``, in metres; NaN if that is invalid."""
     xx, xy, yy = (message.pose.covariance[index] for index in (0, 1, 7))
     return bound_of(0.5 * (xx + yy) + math.hypot(0.5 * (xx - yy), xy))
 
 
 def bound_of(variance: float) -> float:
-    """The greatest error that is assumed for a variance, in the unit of its root; NaN if it cannot be."""
+    """Return the greatest error that is assumed for a variance, in the unit of its root; NaN if it is invalid."""
     if abs(variance) <= ROUNDING:
         return 0.0
     return SIGMAS * math.sqrt(variance) if variance > 0.0 else math.nan

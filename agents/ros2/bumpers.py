@@ -25,24 +25,24 @@ MEANINGS: Final = {
     STALL: "its wheels have stalled",
     WHEEL_DROP: "a wheel has left the floor",
 }
-"""The types of detection that stop a robot. The limit of reversing and a mere nearness do not."""
+"""The types of detection that stop a robot. The reversing limit and the proximity of an object do not."""
 
 HOLDS_S: Final = 1.0
 """Time for which a detection counts. The base's own reflex backs away at once, and the map needs time to follow."""
 
 NEW_S: Final = 0.3
-"""Time for which the robot is still about where it has met the obstacle."""
+"""Time after a detection for which the robot is still near the position at which it met the obstacle."""
 
 MOST_KEPT: Final = 16
-"""A Create 3 reports 62 times a second, and a touch may be in only one report."""
+"""Queue depth of the subscription. A Create 3 reports 62 times a second, and a touch may be in only one report."""
 
 
 class Bumpers:
-    """Follows what a base feels. Times are seconds of one monotonic clock.
+    """Follows the hazard detections of a base. Times are seconds of one monotonic clock.
 
     Args:
-        node: in the robot's ROS domain.
-        topic: the full name of its ``hazard_detection``; empty if it has none.
+        node: a node in the robot's ROS domain.
+        topic: the full name of the base's ``hazard_detection``; empty if it has none.
     """
 
     def __init__(self, node: Node, topic: str) -> None:
@@ -51,21 +51,21 @@ class Bumpers:
         self._felt_s = -math.inf
 
     def listen(self, now_s: float) -> None:
-        """Take in the reports that have arrived."""
+        """Process the reports that have arrived."""
         for report in () if self._reports is None else iter(self._reports.take, None):
             if types := MEANINGS.keys() & {one.type for one in report.detections}:
                 self._type = max(types, key=_urgency)
                 self._felt_s = now_s
 
     def hazard(self, now_s: float) -> str:
-        """What keeps the robot from driving forwards; empty if nothing does."""
+        """Return the hazard that keeps the robot from driving forwards; empty if there is none."""
         return MEANINGS[self._type] if now_s < self._felt_s + HOLDS_S else ""
 
     def has_bumped(self, now_s: float) -> bool:
-        """Whether the robot has just met something that belongs into the map. A lifted robot has not."""
+        """Whether the robot has just met an obstacle that belongs in the map. A lifted robot has not."""
         return now_s < self._felt_s + NEW_S and self._type != WHEEL_DROP
 
 
 def _urgency(kind: int) -> tuple[bool, bool]:
-    """A lifted robot sees cliffs, too, and wheels stall at a cliff as well."""
+    """Rank a detection. A lifted robot sees cliffs too, and wheels also stall at a cliff."""
     return kind == WHEEL_DROP, kind == CLIFF

@@ -1,6 +1,6 @@
 """ROS 2 messages as bytes: plain CDR (XCDR version 1 of OMG DDS-XTypes), which rmw_zenoh carries as its payload.
 
-Cyclone DDS does the same for DDS, but it has no wheels for the ARM computers of most robots.
+Cyclone DDS does the same for DDS, but it has no Python wheels for the ARM computers of most robots.
 
 Four bytes name the byte order. The fields follow in their order, each aligned to its own size, counted from the end of
 those four bytes. A sequence begins with its length as uint32; so does a string, whose length includes a final zero.
@@ -30,10 +30,10 @@ def encode(kind: str, message: Any) -> bytes:
 
 
 def decode(kind: str, data: bytes) -> Any:
-    """The message of this type that the bytes hold.
+    """Decode a message of this type.
 
     Raises:
-        ValueError: they hold none.
+        ValueError: the bytes hold no such message.
     """
     if data[:2] not in _BYTE_ORDERS:
         raise ValueError(f"a message is not a {kind} in plain CDR")

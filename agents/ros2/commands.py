@@ -18,20 +18,20 @@ from agents.ros2.velocity_outlet import VelocityOutlet
 from protocol.messages import Point
 
 TICK_S: Final = 0.05
-"""Time between two commands, as Nav2 has it."""
+"""Time between two commands, as in Nav2."""
 
 SPACING_M: Final = 0.1
 """Distance between two poses of a path: Nav2's controllers go from pose to pose."""
 
 SAID_AGAIN: Final = 4
-"""Ticks until a path is published again."""
+"""Number of ticks after which a path is published again."""
 
 RENEWED_M: Final = 1.0
-"""A path starts anew at the robot after this distance. An aborted goal can then be sent again: Nav2 looks for the robot
-only near the start of a path, by default within half the width of the local costmap."""
+"""Distance driven after which a path starts anew at the robot. An aborted goal can then be sent again: Nav2 looks for
+the robot only near the start of a path, by default within half the width of the local costmap."""
 
 SAME_M: Final = 0.02
-"""A path whose waypoints have moved by no more is the same path. Each scan corrects the pose a little."""
+"""Greatest shift of the waypoints for which a path counts as unchanged. Each scan corrects the pose a little."""
 
 
 class Commands(Protocol):
@@ -41,27 +41,27 @@ class Commands(Protocol):
         """Have the robot follow a path. Called each :data:`TICK_S`.
 
         Args:
-            pose: where the robot is.
+            pose: the robot's pose.
             way: the path, from where the robot was when it got the order; metres, frame of the map.
-            speed_m_s: its greatest speed.
+            speed_m_s: the greatest speed.
         """
 
     def stand(self) -> None:
-        """Have the robot stand. Called each :data:`TICK_S`, too."""
+        """Have the robot stand still. Called each :data:`TICK_S`, too."""
 
     def unheard(self) -> str:
-        """Why no node receives these commands, with a remedy; empty if a node does."""
+        """Return the reason why no node receives these commands, with a remedy; empty if a node does."""
 
 
 class VelocityCommands:
     """Steers the robot along the path, and publishes its forward speed and turning rate.
 
     Args:
-        node: in the robot's ROS domain.
-        topic: of the commands.
+        node: a node in the robot's ROS domain.
+        topic: the topic of the commands.
         stamped: True for ``TwistStamped``, False for ``Twist``, None for the type that is subscribed.
-        latency_s: time from a command until a pose shows what it does.
-        limits: of the robot.
+        latency_s: time from a command until a pose shows its effect.
+        limits: the robot's limits.
         header: gives stamp and frame; None: the stamps are zero.
         monitored_at: the topic on which a collision monitor would subscribe; empty: none is looked for.
     """
@@ -81,8 +81,9 @@ class VelocityCommands:
         """Whether the robot may drive forwards. It may always turn."""
         self._limits = limits
         self._wheels = REST
+        """The present velocity of the wheels, as predicted from the commands."""
         self._decided = deque([REST] * max(1, round(latency_s / TICK_S)))
-        """What the wheels do, by what they were told; and what has yet to take effect."""
+        """The commands that have yet to take effect."""
 
     def tick(self, pose: Pose, way: Sequence[Point], speed_m_s: float) -> None:
         """Publish the velocity that leads along the path."""
@@ -99,7 +100,7 @@ class VelocityCommands:
         self.publish(Wheels(0.0, min(turning_rad_s, self._limits.turning_rad_s)))
 
     def unheard(self) -> str:
-        """Why no node receives the velocities; empty if a node does."""
+        """Return the reason why no node receives the velocities; empty if a node does."""
         return self.outlet.unheard()
 
     def publish(self, wanted: Wheels) -> None:
@@ -115,10 +116,10 @@ class WayCommands:
     """Publishes the path as ``nav_msgs/Path``, again and again while it may be driven. An empty path means: stand.
 
     Args:
-        node: in the robot's ROS domain.
-        topic: of the path.
-        frame: that of the map.
-        speed_topic: of the greatest speed in m/s, a ``std_msgs/Float64`` before each path; empty: none.
+        node: a node in the robot's ROS domain.
+        topic: the topic of the path.
+        frame: the frame of the map.
+        speed_topic: the topic of the greatest speed in m/s, a ``std_msgs/Float64`` before each path; empty: none.
     """
 
     def __init__(self, node: Node, topic: str, frame: str, speed_topic: str = "") -> None:
@@ -129,7 +130,7 @@ class WayCommands:
         self._speeds = node.publisher(speed_topic, "std_msgs/Float64") if speed_topic else None
         self._way: tuple[Point, ...] = ()
         self._began: Point = (0.0, 0.0)
-        """Where the robot was when the path was first published."""
+        """The robot's position when the path was first published."""
         self._message: Any = None
         self._speed_m_s = 0.0
         self._ticks = 0
@@ -154,7 +155,7 @@ class WayCommands:
         self._repeat()
 
     def unheard(self) -> str:
-        """Why no node receives the paths; empty if a node does."""
+        """Return the reason why no node receives the paths; empty if a node does."""
         if "nav_msgs/Path" in self._node.subscribed_types(self._topic):
             return ""
         return f"no node subscribes to {self._topic} as nav_msgs/Path; start ros2_follow_path.py beside Nav2"
@@ -179,7 +180,7 @@ def path_message(way: Sequence[Point], frame: str) -> Any:
 
 
 def _poses(way: Sequence[Point]) -> list[dict[str, Any]]:
-    """Poses along a way, each turned towards the next one."""
+    """Return poses along a path, each turned towards the next one."""
     poses: list[dict[str, Any]] = []
     for (x, y), (u, v) in pairwise(way):
         heading = math.atan2(v - y, u - x)

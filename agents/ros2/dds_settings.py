@@ -16,7 +16,7 @@ OWN_FILE: Final = "CYCLONEDDS_URI"
 
 CABLE = "usb0"
 CABLE_ADDRESS = "192.168.186.3"
-"""A TurtleBot 4's computer reaches its base there. Its stock ``CYCLONEDDS_URI`` names only the Wi-Fi card."""
+"""Address of a TurtleBot 4's computer on the cable to its base. Its stock ``CYCLONEDDS_URI`` names only Wi-Fi."""
 
 _GET_ADDRESS: Final = 0x8915
 """``SIOCGIFADDR`` of ``linux/sockios.h``."""
@@ -24,15 +24,16 @@ _GET_ADDRESS: Final = 0x8915
 _TYPES_BY_NAME: Final = (
     "<Compatibility><IgnoreTypeInformation>1.15,1.16</IgnoreTypeInformation></Compatibility>"  # eProsima, Eclipse
 )
-"""ROS describes its types to DDS in ways that Cyclone refuses, such as arrays. Their names say enough."""
+"""Setting that matches types by name only. ROS describes some types, such as arrays, in ways that Cyclone refuses."""
 
 _DISCOVERY: Final = (
     "<Discovery><ParticipantIndex>auto</ParticipantIndex><MaxAutoParticipantIndex>119</MaxAutoParticipantIndex>"
     "<SPDPInterval>1s</SPDPInterval><InitialLocatorPruneDelay>inf</InitialLocatorPruneDelay>"
     "<Peers><Peer address={address}/></Peers></Discovery>"
 )
-"""A node with ROS's defaults announces itself only by multicast, and only on the interfaces that were up at its start.
-So this node calls at the ports of its own machine once a second, and never gives a silent port up."""
+"""Settings for discovery. A node with ROS's defaults announces itself only by multicast, and only on the interfaces
+that were up at its start. So this node probes the ports of its own machine once a second, and never gives a silent port
+up."""
 
 
 def choose_interface(stated: str) -> str:
@@ -45,7 +46,7 @@ def choose_interface(stated: str) -> str:
 
 
 def describe_interface(interface: str) -> str:
-    """A result of :func:`choose_interface`, as it follows a verb such as "joined"."""
+    """Describe a result of :func:`choose_interface`, as a phrase that follows a verb such as "joined"."""
     return f"by {OWN_FILE}" if interface == OWN_FILE else f"at {interface}"
 
 

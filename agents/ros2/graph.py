@@ -11,15 +11,15 @@ class Endpoint(NamedTuple):
     """A publisher or a subscription."""
 
     topic: str
-    """Its full name."""
+    """The full name of the topic."""
     kind: str
-    """Its message type, such as ``nav_msgs/Odometry``."""
+    """The message type, such as ``nav_msgs/Odometry``."""
     publishes: bool
     reliable: bool = True
     latched: bool = False
-    """Whether its durability is transient-local."""
+    """Whether the durability is transient-local."""
     node: str = ""
-    """The full name of its node. Only rmw_zenoh tells it."""
+    """The full name of the endpoint's node. Only rmw_zenoh reports it."""
 
 
 class GraphNode(Node, Protocol):

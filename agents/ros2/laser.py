@@ -25,29 +25,32 @@ from agents.ros2.body_place import FITS_S, BodyPlace, stamp_of
 from planning.arrays import Floats
 
 TIMINGS: Final = ((0.0, 1.0), (1.0, 0.0), (-1.0, 0.0), (0.0, -1.0), (0.0, 0.0))
-"""When the first and the last ray of a message may have been measured, in sweeps after its stamp. ROS defines the first
-of these; the last is that of simulators."""
+"""Candidate times of the first and the last ray of a message, in sweeps after its stamp. ROS defines the first pair,
+and simulators use the last."""
 
 LONGEST_S: Final = 0.5
-"""No sweep takes longer. A message that says so has its ``time_increment`` in another unit."""
+"""Longest duration of a sweep. A message that states more has its ``time_increment`` in another unit."""
 
 POSES: Final = 5
 """Number of poses of the scanner in one sweep. A robot changes its turning rate within that time."""
 
 STILL_RAD: Final = 0.02
+"""Greatest turn, within a sweep before and after its stamp, for which a scan is right under every timing."""
+
 TURNS_RAD: Final = 0.06
-"""Within a sweep before and after its stamp, a robot turns less than the first of these for a scan to be right under
-each timing, and more than the second for a scan to tell them apart."""
+"""Least turn, within a sweep before and after its stamp, for which a scan tells the timings apart."""
 
 COMPARED_S: Final = 1.2
-"""A scan is compared with one that is no older, because the odometry drifts."""
+"""Greatest time between two scans that are compared, because the odometry drifts."""
 
 COMPARED_HITS: Final = 90
+"""Number of hits that are compared."""
+
 APART_M: Final = 0.2
-"""The number of hits that are compared, and the greatest distance that one hit counts as being off: people move."""
+"""Cap on the misfit of a single hit, because people move."""
 
 FADES: Final = 0.95
-"""At each comparison, those before keep this share of their weight."""
+"""Share of their weight that the earlier comparisons keep at each new one."""
 
 
 class _Still(NamedTuple):
@@ -55,14 +58,14 @@ class _Still(NamedTuple):
 
     stamp_s: float
     hits: Floats
-    """(m, 2), in the odometry's frame."""
+    """The scan's hits (m, 2), in the odometry's frame."""
 
 
 class LaserReader:
     """Reads the scans of one scanner, and learns its timing.
 
     Args:
-        topic: of the scans, for the text of an error.
+        topic: the topic of the scans, for the text of an error.
         no_echo, body_sectors_deg: as in :class:`~agents.ros2.options.Ros2Options`.
     """
 
@@ -75,7 +78,7 @@ class LaserReader:
 
     @property
     def timing(self) -> tuple[float, float]:
-        """The one of :data:`TIMINGS` that has fitted best."""
+        """The entry of :data:`TIMINGS` that has fitted best."""
         return TIMINGS[int(self._misfits_m.argmin())]
 
     def read(
@@ -88,15 +91,15 @@ class LaserReader:
         is_upside_down: bool = False,
         silent_s: float = 0.0,
     ) -> Scan:
-        """The scan, with its age. Rays on the robot's own body count as failed.
+        """Convert a message to a scan in the map, with its age. Rays on the robot's own body count as failed.
 
         Args:
-            message: as it came.
-            body: knows where the robot was.
+            message: the received message.
+            body: the robot's recent poses.
             frame: the odometry's frame in the map.
-            mount: the scanner's place on the robot: metres ahead and to the left, and its heading in radians.
+            mount: the scanner's pose on the robot: metres ahead and to the left, and its heading in radians.
             is_upside_down: whether the scanner hangs, so that its angles run clockwise.
-            silent_s: how long ago the newest pose has arrived.
+            silent_s: time since the newest pose arrived.
 
         Raises:
             ValueError: no pose has a stamp near to that of the scan.
@@ -107,16 +110,19 @@ class LaserReader:
         if not body.was_heard_at(stamp_s):
             fault = f"no pose has a stamp within {FITS_S} s of the scans on {self._topic}"
             raise ValueError(f"{fault}; give both the same clock, and check that the scans are not delayed")
+
         first_rad = sense * message.angle_min
         step_rad = sense * message.angle_increment
         angles_rad = first_rad + step_rad * np.arange(len(ranges_m))
         for from_deg, to_deg in self._body_sectors_deg:
             ranges_m[(np.degrees(angles_rad + mount[2]) - from_deg) % 360.0 <= (to_deg - from_deg) % 360.0] = math.nan
+
         sweep_s = abs(message.time_increment) * max(len(ranges_m) - 1, 0)
         if not sweep_s <= LONGEST_S:
             sweep_s = message.scan_time if 0.0 < message.scan_time <= LONGEST_S else 0.0
         if sweep_s:
             self._learn(body, mount, stamp_s, sweep_s, angles_rad, ranges_m)
+
         places = body.track(stamp_s + sweep_s * np.linspace(*self.timing, POSES if sweep_s else 1), mount)
         poses = [Pose(*composed(frame, (x, y, heading_rad))) for x, y, heading_rad in places.tolist()]
         if is_upside_down:
@@ -124,16 +130,17 @@ class LaserReader:
             step_rad = -step_rad
             poses = poses[::-1]
             ranges_m = ranges_m[::-1]
+
         oldest_s, newest_s = sorted(stamp_s + sweep_s * share for share in self.timing)
         age_s = max(body.newest_stamp_s + silent_s, newest_s) - oldest_s
         return Scan(
-            poses[0],
-            first_rad,
-            step_rad,
-            ranges_m.tolist(),
-            tuple(poses[1:]),
-            age_s,
-            self._no_echo != "free",
+            pose=poses[0],
+            first_rad=first_rad,
+            step_rad=step_rad,
+            ranges_m=ranges_m.tolist(),
+            sweep=tuple(poses[1:]),
+            age_s=age_s,
+            hides_failures=self._no_echo != "free",
             least_m=message.range_min if message.range_min > 0.0 else None,
             reach_m=None if message.range_max == math.inf else message.range_max,
             centre_at=carried((0.0, 0.0, -mount[2]), (-mount[0], -mount[1])),
@@ -151,6 +158,7 @@ class LaserReader:
         rays = np.flatnonzero(np.isfinite(ranges_m))
         if len(rays) < COMPARED_HITS / 3 or not np.isfinite(angles_rad).all():
             return
+
         turned_rad = np.ptp(body.track(stamp_s + sweep_s * np.linspace(-1.0, 1.0, POSES), mount)[:, 2])
         if turned_rad < STILL_RAD:
             self._still = _Still(stamp_s, hits(self.timing, rays))

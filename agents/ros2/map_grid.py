@@ -27,20 +27,20 @@ MOST_CELLS: Final = 4_000_000
 """Greatest number of cells in a grid. A larger map gets larger cells."""
 
 AROUND_M: Final = 10.0
-"""The grid reaches no farther beyond the floor. Without a plan, unexplored space is a kilometre wide."""
+"""Greatest distance that the grid reaches beyond the floor. Without a plan, unexplored space is a kilometre wide."""
 
 OUTER_WALL_M: Final = 0.05
 """Thickness of the outer wall of the building. Nothing is known of what lies behind it."""
 
 
 def map_grid(environment: Environment, frame: str, areas: Collection[MapArea] = (), storey: int = 0) -> Any:
-    """The message. Walls thinner than a cell are in it, too. Cells outside and in unexplored space are unknown.
+    """Draw the map as a grid. Walls thinner than a cell are in it. Cells outside and in unexplored space are unknown.
 
     All that stops wheels is occupied. The cells of all revisions lie on one lattice, unless the map outgrows it.
 
     Args:
-        environment: the plan.
-        frame: its name.
+        environment: the floor plan.
+        frame: the name of the map's frame.
         areas: the corrections of one revision.
         storey: in a building, the number of the storey that is drawn, in the building's frame.
 

@@ -80,7 +80,7 @@ class Field(NamedTuple):
 
 
 class OwnType(str):
-    """The name of a message type that brings its fields along. It serves wherever a key of :data:`DEFINITIONS` does."""
+    """The name of a message type, together with its fields. It serves wherever a key of :data:`DEFINITIONS` does."""
 
     fields: tuple[Field, ...]
 
@@ -151,14 +151,14 @@ def message(name: str, **values: Any) -> Any:
     """A message with these values, and zeros for the rest.
 
     Args:
-        name: such as ``geometry_msgs/Twist``.
-        values: of its fields; of a field that is a message itself, a mapping or that message.
+        name: the message type, such as ``geometry_msgs/Twist``.
+        values: the values of its fields. A field that is itself a message takes a mapping or that message.
     """
     return _filled(name, values)
 
 
 def _filled(name: str, values: dict[str, Any]) -> Any:
-    """Takes no keywords, because a field may be called ``name``."""
+    """As :func:`message`, but without keywords, because a field may be called ``name``."""
     filled = {field.name: _value(field.element, field.length, values.pop(field.name, None)) for field in fields(name)}
     return message_type(name)(**filled, **values)
 

@@ -1,4 +1,4 @@
-"""What the ROS 2 driver needs of a middleware, whether that is DDS or rmw_zenoh."""
+"""The interface that the ROS 2 driver needs of a middleware, whether that is DDS or rmw_zenoh."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How a mission stands, as a ``visualization_msgs/MarkerArray``: the team, its chain, and where each person may be."""
+"""Draws a mission as a ``visualization_msgs/MarkerArray``: the team, its chain, and where each person may be."""
 
 from __future__ import annotations
 
@@ -17,15 +17,15 @@ from protocol.messages import ChainReport, Envelope, EstimateReport, Intent, Poi
 LINES: Final = 5
 SPHERES: Final = 7
 TEXT: Final = 9
-"""Types of markers."""
+"""The values of a marker's ``type`` for a list of lines, a list of spheres, and a text."""
 
 SILENT_S: Final = 2.0
-"""What has not been said for longer is not shown any more."""
+"""Greatest age of a report that is still shown."""
 
 Color: TypeAlias = tuple[float, float, float]
 
 SEES: Final[dict[bool | None, Color]] = {True: (0.1, 0.8, 0.2), False: (0.9, 0.1, 0.1), None: (0.9, 0.7, 0.1)}
-"""Links whose ends see each other, do not, or that nobody can tell of."""
+"""Colour of a link, by whether its ends see each other. None: that is not known."""
 
 TEAM: Final[Color] = (0.2, 0.5, 1.0)
 AGENT: Final[Color] = (1.0, 0.4, 0.1)
@@ -37,14 +37,14 @@ _LABELS: Final = {"agent": "person"}
 
 
 class MissionMarkers:
-    """Collects what a team says, and draws it.
+    """Collects the messages of a team, and draws them.
 
     Args:
-        frame: that of the map.
-        radius_m: of the spheres that stand for robots and persons.
-        building: None on a single floor.
+        frame: the frame of the map.
+        radius_m: the radius of the spheres that stand for robots and persons.
+        building: the building; None on a single floor.
         storey: in a building, the number of the storey that is drawn, together with the flights that end on it.
-        footprints: of the robots that are no discs, by name.
+        footprints: name → footprint of each robot that is not a disc.
     """
 
     def __init__(
@@ -62,13 +62,13 @@ class MissionMarkers:
         self._footprints = footprints or {}
         self._headings_rad = dict[str, float]()
         self._bodies: dict[str, tuple[Point, Color, float]] = {}
-        """Peer → place, colour, when it said so."""
+        """Peer → its position, its colour, and the time of its report."""
         self._estimates: dict[str, tuple[EstimateReport, float]] = {}
-        """By person."""
+        """Person → the latest estimate, and the time of its arrival."""
         self._chain: tuple[ChainReport, float] | None = None
 
     def hear(self, envelope: Envelope, now_s: float) -> None:
-        """Take in a message of a peer."""
+        """Process a message of a peer."""
         match envelope.body:
             case State(position=position, heading_rad=heading_rad):
                 if heading_rad is not None and envelope.sender in self._footprints:
@@ -85,10 +85,11 @@ class MissionMarkers:
                     self._chain = chain, now_s
 
     def draw(self, now_s: float) -> Any:
-        """All that is fresh, as one message, which is to be said again within a second."""
+        """Return all fresh markers as one message. They expire unless they are published again within a second."""
         since_s = now_s - SILENT_S
         bodies = {peer: (place, color) for peer, (place, color, at_s) in self._bodies.items() if at_s >= since_s}
         markers = []
+
         if estimates := [estimate for estimate, at_s in self._estimates.values() if at_s >= since_s]:
             outlines = [ring for estimate in estimates for ring in estimate.outline if self._is_shown(ring[0])]
             rings = [pairwise(map(self._space.in_frame, (*ring, ring[0]))) for ring in outlines]
@@ -98,6 +99,7 @@ class MissionMarkers:
                 markers.append(self._marker("track", LINES, self._track_ends(tracks), 0.05))
             marks = {one.agent: place_at([(now_s, one)], now_s, 0.0).mark for one in estimates}
             bodies = {person: (mark.center, AGENT) for person, mark in marks.items() if mark} | bodies
+
         bodies = {peer: (self._space.in_frame(at), color) for peer, (at, color) in bodies.items() if self._is_shown(at)}
         if self._chain is not None and self._chain[1] >= since_s:
             links = [link for link in self._chain[0].links if bodies.keys() >= {*link.ends}]
@@ -106,6 +108,7 @@ class MissionMarkers:
             hops = (hop for route in self._chain[0].routes for hop in pairwise(route) if bodies.keys() >= {*hop})
             ends = [(bodies[end][0], SEES[True]) for hop in hops for end in hop]
             markers.append(self._marker("route", LINES, ends, 0.1))
+
         if outlined := sorted(self._headings_rad.keys() & bodies.keys()):
             lines = (outline_at(self._footprints[one], bodies[one][0], self._headings_rad[one]) for one in outlined)
             ends = [(end, TEAM) for line in lines for side in pairwise(line) for end in side]

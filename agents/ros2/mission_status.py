@@ -29,7 +29,7 @@ OK, WARN, ERROR, STALE = range(4)
 """The levels of ``diagnostic_msgs/DiagnosticStatus``."""
 
 UNKNOWN: Final = 1e6
-"""The variance of what the team does not estimate: height and orientation."""
+"""The variance that is given for height and orientation, which the team does not estimate."""
 
 RADII: Final = 2.45
 """Radius, in standard deviations, of the circle that holds 95 % of a normal distribution in the plane."""
@@ -43,10 +43,10 @@ class MissionStatus:
     """Collects the reports of a team, and makes messages of those that are fresh.
 
     Args:
-        frame: that of the map.
-        persons: their peer names. If there are several, each has topics that end with the name.
-        building: None on a single floor.
-        with_steps: those of the persons whose steps are counted.
+        frame: the frame of the map.
+        persons: the persons' peer names. If there are several, each has topics that end with the name.
+        building: the building; None on a single floor.
+        with_steps: the persons whose steps are counted.
     """
 
     def __init__(
@@ -65,7 +65,7 @@ class MissionStatus:
         """Class and person → the report that counts, and when it came."""
 
     def hear(self, envelope: Envelope, now_s: float) -> None:
-        """Take in a message of a peer. Of two fresh reports, that of the higher epoch counts."""
+        """Process a message of a peer. Of two fresh reports, the one with the higher epoch counts."""
         if isinstance(report := envelope.body, AlarmReport | ChainReport | EstimateReport):
             key = type(report), report.agent if isinstance(report, EstimateReport) else ""
             before, at_s = self._reports.get(key, (report, now_s))
@@ -73,7 +73,7 @@ class MissionStatus:
                 self._reports[key] = report, now_s
 
     def messages(self, now_s: float, stamp_ns: int) -> Iterator[tuple[str, Any]]:
-        """Topics with their messages. ``now_s`` is by the clock of :meth:`hear`, ``stamp_ns`` by that of ROS."""
+        """Yield each topic with its message. ``now_s`` is by the clock of :meth:`hear`, and ``stamp_ns`` by ROS's."""
         header = {"stamp": {"sec": stamp_ns // 10**9, "nanosec": stamp_ns % 10**9}, "frame_id": self._frame}
         chain = self._fresh(ChainReport, now_s)
         statuses = []

@@ -44,7 +44,7 @@ class Subscription:
 
 
 class _Publisher:
-    """Publishes on a topic. The node has no thread, so each message also lets it look at the graph."""
+    """Publishes on a topic. The node has no thread, so each message also makes it update its view of the graph."""
 
     def __init__(self, writer: DataWriter[Any], look: Callable[[], object]) -> None:
         self._writer = writer
@@ -93,8 +93,9 @@ class _GraphEntry:
         self._participant = participant
         self._name = name
         self.readers: WeakValueDictionary[bytes, Any] = WeakValueDictionary()
+        """GUID → a reader of the node."""
         self.writers: WeakValueDictionary[bytes, Any] = WeakValueDictionary()
-        """By their GUIDs."""
+        """GUID → a writer of the node."""
         self._writer: Any = None
         self._id_bytes = 0
         self._listed: object = None
@@ -116,10 +117,10 @@ class Ros2Node:
     """A :class:`agents.ros2.middleware.Node` for robots whose middleware is DDS, the default of ROS 2.
 
     Args:
-        domain: ``ROS_DOMAIN_ID`` of the others; None: what that variable says here, or 0.
+        domain: ``ROS_DOMAIN_ID`` of the other nodes; None: the value of that variable here, or 0.
         interface: address of the network interface to use. On 127.0.0.1, only programs of this machine are heard.
             Empty: :func:`agents.ros2.dds_settings.choose_interface` chooses.
-        name: of this node in the graph.
+        name: this node's name in the graph.
 
     Raises:
         NoRosDomain: there is no such interface, the configuration is malformed, or this process has joined the
@@ -135,6 +136,7 @@ class Ros2Node:
                 f"{refusal}, because this process has joined it {describe_interface(joined)}; "
                 f"give all robots of a domain one interface, or give none and name both in {OWN_FILE}"
             )
+
         try:
             if number not in _domains:
                 _domains[number] = Domain(number, configuration(chosen)), chosen
@@ -169,14 +171,14 @@ class Ros2Node:
         return writers.endpoints() + self._look()
 
     def other_domains(self) -> set[int]:
-        """None are known: each domain of DDS has its own ports."""
+        """Return an empty set. Each domain of DDS has its own ports, so no other domain can be seen."""
         return set()
 
     def close(self) -> None:
         """Do nothing: Cyclone DDS leaves the domain when the node and its publishers are garbage collected."""
 
     def _look(self) -> list[Endpoint]:
-        """Return the subscriptions of other nodes, and tell those nodes of this one in a form that harms none."""
+        """Return the subscriptions of other nodes, and announce this node in a form that all of them can read."""
         subscriptions = self._readers.endpoints()
         self._entry.publish(max(self._readers.id_bytes.values(), default=LONG_ID))
         return subscriptions

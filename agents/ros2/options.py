@@ -16,16 +16,16 @@ from agents.ros2.middleware import LOOPBACK
 from agents.ros2.ranging.topics import range_topics
 
 LAST_DOMAIN: Final = 232
-"""The ports of greater domains do not exist in DDS."""
+"""The greatest ROS domain. The ports of greater domains do not exist in DDS."""
 
 ESTIMATES: Final = ("amcl_pose", "pose")
-"""Where AMCL and slam_toolbox publish their poses with a covariance."""
+"""The topics on which AMCL and slam_toolbox publish their poses with a covariance."""
 
 MONITORED: Final = "cmd_vel_smoothed"
 """The default input of Nav2's collision monitor, whose output is ``cmd_vel`` (``collision_monitor_node.cpp``)."""
 
 MOST_BLIND_M: Final = 2.0
-"""A lidar's least range has to stay below the shortest reach that a scenario can state."""
+"""Greatest value of a lidar's least range. It has to stay below the shortest reach that a scenario can state."""
 
 _TOPIC: Final = re.compile(r"/?\w+(/\w+)*", re.ASCII)
 _ENDPOINT: Final = re.compile(r"[a-z]+/[^/?#\s]+:[0-9]{1,5}([?#].*)?")
@@ -39,7 +39,7 @@ class Ros2Options:
     (docs/reference/ros2.md#options).
 
     Raises:
-        ValueError: a value cannot be, or DDS is needed and not installed. The text has a remedy.
+        ValueError: a value is invalid, or DDS is needed and not installed. The text has a remedy.
     """
 
     TOPICS: ClassVar[Mapping[str, str]] = {
@@ -165,7 +165,7 @@ class Ros2Options:
         self._check_transport()
 
     def resolve(self, topic: str) -> str:
-        """The full name of a topic; empty if the topic is."""
+        """Return the full name of a topic; empty for an empty topic."""
         return topic if topic.startswith("/") or not topic else f"{self.prefix}/{topic}"
 
     @property
@@ -176,7 +176,7 @@ class Ros2Options:
 
     @property
     def is_usual_localiser(self) -> bool:
-        """Whether the pose comes from AMCL or its like, whose covariance is a spread and no bound."""
+        """Whether the pose comes from AMCL or a similar localiser, whose covariance is a spread and no bound."""
         return self.localisation.rpartition("/")[2] in ("", *ESTIMATES)
 
     @property
@@ -196,17 +196,17 @@ class Ros2Options:
 
     @property
     def limits(self) -> WheelLimits:
-        """What the driver takes the base to be able to do."""
+        """The limits that the driver assumes for the base."""
         turn_gain_rad_s2 = self.turning_rad_s2 or 4.0 * self.turning_rad_s
         return WheelLimits(
-            self.acceleration_m_s2,
-            self.turning_rad_s,
-            turn_gain_rad_s2,
-            self.latency_s,
-            self.wheel_m_s,
-            self.axle_m,
-            self.reverses,
-            self.command_timeout_s,
+            gain_m_s2=self.acceleration_m_s2,
+            turning_rad_s=self.turning_rad_s,
+            turn_gain_rad_s2=turn_gain_rad_s2,
+            latency_s=self.latency_s,
+            wheel_m_s=self.wheel_m_s,
+            axle_m=self.axle_m,
+            reverses=self.reverses,
+            timeout_s=self.command_timeout_s,
         )
 
     def _check_cloud(self) -> None:

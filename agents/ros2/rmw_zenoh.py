@@ -43,10 +43,10 @@ class NodeId:
         """The liveliness token of a publisher or subscription that is reliable and keeps one message.
 
         Args:
-            number: of the endpoint within the node, from 1.
+            number: the endpoint's number within the node, from 1.
             role: :data:`PUBLISHER` or :data:`SUBSCRIPTION`.
-            topic: its full name.
-            kind: its type, such as ``geometry_msgs/Twist``.
+            topic: the full name of the topic.
+            kind: the message type, such as ``geometry_msgs/Twist``.
             hashed: the hash of that type, or :data:`NO_HASH`.
             latched: whether its durability is transient-local.
         """
@@ -100,7 +100,12 @@ def endpoint_in(token: str) -> Endpoint | None:
     kind = marked_kind(*type_in(token))
     node = f"{namespace.rstrip('/')}/{parts[8]}"
     return Endpoint(
-        topic, kind, parts[5] == PUBLISHER, reliability != _BEST_EFFORT, durability == _TRANSIENT_LOCAL, node
+        topic=topic,
+        kind=kind,
+        publishes=parts[5] == PUBLISHER,
+        reliable=reliability != _BEST_EFFORT,
+        latched=durability == _TRANSIENT_LOCAL,
+        node=node,
     )
 
 

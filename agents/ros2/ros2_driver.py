@@ -29,10 +29,10 @@ DISCOVERY_S: Final = 3.0
 """Time for discovery, before it counts as a fault that no node subscribes to the commands."""
 
 TURNING_RAD_S: Final = 0.5
-"""A robot turns at this rate to localise: slowly enough for a scanner with 5 Hz."""
+"""Rate at which a robot turns to localise. It is slow enough for a scanner with 5 Hz."""
 
 STRAYS_M: Final = 0.05
-"""A robot that moves farther than this while it turns on the spot stops."""
+"""Greatest distance that a robot may move while it turns on the spot. Beyond that, it stops."""
 
 TAKEN: Final = "a joystick or another node drives the robot, and Sightline sends no velocities meanwhile"
 
@@ -41,7 +41,7 @@ class Ros2Driver(Driver):
     """Drives a ROS 2 robot, over DDS or rmw_zenoh. It takes the arguments of :class:`Ros2Options`.
 
     Raises:
-        ValueError: an option cannot be.
+        ValueError: an option is invalid.
         NoRosDomain: there is no such network interface, or no zenoh router answers.
     """
 
@@ -53,29 +53,31 @@ class Ros2Driver(Driver):
         self._simulator: SimulatorClock | None = None
         self._way: tuple[Point, ...] = ()
         self._wheels: Wheels | None = None
-        """The velocity that it obeys in place of a way."""
+        """The commanded velocity, if the robot follows no path."""
         self._speed_m_s = 0.0
         self._until_s = 0.0
         self._limits = options.limits
         self._turned_from: Place | None = None
-        """Where by its odometry the robot began to turn on the spot; None: it does not turn."""
+        """The odometry's pose at which the robot began to turn on the spot; None: it does not turn."""
         self._frame: Place | None = None
         """The localiser's correction in the last pose. The next scan gets it, too, even if a new one has come."""
         self._unsent = ""
-        """Why the last command could not be published."""
+        """The reason why the last command could not be published."""
         self._may_turn = options.turn_to_localise
         self._battery_scale = (options.battery_full, options.battery_empty)
+
         self._node = node = open_node(options.domain, options.interface, options.zenoh_router, f"sightline_{name}")
         self._discovered_s = self._now_s() + DISCOVERY_S
         self._locator = Locator(node, options)
         self._radio = RangeRadio(node, range_topics(options.ranges, options.resolve))
         self._scans = ScanTopic(node, options, self._locator)
-        self._battery_topic = charges = options.resolve(options.battery)
-        self._batteries = node.subscription(charges, "sensor_msgs/BatteryState") if charges else None
-        air = options.resolve(options.pressure)
-        self._pressures = node.subscription(air, "sensor_msgs/FluidPressure") if air else None
+        self._battery_topic = battery_topic = options.resolve(options.battery)
+        self._batteries = node.subscription(battery_topic, "sensor_msgs/BatteryState") if battery_topic else None
+        pressure_topic = options.resolve(options.pressure)
+        self._pressures = node.subscription(pressure_topic, "sensor_msgs/FluidPressure") if pressure_topic else None
         self._bumpers = Bumpers(node, options.resolve(options.hazards))
         self._storeys = StoreyTopic(node, options.resolve("storey"))
+
         self._commands: Commands
         topic = options.commands_to
         if options.command == "path":
@@ -86,21 +88,23 @@ class Ros2Driver(Driver):
             self._commands = VelocityCommands(
                 node, topic, options.stamped, options.latency_s, limits, header, options.monitored_at
             )
+
         self._ended = threading.Event()
         threading.Thread(target=self._live, name=f"ROS 2 of {name}", daemon=True).start()
 
     def follow_simulator(self, clock: SimulatorClock) -> None:
-        """Go by the time of a team that follows the simulator. Then neither its pace nor a pause is a fault."""
+        """Use the time of a team that follows the simulator. Then neither its pace nor a pause is a fault."""
         with self._lock:
-            self._simulator, self._discovered_s = clock, clock.now_s() + DISCOVERY_S
+            self._simulator = clock
+            self._discovered_s = clock.now_s() + DISCOVERY_S
             self._locator.clock.trust_pace()
 
     def pose(self) -> Pose:
-        """Where the body is by what was last heard.
+        """Return the body's latest pose.
 
         Raises:
             LookupError: there is no fresh pose, or the simulator is paused while the team goes on.
-            ValueError: poses are in another frame than the map, or none.
+            ValueError: poses are in another frame than the map, or are invalid.
         """
         with self._lock:
             if self._unsent:
@@ -110,13 +114,14 @@ class Ros2Driver(Driver):
             return pose
 
     def drive(self, way: Sequence[Point], speed_m_s: float, valid_for_s: float) -> None:
-        """Follow the way, in the thread of this driver."""
+        """Follow the path, in the thread of this driver."""
         with self._lock:
             here = self._locator.pose(self._now_s())
             self._way = ((here.x_m, here.y_m), *way)
             self._speed_m_s = speed_m_s
             self._turned_from = None
-            self._wheels, self._until_s = None, self._now_s() + valid_for_s
+            self._wheels = None
+            self._until_s = self._now_s() + valid_for_s
 
     def wheel_limits(self) -> WheelLimits | None:
         """The limits from the options; None with ``command = "path"``, or if a subclass has its own :meth:`drive`."""
@@ -130,13 +135,15 @@ class Ros2Driver(Driver):
         allows for if this process died.
         """
         with self._lock:
-            self._way, self._wheels, self._turned_from = (), Wheels(speed_m_s, turning_rad_s), None
+            self._way = ()
+            self._wheels = Wheels(speed_m_s, turning_rad_s)
+            self._turned_from = None
             self._until_s = self._now_s() + valid_for_s
             if not self._ended.is_set():
                 self._tick(self._now_s(), is_new=True)
 
     def turn_to_localise(self, valid_for_s: float) -> str:
-        """Turn on the spot for ``valid_for_s``, in the thread of this driver. Returns why not, or nothing."""
+        """Turn on the spot for ``valid_for_s``, in this driver's thread. Return the reason for a refusal, if any."""
         with self._lock:
             odometry = self._locator.odometry
             if not self._may_turn:
@@ -154,7 +161,7 @@ class Ros2Driver(Driver):
             return ""
 
     def stop(self) -> None:
-        """Have the robot stand."""
+        """Have the robot stand still."""
         with self._lock:
             self._way = ()
             self._wheels = None
@@ -166,7 +173,7 @@ class Ros2Driver(Driver):
         """The latest scan, if it is new.
 
         Raises:
-            ValueError: the message is no scan, its stamp fits no pose, or the place of the scanner is unknown.
+            ValueError: the message is no scan, its stamp fits no pose, or the scanner's pose is unknown.
         """
         with self._lock:
             frame = self._frame or self._locator.place.frame
@@ -177,7 +184,7 @@ class Ros2Driver(Driver):
         """The ranges that are new.
 
         Raises:
-            ValueError: some cannot be used.
+            ValueError: some ranges cannot be used.
         """
         with self._lock:
             stamp_s = 1e-9 * self._locator.header.stamp_ns(self._now_s())
@@ -185,12 +192,12 @@ class Ros2Driver(Driver):
 
     @staticmethod
     def range_targets(name: str, *values: Any, **named: Any) -> set[str]:
-        """The names of those to whom a driver with these options measures ranges."""
+        """Return the names of the targets to which a driver with these options measures ranges."""
         options = Ros2Options(name, *values, **named)
         return {to for topic in range_topics(options.ranges, options.resolve) for to in topic.targets}
 
     def caveat(self) -> str:
-        """That another node drives the robot, or what is wrong with the clock or a topic of the pose; else empty."""
+        """Report that another node drives the robot, or a problem with the clock or a topic of the pose; else empty."""
         with self._lock:
             is_taken = isinstance(self._commands, VelocityCommands) and self._commands.outlet.is_taken
             return TAKEN if is_taken else self._locator.caveat(self._now_s())
@@ -202,14 +209,14 @@ class Ros2Driver(Driver):
             ValueError: the message tells no charge.
         """
         with self._lock:
-            said = None if self._batteries is None or self._ended.is_set() else self._batteries.take()
-            return None if said is None else battery_of(said, self._battery_topic, *self._battery_scale)
+            received = None if self._batteries is None or self._ended.is_set() else self._batteries.take()
+            return None if received is None else battery_of(received, self._battery_topic, *self._battery_scale)
 
     def air_pressure(self) -> float | None:
         """The latest pressure in pascals, if it is new."""
         with self._lock:
-            said = None if self._pressures is None or self._ended.is_set() else self._pressures.take()
-            return None if said is None else float(said.fluid_pressure)
+            received = None if self._pressures is None or self._ended.is_set() else self._pressures.take()
+            return None if received is None else float(received.fluid_pressure)
 
     def set_storey(self, name: str, stairs_to: str) -> None:
         """Publish the name of the storey, or ``stairs from ground to first``, on the latched topic ``storey``."""
@@ -218,7 +225,7 @@ class Ros2Driver(Driver):
                 self._storeys.publish(name, stairs_to)
 
     def blocked(self) -> str:
-        """What the base has felt, or why no node receives the commands; else empty."""
+        """Return the hazard that the base has detected, or the reason why no node receives the commands; else empty."""
         with self._lock:
             is_known = not self._ended.is_set() and self._now_s() >= self._discovered_s
             return self._bumpers.hazard(self._now_s()) or (self._commands.unheard() if is_known else "")
@@ -245,7 +252,7 @@ class Ros2Driver(Driver):
         return 1.0 if self._simulator is None else self._simulator.pace
 
     def _live(self) -> None:
-        """Hear poses and say commands, until the driver is closed."""
+        """Receive poses and publish commands, until the driver is closed."""
         while not self._ended.wait(TICK_S / max(self._pace, 1.0)):
             with self._lock:
                 if self._ended.is_set():
@@ -259,7 +266,7 @@ class Ros2Driver(Driver):
                     self._until_s = 0.0
 
     def _tick(self, now_s: float, *, is_new: bool = False) -> None:
-        """Listen, and say how to move: not at all without a fresh pose."""
+        """Process the new messages, and publish a command. Without a fresh pose, the command is to stand still."""
         if (pose := self._listen(now_s)) is None:
             self._until_s = 0.0
         elif self._pace > 0.0:  # without /clock no command would run out, though the robot may still move
@@ -278,7 +285,7 @@ class Ros2Driver(Driver):
         self._commands.stand()
 
     def _listen(self, now_s: float) -> Pose | None:
-        """Take in what has arrived. Returns the pose, if there is a fresh one."""
+        """Process the messages that have arrived. Return the pose, if there is a fresh one."""
         self._locator.listen(now_s)
         self._bumpers.listen(now_s)
         try:

@@ -23,11 +23,11 @@ class ScanTopic:
         """The latest scan, if it is new. ``frame`` is the odometry's frame in the map.
 
         Raises:
-            ValueError: the message is no scan, its stamp fits no pose, or the place of the scanner is unknown.
+            ValueError: the message is no scan, its stamp fits no pose, or the scanner's pose is unknown.
         """
-        if self._scans is None or (said := self._scans.take()) is None:
+        if self._scans is None or (received := self._scans.take()) is None:
             return None
-        mount, is_upside_down = self._locator.scanner(said.header.frame_id)
+        mount, is_upside_down = self._locator.scanner(received.header.frame_id)
         place = self._locator.place
         silent_s = place.silent_s(self._locator.clock.now_s(real_s))
-        return self._laser.read(said, place, frame, mount, is_upside_down=is_upside_down, silent_s=silent_s)
+        return self._laser.read(received, place, frame, mount, is_upside_down=is_upside_down, silent_s=silent_s)

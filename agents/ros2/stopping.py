@@ -1,4 +1,4 @@
-"""Finds out whether a robot's base stops by itself when commands stay away, by moving it a few centimetres.
+"""Finds out whether a robot's base stops by itself when commands cease, by moving it a few centimetres.
 
 The base gets one command to creep forwards, then nothing for a second, then zeros. Its odometry shows whether it stood
 before the zeros came, and for how long it kept the command. Odometry may be late, so the silence is timed from
@@ -29,11 +29,13 @@ ZEROS_S: Final = 1.0
 silence."""
 
 MOVED_M: Final = 0.003
-"""A base that never covers this distance within :data:`WINDOW_S` has not obeyed the command."""
+"""Least distance within :data:`WINDOW_S` that shows that a base has obeyed the command."""
 
 STANDS_M_S: Final = 0.01
+"""Mean speed below which a base counts as standing."""
+
 WINDOW_S: Final = 0.2
-"""A base stands if it has been slower than :data:`STANDS_M_S` over this time."""
+"""Time over which the speed is averaged."""
 
 ANSWERS_S: Final = 5.0
 """Longest time that the test waits for the odometry to show the command."""
@@ -42,9 +44,10 @@ SAMPLE_S: Final = 0.1
 """Longest delay with which odometry at 10 Hz shows a standstill."""
 
 LOOKS_S: Final = 0.01
+"""Time between two polls of the odometry."""
 
 SIGNALS: Final = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT, signal.SIGTSTP)
-"""These would end or suspend the process while the base moves."""
+"""The signals that would end or suspend the process while the base moves."""
 
 
 class Inconclusive(RuntimeError):
@@ -52,7 +55,7 @@ class Inconclusive(RuntimeError):
 
 
 class Stopping(NamedTuple):
-    """What the base did."""
+    """The result of the test."""
 
     moved_m: float
     """Distance from the start to the end of the silence."""
@@ -64,10 +67,10 @@ class Stopping(NamedTuple):
     """Time from the command until the odometry showed its motion."""
 
     def kept_s(self, latency_s: float) -> float:
-        """For how long a base with this latency has kept the command; infinite if it did not stop.
+        """Return the time for which a base with this latency has kept the command; infinite if it did not stop.
 
-        The distance tells that best: delays do not change it, and braking adds what gaining speed has lost. The time
-        counts if the base was slower than it was told.
+        The distance is the best measure: delays do not change it, and braking adds what the acceleration has lost. The
+        measured time counts if the base was slower than it was told.
         """
         if self.after_s is None:
             return math.inf
@@ -81,7 +84,7 @@ class _Sample(NamedTuple):
 
 
 def silence_s(options: Ros2Options) -> float:
-    """For how long the test leaves a robot's base without commands."""
+    """Return the time for which the test leaves a robot's base without commands."""
     return max(SILENCE_S, options.command_timeout_s + 0.5 * SILENCE_S)
 
 
@@ -89,8 +92,8 @@ def try_stopping(node: Node, options: Ros2Options, wait_s: float) -> Stopping:
     """Run the test, in the main thread. A signal ends the silence at once, and takes effect after the zeros.
 
     Args:
-        node: in the robot's ROS domain.
-        options: of a robot with odometry that is commanded by velocities.
+        node: a node in the robot's ROS domain.
+        options: the options of a robot that has odometry, and is commanded by velocities.
         wait_s: longest wait for its odometry, and for a subscriber of the commands.
 
     Raises:
@@ -104,6 +107,7 @@ def try_stopping(node: Node, options: Ros2Options, wait_s: float) -> Stopping:
     if not speed_m_s < STANDS_M_S:
         remedy = "end all other programs that command it. A robot on legs may sway too much for this test"
         raise Inconclusive(f"{base.odometry} reports that the robot is moving; {remedy}")
+
     with _deferred_signals() as received:
         try:
             began_s = time.monotonic()
@@ -113,11 +117,13 @@ def try_stopping(node: Node, options: Ros2Options, wait_s: float) -> Stopping:
             stopped = base.stop()
     if received:
         raise Inconclusive("the test was interrupted; run it again")
+
     samples += stopped
     while (delay_s := _find_delay_s(samples, began_s)) is None and time.monotonic() < began_s + ANSWERS_S:
         samples += base.watch(WINDOW_S, zeros=True)
     ends_s = began_s + (delay_s or 0.0) + silence_s(options)
     samples += base.watch(ends_s + ZEROS_S - time.monotonic(), zeros=True)
+
     silence = [sample for sample in samples if sample.arrived_s <= ends_s]
     speed_m_s = _last_speed_m_s(silence)
     final_m_s = _last_speed_m_s(base.watch(3.0 * WINDOW_S, zeros=True))
@@ -125,6 +131,7 @@ def try_stopping(node: Node, options: Ros2Options, wait_s: float) -> Stopping:
         raise Inconclusive(
             f"{base.odometry} failed during the test; make sure that the robot stands still, and run the test again"
         )
+
     end = silence[-1].position
     moved_m = math.dist(before[-1].position, end)
     if delay_s is None:
@@ -133,6 +140,7 @@ def try_stopping(node: Node, options: Ros2Options, wait_s: float) -> Stopping:
             f"A robot on legs may not step at {SPEED_M_S} m/s"
         )
         raise Inconclusive(f"the robot did not move when commanded on {options.commands_to}; {remedy}")
+
     stood = next(sample for sample in silence if math.dist(sample.position, end) <= STANDS_M_S * WINDOW_S)
     after_s = stood.arrived_s - began_s if speed_m_s < STANDS_M_S else None
     return Stopping(moved_m, after_s, final_m_s is not None and final_m_s < STANDS_M_S, delay_s)

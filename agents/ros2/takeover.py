@@ -14,7 +14,7 @@ from typing import Final
 from agents.hardware.path_control import REST, Wheels
 
 ECHO_S: Final = 1.0
-"""A command of the driver reaches the base within this time."""
+"""Longest time that a command of the driver takes to reach the base."""
 
 YIELDS_S: Final = 2.0
 """Time for which the other node keeps the robot after its last command. A keyboard sends one for each keystroke."""
@@ -26,7 +26,7 @@ STREAM_S = 0.4
 """Time within which surplus commands are counted."""
 
 WATCHDOG_TIMEOUTS: Final = 1.5
-"""A watchdog sends one zero after each timeout, so it never sends that many within this number of timeouts."""
+"""Longest counting period, in timeouts. A watchdog sends one zero after each timeout, so it stays below ``STREAM``."""
 
 
 @dataclass(slots=True)
@@ -47,7 +47,7 @@ class TakeoverWatch:
     """Compares what reaches one base with what the driver has published. Times are seconds, and never fall.
 
     Args:
-        timeout_s: of the base or its watchdog; 0 if it is not known.
+        timeout_s: the command timeout of the base or its watchdog; 0 if it is not known.
     """
 
     def __init__(self, timeout_s: float) -> None:
@@ -57,13 +57,13 @@ class TakeoverWatch:
         self._until_s = -math.inf
 
     def note_sent(self, wheels: Wheels, now_s: float, *, is_monitored: bool) -> None:
-        """Take a command of the driver, which goes through a collision monitor or straight to the base."""
+        """Record a command of the driver, which goes through a collision monitor or straight to the base."""
         while self._sent and self._sent[0].at_s < now_s - ECHO_S:
             self._sent.popleft()
         self._sent.append(_Sent(now_s, wheels, is_monitored))
 
     def hear(self, wheels: Wheels, since_s: float, now_s: float) -> None:
-        """Take a command that has reached the base between two times."""
+        """Process a command that has reached the base between two times."""
         causes = [one for one in self._sent if one.at_s >= since_s - ECHO_S and one.explains(wheels)]
         if (cause := next((one for one in causes if not one.has_returned), None)) is not None:
             cause.has_returned = cause.is_monitored  # rmw_zenoh may deliver a direct command under two keys

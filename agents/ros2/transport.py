@@ -13,9 +13,9 @@ def open_node(domain: int | None = None, interface: str = "", zenoh_router: str 
     Args:
         domain: ``ROS_DOMAIN_ID`` of the other nodes; None: the value of that variable here, or 0.
         interface: for DDS, the address of the network interface to use; empty: the default of
-        docs/reference/ros2.md#the-network.
+            docs/reference/ros2.md#the-network.
         zenoh_router: endpoint of the router, such as ``tcp/127.0.0.1:7447``.
-        name: of the node in the graph.
+        name: the node's name in the graph.
 
     Raises:
         NoRosDomain: there is no such interface, or no router answers.

@@ -33,19 +33,19 @@ class CommandHeader:
         self._clock_ns: int | None = None
 
     def follow(self, pose: Any, now_s: float) -> None:
-        """Take in a ``nav_msgs/Odometry`` or another stamped pose, which arrived at ``now_s`` (monotonic clock)."""
+        """Follow a ``nav_msgs/Odometry`` or another stamped pose, which arrived at ``now_s`` (monotonic clock)."""
         self._stamp_ns = pose.header.stamp.sec * _NS + pose.header.stamp.nanosec
         self._received_s = now_s
         self._frame = getattr(pose, "child_frame_id", "") or BASE_FRAME
 
     def follow_stamp(self, stamp_s: float, frame: str, now_s: float) -> None:
-        """Take in the stamp and the base frame of a robot that has only transforms."""
+        """Follow the stamp and the base frame of a robot that has only transforms."""
         self._stamp_ns = round(stamp_s * _NS)
         self._received_s = now_s
         self._frame = frame
 
     def follow_clock(self, message: Any) -> None:
-        """Take in a ``rosgraph_msgs/Clock``. From then on, only such messages move the time."""
+        """Follow a ``rosgraph_msgs/Clock``. From then on, only such messages move the time."""
         self._clock_ns = message.clock.sec * _NS + message.clock.nanosec
 
     def stamp_ns(self, now_s: float) -> int:
@@ -64,8 +64,8 @@ class TwistPublisher:
     """Publishes ``Twist`` or ``TwistStamped`` on one topic.
 
     Args:
-        node: in the robot's ROS domain.
-        topic: its full name.
+        node: a node in the robot's ROS domain.
+        topic: the full name of the topic.
         stamped: True for ``TwistStamped``, False for ``Twist``. None: each of the two from the moment that a node
             subscribes to it. If nodes disagree, both are published, since any of them may be the base.
         header: gives stamp and frame.
@@ -90,7 +90,7 @@ class TwistPublisher:
             publisher.write(message(kind, **values))
 
     def unheard(self) -> str:
-        """Why no node receives the velocities, with a remedy; empty if a node does."""
+        """Return the reason why no node receives the velocities, with a remedy; empty if a node does."""
         subscribed = self._node.subscribed_types(self._topic)
         if subscribed & self._kinds:
             return ""

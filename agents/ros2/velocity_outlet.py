@@ -21,25 +21,26 @@ from agents.ros2.takeover import TakeoverWatch
 from agents.ros2.twists import TWIST, TWIST_STAMPED, CommandHeader, TwistPublisher
 
 RESTS_S: Final = 1.0
+"""Time for which a robot must have stood still before the zeros end."""
 
 STILL_M = 0.01
 STILL_RAD = 0.02
-"""A robot stands while its pose changes by no more."""
+"""Greatest changes of position and heading for which a robot counts as standing."""
 
 MOST_KEPT: Final = 32
-"""Greatest number of commands that are kept from one look to the next."""
+"""Greatest number of commands that are kept from one poll to the next."""
 
 
 class VelocityOutlet:
     """Publishes the velocities of one robot. Call :meth:`listen` in each tick.
 
     Args:
-        node: in the robot's ROS domain.
-        topic: of the base.
+        node: a node in the robot's ROS domain.
+        topic: the topic on which the base receives velocities.
         stamped: True for ``TwistStamped``, False for ``Twist``, None for the type that is subscribed.
         header: gives stamp and frame.
         monitored_at: the topic on which a collision monitor would subscribe; empty: none is looked for.
-        timeout_s: of the base or its watchdog; 0 if it is not known.
+        timeout_s: the command timeout of the base or its watchdog; 0 if it is not known.
     """
 
     def __init__(
@@ -55,7 +56,7 @@ class VelocityOutlet:
         self._watch = TakeoverWatch(timeout_s)
         self._last = REST
         self._now_s = self._stirred_s = 0.0
-        """The time of the last look, and the last time at which the robot was not known to rest."""
+        """The time of the last poll, and the last time at which the robot was not known to rest."""
         self._rests_at: Place | None = None
 
     @property
@@ -64,7 +65,7 @@ class VelocityOutlet:
         return self._watch.is_taken(self._now_s)
 
     def listen(self, place: Place | None, now_s: float) -> None:
-        """Look at the graph and at the base's commands. ``place`` is the robot's; None if it is not known."""
+        """Poll the graph and the base's commands. ``place`` is the robot's pose; None if it is not known."""
         before_s = self._now_s
         self._now_s = now_s
         kinds = self._node.subscribed_types(self._topic) & {TWIST, TWIST_STAMPED}
@@ -72,9 +73,10 @@ class VelocityOutlet:
             kind: self._heard.get(kind) or self._node.subscription(self._topic, kind, depth=MOST_KEPT) for kind in kinds
         }
         for receiver in self._heard.values():
-            for said in iter(receiver.take, None):
-                twist = getattr(said, "twist", said)
+            for received in iter(receiver.take, None):
+                twist = getattr(received, "twist", received)
                 self._watch.hear(Wheels(twist.linear.x, twist.angular.z), before_s, now_s)
+
         if self._monitor is None and self._monitored_at and self._node.subscribed_types(self._monitored_at):
             self._end_command()
             self._monitor = TwistPublisher(self._node, self._monitored_at, None, self._header)
@@ -98,14 +100,14 @@ class VelocityOutlet:
             self._send(self._base, wheels)
 
     def unheard(self) -> str:
-        """Why no node receives the velocities, with a remedy; empty if a node does."""
+        """Return the reason why no node receives the velocities, with a remedy; empty if a node does."""
         if self._monitor is not None and self._monitor.unheard():
             remedy = 'start it again, or set command_topic = "cmd_vel" to do without'
             return f"no collision monitor takes velocities on {self._monitored_at}; {remedy}"
         return self._base.unheard()
 
     def _end_command(self) -> None:
-        """A base without a timeout would obey the last command for ever."""
+        """End the last command by a zero. A base without a timeout would obey that command for ever."""
         if self._last != REST:
             self._last = REST
             self._send(self._base, REST)

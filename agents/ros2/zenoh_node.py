@@ -38,7 +38,7 @@ from agents.ros2.type_hashes import type_hash
 OPENS_WITHIN_MS: Final = 3000
 
 CLOSES_WITHIN_S: Final = 1.0
-"""Closing a session can hang while the router does."""
+"""Longest wait for a session to close. Closing can hang while the router hangs."""
 
 LISTS_WITHIN_S: Final = 1.0
 """Longest wait for the router's list of the graph."""
@@ -47,7 +47,7 @@ HEARTBEAT_S: Final = 0.5
 """Period in which a latched publisher announces its last message, as in rmw_zenoh."""
 
 MOST_CHANGES: Final = 1024
-"""This many endpoints of one topic may come and go between two looks at the graph."""
+"""Greatest number of endpoints of one topic that may come and go between two polls of the graph."""
 
 
 class ZenohNode:
@@ -56,7 +56,7 @@ class ZenohNode:
     Args:
         router: endpoint of the router, such as ``tcp/127.0.0.1:7447``.
         domain: ``ROS_DOMAIN_ID`` of the other nodes; None: the value of that variable here, or 0.
-        name: of this node.
+        name: this node's name.
 
     Raises:
         NoRosDomain: no router answers there.
@@ -203,7 +203,8 @@ class _Publisher(_Endpoint):
 
     def write(self, message: Any, /) -> None:
         self._graph.serve_humble()
-        self._sequence, self._payload = self._sequence + 1, cdr.encode(self.kind, message)
+        self._payload = cdr.encode(self.kind, message)
+        self._sequence += 1
         for token in self._declared:
             self._put(token)
 

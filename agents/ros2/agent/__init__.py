@@ -1,1 +1,1 @@
-"""How does a ROS 2 robot that somebody else drives become the tracked agent, and how does advice reach it?"""
+"""Tracks a ROS 2 robot that somebody else drives as the agent, and passes advice on to it."""

@@ -25,7 +25,7 @@ class Ros2PoseOptions:
     as for a robot of the team (docs/reference/scenario_keys.md#options-of-ros-2).
 
     Raises:
-        ValueError: a value cannot be, or DDS is needed and not installed. The text has a remedy.
+        ValueError: a value is invalid, or DDS is needed and not installed. The text has a remedy.
     """
 
     name: str

@@ -16,16 +16,16 @@ from protocol.messages import Point
 PATH: Final = "nav_msgs/Path"
 
 SMOOTHED_M: Final = 0.05
-"""A plan has a pose in each cell of the costmap. Those that are this near to a straight line are left out."""
+"""Tolerance with which a plan is simplified. Nav2's plans have a pose in each cell of the costmap."""
 
 STALE_S: Final = 3.0
 """Time for which a plan holds in any case. Nav2 renews it each second by default, except near the goal."""
 
 OFF_M: Final = 1.0
-"""A robot that is farther from an older plan has given it up."""
+"""Distance from an older plan beyond which the robot has given that plan up."""
 
 MOVED_M: Final = 0.1
-"""So has a robot that moves less in :data:`STALE_S`."""
+"""Least distance that a robot must move in :data:`STALE_S`. Otherwise it has given an older plan up."""
 
 
 def read_plan(message: Any, topic: str, frame: str) -> list[Point]:
@@ -47,16 +47,16 @@ class Plan:
         self._moved_to: Point = (math.inf, math.inf)
 
     def replace(self, points: list[Point], now_s: float) -> None:
-        """Take a new plan; without points, the robot has none."""
+        """Store a new plan. An empty list means that the robot has none."""
         line = shapely.LineString(points if len(points) > 1 else [])
         self._line = cast(shapely.LineString, line.simplify(SMOOTHED_M, preserve_topology=False))
         self._planned_s = now_s
 
     def waypoints(self, position: Point, now_s: float, *, is_held: bool) -> tuple[Point, ...]:
-        """The whole plan; empty if the robot has given it up.
+        """Return the whole plan; empty if the robot has given it up.
 
         Args:
-            position: of the robot.
+            position: the robot's position.
             now_s: the present time.
             is_held: whether Sightline holds the robot, whose standstill then says nothing about its plan.
         """

@@ -41,7 +41,7 @@ class Ros2PoseDriver(AgentDriver):
     It has no thread. So the lock's messages cease when the agent's peer hangs, and twist_mux can notice that.
 
     Raises:
-        ValueError: an option cannot be.
+        ValueError: an option is invalid.
         NoRosDomain: there is no such network interface, or no zenoh router answers.
     """
 
@@ -54,19 +54,22 @@ class Ros2PoseDriver(AgentDriver):
         self._locator = Locator(node, options.locating)
         self._plan = Plan()
         self._way_back = WayBack()
+
         self._scans = ScanTopic(node, options.locating, self._locator)
         self._plans = node.subscription(resolve(options.plan), PATH) if options.plan else None
         self._locks = node.publisher(resolve(options.lock), LOCK) if options.lock else None
         self._ways = node.publisher(resolve(options.way_back), PATH, latched=True) if options.way_back else None
+
         self._limiter: SpeedLimiter | None = None
         if options.speed_limit:
             self._limiter = SpeedLimiter(
                 cast(GraphNode, node), resolve(options.speed_limit), time.monotonic(), options.own_limit_m_s
             )
+
         self._storeys = StoreyTopic(node, resolve("storey"))
         self._simulator: SimulatorClock | None = None
         self._position: Point | None = None
-        """Where the robot was at its last pose."""
+        """The position of the robot's last pose."""
         self._published: tuple[Point, ...] | None = None
         """The last path back that was published."""
         self._is_held = False
@@ -74,12 +77,12 @@ class Ros2PoseDriver(AgentDriver):
         self._plan_fault = ""
 
     def follow_simulator(self, clock: SimulatorClock) -> None:
-        """Go by the time of a team that follows the simulator. Then neither its pace nor a pause is a fault."""
+        """Use the time of a team that follows the simulator. Then neither its pace nor a pause is a fault."""
         self._simulator = clock
         self._locator.clock.trust_pace()
 
     def pose(self) -> Pose:
-        """Where the robot is. The age counts from the stamp if the robot has this machine's time, else from arrival.
+        """Return the robot's pose. Its age counts from the stamp if the clocks agree, else from its arrival.
 
         Raises:
             LookupError: there is no fresh pose.
@@ -106,9 +109,9 @@ class Ros2PoseDriver(AgentDriver):
     def planned_path(self) -> Sequence[Point]:
         """The waypoints of the robot's plan; empty if it follows none."""
         try:
-            if self._plans is not None and (said := self._plans.take()) is not None:
+            if self._plans is not None and (received := self._plans.take()) is not None:
                 topic = self._options.locating.resolve(self._options.plan)
-                self._plan.replace(read_plan(said, topic, self._options.frame), self._now_s())
+                self._plan.replace(read_plan(received, topic, self._options.frame), self._now_s())
                 self._plan_fault = ""
         except Exception as problem:  # a decoder raises whatever the wrong bytes lead to; the pose is still good
             self._plan.replace([], self._now_s())
@@ -127,7 +130,7 @@ class Ros2PoseDriver(AgentDriver):
         self._show(self._way_back.path)
 
     def caveat(self) -> str:
-        """What is wrong with the clock or a topic, although the robot may have a pose; empty if nothing is."""
+        """Return a problem with the clock or a topic, although the robot may have a pose; empty if there is none."""
         of_limit = "" if self._limiter is None else self._limiter.caveat
         return self._locator.caveat(self._now_s()) or self._plan_fault or of_limit or self._timing.fault
 
@@ -142,7 +145,7 @@ class Ros2PoseDriver(AgentDriver):
         self._node.close()
 
     def _restrict(self, pace: float) -> None:
-        if self._locks is not None:  # each time, because twist_mux takes silence for a lock
+        if self._locks is not None:  # published each time, because twist_mux takes silence for a lock
             self._locks.write(message(LOCK, data=pace == 0.0))
         if self._limiter is not None:
             self._limiter.limit(pace, time.monotonic())

@@ -1,6 +1,6 @@
-"""Whether the poses of a ROS 2 robot that is the agent come steadily late, or too seldom.
+"""Detects that the poses of a ROS 2 robot that is the agent come steadily late, or too seldom.
 
-Its driver and ``doctor`` both ask this. One stamp cannot tell a delay from another clock, so the sentence names both.
+Its driver and ``doctor`` both use this. A stamp cannot tell a delay from another clock, so the message names both.
 """
 
 from __future__ import annotations
@@ -13,21 +13,21 @@ from typing import Final, NamedTuple
 from agents.briefing import POSE_AGE_S
 
 SAME_CLOCK_S: Final = 0.1
-"""A robot has this machine's time if one of its stamps has been this near to it."""
+"""Tolerance within which one stamp must have matched this machine's time for the two clocks to count as the same."""
 
 OTHER_CLOCK_S: Final = 30.0
-"""No queue holds a pose for longer. Stamps that are farther behind are of another clock."""
+"""Longest delay that a queue can cause. Stamps that are farther behind come from another clock."""
 
 STEADY_S: Final = 2.0
-"""The poses of this time are judged."""
+"""Length of the period whose poses are judged."""
 
 
 class _Seen(NamedTuple):
     stamp_s: float
     lag_s: float
-    """Our time less the stamp, at the first look that found the pose."""
+    """Local time minus the stamp, at the first poll that found the pose."""
     was_awaited: bool
-    """Whether the look before had found nothing new. If not, the looks may be slower than the poses."""
+    """Whether the poll before had found nothing new. If not, the polls may be slower than the poses."""
 
 
 class PoseTiming:
@@ -35,12 +35,12 @@ class PoseTiming:
 
     def __init__(self) -> None:
         self.shares_clock = False
-        """Whether the stamps have agreed with our clock, so that they show a pose's age."""
+        """Whether the stamps have agreed with the local clock, so that they show a pose's age."""
         self._seen: deque[_Seen] = deque()
         self._is_waiting = False
 
     def note(self, stamp_s: float, now_s: float) -> None:
-        """Take the newest pose's stamp at each look. ``now_s`` is of the clock that the robot is meant to share."""
+        """Record the newest pose's stamp at each poll. ``now_s`` is by the clock that the robot is meant to share."""
         self.shares_clock |= abs(now_s - stamp_s) <= SAME_CLOCK_S
         if self._seen and stamp_s == self._seen[-1].stamp_s:
             self._is_waiting = True
@@ -55,7 +55,7 @@ class PoseTiming:
 
     @property
     def fault(self) -> str:
-        """What is wrong, and after a semicolon what to do; empty if nothing is, or if that is not known yet."""
+        """The problem, and a remedy after a semicolon; empty if there is none, or if that is not known yet."""
         seen = self._seen
         if len(seen) < 4 or seen[-1].stamp_s - seen[0].stamp_s < STEADY_S:
             return ""

@@ -35,10 +35,10 @@ REPEATS_S: Final = 0.25
 """Time between two repetitions of a limit. In Humble, the MPPI controller forgets it whenever it resets."""
 
 DISCOVERY_S: Final = 3.0
-"""A publisher that is found within this real time may have published before Sightline started."""
+"""Real time allowed for discovery. A publisher that is found within it may have published before Sightline started."""
 
 KEPT: Final = 20
-"""Messages between two looks, so that Sightline's own do not push out those of other nodes."""
+"""Queue depth of the subscription. It is large enough that Sightline's own messages do not push out the others."""
 
 
 class Limit(NamedTuple):
@@ -48,14 +48,14 @@ class Limit(NamedTuple):
     speed_limit: float = 0.0
 
     def lowered(self, share: float) -> Limit:
-        """A share of this limit, above 0 and up to 1; of no limit, that share of the configured speed."""
+        """Return this limit times a share in (0, 1]. Without a limit, return that share of the configured speed."""
         if self.speed_limit == 0.0:
             return Limit(True, 100.0 * share)
         return Limit(self.percentage, share * self.speed_limit)
 
 
 def describe_unknown_limit(topic: str) -> str:
-    """Why Sightline holds its limits back, and after a semicolon what to do."""
+    """Explain why Sightline sets no limit, with a remedy after a semicolon."""
     return (
         f"Sightline sets no speed limit, because another node may have set a lower one on {topic} before it started; "
         "state your limit as the option own_limit_m_s, or publish it again (0 means none)"
@@ -63,7 +63,7 @@ def describe_unknown_limit(topic: str) -> str:
 
 
 class SpeedLimiter:
-    """Shares a topic of speed limits with other nodes. Arguments ``real_s`` are of this machine's monotonic clock.
+    """Shares a topic of speed limits with other nodes. Each ``real_s`` is a time on this machine's monotonic clock.
 
     ``own_m_s`` is the limit that holds at the start, as the user states it: 0 for none, and None if it is unknown.
     """
@@ -82,7 +82,7 @@ class SpeedLimiter:
 
     @property
     def caveat(self) -> str:
-        """Why no limit is set, with a remedy; empty if limits are set."""
+        """The reason why no limit is set, with a remedy; empty if limits are set."""
         is_unknown = self._theirs is None and self._discovered_s == math.inf
         return describe_unknown_limit(self._topic) if is_unknown else ""
 
@@ -99,9 +99,9 @@ class SpeedLimiter:
             self._publisher.write(message(SPEED_LIMIT, header={"frame_id": MARK}, **wanted._asdict()))
 
     def _listen(self, real_s: float) -> None:
-        while (said := self._limits.take()) is not None:
-            if said.header.frame_id != MARK:
-                self._theirs = Limit(said.percentage, said.speed_limit)
+        while (received := self._limits.take()) is not None:
+            if received.header.frame_id != MARK:
+                self._theirs = Limit(received.percentage, received.speed_limit)
                 self._repeats_s = -math.inf
         if self._theirs is None and real_s >= self._discovered_s:
             self._discovered_s = math.inf

@@ -11,7 +11,7 @@ SPACING_M: Final = 0.3
 """Distance between two positions of the track. No wall fits between two positions of a robot that are nearer."""
 
 JUMP_M: Final = 1.5
-"""The track begins anew after a longer step, because nobody knows what lies between its ends."""
+"""Longest step within the track. After a longer one the track begins anew, since the floor in between is unknown."""
 
 MOST_POSITIONS: Final = 300
 """Number of positions that the track keeps. They reach back at least 90 m."""
@@ -22,13 +22,13 @@ class WayBack:
 
     def __init__(self) -> None:
         self.path: tuple[Point, ...] = ()
-        """Where the advice sends the robot, from where the robot was when it was sent; empty: nowhere."""
+        """The advised path, from the robot's position at the time of the advice; empty if there is none."""
         self._track: list[Point] = []
         self._sent: tuple[bool, tuple[Point, ...]] = (False, ())
         """Whether the advice behind :attr:`path` was to go back, and its waypoints."""
 
     def follow(self, position: Point) -> None:
-        """Take in the robot's position."""
+        """Add the robot's position to the track."""
         step_m = math.dist(position, self._track[-1]) if self._track else math.inf
         if step_m > JUMP_M:
             self._track = [position]

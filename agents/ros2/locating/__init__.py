@@ -1,1 +1,1 @@
-"""Where a ROS 2 robot is, how well that is known, and what time it is there."""
+"""Finds the pose of a ROS 2 robot, the error of that pose, and the robot's time."""

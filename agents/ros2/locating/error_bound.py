@@ -1,4 +1,4 @@
-"""How wrong a pose from tf can be if the localiser's covariance is true. A robot with scans relies on those instead.
+"""Bounds the error of a pose from tf by the localiser's covariance. A robot with scans relies on those instead.
 
 Odometry carries an estimate forward. With σ and σ_θ as its deviations of position and heading, d as the distance from
 where it was made, and s as the distance driven since, the carried estimate is wrong by at most
@@ -21,23 +21,23 @@ from agents.hardware.frames import Place, composed, inverted
 from agents.ros2.body_place import DRIFT, KEPT, bound_of, error_of, place_at, place_of, stamp_of
 
 MOMENT_S: Final = 3.0
-"""After the next estimate has arrived, an estimate counts until the robot has moved for this long."""
+"""Time of motion for which an estimate still counts after the next one has arrived."""
 
 STILL: Final = 1e-3
-"""A robot whose odometry changes by less from pose to pose stands; metres and radians."""
+"""Greatest change of the odometry from pose to pose for which a robot counts as standing; metres and radians."""
 
 
 @dataclass(slots=True)
 class _Estimate:
     origin: Place
-    """Where it puts the odometry's frame in the map."""
+    """The odometry's frame in the map, according to this estimate."""
     at: Place
-    """Where it was made, in the odometry's frame."""
+    """The robot's pose at the time of the estimate, in the odometry's frame."""
     driven_m: float
     error_m: float
     error_rad: float
     until_s: float = math.inf
-    """In the time that the robot has spent moving."""
+    """Expiry of the estimate, measured in the time that the robot has spent moving."""
 
 
 class ErrorBound:
@@ -45,17 +45,17 @@ class ErrorBound:
 
     def __init__(self) -> None:
         self._track: deque[tuple[float, Place]] = deque(maxlen=KEPT)
-        """Stamps, and places in the odometry's frame."""
+        """Stamps, and poses in the odometry's frame."""
         self._driven_m = self._moved_s = 0.0
         self._estimates: deque[_Estimate] = deque(maxlen=KEPT)
         self._new: tuple[float, Place, float, float] | None = None
-        """Stamp, place and errors of an estimate that waits for the next pose."""
+        """Stamp, pose and errors of an estimate that waits for the next pose from tf."""
 
     def hear(self, message: Any) -> None:
-        """Take in a ``geometry_msgs/PoseWithCovarianceStamped`` in the map's frame, however old it is.
+        """Store a ``geometry_msgs/PoseWithCovarianceStamped`` in the map's frame, however old it is.
 
         Raises:
-            ValueError: its pose or its covariance cannot be.
+            ValueError: its pose or its covariance is invalid.
         """
         error_m = error_of(message)
         error_rad = bound_of(message.pose.covariance[35])
@@ -64,18 +64,19 @@ class ErrorBound:
         self._new = stamp_of(message), place_of(message), error_m, error_rad
 
     def follow(self, place: Place, odometry: Place, stamp_s: float) -> float | None:
-        """Take in the next pose, and return the bound of its error in metres; None: there is no estimate.
+        """Process the next pose, and return the bound of its error in metres; None: there is no estimate.
 
         Args:
-            place: of the robot in the map.
-            odometry: its place in the odometry's frame.
-            stamp_s: of both.
+            place: the robot's pose in the map.
+            odometry: its pose in the odometry's frame.
+            stamp_s: the stamp of both.
         """
         if self._track:
             before_s, before = self._track[-1]
             self._driven_m += math.dist(before[:2], odometry[:2])
             self._moved_s += abs(stamp_s - before_s) if math.dist(before, odometry) > STILL else 0.0
         self._track.append((stamp_s, odometry))
+
         if self._new is not None:
             if self._estimates and not self._estimates[-1].error_m:
                 self._estimates.pop()  # without a covariance it bounds nothing, so it must not outvote the new one
@@ -83,6 +84,7 @@ class ErrorBound:
                 self._estimates[-1].until_s = self._moved_s + MOMENT_S
             self._estimates.append(self._placed(*self._new, composed(place, inverted(odometry))))
             self._new = None
+
         while self._estimates and self._estimates[0].until_s <= self._moved_s:
             self._estimates.popleft()
         return min((self._bound_m(one, place) for one in self._estimates), default=None)

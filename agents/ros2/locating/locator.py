@@ -1,4 +1,4 @@
-"""Listens to all that tells where a ROS 2 robot is, and chooses the source of its pose. It publishes nothing.
+"""Subscribes to all sources of a ROS 2 robot's pose, and chooses among them. It publishes nothing.
 
 =================================================  =============================================================
 the robot has                                      its pose comes from
@@ -29,7 +29,7 @@ from agents.ros2.options import ESTIMATES, Ros2Options
 from agents.ros2.twists import CommandHeader
 
 SILENT_S: Final = 0.5
-"""Older poses say nothing about where the body is now."""
+"""Greatest age of a pose that still says where the body is."""
 
 TF_DEPTH: Final = 100
 """Number of messages that are kept of a topic of transforms, as in tf2. Many nodes publish on one such topic."""
@@ -39,34 +39,38 @@ CENTRE: Final = (0.0, 0.0, 0.0)
 
 
 class Locator:
-    """The pose and the clock of one robot. Arguments ``real_s`` are of this machine's monotonic clock."""
+    """The pose and the clock of one robot. Each ``real_s`` is a time on this machine's monotonic clock."""
 
     def __init__(self, node: Node, options: Ros2Options) -> None:
         self.clock = RobotClock(options.use_sim_time)
         self.header = CommandHeader()
         self.covariance_topic = ""
-        """Where a covariance has been heard; empty: nowhere, so the scenario's ``pose_error_m`` is assumed."""
+        """The topic on which a covariance has arrived; empty if none has, so the scenario's ``pose_error_m`` is
+        assumed."""
         self._node = node
         self._options = options
         self._tf = TfPlace(options, self._keeps_estimate)
         self.trees = self._tf.trees
-        """What has been heard on each topic of transforms."""
+        """Topic of transforms → the tree that has been received on it."""
+
         self._odometry = options.resolve(options.odometry)
         self._localisation = options.resolve(options.localisation)
         self._topics = self._new_topics()
         self._last_odometry: Any = None
         self._real_s = 0.0
         self._wrong: dict[int, str] = {}
-        """What is wrong with the last message of an input, by its number. The chain of transforms has the next one."""
+        """Number of an input → the problem with its last message. The chain of transforms has the next free number."""
         self._unreadable: dict[str, str] = {}
-        """By topics, why their last message could not be decoded. It counts as missed: no other one may follow."""
+        """Topic → why its last message could not be decoded. That message counts as missed, and may be the only one."""
+
         self._inputs: list[tuple[str, Receiver, int, Callable[[Any], None]]] = []
         if options.use_sim_time:
             self._subscribe(robot_clock.TOPIC, "rosgraph_msgs/Clock", self._hear_clock)
         self._subscribe(self._odometry, "nav_msgs/Odometry", self._hear_odometry)
         self._subscribe(self._localisation, ESTIMATE, self._hear_localisation)
+
         self._first_of_tf = len(self._inputs)
-        """From this number on, the inputs serve only the pose from tf."""
+        """Number of the first input that serves only the pose from tf."""
         for topic in self.trees:
             self._subscribe(topic, "tf2_msgs/TFMessage", partial(self._hear_tf, topic), depth=TF_DEPTH)
             hear_static = partial(self.trees[topic].hear, heard_s=None)
@@ -78,7 +82,7 @@ class Locator:
             self._subscribe(options.resolve(topic), ESTIMATE, hear)
 
     def listen(self, real_s: float) -> None:
-        """Take in what has arrived. Call it about 20 times a second."""
+        """Process the messages that have arrived. Call it about 20 times a second."""
         self._real_s = real_s
         for number, (topic, subscription, depth, hear) in enumerate(self._inputs):
             for _ in range(depth):
@@ -93,8 +97,9 @@ class Locator:
                 try:
                     hear(message)
                     self._wrong.pop(number, None)
-                except Exception as problem:  # whatever others say, the listening goes on
+                except Exception as problem:  # no message of another node may stop the listening
                     self._wrong[number] = str(problem) or type(problem).__name__
+
         try:
             self._tf.update(self._now_s)
             self._wrong.pop(len(self._inputs), None)
@@ -104,7 +109,7 @@ class Locator:
             self.header.follow_stamp(link.stamp_s, self.base_frame, real_s)
 
     def pose(self, real_s: float) -> Pose:
-        """Where the robot is.
+        """Return the robot's pose.
 
         Raises:
             LookupError: there is no fresh pose; the text says why.
@@ -118,7 +123,7 @@ class Locator:
             raise
 
     def caveat(self, real_s: float) -> str:
-        """What is wrong with the clock or a topic, although the robot may have a pose; empty if nothing is."""
+        """Return a problem with the clock or a topic, although the robot may have a pose; empty if there is none."""
         return self.clock.caveat(real_s) or next(iter(self._unreadable.values()), "")
 
     def _pose(self, real_s: float) -> Pose:
@@ -151,13 +156,13 @@ class Locator:
 
     @property
     def odometry(self) -> Place | None:
-        """The robot's place by its odometry alone; None: there is none apart from the pose."""
+        """The robot's pose by its odometry alone; None if there is no odometry apart from the pose in the map."""
         if self._uses_tf and (link := self._tf.odometry) is not None and link.transform is not None:
             return link.transform.on_floor()
         return place_of(self._last_odometry) if self._localisation and self._last_odometry is not None else None
 
     def scanner(self, frame: str) -> tuple[Place, bool]:
-        """The place on the robot of the scanner with this frame, and whether it is upside down.
+        """Return the pose on the robot of the scanner with this frame, and whether that scanner is upside down.
 
         Raises:
             ValueError: the scanner is tilted; or tf gives the robot's pose, but not the scanner's.
@@ -208,7 +213,8 @@ class Locator:
         self.header.follow(message, self._real_s)
         if self._localisation or not self.trees or self._is_in_map(message):
             self._topics.hear_odometry(message, self._now_s)
-        self._last_odometry, self._tf.odometry_child = message, message.child_frame_id.lstrip("/")
+        self._tf.odometry_child = message.child_frame_id.lstrip("/")
+        self._last_odometry = message
 
     def _hear_localisation(self, message: Any) -> None:
         if not self._odometry and not self._uses_tf:

@@ -13,18 +13,20 @@ from typing import Final
 TOPIC: Final = "/clock"
 
 PAUSED_S: Final = 1.0
-"""A clock that stands for this long in real time is paused, or its link is broken."""
+"""Real time without a step after which the simulator counts as paused, or its link as broken."""
 
 PACE_OVER_S: Final = 5.0
 """Real time over which the pace is measured. A reset is reported for the same time."""
 
 SLOWEST: Final = 0.8
+"""Least pace, as a share of real time, that is not reported."""
+
 FASTEST: Final = 1.1
-"""A pace outside of these shares of real time is reported."""
+"""Greatest pace, as a share of real time, that is not reported."""
 
 
 class RobotClock:
-    """A clock that never runs backwards. Arguments ``real_s`` are of this machine's monotonic clock.
+    """A clock that never runs backwards. Each ``real_s`` is a time on this machine's monotonic clock.
 
     Args:
         simulated: whether it follows ``/clock``; otherwise it shows real time.
@@ -46,7 +48,7 @@ class RobotClock:
         self._is_followed = True
 
     def hear(self, time_s: float, real_s: float) -> bool:
-        """Take in the time of a ``rosgraph_msgs/Clock``; returns whether the simulator has been reset."""
+        """Process the time of a ``rosgraph_msgs/Clock``. Return whether the simulator has been reset."""
         step_s = time_s - self._said_s
         self._said_s = time_s
         if step_s < 0.0:
@@ -73,7 +75,7 @@ class RobotClock:
             raise LookupError(f"the time on {TOPIC} stands still; resume the simulator")
 
     def caveat(self, real_s: float) -> str:
-        """What is wrong with a simulator that runs, with a remedy; empty if nothing is."""
+        """Return the problem with a running simulator, with a remedy; empty if there is none."""
         if real_s < self._reset_s + PACE_OVER_S:
             return "the simulator was reset, but the mission was not; give the localiser the robot's pose"
         if self._is_followed or not self._moves or self._moves[-1][0] - self._moves[0][0] < PACE_OVER_S:

@@ -1,4 +1,4 @@
-"""Where a robot and its scanner are, by tf: ``map`` → ``odom`` → base, as every localiser gives it (REP 105).
+"""Finds the poses of a robot and its scanner in tf: ``map`` → ``odom`` → base, as every localiser gives it (REP 105).
 
 Robots with a namespace either have their own ``/NAMESPACE/tf``, or share ``/tf`` and put the namespace before their
 frames. A plain ``base_link`` on the shared ``/tf`` may be another robot, so it counts only if the options name it.
@@ -24,20 +24,20 @@ LOCALISER_SILENT_S: Final = 2.0
 """Time without a transform after which a localiser has failed. It repeats its transform with each scan."""
 
 ESTIMATE_WITHIN_S: Final = 1.5
-"""A localiser's publisher of estimates is discovered within this time after its first transforms, if there is one."""
+"""Time after a localiser's first transforms within which its publisher of estimates is discovered, if it has one."""
 
 STATICS_WITHIN_S: Final = 3.5
-"""Fast DDS offers a latched message to a new subscription with its next heartbeat, which comes every 3 s."""
+"""Longest wait for static transforms. Fast DDS offers a latched message with its next heartbeat, every 3 s."""
 
 LEVEL: Final = math.cos(math.radians(10.0))
-"""A scanner that is tilted more than this sees the floor or the ceiling."""
+"""Cosine of a scanner's greatest tilt. With more tilt it sees the floor or the ceiling."""
 
 
 class TfPlace:
     """Turns transforms and the localiser's estimates into poses. Times are of the robot's clock, in seconds.
 
     Args:
-        options: name topics and frames.
+        options: the driver's options, which name topics and frames.
         keeps_estimate: says whether a latched publisher of estimates exists. Its message can take seconds to arrive.
     """
 
@@ -45,20 +45,23 @@ class TfPlace:
         own = options.resolve("tf" if options.tf == "auto" else options.tf)
         topics = [own, SHARED] if options.tf == "auto" else [own]
         self.trees = {topic: TransformTree() for topic in topics if topic}
-        """By their topics, the robot's own first."""
+        """Topic → its tree of transforms. The robot's own topic comes first."""
         self.topic = own
+        """The topic on which the robot's frame has been found, or is expected."""
         self.base_frame = ""
-        """Where the robot's frame has been found, and its name; empty: nowhere."""
+        """The name of the robot's frame; empty if it has not been found."""
         self.odometry_child = ""
         """The frame that the robot's odometry calls its base."""
         self.is_linked = False
         """Whether transforms lead from the map to the base."""
         self.is_corrected = False
-        """Whether one of them is a localiser's correction of the odometry."""
+        """Whether one of the transforms from the map to the base is a localiser's correction of the odometry."""
+
         self.place = BodyPlace(options.frame, own, "")
         self._bound = ErrorBound()
         self.odometry: FrameLink | None = None
         """The base in the odometry's frame."""
+
         self._options = options
         self._own = own
         self._map = options.frame.lstrip("/")
@@ -76,7 +79,9 @@ class TfPlace:
         """Forget all poses and estimates, as the simulator has begun anew."""
         for tree in self.trees.values():
             tree.forget_motion()
-        self.place, self._bound, self.odometry = BodyPlace(self._map, self._own, ""), ErrorBound(), None
+        self.place = BodyPlace(self._map, self._own, "")
+        self._bound = ErrorBound()
+        self.odometry = None
 
     def update(self, now_s: float) -> None:
         """Take a pose from the trees, if the odometry has moved on. Raises ValueError if a transform is invalid."""
@@ -86,19 +91,23 @@ class TfPlace:
         self.is_corrected = len(moving) > 1
         if not moving:
             return
+
         tree = self.trees[self.topic]
         # The uppermost of several moving links is the localiser's. A single one is odometry in the map's frame.
         frame = moving[-1] if self.is_corrected else self._map
         link = tree.links[moving[0]]
         if self.odometry is not None and self.odometry[2:] == link[2:]:
             return
+
         in_map = tree.lookup(self._map, self.base_frame)
         in_odometry = tree.lookup(frame, self.base_frame)
         assert in_map is not None
         assert link.heard_s is not None
-        self.odometry, self._linked_s = link._replace(transform=in_odometry), min(self._linked_s, now_s)
+        self.odometry = link._replace(transform=in_odometry)
+        self._linked_s = min(self._linked_s, now_s)
         place = in_map.on_floor()
         error_m = self._bound.follow(place, (in_odometry or in_map).on_floor(), link.stamp_s)
+
         if self._needs_estimate is None and now_s >= self._linked_s + ESTIMATE_WITHIN_S:
             self._needs_estimate = self._keeps_estimate()
         if error_m is not None or self._needs_estimate is False:
@@ -131,7 +140,7 @@ class TfPlace:
         return self.place.pose(now_s, within_s)
 
     def scanner(self, frame: str) -> tuple[Place, bool] | None:
-        """A scanner's place on the base, and whether it is upside down; None if tf does not know its frame.
+        """Return a scanner's pose on the base, and whether it is upside down; None if tf does not know its frame.
 
         Raises:
             ValueError: it is tilted, or a transform is invalid.

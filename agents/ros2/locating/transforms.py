@@ -1,7 +1,7 @@
 """The latest transforms of a tf tree, and the chains between its frames.
 
 Unlike tf2's buffer, this one keeps no history. A localiser's correction then counts as soon as it arrives. AMCL stamps
-it a second ahead, so tf2 would blend it in over that second. Whether a link is fresh goes by its arrival.
+it a second ahead, so tf2 would blend it in over that second. A link's age counts from its arrival.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ class Transform(NamedTuple):
     """The pose of a frame in another frame."""
 
     translation: tuple[float, float, float] = (0.0, 0.0, 0.0)
-    """Metres."""
+    """The origin of the frame, in metres."""
     rotation: tuple[float, float, float, float] = (0.0, 0.0, 0.0, 1.0)
     """A unit quaternion: x, y, z, w."""
 
@@ -46,7 +46,7 @@ class Transform(NamedTuple):
         return Transform(rotation=(-x, -y, -z, w)) @ Transform((-a, -b, -c))
 
     def rotated(self, vector: tuple[float, float, float]) -> tuple[float, float, float]:
-        """A direction of this frame, in the other one."""
+        """Rotate a direction from this frame into the other frame."""
         x, y, z, w = self.rotation
         a, b, c = vector
         u = 2.0 * (y * c - z * b)
@@ -65,27 +65,27 @@ class FrameLink(NamedTuple):
 
     parent: str
     transform: Transform | None
-    """None: it was not finite, or its rotation was no unit quaternion."""
+    """The transform; None if it was not finite, or its rotation was no unit quaternion."""
     stamp_s: float
     heard_s: float | None
-    """When it arrived; None: it is static."""
+    """Time of arrival; None for a static transform."""
 
     def is_older_than(self, kept: FrameLink) -> bool:
-        """Whether a link that has arrived before this one was measured after it."""
+        """Whether this link was measured before ``kept``, although it has arrived later."""
         if self.heard_s is None or kept.heard_s is None:
             return False
         return is_overtaken(self.stamp_s, self.heard_s, kept.stamp_s, kept.heard_s)
 
 
 class TransformTree:
-    """What one pair of topics, such as ``/tf`` and ``/tf_static``, has said. Frames have no leading slash."""
+    """The transforms from one pair of topics, such as ``/tf`` and ``/tf_static``. Frames have no leading slash."""
 
     def __init__(self) -> None:
         self.links: dict[str, FrameLink] = {}
-        """By their child frames."""
+        """Child frame → the link to its parent."""
 
     def hear(self, message: Any, heard_s: float | None) -> None:
-        """Take in a ``tf2_msgs/TFMessage`` that has arrived at a time; None: it is static."""
+        """Store the transforms of a ``tf2_msgs/TFMessage``. ``heard_s`` is its arrival time; None if it is static."""
         for one in message.transforms:
             link = FrameLink(one.header.frame_id.lstrip("/"), _checked(one.transform), stamp_of(one), heard_s)
             child = one.child_frame_id.lstrip("/")

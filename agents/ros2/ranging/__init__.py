@@ -1,1 +1,1 @@
-"""How do the messages of a ROS 2 robot's ranging radio become ranges to persons and teammates?"""
+"""Turns the messages of a ROS 2 robot's ranging radio into ranges to persons and teammates."""

@@ -1,4 +1,4 @@
-"""Subscribes to the topics of a robot's ranging radios, and gives each new range the place where it was measured."""
+"""Subscribes to the topics of a robot's ranging radios, and gives each new range the position of its measurement."""
 
 from __future__ import annotations
 
@@ -13,21 +13,21 @@ from agents.ros2.ranging.readings import NewRanges
 from agents.ros2.ranging.topics import RangeTopic
 
 KEPT: Final = 64
-"""Messages of one topic between two calls. A radio may publish one for each tag in a burst."""
+"""Queue depth of each subscription. A radio may publish one message for each tag in a burst."""
 
 MOST_CALLS: Final = 15
-"""A problem is raised by the first call that has no ranges to return, and after this many calls at the latest."""
+"""Greatest number of calls for which a problem is held back. A call without ranges to return raises it at once."""
 
 SensorPose: TypeAlias = Callable[[Any, tuple[float, float, float]], Pose | None]
-"""Says where a sensor with this place on the robot was at the stamp of a message; None if that is unknown."""
+"""Returns a sensor's pose at the stamp of a message, given its pose on the robot; None if that is unknown."""
 
 
 class RangeRadio:
     """The ranging radios of one robot.
 
     Args:
-        node: in the robot's ROS domain.
-        topics: that carry ranges.
+        node: a node in the robot's ROS domain.
+        topics: the topics that carry ranges.
     """
 
     def __init__(self, node: Node, topics: Sequence[RangeTopic]) -> None:
@@ -40,7 +40,7 @@ class RangeRadio:
         """The newest range to each target on each topic, if it has come since the last call.
 
         Args:
-            sensor_pose: knows where the robot was.
+            sensor_pose: looks up the radio's pose at a stamp.
             now_s: the time by the clock of the robot's stamps; zero while that is unknown.
 
         Raises:
@@ -75,7 +75,7 @@ class _Listener:
         self._subscription = node.subscription(topic.topic, topic.kind, depth=KEPT)
 
     def take(self, sensor_pose: SensorPose, after_s: float, now_s: float) -> Iterator[Ranged]:
-        newest = {one.to: one for said in self.messages() for one in self._new.read(said, after_s, now_s)}
+        newest = {one.to: one for received in self.messages() for one in self._new.read(received, after_s, now_s)}
         for to, range_m, bound_m, stamp_s, slant in newest.values():
             stamp = {"sec": int(stamp_s), "nanosec": int(stamp_s % 1.0 * 1e9)}
             pose = sensor_pose(message("sensor_msgs/Range", header={"stamp": stamp}), (*self._topic.at, 0.0))
@@ -85,15 +85,15 @@ class _Listener:
                 yield Ranged((pose.x_m, pose.y_m), range_m, bound_m, to, max(now_s - stamp_s, 0.0), slant)
 
     def messages(self) -> list[Any]:
-        """Take those that have come, oldest first."""
+        """Take the messages that have arrived, oldest first."""
         taken = []
         for _ in range(KEPT):
             try:
-                said = self._subscription.take()
+                received = self._subscription.take()
             except Exception:  # Cyclone DDS raises whatever the wrong bytes lead to
                 self._complain(f"the messages on {self._topic.topic} do not fit the definition; copy it anew")
                 continue
-            if said is None:
+            if received is None:
                 break
-            taken.append(said)
+            taken.append(received)
         return taken

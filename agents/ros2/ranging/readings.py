@@ -13,10 +13,10 @@ from agents.slant import horizontal
 from protocol.messages import Slant
 
 STALE_S: Final = 0.3
-"""An older range is not used. The team's estimate allows for this age."""
+"""Greatest age of a range that is used. The team's estimate allows for this age."""
 
 STALE_IN_A_ROW: Final = 3
-"""This many stale ranges to one target show a wrong clock, and not a delay on the way."""
+"""Number of consecutive stale ranges to one target that indicate a wrong clock, and not a delay."""
 
 
 class NewRange(NamedTuple):
@@ -36,8 +36,8 @@ class NewRanges:
     while a tag is silent. Such a range is new only if it differs from the one before, so the first one never is.
 
     Args:
-        topic: whose messages it reads.
-        complain: is told why a message cannot be used, with a remedy.
+        topic: the topic whose messages are read.
+        complain: receives the reason why a message cannot be used, with a remedy.
     """
 
     def __init__(self, topic: RangeTopic, complain: Callable[[str], None]) -> None:
@@ -98,7 +98,7 @@ class NewRanges:
         return abs(now_s - stamp_s) <= STALE_S
 
     def _metres(self, message: Any, value: float) -> tuple[float, float] | None:
-        """Range and bound; None if the tag has not answered: that is zero, a failure code, or as in REP 117."""
+        """Return range and bound; None for a missing answer: zero, a failure code, or an invalid value of REP 117."""
         scale = self._topic.metres_per_unit
         bound_m = self._topic.bound_m
         least = 0.0

@@ -14,10 +14,10 @@ from agents.ros2.ranging.definition import NUMBERS, read_definition
 from agents.slant import USUAL_ANTENNA_M
 
 RANGE: Final = OwnType("sensor_msgs/Range", fields("sensor_msgs/Range")[:-1])
-"""Without its last field, the variance, which Humble lacks. So the messages of every release can be read."""
+"""``sensor_msgs/Range`` without its last field, the variance, which Humble lacks. So all releases can be read."""
 
 METRES: Final = {"m": 1.0, "cm": 0.01, "mm": 0.001}
-"""In each unit."""
+"""Unit → its length in metres."""
 
 _TOPIC: Final = re.compile(r"/?\w+(/\w+)*", re.ASCII)
 _TYPE: Final = re.compile(r"([a-z]\w*)/(?:msg/)?([A-Z]\w*)", re.ASCII)
@@ -61,20 +61,20 @@ class RangeTopic:
     """A topic with ranges. A *path* is the names of the fields that lead to a value, through any arrays."""
 
     topic: str
-    """Its full name."""
+    """The full name of the topic."""
     kind: str
-    """Its message type."""
+    """The message type."""
     path: tuple[str, ...]
     metres_per_unit: float
     tags: Mapping[str, str]
-    """Tag → the name of the one who carries it; empty if all ranges are to the only target."""
+    """Tag → the name of its carrier; empty if all ranges are to the only target."""
     tag_path: tuple[str, ...]
-    """Empty if the index of a range in its array is its tag."""
+    """The path to the tag of a range; empty if the index of a range in its array is its tag."""
     targets: Mapping[str, float]
     """Name of a person or teammate → the height of that radio above this one, in metres."""
     bound_m: float
     at: tuple[float, float]
-    """The radio's place on the robot: metres ahead and to the left."""
+    """The radio's position on the robot: metres ahead and to the left."""
     antenna_m: float = USUAL_ANTENNA_M
     """The height of this radio above the floor."""
 
@@ -83,11 +83,11 @@ def range_topics(option: object, resolve: Callable[[str], str]) -> tuple[RangeTo
     """Read the option: the name of a topic, a table, or a list of these.
 
     Args:
-        option: as the scenario has it.
+        option: the value in the scenario.
         resolve: gives the full name of a topic.
 
     Raises:
-        ValueError: the option cannot be. The sentence has a remedy.
+        ValueError: the option is invalid. The sentence has a remedy.
     """
     entries = option if isinstance(option, list | tuple) else [] if option == "" else [option]
     topics = []
@@ -118,16 +118,27 @@ def _range_topic(table: RangeTable, topic: str) -> RangeTopic:
     steps = _follow(kind, "field", table.field)
     if steps[-1].element not in NUMBERS:
         raise ValueError(f"field = '{table.field}' is not a number; name the field that holds the distance")
+
     tags = table.tags if isinstance(table.tags, dict) else {name: name for name in table.tags}
     if tags and table.to:
         raise ValueError("to names one target, and tags names several; remove one of the two")
     if not tags and (table.tag_field or _is_array(steps)):
         raise ValueError('the messages have ranges to several tags; say who carries which, as in tags = { 7 = "anna" }')
+
     heights_m = _heights_m(table.height_m, [*tags.values()] or [table.to or "agent"])
     tag_path = _tag_path(table, kind, steps) if tags else ()
     path = tuple(step.name for step in steps)
     return RangeTopic(
-        topic, kind, path, METRES[table.unit], tags, tag_path, heights_m, table.bound_m, table.at, table.antenna_m
+        topic=topic,
+        kind=kind,
+        path=path,
+        metres_per_unit=METRES[table.unit],
+        tags=tags,
+        tag_path=tag_path,
+        targets=heights_m,
+        bound_m=table.bound_m,
+        at=table.at,
+        antenna_m=table.antenna_m,
     )
 
 
