@@ -1,1 +1,1 @@
-"""How does a peer read the sensors that Linux has drivers for?"""
+"""Reads the sensors that Linux has drivers for: a barometer, a Wi-Fi card, and a batman-adv mesh."""

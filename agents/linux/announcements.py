@@ -1,4 +1,4 @@
-"""Which nodes of a batman-adv mesh are direct neighbours, and how well they are heard.
+"""Finds the direct neighbours in a batman-adv mesh, and the delivery ratio of the link from each.
 
 Each node announces itself once an interval, by a broadcast that is not repeated. The kernel's table says when each
 neighbour was last heard, and keeps a lost one for minutes. So the gaps between these times give the link's delivery.
@@ -19,14 +19,14 @@ COUNTED: Final = 8.5
 """Number of intervals over which the delivery is counted."""
 
 SAME: Final = 0.4
-"""Two times that are fewer intervals apart are those of one announcement."""
+"""Greatest difference, in intervals, between two times that belong to the same announcement."""
 
 
 class Announcements:
     """Counts the announcements of the neighbours.
 
     Args:
-        interval_s: between two announcements of a node. The table must be read more often.
+        interval_s: time between two announcements of a node. The table must be read more often.
     """
 
     def __init__(self, interval_s: float) -> None:
@@ -35,7 +35,10 @@ class Announcements:
         self._began_s: float | None = None
 
     def note(self, silences_s: Mapping[str, float], now_s: float) -> dict[str, float] | None:
-        """Take address → time since it was last heard. Return address → delivery of each neighbour; None at first."""
+        """Process the table, which maps each address to the time since it was last heard.
+
+        Returns address → delivery ratio of each neighbour; None during the first intervals.
+        """
         self._began_s = now_s if self._began_s is None else self._began_s
         self._heard_s = {address: self._heard_s.get(address, deque()) for address in silences_s}
         shares = {}

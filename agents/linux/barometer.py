@@ -16,10 +16,10 @@ from agents.linux.faults import Unreadable, check_texts
 DEVICES: Final = Path("/sys/bus/iio/devices")
 
 READS_EVERY_S: Final = 0.2
-"""Each reading starts a conversion, which warms the chip."""
+"""Least time between two readings. Each starts a conversion, which warms the chip."""
 
 FROZEN_S: Final = 4.0
-"""A working barometer does not repeat its value for this long."""
+"""Time with an unchanged value after which a barometer counts as frozen."""
 
 CHANNELS: Final = "in_pressure", "in_pressure0"
 
@@ -45,7 +45,7 @@ class IioBarometer:
         check_texts(device=device)
 
     def air_pressure(self) -> float | None:
-        """The pressure in pascals; None if the last reading is young, or if there is none."""
+        """Return the pressure in pascals; None if the next reading is not due yet, or if it fails."""
         if (now_s := monotonic()) < self._read_s + READS_EVERY_S:
             return None
         self._read_s = now_s
@@ -64,7 +64,7 @@ class IioBarometer:
         return pressure_pa  # also a repeated one, so that the team raises its alarm
 
     def trouble(self) -> str:
-        """What is wrong, and what to do; empty if nothing is."""
+        """Return the present problem with its remedy; empty if there is none."""
         return self._trouble
 
 
@@ -115,7 +115,7 @@ def _read_pa(channel: Path) -> float:
 
 
 def _shared(file: Path) -> Path:
-    """The file that holds for all pressure channels of a chip."""
+    """Return the file that applies to all pressure channels of a chip."""
     return file.with_name(file.name.replace("pressure0", "pressure"))
 
 

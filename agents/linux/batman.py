@@ -23,13 +23,16 @@ SETTINGS_EVERY_S: Final = 10.0
 """Time after which the host's own addresses and its interval are read again."""
 
 ANSWERS_S: Final = 1.5
+"""Longest wait for ``batctl``."""
 
 QUICKEST_S = 1.0
+"""Shortest interval of announcements that is assumed. Shorter ones cannot be told apart."""
+
 SLOWEST_S = 2.0
-"""Shorter intervals than the first are not told apart. With longer ones than the second, a robot outruns the table."""
+"""Longest interval of announcements that is accepted. With a longer one, a robot outruns the table."""
 
 SYSTEM_PROGRAMS: Final = "/usr/sbin:/sbin:/usr/local/sbin"
-"""Where batctl is installed. An ordinary user's PATH may lack them."""
+"""The folders in which batctl may be installed. An ordinary user's PATH may lack them."""
 
 Row = TypeVar("Row")
 
@@ -54,7 +57,7 @@ class BatmanNeighbours:
     """The sensor ``batman``.
 
     Args:
-        interface: of the mesh.
+        interface: the network interface of the mesh.
         batctl: the program's name or path.
     """
 
@@ -92,7 +95,7 @@ class BatmanNeighbours:
         return self._addresses
 
     def trouble(self) -> str:
-        """What is wrong, and what to do; empty if nothing is."""
+        """Return the present problem with its remedy; empty if there is none."""
         return self._trouble
 
     def _read(self, now_s: float) -> dict[str, float] | None:
@@ -112,6 +115,7 @@ class BatmanNeighbours:
             remedy = f"bring the Wi-Fi interface up, and run `batctl meshif {name} interface add CARD`"
             raise Unreadable(f"{name} has no active interface; {remedy}")
         self._addresses = tuple(one.hard_address for one in below)
+
         interval_ms = mesh.orig_interval
         setting = f"meshif {name} orig_interval 1000"
         if mesh.algo_name == "BATMAN_V":
@@ -125,7 +129,7 @@ class BatmanNeighbours:
             self._announcements = Announcements(interval_s)
 
     def _rows(self, query: str, kind: type[Row]) -> list[Row]:
-        """The rows of a table. A malformed one spoils only itself, unless all are."""
+        """Return the rows of a table. A malformed row is skipped, unless all are malformed."""
         table = self._ask(query, list[Any])
         rows = [row for one in table if (row := _convert(one, kind)) is not None]
         if table and not rows:
@@ -136,6 +140,7 @@ class BatmanNeighbours:
         program = shutil.which(self._batctl) or shutil.which(self._batctl, path=SYSTEM_PROGRAMS)
         if program is None:
             raise Unreadable(f"the program {self._batctl} is missing; install it in version 2024.4 or newer")
+
         try:
             done = subprocess.run(
                 [program, "meshif", self._interface, query],
@@ -149,6 +154,7 @@ class BatmanNeighbours:
             raise Unreadable(f"{program} does not answer; check the mesh with `batctl neighbors`") from problem
         except OSError as problem:
             raise Unreadable(f"{program} cannot be started ({problem.strerror}); install it anew") from problem
+
         complaint = done.stderr.decode(errors="replace").strip().partition("\n")[0][:120]
         if done.returncode or complaint.startswith("Error"):  # a refused query may still print an empty table
             raise Unreadable(self._explain(complaint, program))

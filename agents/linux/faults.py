@@ -1,10 +1,10 @@
-"""What can be wrong with one of Linux's sensors, or with its line in a scenario."""
+"""The errors of Linux's sensors, and of their lines in a scenario."""
 
 from __future__ import annotations
 
 
 class Unreadable(Exception):
-    """Why a sensor gives no readings, and after a semicolon what to do."""
+    """A sensor gives no readings. The text has the reason, and a remedy after a semicolon."""
 
 
 def check_texts(**options: object) -> None:

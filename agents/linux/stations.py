@@ -1,4 +1,4 @@
-"""Which signal strengths of a Wi-Fi card's station table can be believed.
+"""Selects the signal strengths in a Wi-Fi card's station table that can be believed.
 
 Fading scatters the power of single frames by up to 5.6 dB, so the driver's mean is preferred. In mac80211 each frame
 enters that mean with a weight of 1/8. Ten beacons and ten keep-alives a second make it lag by about 0.4 s.
@@ -14,13 +14,13 @@ from collections.abc import Iterable
 from typing import Final, NamedTuple, TypeGuard
 
 FRESH_S: Final = 1.2
-"""An older signal is dropped. An idle station of an 802.11s mesh sends one beacon a second by default."""
+"""Greatest age of a signal. An idle station of an 802.11s mesh sends one beacon a second by default."""
 
 WEAKEST_DBM: Final = -120
-"""No Wi-Fi card receives a weaker signal. -128 is the least that the kernel can say."""
+"""The weakest signal that a Wi-Fi card can receive. The least value that the kernel can report is -128."""
 
 USELESS_S: Final = 3.0
-"""A card that hears stations, and gives no possible signal for this long, is reported."""
+"""Time after which a card is reported if it hears stations, but gives no possible signal."""
 
 SPOILED_S: Final = 30.0
 """Time for which no mean counts after an impossible power. Such powers enter the driver's means too, and most pass
@@ -34,7 +34,7 @@ class Station(NamedTuple):
     inactive_s: float
     """Time since the last frame."""
     signal_dbm: int | None
-    """Of the last frame; None: the driver does not say."""
+    """Signal strength of the last frame; None if the driver does not report it."""
     mean_dbm: int | None = None
     """The driver's moving average of the latest frames; None: it keeps none."""
 
@@ -49,7 +49,7 @@ class StationSignals:
         self._spoiled_until_s = -math.inf
 
     def note(self, stations: Iterable[Station], now_s: float) -> None:
-        """Take the table as it is now."""
+        """Process the present table."""
         active = [one for one in stations if one.inactive_s <= FRESH_S]
         if any(one.signal_dbm is not None and not _is_possible(one.signal_dbm) for one in active):
             self._spoiled_until_s = now_s + SPOILED_S

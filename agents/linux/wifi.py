@@ -17,6 +17,7 @@ from agents.linux.stations import Station, StationSignals
 READS_EVERY_S: Final = 0.3
 
 ANSWERS_S: Final = 1.5
+"""Longest wait for the kernel's reply."""
 
 STATION = 2
 ACCESS_POINT = 3
@@ -62,7 +63,7 @@ class WifiSignals:
         return self._addresses
 
     def trouble(self) -> str:
-        """What is wrong, and what to do; empty if nothing is."""
+        """Return the present problem with its remedy; empty if there is none."""
         return self._trouble
 
     def _read(self, now_s: float) -> None:
@@ -99,7 +100,7 @@ def _name_of(interface: Any) -> str:
 
 
 def _check_up(name: str) -> None:
-    """Raise Unreadable if an interface is down. Its table of stations is then empty, as it is out of reach."""
+    """Raise Unreadable if an interface is down. Its table of stations is then empty, as if it were out of reach."""
     state = net_if_stats().get(name)
     if state is not None and "up" not in state.flags.split(","):  # `isup` is false also for a client out of reach
         raise Unreadable(f"{name} is down; switch flight mode off, and keep the host awake")

@@ -1,8 +1,8 @@
-"""What to tell a kit and when, and what its silence means. It takes bytes and the time, and touches no port.
+"""Decides which commands to send to a kit and when, and what its silence means. It does no I/O.
 
 1. Greet the kit every second until it answers. Some boards reboot when their port is opened.
 2. Send the commands that set it up, and those that start its reports.
-3. Whenever reports stay away for a while, start them again. The kit may have rebooted. A command that toggles the
+3. Whenever reports cease for a while, start them again. The kit may have rebooted. A command that toggles the
    reports is left out while they are known to be on: a tag without anchors is silent, too.
 
 A kit without a role keeps the one that it has. It is told nothing while it reports.
@@ -22,7 +22,7 @@ STARTS_AGAIN_S: Final = 2.0
 """Time without a report after which the kit is started again."""
 
 SILENT_S: Final = 4.0
-"""A kit that says nothing intelligible for this long is in trouble."""
+"""Time without an intelligible message after which a kit is reported."""
 
 STAYS_ON_S: Final = 60.0
 """Time after the last evidence for which reports count as switched on. The sign of a reboot may have been lost."""
@@ -33,7 +33,7 @@ class Conversation:
 
     Args:
         kit: the parser, which has read nothing yet.
-        role: that the kit is to have; None: it keeps its own.
+        role: the role that the kit is to have; None: it keeps its own.
         now_s: the time, by any steady clock.
         stands_alone: whether the kit must later take up its role without a computer.
     """
@@ -44,7 +44,7 @@ class Conversation:
         self._set_up = () if role is None else (*kit.set_up(role, stands_alone=stands_alone), *kit.start(role))
         self._steps: deque[Step] = deque()
         self._next_s = now_s if role is not None else now_s + 0.5 * STARTS_AGAIN_S
-        """When the next command may be sent."""
+        """Earliest time at which the next command may be sent."""
         self._is_greeted = role is None
         self._heard_s = now_s
         self._noise_s = -math.inf
@@ -54,7 +54,7 @@ class Conversation:
         """Whether the reports are known to be switched off."""
         self._sent = self._refusal = ""
         self.failure = ""
-        """Why the kit's last try to measure has failed; empty if it has not."""
+        """The reason why the kit's last measurement has failed; empty if it has not."""
 
     @property
     def is_set_up(self) -> bool:
@@ -71,21 +71,21 @@ class Conversation:
         return self._role is not None and self._kit.ignores_roles
 
     def hear(self, data: bytes, now_s: float) -> list[KitRange]:
-        """The ranges that these bytes complete. Those of a former role are left out."""
-        all_said = self._kit.feed(data)
+        """Return the ranges that these bytes complete. Ranges of a former role are left out."""
+        messages = self._kit.feed(data)
         self._noise_s = now_s if data else self._noise_s
-        for said in all_said:
+        for message in messages:
             self._heard_s = now_s
-            if isinstance(said, Reply):
-                self._hear_reply(said)
+            if isinstance(message, Reply):
+                self._hear_reply(message)
             else:
-                self._hear_report(said, now_s)
-        if all_said and not self._is_greeted:
+                self._hear_report(message, now_s)
+        if messages and not self._is_greeted:
             self._is_greeted = True
             self._next_s = min(self._next_s, now_s + 0.3)
             self._steps.extend(self._set_up)
         has_role = self.is_set_up and not self._ignores_role
-        return [said for said in all_said if isinstance(said, KitRange)] if has_role else []
+        return [message for message in messages if isinstance(message, KitRange)] if has_role else []
 
     def _hear_reply(self, reply: Reply) -> None:
         if reply.refusal and self._sent:  # a greeting may be refused for the noise before it
@@ -110,11 +110,13 @@ class Conversation:
         if not self._is_greeted:
             self._next_s = now_s + GREETS_EVERY_S
             return self._kit.greeting
+
         if not self._steps and now_s >= self._reported_s + STARTS_AGAIN_S:
             self._steps.extend(self._kit.start(self._role))
             self._set_up = ()
         if not self._steps:
             return b""
+
         step = self._steps.popleft()
         self._next_s = now_s + (step.pause_s if self._steps else STARTS_AGAIN_S)
         if step.toggles:
@@ -128,7 +130,7 @@ class Conversation:
         return step.command
 
     def trouble(self, now_s: float) -> str:
-        """What is wrong, as the rest of a sentence about the kit, with a remedy; empty if nothing is."""
+        """Describe the problem, as the rest of a sentence about the kit, with a remedy; empty if there is none."""
         if now_s > self._heard_s + SILENT_S:
             if self._noise_s > now_s - SILENT_S:
                 return self._kit.wrong_mode or (

@@ -25,12 +25,12 @@ _ANCHOR: Final = re.compile(rf",AN(\d),([0-9A-Fa-f]{{4}}),{_PLACE},{_RANGE}")
 _LEC: Final = re.compile(rf"DIST,(\d)((?:{_ANCHOR.pattern})+)(?:,POS,(?:(?!DIST).)*)?\s*$")
 _LES: Final = re.compile(rf"([0-9A-Fa-f]{{4}})\[{_PLACE}\]={_RANGE}(?!\S)")
 _SHELL: Final = Step(b"\r\r\r\r", 0.5)
-"""Two Enters open the shell, after one that wakes a module in low-power mode. Within the shell, Enter repeats the last
-command, which may be ``lec``, so their number is even."""
+"""The command that opens the shell: two Enters, after one that wakes a module in low-power mode. Within the shell,
+Enter repeats the last command, which may be ``lec``, so the number of Enters is even."""
 _UPTIME: Final = Step(b"ut\r")
 """A command that Enter may repeat without harm."""
 _NO_SHELL: Final = b"\x40\x01\x01"
-"""Outside its shell, a module takes text for an unknown binary request, and answers this."""
+"""The reply to any text outside the shell, where a module takes text for an unknown binary request."""
 
 
 class Dwm1001(TextKit):
@@ -44,7 +44,7 @@ class Dwm1001(TextKit):
     ranges_at_anchors = False
 
     def feed(self, data: bytes) -> list[Said]:
-        """What the lines say that these bytes complete."""
+        """Return the messages of the lines that these bytes complete."""
         is_outside = _NO_SHELL in self._unfinished[-2:] + data
         if said := super().feed(data):
             self.wrong_mode = ""

@@ -20,7 +20,8 @@ TAG: Final = 100
 """The tag's address, unless the scenario gives one."""
 
 LONGEST_LIST: Final = 29
-"""The firmware copies the text after ``PADDR=`` into 30 bytes, unchecked (``fira_scan_params`` in its SDK)."""
+"""Longest list of addresses. The firmware copies the text after ``PADDR=`` into 30 bytes, unchecked
+(``fira_scan_params`` in its SDK)."""
 
 _MEASUREMENT: Final = re.compile(
     r'\[mac_address=0x([0-9a-fA-F]{4}), *status="(\w+)"'
@@ -62,7 +63,7 @@ class Dwm3001(TextKit):
 
     @staticmethod
     def unfit(role: Role) -> str:
-        """The tag is sent the addresses of all radios, and has little room for them."""
+        """Refuse a tag's role if the addresses of all radios, which it is sent, do not fit into its firmware."""
         if not role.is_tag or len(listed := _responders(role)) <= LONGEST_LIST:
             return ""
         return (

@@ -1,4 +1,4 @@
-"""What Sightline knows of a kind of kit: how to read it, what to tell it, and its limits."""
+"""The interface of a kind of kit: its parser, its commands, and its limits."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ class Reply(NamedTuple):
     """The kit has answered a command."""
 
     refusal: str = ""
-    """Its words if it has refused the command."""
+    """The kit's text if it has refused the command."""
     has_restarted: bool = False
     """Whether the answer shows that the kit has begun anew, with its reports off."""
 
@@ -52,13 +52,13 @@ class Step(NamedTuple):
 
 @dataclass(frozen=True)
 class Role:
-    """One kit's part among the kits of a team."""
+    """The role of one kit among the kits of a team."""
 
     peer: str
     anchors: Mapping[str, str]
-    """The base station and the robots that have a kit → its address."""
+    """Name → address of the kit, for the base station and the robots that have one."""
     tags: Mapping[str, str]
-    """The same for the persons."""
+    """Name → address of the kit, for the persons that have one."""
 
     @property
     def is_tag(self) -> bool:
@@ -79,7 +79,7 @@ class Kit(ABC):
     greeting: ClassVar[bytes] = b""
     """A command that the kit answers in every state; empty if it takes no commands."""
     needs: ClassVar[str]
-    """What to do if the kit stays silent, as the end of a sentence."""
+    """The remedy if the kit stays silent, as the end of a sentence."""
     most_anchors: ClassVar[int] = 254
     most_tags: ClassVar[int] = 64
     anchors_at_once: ClassVar[int | None] = None
@@ -91,7 +91,7 @@ class Kit(ABC):
     repeats: ClassVar[bool] = False
     """Whether the kit may repeat its last range while the other end is out of reach."""
     delay_s: ClassVar[float] = 0.0
-    """How old a range may be when the kit reports it."""
+    """Greatest age of a range when the kit reports it."""
 
     wrong_mode = ""
     """If the last bytes show this kit in a mode that gives no ranges: the rest of a sentence, with a remedy."""
@@ -100,7 +100,7 @@ class Kit(ABC):
 
     @abstractmethod
     def feed(self, data: bytes) -> list[Said]:
-        """What the next bytes complete. Noise and broken reports give nothing, and nothing is raised."""
+        """Return the messages that the next bytes complete. Noise and broken reports give none, and raise nothing."""
 
     @staticmethod
     @abstractmethod
@@ -109,7 +109,7 @@ class Kit(ABC):
 
         Args:
             given: the scenario's ``address``; empty if it has none.
-            index: 0 for the base station, a robot's number, or a person's place in the crew from 0.
+            index: 0 for the base station, a robot's number, or a person's index in the crew from 0.
             is_tag: whether a person wears the kit.
 
         Raises:
@@ -118,7 +118,7 @@ class Kit(ABC):
 
     @staticmethod
     def unfit(role: Role) -> str:  # noqa: ARG004 - most kits take every role
-        """Why the kit cannot be sent a role, with a remedy; empty if it can."""
+        """Return the reason why the kit cannot be sent a role, with a remedy; empty if it can."""
         return ""
 
     @staticmethod
@@ -128,7 +128,10 @@ class Kit(ABC):
 
     @staticmethod
     def start(role: Role | None) -> Sequence[Step]:  # noqa: ARG004 - likewise
-        """The commands that make the kit report. They store nothing, so they may be repeated. None: it has its role."""
+        """Return the commands that make the kit report. They store nothing, so they may be repeated.
+
+        A ``role`` of None means that the kit keeps its own.
+        """
         return ()
 
 
@@ -139,18 +142,18 @@ class TextKit(Kit):
         self._unfinished = b""
 
     def feed(self, data: bytes) -> list[Said]:
-        """What the lines say that these bytes complete."""
+        """Return the messages of the lines that these bytes complete."""
         *lines, rest = re.split(rb"[\r\n]", self._unfinished + data)
         self._unfinished = rest[-LONGEST_LINE:]
         return [said for line in lines if line for said in self.read(line[-LONGEST_LINE:].decode("ascii", "replace"))]
 
     @abstractmethod
     def read(self, line: str) -> Iterable[Said]:
-        """What one line says. Noise, or the start of a broken line, may stand before a report."""
+        """Parse one line. Noise, or the start of a broken line, may stand before a report."""
 
 
 def measured(to: str, range_m: float, by: str = "") -> KitRange | NoRange:
-    """A range, unless its value is one by which radios say that they have none."""
+    """Return a range, or :class:`NoRange` if the value is one by which radios report a failure."""
     is_range = range_m > 0.0 and not is_failure_code(range_m)
     return KitRange(to, range_m, by) if is_range else NoRange(f"a range of {range_m:g} m")
 

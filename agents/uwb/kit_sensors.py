@@ -15,20 +15,20 @@ from agents.uwb.kits import role_of
 from agents.uwb.serial_kit import POLLS_EVERY_S, SerialKit
 
 FIRST_RANGE_S: Final = 4.0
-"""A kit that is set up and has given no range to its team within this time is reported."""
+"""Time after its set-up within which a kit must give a range to its team. Otherwise it is reported."""
 
 OLDEST_S: Final = 5.0
-"""Older ranges are not passed on."""
+"""Greatest age of a range that is passed on."""
 
 
 class KitSensor(Sensor):
     """A peer's kit. Building it opens nothing.
 
     Args:
-        name: of the peer.
-        team: says who else has such a kit.
+        name: the peer's name.
+        team: says which other peers have such a kit.
         port: the kit's serial device; empty if the kit stands alone, and its ranges are read at the other end.
-        baud: None: the usual rate of the kit.
+        baud: the baud rate; None: the usual rate of the kit.
         set_up: whether the kit is given its role and address. Otherwise it keeps what it has.
 
     Raises:
@@ -38,7 +38,7 @@ class KitSensor(Sensor):
     kit: ClassVar[type[Kit]]
 
     def __init_subclass__(cls, **options: Any) -> None:
-        """Let building be the check of the options."""
+        """Use the subclass's constructor as the check of its options."""
         super().__init_subclass__(**options)
         cls.check_options = staticmethod(cls)  # type: ignore[attr-defined]
 
@@ -55,18 +55,21 @@ class KitSensor(Sensor):
             raise ValueError(f"a {kit.name} reports ranges only at the tag; add at_tag = true to [ranging]")
         if not port and role.is_tag == team.at_tag:
             raise ValueError('the team reads its ranges at this kit, which has no port; add port = "/dev/ttyACM0"')
+
         self._port = port
         self._serial = SerialKit(kit, port, role if set_up else None, baud) if port else None
         self._owners = {address: peer for peer, address in (*role.anchors.items(), *role.tags.items())}
         self._reader: threading.Thread | None = None
-        """Reads the port far more often than the peer looks, so that the age of each range is known closely."""
+        """The thread that reads the port. It polls far more often than the peer, so that each range's age is
+        accurate."""
         self._lock = threading.Lock()
         self._ends = threading.Event()
+
         self._newest: dict[str, tuple[float, float]] = {}
-        """Far end → the range that nobody has taken, and its time."""
+        """Far end → the newest range that has not been taken, and its time."""
         self._last_m: dict[str, float] = {}
         self._awaits_s: float | None = math.inf if role.is_tag or kit.ranges_at_anchors else None
-        """Since when the first range is due; None: it has come, or the kit gives none."""
+        """Time since which the first range is due; None: it has come, or the kit gives none."""
         self._stranger = self._misnamed = ""
 
     def ranges(self) -> list[SlantRange]:
@@ -75,12 +78,13 @@ class KitSensor(Sensor):
             self._reader = threading.Thread(target=self._read, args=(self._serial,), name=self._port, daemon=True)
             self._reader.start()
         with self._lock:
-            newest, self._newest, now_s = self._newest, {}, monotonic()
+            newest, self._newest = self._newest, {}
+            now_s = monotonic()
         ranges = (SlantRange(to, range_m, age_s=now_s - at_s) for to, (range_m, at_s) in newest.items())
         return [one for one in ranges if one.age_s <= OLDEST_S]
 
     def trouble(self) -> str:
-        """What is wrong with the port, the kit or its addresses; empty if nothing is."""
+        """Return the problem with the port, the kit or its addresses; empty if there is none."""
         with self._lock:
             return "" if self._serial is None else self._trouble_of(self._serial)
 
@@ -91,7 +95,7 @@ class KitSensor(Sensor):
             self._reader.join()
 
     def _read(self, port: SerialKit) -> None:
-        """Read the port until the end. A range counts as old as it can be: from the poll before."""
+        """Read the port until it is closed. Each range gets the earliest time that it can have, by the poll before."""
         polled_s = monotonic()
         with contextlib.closing(port):
             while not self._ends.wait(POLLS_EVERY_S):

@@ -15,14 +15,14 @@ if TYPE_CHECKING:  # every command loads this module
     from agents.sensor import SensorTeam
 
 KITS: Final[Mapping[str, type[Kit]]] = {kit.name: kit for kit in (Dwm3001, Dwm1001, LinkTrack, MaUwb)}
-"""By their names in scenarios. Each is a sensor, and the command ``uwb`` reads it."""
+"""Name in scenarios → the kind of kit. Each is a sensor, and the command ``uwb`` reads it."""
 
 
 def role_of(kit: type[Kit], peer: str, team: SensorTeam) -> Role:
     """The role of a peer's kit. All peers of a team come to the same addresses.
 
     Raises:
-        ValueError: the team is too large for the kit, or an address cannot be. The sentence has a remedy.
+        ValueError: the team is too large for the kit, or an address is invalid. The sentence has a remedy.
     """
     anchors = _addresses(kit, team, is_tag=False)
     tags = _addresses(kit, team, is_tag=True)

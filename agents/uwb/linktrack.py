@@ -1,6 +1,6 @@
 """Nooploop's LinkTrack, in its binary frames Node_Frame2, Node_Frame3 and Node_Frame5. Every node reports.
 
-A frame is little-endian: 0x55, its kind, its length in two bytes, the sender's role and number, a head that ends with
+A frame is little-endian: 0x55, its kind, its length in two bytes, the sender's role and number, a header that ends with
 the count of nodes, the nodes, and the sum of all those bytes. A node is a role, a number, and millimetres in three
 bytes. The kit is set up with Nooploop's NAssistant. Source: github.com/nooploop-dev/nlink_unpack.
 """
@@ -20,7 +20,7 @@ FIRST_TAG: Final = 100
 
 
 class _Layout(NamedTuple):
-    """Sizes in bytes."""
+    """The sizes of a frame's header, of one node, and of a node's number, in bytes."""
 
     head: int
     node: int
@@ -28,7 +28,7 @@ class _Layout(NamedTuple):
 
 
 _LAYOUTS: Final = {0x04: _Layout(119, 13, 1), 0x05: _Layout(21, 7, 1), 0x08: _Layout(24, 10, 4)}
-"""By the second byte of a frame."""
+"""Second byte of a frame → its layout."""
 
 
 class LinkTrack(Kit):
@@ -46,7 +46,7 @@ class LinkTrack(Kit):
         """The ranges of the frames that these bytes complete. After a broken frame, the search goes on within it."""
         stream = self._unfinished + data
         start = 0
-        said: list[Said] = []
+        messages: list[Said] = []
         waits_at = len(stream)
         while (start := stream.find(0x55, start)) >= 0:
             length = _length(stream, start)
@@ -54,13 +54,13 @@ class LinkTrack(Kit):
             if len(frame) < length:
                 waits_at = min(waits_at, start)  # a whole frame further on will show that this one is broken
             elif length and sum(frame[:-1]) % 256 == frame[-1]:
-                said += _ranges(frame)
+                messages += _ranges(frame)
                 start = start + length
                 waits_at = len(stream)
                 continue
             start += 1
         self._unfinished = stream[waits_at:]
-        return said
+        return messages
 
     @staticmethod
     def address(given: str, index: int, *, is_tag: bool) -> str:
@@ -71,7 +71,7 @@ class LinkTrack(Kit):
 
 
 def _length(stream: bytes, start: int) -> int:
-    """The length of the frame at a place; 0 if none can begin there. If the stream ends too soon to tell, the least."""
+    """Return the length of the frame at an offset; 0 if none can begin there, and 4 if the stream ends too soon."""
     if len(stream) < start + 4:
         return 4
     layout = _LAYOUTS.get(stream[start + 1])

@@ -11,29 +11,29 @@ from typing import Final
 from agents.uwb.kit import KitRange
 
 FEWEST: Final = 20
-"""Fewer ranges give no offset."""
+"""Least number of ranges for an offset."""
 
 STEADY_M: Final = 0.2
-"""Nine in ten ranges between antennas that stand in sight of each other lie this near their median, or nearer."""
+"""Greatest distance from their median of nine in ten ranges, between antennas that stand in sight of each other."""
 
 GREATEST_M: Final = 2.0
-"""A greater offset is a mistake, and not a wrong antenna delay."""
+"""Greatest offset that a wrong antenna delay can explain. A greater one is a mistake in the measurement."""
 
 
 @dataclass(frozen=True)
 class Offset:
-    """By how much the ranges between two antennas read too long."""
+    """The amount by which the ranges between two antennas read too long."""
 
     to: str
     by: str
     """The two ends, as in a :class:`~agents.uwb.kit.KitRange`."""
     ranges: int
     offset_m: float
-    """The median range less the distance."""
+    """The median range minus the distance."""
     scatter_m: float
-    """Nine in ten ranges lie within this of their median."""
+    """Distance from their median within which nine in ten ranges lie."""
     doubt: str
-    """Why the offset must not be used, with a remedy; empty if it may."""
+    """The reason why the offset must not be used, with a remedy; empty if it may."""
 
 
 def offsets(ranges: Iterable[KitRange], distance_m: float) -> list[Offset]:
@@ -43,11 +43,20 @@ def offsets(ranges: Iterable[KitRange], distance_m: float) -> list[Offset]:
         by_pair[one.to, one.by].append(one.range_m)
     found = []
     for (to, by), ranges_m in by_pair.items():
-        middle_m = median(ranges_m)
-        apart_m = [abs(range_m - middle_m) for range_m in ranges_m]
-        scatter_m = quantiles(apart_m, n=10, method="inclusive")[-1] if apart_m[1:] else 0.0
-        doubt = _doubt(len(ranges_m), middle_m - distance_m, scatter_m)
-        found.append(Offset(to, by, len(ranges_m), round(middle_m - distance_m, 3), round(scatter_m, 3), doubt))
+        median_m = median(ranges_m)
+        deviations_m = [abs(range_m - median_m) for range_m in ranges_m]
+        scatter_m = quantiles(deviations_m, n=10, method="inclusive")[-1] if deviations_m[1:] else 0.0
+        doubt = _doubt(len(ranges_m), median_m - distance_m, scatter_m)
+        found.append(
+            Offset(
+                to,
+                by,
+                ranges=len(ranges_m),
+                offset_m=round(median_m - distance_m, 3),
+                scatter_m=round(scatter_m, 3),
+                doubt=doubt,
+            )
+        )
     return sorted(found, key=lambda one: abs(one.offset_m))
 
 

@@ -17,7 +17,7 @@ POLLS_EVERY_S: Final = 0.025
 OPENS_EVERY_S: Final = 0.5
 
 MOST_READS: Final = 32
-"""Of one poll, 4 kB each. A port that never runs dry must not keep its caller."""
+"""Greatest number of reads of 4 kB in one poll. A port that never runs dry must not block its caller."""
 
 _TAKEN: Final = "is in use by another program; end that program, or name another port"
 _FAULTS: Final = {
@@ -32,11 +32,11 @@ class SerialKit:
     """Reads a kit, and sends it its commands. Call :meth:`poll` every :data:`POLLS_EVERY_S`.
 
     Args:
-        kit: its kind.
+        kit: the kind of kit.
         port: the path of its serial device.
-        role: that it is to have; None: it keeps its own.
-        baud: None: the usual rate of its kind.
-        stands_alone: whether it must later take up its role without a computer.
+        role: the role that the kit is to have; None: it keeps its own.
+        baud: the baud rate; None: the usual rate of this kind of kit.
+        stands_alone: whether the kit must later take up its role without a computer.
     """
 
     def __init__(
@@ -49,7 +49,7 @@ class SerialKit:
         self._stands_alone = stands_alone
         self._serial: serial.Serial | None = None
         self.conversation: Conversation | None = None
-        """None while the port is not open."""
+        """The state of the connection; None while the port is not open."""
         self._tried_s = -math.inf
         self._fault = ""
 
@@ -75,7 +75,7 @@ class SerialKit:
         return ranges
 
     def trouble(self, now_s: float) -> str:
-        """What is wrong with the port or the kit, and after a semicolon what to do; empty if nothing is."""
+        """Return the problem with the port or the kit, and a remedy after a semicolon; empty if there is none."""
         if self.conversation is None:
             return self._fault and f"{self._port} {self._fault}"
         trouble = self.conversation.trouble(now_s)
