@@ -1,7 +1,7 @@
 """Tells an operator of orders that this voter has dropped for their envelopes or their sequence numbers.
 
 Orders overtake each other, so a dropped one may well arrive again and count. A refusal would end the operator's
-repetitions. So it waits, and is withdrawn if the order arrives in a sound envelope meanwhile.
+repetitions. So the refusal is delayed, and is withdrawn if the order arrives in a valid envelope meanwhile.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ WAITS_S: Final = 2.0
 """Time from the first dropped message of an order to its refusal."""
 
 MOST_WAITING: Final = 64
-"""Most refusals that wait. Further orders get a reply only to a later repetition."""
+"""Greatest number of delayed refusals. Further orders get a reply only to a later repetition."""
 
 
 class _Dropped(NamedTuple):
@@ -27,7 +27,7 @@ class _Dropped(NamedTuple):
 
 
 class DroppedOrders:
-    """The refusals that wait, by the ids of their orders."""
+    """The delayed refusals, by the ids of their orders."""
 
     def __init__(self) -> None:
         self._waiting: dict[str, _Dropped] = {}
@@ -41,7 +41,7 @@ class DroppedOrders:
             self._waiting.setdefault(order.correlation, _Dropped(order, why, now_s + WAITS_S))
 
     def withdraw(self, correlation: str) -> None:
-        """Note that an order has arrived in a sound envelope."""
+        """Note that an order has arrived in a valid envelope."""
         self._waiting.pop(correlation, None)
 
     def refuse(self, ledger: Ledger, now_s: float) -> Iterator[Publish]:

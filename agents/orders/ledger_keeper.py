@@ -1,4 +1,4 @@
-"""The part of a voter that keeps its ledger equal to those of the voters that it hears."""
+"""The component of a voter that keeps its ledger equal to the ledgers of the voters that it hears."""
 
 from __future__ import annotations
 
@@ -47,15 +47,15 @@ class LedgerKeeper:
         self._noted: object = None
         """Digest and flags of this voter's own last confirmation."""
         self._doubted: set[str] = set()
-        """The voters of which the log says that they have sent an entry that does not count."""
+        """The voters for which an invalid entry has been logged already."""
 
     @property
     def next_s(self) -> float:
-        """When an answer is due. For all else its body wakes the mind often enough."""
+        """Time at which a reply is due. For everything else, the body's events call this component often enough."""
         return self._exchange.next_s
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Merge what another voter sends, and say what is due."""
+        """Merge the entries that another voter sends, and publish a report if one is due."""
         if isinstance(event, Heard):
             sender = event.envelope.sender
             report = event.envelope.body
@@ -66,14 +66,16 @@ class LedgerKeeper:
         if voter not in self._others:
             return
         book = self._book
+
         new = [entry for entry in report.entries if mark_of(entry) not in book.ledger.marks]
-        sound = [entry for entry in new if self._is_sound(entry, new, now_s)]
-        if sound:
-            book.add(sound, is_shared=True)
-        if len(sound) < len(new) and voter not in self._doubted:
+        valid = [entry for entry in new if self._is_sound(entry, new, now_s)]
+        if valid:
+            book.add(valid, is_shared=True)
+        if len(valid) < len(new) and voter not in self._doubted:
             self._doubted.add(voter)
             text = f"refused an order that {voter} has passed on: it is malformed, unsigned, or from another run"
             yield Record(LogLine(level="warning", text=text))
+
         if report.marks is None:
             self._unmatched[voter] = report
         else:
@@ -83,7 +85,7 @@ class LedgerKeeper:
         self._exchange.hear(voter, report, book.ledger, now_s)
 
     def _is_sound(self, entry: LedgerEntry, beside: Sequence[LedgerEntry], now_s: float) -> bool:
-        """Whether an entry counts, and names not too many orders once it is merged with its other versions."""
+        """Whether an entry is valid, and does not name too many orders once it is merged with its other versions."""
         order = entry.order
         briefing = self._briefing
         if object_to_form(order, briefing.team, briefing.planning) or entry.subject not in subjects_of(order):

@@ -1,4 +1,4 @@
-"""Why a team refuses an order, in words for the operator. An empty text means that there is no objection."""
+"""The reasons for which a team refuses an order, worded for the operator. An empty text means no objection."""
 
 from __future__ import annotations
 
@@ -20,28 +20,31 @@ LONGEST_M: Final = 200.0
 
 MOST_AREA_ORDERS: Final = {"close": KEPT_AREAS // 4, "open": KEPT_AREAS // 2}
 """Number of ``close`` and ``open`` orders together after which a run refuses each kind. The rest of the ledger is room
-for parts that meet."""
+for the orders of partitions that merge."""
 
 NO_CREW: Final = "this mission has no crew: give an order that names no agent"
 
 
 def object_to_form(order: OperatorOrder, team: Team, planning: PlanningChoices) -> str:
-    """Why this team can never follow an order. All voters come to the same result."""
+    """Return the reason why this team can never follow an order. All voters come to the same result."""
     if isinstance(order, UnreadableOrder):
         return order.fault
     steers = planning.motion == "steering"
     if order.ends and (order.what not in ("go_on", "open") or order.only_seen):
         return "only 'go_on', and 'open' without 'only_seen', can name the orders that they end"
+
     if order.what in ("close", "open"):
         if steers:
             return _object_to_shape(order)
         return "robots that drive in stages keep to the map as drawn: change its file, or remove planning.motion"
     if order.what == "locate":
         return _object_to_locating(order, team)
+
     if order.robot is not None and order.robot not in team.robots:
         return f"{order.robot} is not a robot of this team: choose one of {', '.join(sorted(team.robots))}"
     if objection := _object_to_person(order, team):
         return objection
+
     if order.what in ("leave", "free", "go") and order.robot is None and order.agent is None:
         return f"the order '{order.what}' needs a robot: name one"
     if order.what == "free" and not steers:
@@ -56,14 +59,14 @@ def object_to_form(order: OperatorOrder, team: Team, planning: PlanningChoices) 
 def object_at_present(
     order: OperatorOrder, team: Team, ledger: Ledger, positions: Mapping[str, Point], possible: Environment
 ) -> str:
-    """Why the team cannot follow a well-formed order now, as far as one voter knows.
+    """Return the reason why the team cannot follow a well-formed order now, as far as one voter knows.
 
     Args:
         order: the order.
         team: has the robots' size.
         ledger: has the other orders.
-        positions: of the base station, and of each robot that reports one.
-        possible: all that is not known to be wall.
+        positions: the positions of the base station, and of each robot that reports one.
+        possible: the floor that is not known to be wall.
     """
     if order.what == "free" and order.robot in positions:
         return f"{order.robot} still reports its position: take it off the floor and switch it off first"
@@ -72,6 +75,7 @@ def object_at_present(
         return "" if is_on_floor else "that position is inside a wall or off the map: give one on the floor"
     if order.place is not None:
         return _object_to_place(order.place, order.robot, ledger.instructions, 2.0 * team.envelope.clear_radius_m)
+
     if order.area is None:
         return ""
     if len(ledger.about(AREAS)) >= (most := MOST_AREA_ORDERS[order.what]):
@@ -86,7 +90,7 @@ def object_at_present(
 
 
 def object_to_age(age_s: float) -> str:
-    """Why a ``locate`` is of no use that is ``age_s`` old by its operator's clock."""
+    """Return the reason to refuse a ``locate`` that is ``age_s`` old by its operator's clock."""
     if age_s < KEPT_S:
         return ""
     return f"the position is {age_s:.0f} s old by its operator's clock: set that clock, and give the order again"
@@ -107,7 +111,7 @@ def _object_to_locating(order: OperatorOrder, team: Team) -> str:
 
 
 def _object_to_name(order: OperatorOrder, crew: Sequence[str]) -> str:
-    """Why an order that is about a person names nobody of this mission."""
+    """Return the reason to refuse an order about a person if it names no person of this mission."""
     if not crew:
         return "" if order.agent is None else NO_CREW
     if order.agent not in crew:

@@ -1,7 +1,7 @@
-"""The part of a voter that takes operators' orders into its ledger, and replies.
+"""The component of a voter that enters operators' orders in its ledger, and replies.
 
 Every voter takes ``hold``, and ``leave`` for a robot, at once: no voter could object to these where another does not.
-The other orders depend on what a voter knows, so one voter of each part should judge them. The leader does so at once.
+The other orders depend on what a voter knows, so one voter in a partition should judge them. The leader does at once.
 Any other voter waits for a later repetition, which comes only if nobody has refused the order meanwhile.
 
 Only the leader accepts an order: when a majority has confirmed it, and the deployment or the map has it.
@@ -36,18 +36,22 @@ LOOKING: Final = "checking a position"
 """Name of the job that finds out whether a robot can go somewhere, or an area can be closed."""
 
 LEADERLESS_S: Final = 0.4
+"""Time for which the first voter of a partition without a leader waits before it judges an order."""
+
 STAND_IN_S: Final = 2.0
-"""How long the first voter of a part without a leader waits before it judges an order, and how long all others wait."""
+"""Time for which any other voter that does not lead waits before it judges an order."""
 
 REPLY_S: Final = 0.2
+"""Least time between two equal replies of the voter that speaks for its partition."""
+
 STAND_IN_REPLY_S: Final = 1.0
-"""Least time between two equal replies of the voter that speaks for its part, and before each reply of any other."""
+"""Least time before each reply of any other voter."""
 
 OPEN_S: Final = 10.0
 """Time after the last repetition of an order for which the operator is told of news."""
 
 REMEMBERED: Final = 64
-"""Most orders whose replies are remembered."""
+"""Greatest number of orders whose replies are remembered."""
 
 
 @dataclass
@@ -57,10 +61,11 @@ class _Request:
     order: OperatorOrder
     arrival: Arrival
     first_s: float
+    """Time at which the order first arrived."""
     latest_s: float
-    """When it arrived first, and last."""
+    """Time at which its latest repetition arrived."""
     ignored: tuple[str, ...] = ()
-    """The unknown fields of its last repetition."""
+    """The unknown fields in the order's latest repetition."""
     is_judged: bool = False
     refusal: str = ""
     is_accepted: bool = False
@@ -69,9 +74,9 @@ class _Request:
 
 
 class OrderClerk:
-    """Judges the orders that operators send, and tells them who has confirmed.
+    """Judges the orders that operators send, and tells them which voters have confirmed.
 
-    It needs no wake-ups of its own: every body wakes its mind often.
+    It needs no timer of its own, because the body's events call it often.
 
     Args:
         briefing: has the team, and says which orders it can follow.
@@ -79,8 +84,8 @@ class OrderClerk:
         orders: has the ledger, and the last deployment.
         notary: checks run and signature of an order.
         team_map: has the map in force.
-        position_of: returns where a robot is, this one too; None if it is not heard.
-        object_to_sending: returns why a robot's battery does not let it be sent anywhere at a mission time, or nothing.
+        position_of: returns the position of a robot, including this one; None if that robot is not heard.
+        object_to_sending: returns why a robot's battery does not let it be sent anywhere at a mission time, or "".
     """
 
     hears = frozenset({"order", "ledger"})
@@ -109,7 +114,7 @@ class OrderClerk:
         self._dropped = DroppedOrders()
         self._open_until_s = -math.inf
         self._looking: tuple[_Request, int, OrderProof | None] | None = None
-        """The order that a job looks at, when it was given, and its proof."""
+        """The order that a job is checking, the time at which it was given, and its proof."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Judge an order if it is this voter's turn, and reply."""
@@ -138,11 +143,13 @@ class OrderClerk:
                 del self._requests[next(iter(self._requests))]
             if not isinstance(order, UnreadableOrder):
                 yield Record(OrderReceived(operator=heard.envelope.sender, order=order))
+
         if not heard.dropped:
             self._dropped.withdraw(order.correlation)
         request.latest_s = now_s
         request.ignored = heard.ignored
         self._open_until_s = now_s + OPEN_S
+
         request.is_judged = request.is_judged or bool(self._book.ledger.entries_of(order))
         is_turn = self._looking is None and now_s >= request.first_s + self._wait_s(now_s)
         if not request.is_judged and (is_turn or is_urgent(order)):
@@ -151,7 +158,7 @@ class OrderClerk:
         yield from self._reply(request, now_s, is_asked=True)
 
     def _wait_s(self, now_s: float) -> float:
-        """How long this voter leaves a new order to the others."""
+        """Return the time for which this voter leaves a new order to the other voters."""
         allegiance = self._allegiance
         if allegiance.leads(now_s):
             return 0.0
@@ -166,11 +173,13 @@ class OrderClerk:
         proof = None
         if (signed := heard.signed) is not None:
             proof = OrderProof(operator=heard.envelope.sender, payload=signed.payload, seal=signed.seal)
+
         request.refusal = self._object(order, proof)
         if not request.refusal and order.what == "go" and order.robot is not None:
             request.refusal = self._object_to_sending(order.robot, now_s)
         if request.refusal:
             return
+
         given = self._notary.date(order, heard.envelope.sent_at_s, proof, now_s)
         if isinstance(given, str):
             request.refusal = given
@@ -204,7 +213,7 @@ class OrderClerk:
         return object_to_age(arrived_s - given_ms / 1e3) or self._take(request, given_ms, proof)
 
     def _take(self, request: _Request, given_ms: int, proof: OrderProof | None) -> str:
-        """Enter an order in the ledger. Return why that is impossible, or nothing."""
+        """Enter an order in the ledger. Return the reason why that is impossible, or an empty text."""
         order = request.order
         ledger = self._book.ledger
         if ledger.entries_of(order):  # another voter was faster than the job
@@ -220,7 +229,7 @@ class OrderClerk:
         return ""
 
     def _reply(self, request: _Request, now_s: float, *, is_asked: bool) -> Iterator[Effect]:
-        """Reply to a repetition. The voter that speaks for its part also tells news at once."""
+        """Reply to a repetition. The voter that speaks for its partition also sends news at once."""
         speaks = self._wait_s(now_s) < STAND_IN_S
         if not speaks and not (is_asked and now_s >= request.first_s + STAND_IN_REPLY_S):
             return
@@ -233,7 +242,7 @@ class OrderClerk:
             yield Publish(reply)
 
     def _conclude(self, request: _Request, now_s: float) -> OrderReply | None:
-        """What this voter can say of an order; None if there is nothing that the operator would understand."""
+        """Return this voter's reply to an order; None if it has nothing that the operator would understand."""
         order = request.order
         voters = self._team.voters.voters
         entries = self._book.ledger.entries_of(order)
@@ -242,10 +251,12 @@ class OrderClerk:
             return OrderReply(correlation=order.correlation, accepted=False, reason=reason, ignored=request.ignored)
         if not entries:
             return request.said if request.is_accepted else None
+
         confirmed = self._book.receipts.confirmed(entries, voters)
         request.is_accepted = request.is_accepted or self._accepts(entries, confirmed, now_s)
         if not (request.is_accepted or (order.progress and confirmed)):
             return None
+
         freed = {one.robot for one in self._orders.instructions if one.what == "free"}
         unconfirmed = tuple(voter for voter in voters if voter not in confirmed and voter not in freed)
         return OrderReply(

@@ -1,4 +1,4 @@
-"""The part of a voter that begins a person's track anew where an operator says that the person is."""
+"""The component of a voter that restarts a person's track at the position that an operator gives."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ class PersonLocator:
 
     Args:
         book: has this voter's ledger.
-        tracks: those of the persons with steps, by the name that orders use: None for a person without one.
+        tracks: the tracks of the persons with steps, by the name that orders use. None is a person without a name.
         began_s: when the run began, seconds since 1970.
     """
 
