@@ -45,9 +45,9 @@ def read_authorities(file: Path, passwords: Sequence[str], variable: str) -> Cer
     """The certificates of a trust store.
 
     Args:
-        file: has one or more.
-        passwords: are tried in turn, after none.
-        variable: of the environment, in which the user can give the password.
+        file: a file with one or more certificates.
+        passwords: the passwords to try in turn, after trying without one.
+        variable: the environment variable in which the user can give the password.
 
     Raises:
         KeyFault: the file is missing, locked or damaged, or has no certificate.
@@ -61,10 +61,10 @@ def read_own_certificate(
     """A certificate with its private key, and those of its issuers.
 
     Args:
-        file: has the certificates in any order, and perhaps the key.
-        key_file: has the key otherwise.
-        passwords: are tried in turn, after none.
-        variable: of the environment, in which the user can give the password.
+        file: a file with the certificates in any order, and perhaps the key.
+        key_file: the file with the key, if that is not in ``file``.
+        passwords: the passwords to try in turn, after trying without one.
+        variable: the environment variable in which the user can give the password.
 
     Raises:
         KeyFault: a file is missing, locked or damaged; or there is no key that fits a certificate.

@@ -1,4 +1,4 @@
-"""Certificates (X.509, Ed25519) of an authority, and of those whom it knows.
+"""Certificates (X.509, Ed25519) of an authority, and of the holders to whom it issues them.
 
 One certificate serves both the links (TLS) and the signatures of messages. Its serial number is the time at which it
 was made, in nanoseconds since 1970: to revoke a name is to refuse all of its certificates up to a time.
@@ -26,8 +26,8 @@ from protocol.credentials.holders import Holder, KeyFault, Office
 AUTHORITY: Final = "authority"
 
 VALID_FROM: Final = datetime(1970, 1, 1, tzinfo=UTC)
-"""A computer without a battery clock wakes at any earlier date, and TLS judges certificates by that date. A later
-beginning would protect nothing, because no key exists before its certificate."""
+"""Start of every certificate's validity. A computer without a battery clock may wake at any earlier date, and TLS
+judges certificates by that date. A later start would protect nothing, because no key exists before its certificate."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,13 +42,13 @@ class Credential:
         return self.key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
 
     def certificate_pem(self) -> bytes:
-        """The certificate."""
+        """The certificate, as PEM."""
         return self.certificate.public_bytes(Encoding.PEM)
 
 
 @dataclass(frozen=True, slots=True)
 class Certified:
-    """What a certificate of the authority says. Times are seconds since 1970."""
+    """The content of a certificate that the authority has signed. Times are seconds since 1970."""
 
     holder: Holder
     public_key: Ed25519PublicKey
@@ -58,7 +58,7 @@ class Certified:
 
 
 def make_authority(now_ns: int, days: float) -> Credential:
-    """A new authority, which nobody but itself vouches for."""
+    """Make a new authority with a self-signed certificate."""
     key = Ed25519PrivateKey.generate()
     name = _subject(AUTHORITY, AUTHORITY)
     certificate = (
@@ -70,7 +70,7 @@ def make_authority(now_ns: int, days: float) -> Credential:
 
 
 def issue(authority: Credential, holder: Holder, now_ns: int, days: float) -> Credential:
-    """A new key for somebody, and the authority's certificate for it."""
+    """Make a new key for a holder, and the authority's certificate for it."""
     key = Ed25519PrivateKey.generate()
     usage = x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH, ExtendedKeyUsageOID.CLIENT_AUTH])
     certificate = (
@@ -99,7 +99,7 @@ def read_credential(certificate_pem: bytes, key_pem: bytes) -> Credential:
 
 
 def read_certificate(pem: bytes) -> x509.Certificate:
-    """Read a certificate. Raises KeyFault if it is none."""
+    """Read a certificate. Raises KeyFault if the bytes hold none."""
     try:
         return x509.load_pem_x509_certificate(pem)
     except ValueError as problem:
@@ -107,7 +107,7 @@ def read_certificate(pem: bytes) -> x509.Certificate:
 
 
 def recognise(certificate: x509.Certificate, authority: x509.Certificate) -> Certified | None:
-    """What a certificate says, if this authority has signed it. About 0.3 ms."""
+    """Return the content of a certificate if this authority has signed it; else None. Takes about 0.3 ms."""
     try:
         certificate.verify_directly_issued_by(authority)
     except (ValueError, TypeError, InvalidSignature):
@@ -119,7 +119,11 @@ def recognise(certificate: x509.Certificate, authority: x509.Certificate) -> Cer
     begins = certificate.not_valid_before_utc
     ends = certificate.not_valid_after_utc
     return Certified(
-        Holder(name, cast(Office, office)), public_key, certificate.serial_number, begins.timestamp(), ends.timestamp()
+        holder=Holder(name, cast(Office, office)),
+        public_key=public_key,
+        made_ns=certificate.serial_number,
+        begins_s=begins.timestamp(),
+        ends_s=ends.timestamp(),
     )
 
 

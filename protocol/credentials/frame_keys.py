@@ -26,18 +26,18 @@ _decode = msgspec.msgpack.Decoder(tuple[bytes, Introduction]).decode
 
 
 class FrameCipher:
-    """A :class:`protocol.relaying.frames.Cipher`. The head of a frame is its nonce, and so is authenticated."""
+    """A :class:`protocol.relaying.frames.Cipher`. The header of a frame is its nonce, and so is authenticated."""
 
     def __init__(self, ours: bytes, theirs: bytes) -> None:
         self._ours = ChaCha20Poly1305(ours)
         self._theirs = ChaCha20Poly1305(theirs)
 
     def lock(self, head: bytes, content: bytes) -> bytes:
-        """What follows the head of a frame. No head may be used twice."""
+        """Encrypt the content that follows a frame's header. No header may be used twice."""
         return self._ours.encrypt(head.ljust(_NONCE_BYTES, b"\0"), content, None)
 
     def unlock(self, head: bytes, locked: bytes) -> bytes | None:
-        """The content of a frame of the other process; None if it is none, or was altered."""
+        """Decrypt a frame of the other process; None if it is not from that process, or was altered."""
         try:
             return self._theirs.decrypt(head.ljust(_NONCE_BYTES, b"\0"), locked, None)
         except InvalidTag:
@@ -48,11 +48,11 @@ class FrameKeys:
     """The :class:`protocol.relaying.frames.LinkKeys` of a peer's process.
 
     Args:
-        team: its name.
-        certificate: of the peer, in DER form.
-        shared_keys: of the process.
-        recognise: says what a certificate names; None if another authority has issued it.
-        doubt: says why a certificate counts for nothing now.
+        team: the team's name.
+        certificate: the peer's certificate, in DER form.
+        shared_keys: the shared keys of the process.
+        recognise: returns the content of a certificate; None if another authority has issued it.
+        doubt: returns the reason why a certificate is invalid now.
     """
 
     def __init__(
@@ -69,7 +69,7 @@ class FrameKeys:
         self._recognise = recognise
         self._doubt = doubt
         self._met: dict[str, tuple[Certified, int]] = {}
-        """Name → the certificate of its latest process, and when that began."""
+        """Name → the certificate of its latest process, and the time at which that process began."""
 
     def meet(self, name: str, introduction: bytes) -> FrameCipher | Doubt:
         """The cipher for a new process of a peer, or why it is refused. The text is empty if the process is not new."""
@@ -84,12 +84,12 @@ class FrameKeys:
             return f"{known.holder.name} signed it, but may not speak as {name}"
         before = self._met.get(name)
         if before is not None and (known.made_ns, introduced.made_us) <= (before[0].made_ns, before[1]):
-            return ""  # so a replayed introduction never brings a key back, whose nonces have been used
+            return ""  # so a replayed introduction never restores a key whose nonces have been used
         if (keys := self._shared_keys.derive(self._purpose, known, introduced)) is None:
             return "it was altered"
         self._met[name] = known, introduced.made_us
         return FrameCipher(*keys)
 
     def doubt(self, name: str) -> Doubt:
-        """Why a peer that has been met counts for nothing any more; empty: it counts."""
+        """Return the reason why the certificate of a known peer is no longer valid; empty if it is valid."""
         return self._doubt(self._met[name][0])

@@ -1,4 +1,4 @@
-"""Who holds a key, and what they may say under which name."""
+"""The holders of keys, their offices, and the messages that each may publish."""
 
 from __future__ import annotations
 
@@ -15,17 +15,17 @@ ON_THE_ROSTER: Final[frozenset[Office]] = frozenset({"peer", "router"})
 """The offices of the team's own processes, which exchange frames."""
 
 Doubt: TypeAlias = str
-"""Why a message is refused; empty: it is authentic."""
+"""The reason why a message is refused; empty if it is authentic."""
 
 REPLAYED: Final = "it was replayed"
 
 FRESH_S: Final = 10.0
-"""Greatest age of a message, and of the votes for the sender of an order. Clocks must agree to that."""
+"""Greatest age of a message, and of the votes for the sender of an order. Clocks must agree to within this time."""
 
 TOO_OLD: Final = f"it was signed more than {FRESH_S:g} s ago, or by a clock that is wrong"
 
 LAUNCHER: Final = "launcher"
-"""The operator as which ``sightline run`` and ``sightline goal`` speak."""
+"""The operator name under which ``sightline run`` and ``sightline goal`` publish."""
 
 _PEER: Final = re.compile(r"base|agent|robot[0-9]{1,3}")
 _ROUTER: Final = re.compile(r"router[0-9]{1,3}")
@@ -38,15 +38,16 @@ _BODY_SAYS: Final = frozenset({"pose", "path", "range", "link", "scan", "battery
 _ROUTER_SAYS: Final = frozenset(
     {"heartbeat", "links", "addresses", "sensor_faults", "probe_reply", "neighbours", keys.HOP}
 )
-"""A router lies unguarded on the floor, so its key is good only for relaying and for reports about itself."""
+"""The kinds of messages that a router may publish. It lies unguarded on the floor, so its key is good only for relaying
+and for reports about itself."""
 
 
 class KeyFault(ValueError):
-    """Keys that are missing, damaged or void; the text says which, and what to do where keys are made.
+    """Credentials are missing, damaged or invalid. The text says which, and what to do on the host that issues them.
 
     Args:
-        fault: what is wrong.
-        remedy: what to do; empty if ``fault`` says it.
+        fault: the problem.
+        remedy: the action to take; empty if ``fault`` includes it.
     """
 
     def __init__(self, fault: str, remedy: str = "") -> None:
@@ -55,7 +56,7 @@ class KeyFault(ValueError):
 
 
 class Holder(NamedTuple):
-    """Whom a certificate names."""
+    """The name and the office that a certificate states."""
 
     name: str
     office: Office
@@ -65,7 +66,7 @@ class Holder(NamedTuple):
         return self.name == name and self.office in ON_THE_ROSTER
 
     def may_say(self, key: str) -> bool:
-        """Whether a message under this key may be the holder's: nobody speaks for another."""
+        """Whether the holder may publish under this zenoh key. Nobody may publish for another."""
         address = keys.parse(key)
         if self.office == "router" and (address is None or address.kind not in _ROUTER_SAYS):
             return False
@@ -81,10 +82,10 @@ class Holder(NamedTuple):
 
 
 class Speaker(NamedTuple):
-    """Who has signed a question or an answer."""
+    """The signer of a request or a reply."""
 
     name: str = ""
-    """Empty if nobody known has, or the team has no keys."""
+    """The signer's name; empty if the signer is unknown, or the team has no credentials."""
     doubt: Doubt = ""
 
 
@@ -111,7 +112,7 @@ def holder_named(name: str) -> Holder:
 
 
 def why_unprotected(endpoint: str) -> str:
-    """Why a team with keys must not use an endpoint, and what to do; empty if TLS with its keys protects the link."""
+    """Return why a team with credentials must not use an endpoint, with a remedy; empty if their TLS protects it."""
     scheme = endpoint.partition("/")[0]
     if scheme not in ("tcp", "tls"):
         return f"{endpoint} uses '{scheme}', and credentials encrypt only tcp and tls links; write it as tcp/HOST:PORT"
@@ -122,7 +123,7 @@ def why_unprotected(endpoint: str) -> str:
 
 
 def is_exposed(endpoint: str) -> bool:
-    """Whether other machines can reach an endpoint like ``tcp/HOST:PORT``, so that it needs keys."""
+    """Whether other machines can reach an endpoint like ``tcp/HOST:PORT``, so that it needs credentials."""
     host = endpoint.partition("/")[2].rpartition(":")[0].strip("[]")
     try:
         return not ip_address(host).is_loopback

@@ -1,4 +1,4 @@
-"""One holder of a key on a bus: seals what it says, judges what it hears, and protects its links."""
+"""The identity of one key's holder on a bus: it seals and checks messages, and protects the links."""
 
 from __future__ import annotations
 
@@ -19,21 +19,21 @@ from protocol.credentials.verifier import MessageVerifier
 from protocol.election.roster import Roster
 
 LOOK_S: Final = 1.0
-"""Period at which it is checked whether somebody was revoked."""
+"""Time between two checks of the list of revoked names."""
 
 
 class Identity:
     """Seals the messages of one key's holder, and checks those of others.
 
     Args:
-        folder: of the keys.
-        name: whose private key is there.
+        folder: the folder of the credentials.
+        name: the holder whose private key is in that folder.
         voters: the team's roster, which says whose votes make a leader. Names alone stand for a roster that breaks no
             ties. Without any voter, every ``deployment`` is refused.
-        clock: seconds since 1970.
+        clock: returns the seconds since 1970.
 
     Raises:
-        KeyFault: its keys are missing, damaged or void.
+        KeyFault: the holder's credentials are missing, damaged or invalid.
     """
 
     def __init__(
@@ -44,7 +44,7 @@ class Identity:
         self._clock = clock
         credential = self._folder.credential(name, clock())
         shared_keys = None
-        if self._folder.office(name) in ON_THE_ROSTER:  # others speak and listen little
+        if self._folder.office(name) in ON_THE_ROSTER:  # other holders exchange few messages
             shared_keys = SharedKeys(name, credential, clock())
         self._signer = Signer(credential, shared_keys)
         self._shared_keys = shared_keys
@@ -55,7 +55,7 @@ class Identity:
 
     @property
     def settings(self) -> dict[str, object]:
-        """What zenoh needs for links by mutual TLS. Addresses are not in certificates, as those of robots change."""
+        """The settings of zenoh for mutual TLS. Certificates name no addresses, because those of robots change."""
         folder = self._folder.path
         certificate = str(folder / f"{self.name}.crt")
         private_key = str(folder / f"{self.name}.key")
@@ -80,7 +80,7 @@ class Identity:
     def judge(
         self, key: str, payload: bytes, attachment: bytes | None, *, asked: bool = False, brought_by: str = ""
     ) -> Doubt:
-        """Why :meth:`~protocol.credentials.verifier.MessageVerifier.judge` refuses a message; empty: it does not."""
+        """Return why :meth:`~protocol.credentials.verifier.MessageVerifier.judge` refuses a message; else empty."""
         self._look()
         refusal = self._verifier.judge(key, payload, attachment, self._clock(), asked=asked, brought_by=brought_by)
         if not refusal and attachment is not None and keys.route(key) == ("vote", self.name):
@@ -88,7 +88,7 @@ class Identity:
         return refusal
 
     def frame_keys(self, team: str) -> FrameKeys:
-        """The keys for the frames of this peer. Ask only once, or nonces would be used twice."""
+        """Return the keys for the frames of this peer. Call this only once, or nonces would be used twice."""
         assert self._shared_keys is not None  # only peers send frames
 
         def doubt(known: Certified | None) -> Doubt:
@@ -98,28 +98,28 @@ class Identity:
         return FrameKeys(team, self._signer.certificate, self._shared_keys, self._verifier.recognise, doubt)
 
     def speaker(self, key: str, content: bytes, attachment: bytes | None) -> Speaker:
-        """Who has signed a question or an answer (:class:`~protocol.buses.questions.QuestionBus`)."""
+        """Return the signer of a request or a reply (:class:`~protocol.buses.questions.QuestionBus`)."""
         self._look()
         return self._verifier.speaker(key, content, attachment, self._clock())
 
     def witness(self, key: str, payload: bytes, attachment: bytes) -> float | None:
-        """When a message was signed, as :meth:`~protocol.credentials.verifier.MessageVerifier.witness` says."""
+        """Return a message's signing time, as :meth:`~protocol.credentials.verifier.MessageVerifier.witness` does."""
         self._look()
         return self._verifier.witness(key, payload, attachment)
 
     def _look(self) -> None:
-        """See now and then whether somebody was revoked."""
+        """Reload the list of revoked names if it has changed, at most once in :data:`LOOK_S`."""
         if time.monotonic() - self._looked_s <= LOOK_S:
             return
         self._looked_s = time.monotonic()
         version = self._revoked_at()
         if version != self._version:
-            with suppress(KeyFault):  # somebody is just copying it
+            with suppress(KeyFault):  # the file may be half copied
                 self._verifier.revoked = self._folder.revoked()
                 self._version = version
 
     def _revoked_at(self) -> int:
-        """When the list of revoked names was written; 0: there is none."""
+        """Return the modification time of the list of revoked names; 0 if there is no list."""
         try:
             return (self._folder.path / REVOKED).stat().st_mtime_ns
         except OSError:

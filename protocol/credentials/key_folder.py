@@ -1,4 +1,4 @@
-"""The folder that holds the keys of a team: who is made, revoked and known there.
+"""The folder that holds the credentials of a team. It issues, revokes and lists them.
 
 ===================  ============================================================================
 ``authority.crt``    certificate of the authority; every host needs it
@@ -44,7 +44,7 @@ class KeyFolder:
     """The keys of a team. All methods raise :class:`KeyFault` if a file is missing or damaged, or cannot be written.
 
     Args:
-        path: of the folder.
+        path: the path of the folder.
     """
 
     def __init__(self, path: Path) -> None:
@@ -58,7 +58,7 @@ class KeyFolder:
         self._write(AUTHORITY, make_authority(time.time_ns(), AUTHORITY_DAYS))
 
     def add(self, name: str, days: float = VALID_DAYS, *, office: Office | None = None) -> None:
-        """Make a key and a certificate for a name. Those that it had stay valid unless they are revoked.
+        """Make a key and a certificate for a name. Its earlier certificates stay valid unless they are revoked.
 
         Without ``office``, a name keeps the office that it has here. Persons and routers can have any name, so only
         their scenario tells their office.
@@ -67,7 +67,7 @@ class KeyFolder:
         self._write(name, issue(self._read(AUTHORITY), holder, time.time_ns(), days))
 
     def office(self, name: str) -> Office:
-        """What a name's certificate makes of its holder; without a readable certificate, what the name suggests."""
+        """Return the office in a name's certificate. Without a readable one, infer the office from the name."""
         with suppress(KeyFault):
             if (known := recognise(self._certificate(name), self.authority())) is not None:
                 return known.holder.office
@@ -82,7 +82,7 @@ class KeyFolder:
         self._replace(REVOKED, msgspec.json.encode({**self.revoked(), name: time.time_ns()}), 0o644)
 
     def revoked(self) -> dict[str, int]:
-        """Name → its certificates made until then, nanoseconds since 1970, are void."""
+        """Return name → time of revocation, in nanoseconds since 1970. Certificates made until then are void."""
         try:
             return msgspec.json.decode((self.path / REVOKED).read_bytes(), type=dict[str, int])
         except FileNotFoundError:
@@ -91,7 +91,7 @@ class KeyFolder:
             raise KeyFault(f"{self.path / REVOKED} cannot be read: {problem}") from problem
 
     def names(self) -> list[str]:
-        """Who has a certificate here, void or not."""
+        """Return the names that have a certificate here, valid or not."""
         return sorted(file.stem for file in self.path.glob("*.crt") if file.stem != AUTHORITY)
 
     def authority(self) -> x509.Certificate:
@@ -109,17 +109,17 @@ class KeyFolder:
         return credential
 
     def doubt(self, name: str, now_s: float) -> str:
-        """Why a name's certificate counts for nothing at a time; empty: it counts."""
+        """Return the reason why a name's certificate is invalid at a time; empty if it is valid."""
         verifier = MessageVerifier(self.authority())
         verifier.revoked = self.revoked()
         return verifier.doubt(recognise(self._certificate(name), self.authority()), now_s)
 
     def ends_s(self, name: str) -> float:
-        """Until when a certificate is valid, seconds since 1970."""
+        """Return the expiry time of a name's certificate, in seconds since 1970."""
         return self._certificate(name).not_valid_after_utc.timestamp()
 
     def hand_out(self, names: Collection[str], folder: Path) -> None:
-        """Copy what the host of these names needs, and no other private key, to another folder."""
+        """Copy the files that the host of these names needs, and no other private key, to another folder."""
         other = KeyFolder(folder)
         other._make()
         other._replace(f"{AUTHORITY}.crt", self._bytes(f"{AUTHORITY}.crt"), 0o644)
@@ -167,7 +167,7 @@ class KeyFolder:
         self._replace(f"{name}.crt", credential.certificate_pem(), 0o644)
 
     def _replace(self, file: str, content: bytes, mode: int) -> None:
-        """Write a file at once or not at all; it never exists with a wider mode."""
+        """Write a file atomically. It never exists with a wider mode."""
         new = self.path / f".{file}.new"
         try:
             new.unlink(missing_ok=True)

@@ -8,8 +8,8 @@ messages.
 
 An introduction is nil, or an array of the time at which the signer's process began (microseconds), its exchange key
 (X25519, 32 bytes), and the Ed25519 signature over ``sightline/introduction/1``, a zero byte, that time (8 bytes,
-big-endian) and that key. A tag has 16 bytes: 4 of its listener's exchange key, and 12 of a keyed hash of what the
-signature is over.
+big-endian) and that key. A tag has 16 bytes: 4 of its receiver's exchange key, and 12 of a keyed hash of the signed
+content.
 """
 
 from __future__ import annotations
@@ -38,22 +38,22 @@ class Introduction(msgspec.Struct, frozen=True, array_like=True):
     """The exchange key (X25519) of a process, signed by its holder."""
 
     made_us: Count
-    """Microseconds since 1970."""
+    """Time at which the process began, in microseconds since 1970."""
     exchange_key: bytes
     signature: bytes
 
 
 class Seal(msgspec.Struct, frozen=True, array_like=True):
-    """Tells who has signed a message, and when."""
+    """The proof of who has signed a message, and when."""
 
     signed_us: Count
-    """Microseconds since 1970 by the signer's clock; rises with every message."""
+    """Signing time, in microseconds since 1970 by the signer's clock. It rises with every message."""
     certificate: bytes
     signature: bytes
     votes: tuple[SealedVote, ...] = ()
     introduction: Introduction | None = None
     tags: bytes = b""
-    """For listeners that share a key with the signer."""
+    """The tags for the receivers that share a key with the signer."""
 
 
 _encoder = msgspec.msgpack.Encoder()
@@ -74,13 +74,13 @@ def decode_seal(attachment: bytes | None) -> Seal | None:
 
 
 def signed_content(key: str, payload: bytes, signed_us: int) -> bytes:
-    """What a signature is over."""
+    """Return the bytes that the signature of a message covers."""
     name = key.encode()
     return b"".join((_DOMAIN, signed_us.to_bytes(8, "big"), len(name).to_bytes(2, "big"), name, payload))
 
 
 def introduced_content(exchange_key: bytes, made_us: int) -> bytes:
-    """What the signature of an introduction is over."""
+    """Return the bytes that the signature of an introduction covers."""
     return b"".join((_INTRODUCTION, made_us.to_bytes(8, "big"), exchange_key))
 
 
@@ -94,9 +94,10 @@ _decode_vote = msgspec.msgpack.Decoder(SealedVote).decode
 
 
 def split_seal(attachment: bytes) -> tuple[bytes, tuple[bytes, ...]]:
-    """What is new in one's own seal, and what recurs: its certificate, and then each vote and that one's certificate.
+    """Split one's own seal into the part that is new, and the parts that recur.
 
-    The introduction and the tags are left out, since they convince nobody to whom the message is passed on.
+    The recurring parts are the seal's certificate, and then each vote followed by that vote's certificate. The
+    introduction and the tags are left out, since they prove nothing to a receiver to whom the message is forwarded.
     """
     seal = _decoder.decode(attachment)
     papers = []

@@ -1,8 +1,8 @@
 """Keys that two processes share, and the tags that they make with them.
 
-To check a signature takes many times as long as to check a tag, and each message has many listeners. So a message bears
-a short keyed hash for each process that its speaker knows, beside the signature for everybody else. Only speaker and
-listener can make such a tag: it convinces this listener and nobody else, so what is passed on needs its signature.
+Checking a signature takes many times as long as checking a tag, and each message has many receivers. So a message bears
+a short keyed hash for each process that its sender knows, beside the signature for everybody else. Only sender and
+receiver can make such a tag. It convinces that receiver and nobody else, so a forwarded message needs its signature.
 
 Each process makes an X25519 key when it starts, and *introduces* itself: it signs that key and adds it to its seals now
 and then. Two processes that have heard each other's introductions have a secret, and from that a key for each
@@ -30,31 +30,31 @@ from protocol.credentials.seal import Introduction, introduced_content
 TAG_BYTES: Final = 12
 
 MARK_BYTES: Final = 4
-"""A tag stands behind the beginning of the exchange key of the process that it is for."""
+"""Number of leading bytes of the receiver's exchange key that stand before each tag."""
 
 _DOMAIN: Final = b"sightline/tag/1\0"
 
 
 @dataclass(frozen=True, slots=True)
 class _Partner:
-    """Another process."""
+    """Another process with which this one shares keys."""
 
     introduced: tuple[int, int]
-    """When its certificate and its exchange key were made: later ones replace earlier ones."""
+    """The times at which the partner's certificate and exchange key were made. Later ones replace earlier ones."""
     exchange_key: bytes
     ours: blake2b
-    """Begins the tags that we make for it."""
+    """The keyed hash from which the tags for the partner are made."""
     theirs: blake2b
-    """Begins the tags that it makes for us."""
+    """The keyed hash from which the partner's tags for this process are made."""
 
 
 class SharedKeys:
     """The keys that one process shares with others.
 
     Args:
-        name: of its holder.
+        name: the holder's name.
         credential: the holder's key and certificate.
-        now_s: seconds since 1970.
+        now_s: the present time, in seconds since 1970.
     """
 
     def __init__(self, name: str, credential: Credential, now_s: float) -> None:
@@ -64,18 +64,18 @@ class SharedKeys:
         made_us = int(1e6 * now_s)
         signature = credential.key.sign(introduced_content(self._public_key, made_us))
         self.introduction = Introduction(made_us, self._public_key, signature)
-        """What others need to share a key with this process."""
+        """The signed exchange key that others need to share a key with this process."""
         self._partners: dict[str, _Partner] = {}
         """Name → its latest process. Replaced as a whole, as other threads make tags meanwhile."""
 
     def meet(self, known: Certified, introduction: Introduction) -> None:
-        """Share keys with the process that introduces itself, unless it is known, or older than one that is.
+        """Share keys with the process that introduces itself, unless it is known, or older than a known one.
 
-        Takes about 0.3 ms for a new one. An introduction that is false changes nothing.
+        Takes about 0.3 ms for a new process. A forged introduction changes nothing.
 
         Args:
-            known: the certificate by which it is signed; the caller has found that it counts.
-            introduction: what it says.
+            known: the certificate that has signed the introduction. The caller has checked that it is valid.
+            introduction: the other process's introduction.
         """
         name = known.holder.name
         introduced = (known.made_ns, introduction.made_us)
@@ -90,7 +90,10 @@ class SharedKeys:
         self._partners = {**self._partners, name: _Partner(introduced, introduction.exchange_key, ours, theirs)}
 
     def derive(self, purpose: bytes, known: Certified, introduction: Introduction) -> tuple[bytes, bytes] | None:
-        """Keys of 32 bytes for another purpose than tags: to that process, and from it. None: it is false."""
+        """Derive keys of 32 bytes for another purpose than tags: one to that process, and one from it.
+
+        Returns None if the introduction is forged.
+        """
         if (secret := self._secret(known, introduction)) is None:
             return None
         return _both_ways(
@@ -106,11 +109,11 @@ class SharedKeys:
             return None
 
     def tags(self, content: bytes, to: str) -> bytes:
-        """Tags for some content, one after the other.
+        """Return the concatenated tags for some content.
 
         Args:
-            content: what the signature is over.
-            to: the only listener; empty: everybody who has introduced themselves.
+            content: the bytes that the signature covers.
+            to: the only receiver; empty: all processes that have introduced themselves.
         """
         partners = self._partners
         listeners = partners.values() if not to else [partners[to]] if to in partners else ()
@@ -133,10 +136,10 @@ class SharedKeys:
 def _both_ways(purpose: bytes, secret: bytes, us: tuple[str, bytes], them: tuple[str, bytes]) -> tuple[bytes, bytes]:
     """A key for each direction. Names and exchange keys are bound in, so that no key serves twice."""
 
-    def one_way(speaker: tuple[str, bytes], listener: tuple[str, bytes]) -> bytes:
-        said_by, speaks = speaker
-        heard_by, listens = listener
-        context = b"".join((purpose, speaks, listens, said_by.encode(), b"\0", heard_by.encode()))
+    def one_way(sender: tuple[str, bytes], receiver: tuple[str, bytes]) -> bytes:
+        sender_name, sender_key = sender
+        receiver_name, receiver_key = receiver
+        context = b"".join((purpose, sender_key, receiver_key, sender_name.encode(), b"\0", receiver_name.encode()))
         return HKDF(SHA256(), 32, None, context).derive(secret)
 
     return one_way(us, them), one_way(them, us)

@@ -1,4 +1,4 @@
-"""Seals what a peer, a driver or an operator says, and adds to orders the votes that made their sender leader."""
+"""Seals the messages of a peer, a driver or an operator. It adds to orders the votes that made their sender leader."""
 
 from __future__ import annotations
 
@@ -14,23 +14,23 @@ from protocol.credentials.verifier import promise_in
 from protocol.messages import Term
 
 VOTE_COUNTS_S: Final = 5.0
-"""Older votes are not added to orders. They are renewed several times a second, and the last order of a leader answers
-queries for a while after its term."""
+"""Greatest age of a vote that is added to orders. Votes are renewed several times a second, and the last order of a
+leader answers queries for a while after its term."""
 
 RENEW_S: Final = VOTE_COUNTS_S / 2
-"""A vote is added to orders for this long before a later one of the same voter takes its place, as listeners check
-each vote only once."""
+"""Time for which a vote is used before a later one of the same voter replaces it. Receivers check each vote only
+once."""
 
 INTRODUCE_S: Final = 1.0
-"""Time between two introductions in the messages under one key, for listeners that have just come."""
+"""Time between two introductions in the messages under one zenoh key, for receivers that have just started."""
 
 
 class Signer:
     """Signs for one holder of a key.
 
     Args:
-        credential: its key and certificate.
-        shared_keys: of its process, for tags; None: it signs only.
+        credential: the holder's key and certificate.
+        shared_keys: the shared keys of its process, for tags; None: it only signs.
     """
 
     def __init__(self, credential: Credential, shared_keys: SharedKeys | None = None) -> None:
@@ -41,7 +41,7 @@ class Signer:
         """Voter → a promise to this holder."""
         self._shared_keys = shared_keys
         self._introduced_us: dict[str, int] = {}
-        """Key → when the last introduction was sent under it."""
+        """Zenoh key → the time at which the last introduction was sent under it."""
 
     def hear_vote(self, key: str, payload: bytes, attachment: bytes) -> None:
         """Keep an authentic vote for this holder."""
@@ -56,12 +56,12 @@ class Signer:
             self._votes[address.speaker] = promise, vote
 
     def seal(self, key: str, payload: bytes, now_s: float) -> bytes:
-        """The attachment for a message. Any thread may ask, as queries are answered while others speak.
+        """Return the attachment for a message. Any thread may call this, as queries are answered while others publish.
 
         Args:
-            key: the key expression under which it is sent.
-            payload: of the message.
-            now_s: seconds since 1970.
+            key: the key expression under which the message is sent.
+            payload: the message's payload.
+            now_s: the present time, in seconds since 1970.
         """
         signed_us = self._signed_us = max(self._signed_us + 1, int(1e6 * now_s))
         kind, to = keys.route(key)
@@ -70,6 +70,7 @@ class Signer:
             recent_us = signed_us - 1e6 * VOTE_COUNTS_S
             heard = tuple(self._votes.values())  # at once: votes arrive in another thread
             votes = tuple(vote for _, vote in heard if vote.signed_us >= recent_us)
+
         content = signed_content(key, payload, signed_us)
         introduction = None
         tags = b""

@@ -1,6 +1,6 @@
-"""Judges what arrives: who has signed it, may they say that, and was it said now and only once?
+"""Checks each message: its signature, the signer's right to publish it, its age, and that it is no replay.
 
-A pure core: it knows neither files nor clocks. Whatever it refuses is lost; everything important is repeated anyway.
+This module uses neither files nor clocks. A refused message is lost, but everything important is repeated anyway.
 """
 
 from __future__ import annotations
@@ -21,10 +21,10 @@ from protocol.election.roster import Roster
 from protocol.messages import Authority, Name, Term
 
 MOST_KEYS: Final = 4096
-"""Most keys and certificates remembered at a time."""
+"""Greatest number of zenoh keys, and of certificates, that are remembered at a time."""
 
 MOST_VOTES: Final = 256
-"""Most authentic votes with orders remembered at a time. A leader renews each every few seconds."""
+"""Greatest number of verified votes that are remembered at a time. A leader renews each every few seconds."""
 
 UNSIGNED: Final = "it is not signed"
 ALTERED: Final = "it was altered"
@@ -35,7 +35,7 @@ class _Order(msgspec.Struct, frozen=True):
 
 
 class _OrderEnvelope(msgspec.Struct, frozen=True):
-    """What counts of a ``deployment``."""
+    """The fields of a ``deployment`` that the check needs."""
 
     incarnation: int
     body: _Order
@@ -46,7 +46,7 @@ class _Promise(msgspec.Struct, frozen=True):
 
 
 class _VoteEnvelope(msgspec.Struct, frozen=True):
-    """What counts of a ``vote``."""
+    """The fields of a ``vote`` that the check needs."""
 
     sender: Name
     body: _Promise
@@ -57,13 +57,13 @@ _read_vote = msgspec.json.Decoder(_VoteEnvelope).decode
 
 
 class MessageVerifier:
-    """Judges messages for one listener.
+    """Checks messages for one receiver.
 
     Args:
-        authority: whose certificates count.
-        roster: of the team, or the names of its voters. An order counts if a majority has promised its sender to follow
-            it. None: no order counts.
-        shared_keys: the listener's, so that it need not check signatures of those whom it knows; None: it has none.
+        authority: the certificate of the team's authority.
+        roster: the team's roster, or the names of its voters. An order counts if a majority has promised to follow its
+            sender. None: no order counts.
+        shared_keys: the receiver's shared keys, which spare it the signatures of known senders; None: it has none.
     """
 
     def __init__(
@@ -73,16 +73,16 @@ class MessageVerifier:
         shared_keys: SharedKeys | None = None,
     ) -> None:
         self.revoked: Mapping[str, int] = {}
-        """Name → its certificates made until then, nanoseconds since 1970, are void."""
+        """Name → time of revocation, in nanoseconds since 1970. Certificates made until then are void."""
         self._authority = authority
         self._roster = _roster_of(roster)
         self._shared_keys = shared_keys
         self._known: dict[bytes, Certified | None] = {}
-        """Certificate → what it says; None if it was issued by another authority."""
+        """Certificate → its content; None if it was issued by another authority."""
         self._signed_us: dict[str, int] = {}
-        """Key → time of the last message under it."""
+        """Zenoh key → signing time of the last message under it."""
         self._promises: dict[tuple[str, SealedVote], Term | None] = {}
-        """Key and vote that were found authentic → what it promises."""
+        """(Zenoh key, verified vote) → the promise in that vote."""
 
     def judge(
         self,
@@ -94,17 +94,18 @@ class MessageVerifier:
         asked: bool = False,
         brought_by: str = "",
     ) -> Doubt:
-        """Why a message is refused.
+        """Return the reason why a message is refused; empty if it is authentic.
 
         Checking a signature takes about 0.1 ms, once for each new vote with an order; checking a tag a tenth of that.
 
         Args:
-            key: the key expression under which it arrived.
-            payload: of the message.
-            attachment: its seal.
-            now_s: seconds since 1970.
-            asked: it answers a query, and so may have been heard before.
-            brought_by: the peer in whose protected frame it came. That vouches for its own messages, as a tag does.
+            key: the key expression under which the message arrived.
+            payload: the message's payload.
+            attachment: the message's seal.
+            now_s: the present time, in seconds since 1970.
+            asked: whether the message answers a query, and so may have been received before.
+            brought_by: the peer in whose protected frame it came. A frame vouches for that peer's own messages, as a
+                tag does.
         """
         seal = decode_seal(attachment)
         if seal is None:
@@ -113,12 +114,14 @@ class MessageVerifier:
         refusal = self.doubt(known, now_s)
         if known is None or refusal:
             return refusal
+
         if not known.holder.may_say(key):
             return f"{known.holder.name} signed it, but may not publish on this key"
         if not self._is_vouched_for(known, key, payload, seal, brought_by) and not _is_signed(
             known, key, payload, seal
         ):
             return ALTERED
+
         if abs(now_s - 1e-6 * seal.signed_us) > FRESH_S:
             return TOO_OLD
         if not asked:
@@ -127,6 +130,7 @@ class MessageVerifier:
             if len(self._signed_us) >= MOST_KEYS:
                 self._signed_us.clear()
             self._signed_us[key] = seal.signed_us
+
         if keys.route(key)[0] == "deployment" and not self._is_elected(key, payload, seal, now_s):
             return "its sender was not elected by a majority"
         if self._shared_keys is not None and seal.introduction is not None:
@@ -134,7 +138,7 @@ class MessageVerifier:
         return ""
 
     def speaker(self, key: str, content: bytes, attachment: bytes | None, now_s: float) -> Speaker:
-        """Who has signed something, whatever it is and whenever that was."""
+        """Return the signer of some content, without checking its age or the signer's right to publish it."""
         seal = decode_seal(attachment)
         if seal is None:
             return Speaker("", UNSIGNED)
@@ -145,9 +149,9 @@ class MessageVerifier:
         return Speaker(known.holder.name, refusal or ("" if _is_signed(known, key, content, seal) else ALTERED))
 
     def witness(self, key: str, payload: bytes, attachment: bytes) -> float | None:
-        """When a message of any age was signed, in seconds since 1970; None if it did not count at that time.
+        """Return the signing time of a message of any age, in seconds since 1970; None if it was invalid at that time.
 
-        What a holder has signed before its certificate was revoked still counts.
+        A message that a holder signed before its certificate was revoked still counts.
         """
         seal = decode_seal(attachment)
         known = None if seal is None else self.recognise(seal.certificate)
@@ -159,7 +163,7 @@ class MessageVerifier:
         return signed_s if known.begins_s <= signed_s <= known.ends_s and not is_void else None
 
     def doubt(self, known: Certified | None, now_s: float) -> Doubt:
-        """Why a certificate counts for nothing now; empty: it counts."""
+        """Return the reason why a certificate is invalid now; empty if it is valid."""
         if known is None:
             return "its certificate was issued by another authority"
         if known.made_ns <= self.revoked.get(known.holder.name, -1):
@@ -169,7 +173,7 @@ class MessageVerifier:
         return "" if now_s >= known.begins_s else f"the certificate of {known.holder.name} is not valid yet"
 
     def recognise(self, certificate: bytes) -> Certified | None:
-        """What a certificate says; None if it is none of the authority."""
+        """Return the content of a certificate; None if the team's authority has not issued it."""
         if certificate not in self._known:
             if len(self._known) >= MOST_KEYS:
                 self._known.clear()
@@ -180,9 +184,9 @@ class MessageVerifier:
         return self._known[certificate]
 
     def _is_vouched_for(self, known: Certified, key: str, payload: bytes, seal: Seal, brought_by: str) -> bool:
-        """Whether a message came in its speaker's own frame, or bears that one's tag for this listener.
+        """Whether a message came in its sender's own frame, or bears the sender's tag for this receiver.
 
-        Votes do not count so: they are passed on with orders, to others whom only the signature convinces.
+        That is not enough for votes. They are forwarded with orders, to receivers whom only the signature convinces.
         """
         if keys.route(key)[0] == "vote":
             return False

@@ -24,17 +24,18 @@ from protocol.credentials.holders import KeyFault
 VALID = timedelta(days=365)
 
 CLOCKS_APART = timedelta(days=1)
-"""A certificate counts from this long before it was made. Phones refuse one that is valid for many years."""
+"""Time by which a certificate is backdated. It is short, as phones refuse a certificate that is valid for many
+years."""
 
 RENEWED = timedelta(days=2)
-"""A kept certificate is replaced this long before its end, so that it does not run out during a mission."""
+"""Time before its expiry at which a kept certificate is replaced, so that it does not run out during a mission."""
 
 
 def protect_page(address: str, keep: Path | None = None) -> tuple[ssl.SSLContext, str]:
     """Settings of a server that listens on an IP address, and the SHA-256 fingerprint of its certificate.
 
     Args:
-        address: of the server.
+        address: the server's IP address.
         keep: file that keeps certificate and key for the next server at this address; None: both are new.
 
     Raises:
@@ -58,7 +59,7 @@ def load_page_certificate(file: Path) -> tuple[ssl.SSLContext, str]:
 
 
 def check_dates(bundle: CertificateBundle, called: str) -> None:
-    """Raise KeyFault, with what the certificate is called, if browsers would refuse it for its dates now."""
+    """Raise KeyFault if browsers would now refuse a certificate for its dates. ``called`` names it in the text."""
     begins = bundle.certificates[0].not_valid_before_utc
     ends = bundle.certificates[0].not_valid_after_utc
     if not begins <= datetime.now(UTC) <= ends:
@@ -75,7 +76,8 @@ def names_for(bundle: CertificateBundle, address: str) -> tuple[str, ...]:
     names: list[str] = []
     with suppress(x509.ExtensionNotFound):
         others = bundle.certificates[0].extensions.get_extension_for_class(x509.SubjectAlternativeName).value
-        names += [address] * (ip_address(address) in others.get_values_for_type(x509.IPAddress))
+        if ip_address(address) in others.get_values_for_type(x509.IPAddress):
+            names.append(address)
         names += [name.lower() for name in others.get_values_for_type(x509.DNSName) if "*" not in name]
     if not names:
         fault = f"the certificate is for neither {address} nor a host name without a wildcard"
