@@ -1,7 +1,8 @@
-"""How does a user review a mission that is over?
+"""Reviews a mission that is over.
 
-:mod:`~launcher.review.trace` says what happened, :mod:`~launcher.review.judging` what that was worth,
-:mod:`~launcher.review.survey` what its signals tell of the building, and :mod:`~launcher.review.pages` shows it.
+:mod:`~launcher.review.trace` reconstructs what happened, and :mod:`~launcher.review.judging` measures how well it went.
+:mod:`~launcher.review.survey` infers the building's losses from the signals. :mod:`~launcher.review.pages` shows the
+results.
 """
 
 import lazy_loader

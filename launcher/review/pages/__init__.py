@@ -1,6 +1,6 @@
-"""How is a mission shown to people who have no Sightline?
+"""Shows a mission to people who do not have Sightline.
 
-As one HTML file that loads nothing. :mod:`launcher.review.pages.run_page` writes that of a run. The report of an
-evaluation has its pictures and its looks from here, too. :mod:`launcher.review.pages.moving_picture` shows a run as an
-animated GIF.
+:mod:`launcher.review.pages.run_page` writes the report of a run as one self-contained HTML file. The report of an
+evaluation takes its pictures and its style from here, too. :mod:`launcher.review.pages.moving_picture` shows a run as
+an animated GIF.
 """

@@ -22,16 +22,16 @@ if TYPE_CHECKING:
     from launcher.review.judging.measured_links import MeasuredLinks
 
 MOST_PICTURED: Final = 24
-"""Breaks of the chain that have a picture, the longest; all others are told."""
+"""Greatest number of breaks that get a picture. The longest breaks get one, and the others are only listed."""
 
 
 class BreakCards:
-    """Writes the section.
+    """Writes the section on the breaks.
 
     Args:
-        run: what is known of it.
-        colours: of the peers.
-        links: as the peers measured them.
+        run: the measured run.
+        colours: the colour of each peer.
+        links: the links as the peers measured them.
         paths: each person whom the team has located → their believed path.
     """
 
@@ -47,7 +47,7 @@ class BreakCards:
         self._naming = run.metrics.naming
 
     def write(self, breaks: Sequence[Break]) -> Iterator[str]:
-        """The section; nothing if contact is unknown."""
+        """Yield the section's HTML; nothing if contact is unknown."""
         metrics = self._metrics
         if metrics.chain_breaks is None and metrics.measured is None and not breaks:
             return
@@ -57,8 +57,10 @@ class BreakCards:
             yield f"<p>The chain {'never broke after it had been made' if has_begun else 'was never made'}.</p>"
             yield "</section>"
             return
+
         pictured = sorted(breaks, key=lambda one: -one.shown.lasted_s)[:MOST_PICTURED]
-        yield f"<div class='cards{' large' * (len(pictured) <= 2)}'>"
+        kind = "cards large" if len(pictured) <= 2 else "cards"
+        yield f"<div class='{kind}'>"
         yield from (self._card(number, one) for number, one in enumerate(breaks, 1) if one in pictured)
         yield f"</div><p class='note'>{' '.join(self._explain(pictured))}</p>"
         if len(pictured) < len(breaks):

@@ -1,4 +1,4 @@
-"""What a team with links by radio has learned of its building, and where it has reached: as SVG, and in words."""
+"""Shows what a team with links by radio has learned of its building, and its coverage, as SVG and in words."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 
 def write_survey(mission: Mission, floor: Environment, trace: MissionTrace) -> Iterator[str]:
-    """The section on the survey of the building; nothing unless links are by radio. ``floor`` is the team's map."""
+    """Yield the section on the survey; nothing unless links are by radio. ``floor`` is the team's map."""
     if mission.radio.links != "radio":
         return
     survey = survey_building(mission, floor, trace)
@@ -41,10 +41,11 @@ def write_survey(mission: Mission, floor: Environment, trace: MissionTrace) -> I
 
 
 def draw_coverage(trace: MissionTrace, floor: Environment, colours: Mapping[str, str]) -> Iterator[str]:
-    """The section on radio, with the last coverage that a leader has told; nothing if there is none."""
+    """Yield the section on radio, with the last coverage that a leader has published; nothing if there is none."""
     told = [(at_s, report) for at_s, report in trace.coverages if report.epoch]
     if not told:
         return
+
     at_s, report = told[-1]
     corners = np.reshape(floor.bounds, (2, 2))
     sheets: Iterable[MapSheet] = (
@@ -54,6 +55,7 @@ def draw_coverage(trace: MissionTrace, floor: Environment, colours: Mapping[str,
     believed = trace.radio.known
     covered = covered_floor(report, floor.polygon)
     lossy = lossy_floor(report.learned)
+
     yield "<section class='map'><h2>Radio</h2>"
     yield f"<p>The team expected a wall to cost {believed.wall_db:.1f} dB."
     if known.readings > believed.readings:
@@ -67,6 +69,7 @@ def draw_coverage(trace: MissionTrace, floor: Environment, colours: Mapping[str,
     yield f"At {at_s:.0f} s the team covered {100.0 * shapely.area(covered) / floor.area:.0f} % of the floor."
     yield "That share counts only links that have a reserve, from where the team stood. The coverage of"
     yield "<code>sightline place</code> also counts weaker links by their chance, and floor that robots can reach.</p>"
+
     positions = {trail.peer: trail.position_at(at_s) for trail in trace.trails if len(trail.times_s)}
     for sheet in sheets:
         yield f'<figure>{sheet.heading()}<svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" '
@@ -75,10 +78,10 @@ def draw_coverage(trace: MissionTrace, floor: Environment, colours: Mapping[str,
         yield f'<path class="lossy" d="{sheet.outline(lossy)}{sheet.hatch(lossy, 6.0)}"/>{sheet.names(floor)}'
         for peer, position in positions.items():
             if sheet.has(position):
-                yield draw_peer(
-                    peer, sheet.point(position), "agent" * (peer in trace.persons), colours[peer], trace.naming
-                )
+                kind = "agent" if peer in trace.persons else ""
+                yield draw_peer(peer, sheet.point(position), kind, colours[peer], trace.naming)
         yield "</svg></figure>"
+
     yield f"<p class='note'>Green: where the team expected {trace.naming.a} to be in contact, with its margin."
     yield "Hatched: places that the team suspects of a loss. It can locate one only where its links have crossed.</p>"
     yield "</section>"

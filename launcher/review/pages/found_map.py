@@ -1,4 +1,4 @@
-"""What a team has found to differ from its plan, or has explored without one: as SVG, and in words."""
+"""Shows where a team has found its plan to be wrong, or what it has explored without a plan, as SVG and words."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from planning.arrays import Floats
     from planning.environment import Environment
 
-NEAR_M: Final = 0.15
+WALL_TOLERANCE_M: Final = 0.15
 """A true wall that is this near to a wall or an obstacle of the team's map is known to the team."""
 
 AHEAD_M: Final = 1.5
@@ -34,17 +34,17 @@ NAMES: Final = {
     "closed": "closed by an operator",
     "missed": "true wall that the team's map lacks",
 }
-"""Class of the style → its name in the key."""
+"""CSS class of each kind of mark → its name in the legend."""
 
 HATCH: Final = {"unexplored": 12.0, "closed": 5.0}
-"""Class → gap between its slanted lines, in units of the picture."""
+"""CSS class of each hatched mark → gap between its slanted lines, in units of the picture."""
 
 
 class FoundMap:
     """The team's map at a mission time.
 
     Args:
-        trace: of the mission.
+        trace: the mission's trace.
         plan: the map that the team was given.
         time_s: mission time.
     """
@@ -63,19 +63,21 @@ class FoundMap:
             "closed": shown.of_kinds("closed"),
         }
         if trace.true_floor is not None and has_plan(plan):
-            known = shapely.buffer(shapely.union_all([shown.walls, *shown.corrected.solid]), NEAR_M, quad_segs=2)
+            known = shapely.buffer(
+                shapely.union_all([shown.walls, *shown.corrected.solid]), WALL_TOLERANCE_M, quad_segs=2
+            )
             on_floor = shapely.intersection(trace.true_floor.polygon.boundary, shown.corrected.floor)
             self._marks["missed"] = shapely.difference(on_floor, known)
 
     @classmethod
     def of(cls, trace: MissionTrace, plan: Environment, time_s: float) -> FoundMap | None:
-        """The same; None if the team never corrects its plan, and the plan leaves none of the true floor unexplored."""
+        """Return the team's map; None if the team never corrects its plan, and the plan leaves nothing unexplored."""
         is_partial = not has_plan(plan) or (plan.unwalled is not None and trace.true_floor is not None)
         is_corrected = any(corrections.areas for _, corrections in trace.corrections)
         return cls(trace, plan, time_s) if is_corrected or is_partial else None
 
     def bounds(self, places: Floats) -> tuple[float, float, float, float]:
-        """Least x and y, and greatest x and y, of what is worth showing with some places (n, 2). Metres."""
+        """Return least x and y, and greatest x and y, in metres, of the known floor and some positions (n, 2)."""
         corners = np.concatenate([np.reshape(shapely.bounds(self._shown.corrected.ground), (2, 2)), places])
         ahead_m = 0.0 if shapely.is_empty(self._shown.unexplored) else AHEAD_M
         west, south = corners.min(axis=0) - ahead_m
@@ -83,7 +85,7 @@ class FoundMap:
         return west, south, east, north
 
     def draw(self, sheet: MapSheet) -> str:
-        """The floor, its walls, and the marks on it."""
+        """Return the SVG of the floor, its walls, and the marks on it."""
         unexplored, *marks = (
             f'<path class="{kind}" d="{sheet.outline(shape)}"/>'
             + (f'<path class="{kind} hatch" d="{sheet.hatch(shape, HATCH[kind])}"/>' if kind in HATCH else "")
@@ -95,7 +97,7 @@ class FoundMap:
         return f'<g class="{kind}" fill-rule="evenodd">{unexplored}{floor}{walls}{"".join(marks)}</g>'
 
     def key(self) -> str:
-        """A sample and a name for each kind of mark that the map has."""
+        """Return the legend, with a sample and a name for each kind of mark that the map has."""
         entries = "".join(
             f'<span><svg class="found" viewBox="0 0 26 16" aria-hidden="true">'
             f'<path class="{kind}" d="M1 1h24v14h-24z"/>'
@@ -107,11 +109,12 @@ class FoundMap:
         return f'<div class="marks">{entries}</div>'
 
     def describe(self) -> str:
-        """What the team has found, in one or two sentences."""
+        """Return one or two sentences on what the team has found."""
         shown = self._shown
         marks = self._marks
         revisions = counted(self._revisions, "revision")
         ground_m2 = shapely.area(shown.corrected.ground)
+
         if not has_plan(shown.plan):
             text = f"The team had no plan, and explored {ground_m2:.0f} m² of floor in {revisions}."
             found = []
@@ -123,6 +126,7 @@ class FoundMap:
             )
             added_m2 = ground_m2 - shown.plan.area
             found = [f"{added_m2:.1f} m² of floor that the plan lacks"] if added_m2 >= 0.05 else []
+
         for kind, noun, rest in (
             ("obstacle", "obstacle", ""),
             ("low", "obstacle", " that only wheels cannot pass"),
@@ -134,6 +138,7 @@ class FoundMap:
                 found.append(counted(int(count), noun) + rest)
         if asked := sum(area.kind == "seen_through" for area in shown.areas):
             found.append(f"{counted(asked, 'place')} where scanners saw through a wall and robots stayed out")
+
         if len(found) > 1:
             found[-2:] = [" and ".join(found[-2:])]
         return f"{text} The last revision has {', '.join(found)}." if found else text

@@ -11,7 +11,7 @@ BOLD: Final = 1.2
 """Width of a bold letter, as a multiple of the width of a plain one."""
 
 SIDES: Final = (0, -1), (0, 1), (1, 0), (-1, 0), (1, -1), (-1, -1), (1, 1), (-1, 1)
-"""Where a label may stand, to the right of its symbol and below it; the best first."""
+"""The directions (right, down) from a symbol in which its label may stand, the best first."""
 
 FARTHEST: Final = 4
 """Greatest distance by which a label moves away from its symbol, in lines of text."""
@@ -26,7 +26,7 @@ class Box(NamedTuple):
     half_height: float
 
     def overlaps(self, other: Box) -> bool:
-        """Whether the two share an area."""
+        """Whether this box and another share an area."""
         return (
             abs(self.x - other.x) < self.half_width + other.half_width
             and abs(self.y - other.y) < self.half_height + other.half_height
@@ -38,9 +38,9 @@ class Placed(NamedTuple):
 
     x: float
     y: float
-    """The middle of its baseline."""
+    """``x`` and ``y`` are the middle of the label's baseline."""
     leader: str
-    """The path of an SVG from its symbol to it; empty if it stands right beside the symbol."""
+    """The SVG path of a line from the symbol to the label; empty if the label stands right beside the symbol."""
 
 
 class LabelLayout:
@@ -52,7 +52,7 @@ class LabelLayout:
         self._taken = [*taken]
 
     def place(self, text: str, letter: float, symbol: Box) -> Placed | None:
-        """The nearest free place for a bold text whose letters have some height; None if there is none."""
+        """Reserve the nearest free place for a bold text of letter height ``letter``; return None if there is none."""
         across = 0.5 * BOLD * letter * text_length(text) + 1.0
         up = 0.6 * letter
         for lines in range(FARTHEST + 1):

@@ -22,18 +22,18 @@ MOST_OPEN: Final = 6
 """Number of links that are shown at first. The others are folded away."""
 
 FINENESS: Final = 400
-"""Greatest number of points of a curve that are drawn: the worst of each piece of time."""
+"""Greatest number of points that are drawn of a curve. Each point is the worst value in its interval."""
 
 GRID_DB: Final = 20
 
 
 class LinkCurves:
-    """Draws the section. All links share one scale.
+    """Draws the section on the links. All links share one scale.
 
     Args:
-        trace: of the mission.
-        links: as its peers measured them.
-        breaks: those that the page numbers.
+        trace: the mission's trace.
+        links: the links as the peers measured them.
+        breaks: the breaks that the page numbers.
     """
 
     def __init__(self, trace: MissionTrace, links: MeasuredLinks, breaks: Sequence[Break]) -> None:
@@ -46,16 +46,16 @@ class LinkCurves:
         self._low_dbm = np.nanmin(signals_dbm) - 5.0
         self._high_dbm = np.nanmax(signals_dbm) + 5.0
         self._firsts = np.arange(0, len(links.times_s), max(math.ceil(len(links.times_s) / FINENESS), 1))
-        """The first sample of each piece of time."""
+        """Index of the first sample of each interval."""
         self._xs = 1000.0 * np.append(links.times_s[self._firsts], self._duration_s) / self._duration_s
-        """Where the pieces begin and end."""
+        """The x coordinates at which the intervals begin and end."""
         self._breaks = "".join(
             draw_box(self._duration_s, "gap", one.at_s, one.at_s + one.lasted_s, "no contact")
             for one in (listed.shown for listed in breaks if listed.measured)
         )
 
     def draw(self) -> Iterator[str]:
-        """The section; nothing if a mission on one machine has measured no link."""
+        """Yield the section's HTML; nothing if a mission on one machine has measured no link."""
         if not self._links:
             if self._has_hosts:
                 yield "<section><h2>Links</h2><p>No peer has recorded a measured link."
@@ -71,7 +71,8 @@ class LinkCurves:
         else:
             yield "No radio reported a signal strength."
         yield "Delivery: from 0 to 100 % of the messages or ranges; green while the link was on the route."
-        yield f"{'Red: the breaks of contact.' * bool(self._breaks)}</p></section>"
+        breaks_note = "Red: the breaks of contact." if self._breaks else ""
+        yield f"{breaks_note}</p></section>"
 
     def _strip(self, links: Sequence[LinkSeries]) -> str:
         rows = "".join(row for one in links for row in self._link(one))
@@ -105,7 +106,7 @@ class LinkCurves:
         )
 
     def _steps(self, heights: Floats, is_shown: Bools, *, is_closed: bool = False) -> Iterator[str]:
-        """The points of each shown run of heights from 0 to 1, one for each piece. A closed run stands on the axis."""
+        """Yield the points of each shown run of heights, 0 to 1 for each interval. A closed run stands on the axis."""
         for first, after in np.flatnonzero(np.diff(is_shown, prepend=False, append=False)).reshape(-1, 2):
             changes = first + np.flatnonzero(np.diff(heights[first:after], prepend=np.inf))
             xs = np.repeat(self._xs[[*changes, after]], 2)
@@ -115,7 +116,7 @@ class LinkCurves:
 
 
 def _summarise(link: LinkSeries) -> str:
-    """For how long the link was on a route, and its signal while it delivered."""
+    """Return in words how long a link was on a route, and its signal while it delivered."""
     routed_s = STEP_S * link.is_on_route.sum()
     text = f"on the route for {routed_s:.0f} s" if routed_s else "never on the route"
     if len(signals_dbm := link.signals_dbm[np.isfinite(link.signals_dbm)]):

@@ -18,27 +18,27 @@ from planning.map_files.pictures.underlay import underlay_as_webp
 from planning.map_files.text_file import UnreadableMap
 
 AROUND_M: Final = 3.0
-"""Default width of the margin of map that is shown around everybody."""
+"""Default width of the margin of map that is shown around the given positions."""
 
 EDGE_M: Final = 0.3
 """Width of the margin that is shown beyond the edge of the map."""
 
 LONG_SIDE: Final = 320
-"""Of a picture, in units of its own."""
+"""Default length of a picture's longer side, in units of the picture."""
 
 FINEST: Final = 0.25
-"""Tolerance with which lines are simplified, in units of a picture: less than anybody sees."""
+"""Tolerance with which lines are simplified, in units of a picture. It is too small to be visible."""
 
 
 class MapSheet:
-    """The part of a map around some places, in the units of a picture, whose y points down.
+    """The part of a map around some positions, in the units of a picture, whose y points down.
 
     Args:
         environment: the map.
-        places: (n, 2) metres, at least one.
-        long_side: of the picture, in its units.
-        around_m: width of the margin of map that is shown around the places.
-        bounds: least x and y, and greatest x and y, of what may be shown, metres; None: those of the map.
+        places: the positions, (n, 2) metres; at least one.
+        long_side: length of the picture's longer side, in its units.
+        around_m: width of the margin of map that is shown around the positions.
+        bounds: least x and y, and greatest x and y, of what may be shown, metres. The default is the map's bounds.
     """
 
     title = ""
@@ -66,43 +66,43 @@ class MapSheet:
         self.height = self._scale * up_m
 
     def point(self, place: Sequence[float] | Floats) -> tuple[float, float]:
-        """Where a place is in the picture."""
+        """Return the point of the picture for a position on the map."""
         return self._scale * (place[0] - self._west), self._scale * (self._north - place[1])
 
     def has(self, _place: Sequence[float] | Floats, /) -> bool:
-        """Whether somebody at a place belongs in this picture. On a single floor, everybody does."""
+        """Whether a position belongs in this picture. On a single floor, every position does."""
         return True
 
     def heading(self) -> str:
-        """What stands above the picture: the name of its storey, if it has one."""
+        """Return the heading above the picture: the name of its storey, if it has one."""
         return f"<h4>Storey <bdi>{escape(self.title)}</bdi></h4>" if self.title else ""
 
     def stairs(self, _letter: float = 12.0, /) -> str:
-        """The flights and lifts of a storey, to be drawn after the floor. A single floor has none."""
+        """Return the SVG of a storey's flights and lifts, to be drawn after the floor. A single floor has none."""
         return ""
 
     def place(self, point: tuple[float, float]) -> tuple[float, float]:
-        """Where a point of the picture is on the map."""
+        """Return the position on the map for a point of the picture."""
         return self._west + point[0] / self._scale, self._north - point[1] / self._scale
 
     def line(self, places: Sequence[Sequence[float]] | Floats) -> str:
-        """A polyline as the path of an SVG."""
+        """Return a polyline as an SVG path."""
         return "M" + "L".join("{:.1f} {:.1f}".format(*self.point(place)) for place in places)
 
     def way(self, places: Floats) -> str:
-        """The same of a long way, (n, 2) metres, without the points that nobody would miss."""
+        """Return a long polyline, (n, 2) metres, as an SVG path, without the points that make no visible difference."""
         if len(places) < 2:
             return ""
         simpler = shapely.simplify(shapely.linestrings(places), FINEST / self._scale, preserve_topology=False)
         return self.line(shapely.get_coordinates(simpler))
 
     def circle(self, place: Sequence[float] | Floats, radius_m: float) -> str:
-        """The attributes of an SVG's circle around a place."""
+        """Return the attributes of an SVG circle around a position."""
         x, y = self.point(place)
         return f'cx="{x:.1f}" cy="{y:.1f}" r="{self._scale * radius_m:.1f}"'
 
     def floor(self, environment: Environment) -> str:
-        """The floor that is shown, and its walls: where it is cut off there is none."""
+        """Return the SVG of the shown floor and its walls. No wall is drawn where the picture cuts the floor off."""
         shown = shapely.box(self._west, self._south, self._east, self._north)
         free = shapely.simplify(environment.polygon, FINEST / self._scale)
         floors = [part for part in _parts(free, shown) if isinstance(part, shapely.Polygon)]
@@ -113,7 +113,7 @@ class MapSheet:
         return f'<path class="floor" fill-rule="evenodd" d="{ground}"/><path class="wall" d="{lines}"/>'
 
     def plan(self, environment: Environment) -> str:
-        """The original plan, to be drawn before the floor; empty if the map has none, or its picture is gone.
+        """Return the SVG of the original plan, to be drawn before the floor; empty without a readable picture.
 
         The floor after it is translucent. The SVG holds the whole picture, so a page should have it only once.
         """
@@ -132,7 +132,7 @@ class MapSheet:
         )
 
     def names(self, environment: Environment, letter: float = 12.0) -> str:
-        """The names that fit into their rooms; ``letter`` is the height of the text, in units of the picture."""
+        """Return the SVG of the names that fit into their rooms. ``letter`` is the text's height in picture units."""
         texts = []
         for label in self._room_labels(environment, letter):
             x, y = self.point(label.position)
@@ -145,7 +145,7 @@ class MapSheet:
         return f'<g class="rooms">{"".join(texts)}</g>' if texts else ""
 
     def written(self, environment: Environment, letter: float = 12.0) -> list[Box]:
-        """Where :meth:`names` and :meth:`stairs` write, for other labels to keep clear of."""
+        """Return the boxes in which :meth:`names` and :meth:`stairs` write, so that other labels can avoid them."""
         labels = self._room_labels(environment, letter)
         half = 0.5 * self._scale
         return [Box(*self.point(one.position), half * one.size_m[0], half * one.size_m[1]) for one in labels]
@@ -157,7 +157,7 @@ class MapSheet:
         return [*fit_labels(spaces, letter / self._scale)]
 
     def outline(self, shape: shapely.Geometry) -> str:
-        """What is shown of a shape, metres, as the path of an SVG: the rings of its polygons, and its lines."""
+        """Return the shown part of a shape, metres, as an SVG path: the rings of its polygons, and its lines."""
         beyond_m = 2.0 / self._scale  # so that the stroke of a cut edge is not seen
         shown = shapely.box(
             self._west - beyond_m, self._south - beyond_m, self._east + beyond_m, self._north + beyond_m
@@ -168,7 +168,7 @@ class MapSheet:
         return rings + "".join(self.line(list(line.coords)) for line in lines)
 
     def hatch(self, shape: shapely.Geometry, gap: float) -> str:
-        """Slanted lines across a shape, metres, as the path of an SVG; ``gap`` is in units of the picture."""
+        """Return slanted lines across a shape, metres, as an SVG path. ``gap`` is in units of the picture."""
         up_m = self._north - self._south
         starts = np.arange(self._west - up_m, self._east, gap / self._scale).tolist()
         lines = shapely.MultiLineString([[(x, self._south), (x + up_m, self._north)] for x in starts])

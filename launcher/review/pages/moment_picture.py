@@ -20,19 +20,19 @@ from planning.environment import Environment
 from protocol.messages import Point
 
 RADIUS: Final = 7.5
-"""Of somebody's disc, in units of a picture."""
+"""Radius of a member's disc, in units of a picture."""
 
 ASIDE: Final = "Numbers: robots. A disc that would hide another is moved aside."
 
 PEERS: Final = f"B: base station. A: the person. {ASIDE}"
-"""How to read :func:`draw_peers`."""
+"""The legend for :func:`draw_peers`."""
 
 STOREY_KEY: Final = "A dotted ring is above or below somebody on another storey, to whom a link leads."
-"""What is added to the key in a building."""
+"""The sentence that is added to the legend in a building."""
 
 
 def explain_moment(naming: Naming = PERSONS, *, is_crew: bool = False) -> str:
-    """How to read :func:`draw_moment`."""
+    """Return the legend for :func:`draw_moment`."""
     agents, whose = (f"Squares: {naming.noun}s", f"that {naming.noun}") if is_crew else (f"A: {naming.the}", naming.the)
     return (
         f"B: base station. {agents}. {ASIDE} "
@@ -49,17 +49,17 @@ def draw_moment(
     found: FoundMap | None = None,
     naming: Naming = PERSONS,
 ) -> str:
-    """Draw who was joined to either end of the broken link, that link, and the person's path around that moment.
+    """Draw the broken link, the members that were joined to either end, and the person's path around that moment.
 
     In a building there is a picture for the storey of the person, and for that of either end of the link.
 
     Args:
         environment: the map.
-        moment: when the chain broke.
-        link: the two that lost each other; None: unknown.
-        colours: of the peers, on a page that gives each its own.
+        moment: the positions and links when the chain broke.
+        link: the two ends of the broken link; None if they are unknown.
+        colours: the colour of each peer, on a page that gives each its own.
         found: the team's map at that moment, to be drawn instead of ``environment``.
-        naming: of the mission's agents.
+        naming: the words for the mission's agents.
     """
     places = moment.places
     shown = np.array([*places.values(), *moment.way])
@@ -103,7 +103,7 @@ def _draw_sheet(
 
 
 def _sights(environment: Environment, moment: BrokenMoment, link: Sequence[str]) -> Iterator[tuple[str, str]]:
-    """The fewest links that join everybody to an end of the link who was joined to it."""
+    """Yield the fewest links that connect each end of ``link`` to all members that were joined to that end."""
     names = [name for name in moment.places if name not in moment.gone]
     places = [moment.places[name] for name in names]
     drawn = set()
@@ -128,7 +128,7 @@ def draw_peers(
     persons: Collection[str] = ("agent",),
     naming: Naming = PERSONS,
 ) -> list[str]:
-    """Draw everybody so that no disc covers another. One that gives way has a line to its place."""
+    """Draw all members so that no disc covers another. A disc that is moved aside has a line to its position."""
     taken: list[Point] = []
     lines = []
     discs = []
@@ -138,18 +138,19 @@ def draw_peers(
         taken.append(at)
         if at != (x, y):
             lines.append(f'<path class="aside" d="M{x:.1f} {y:.1f}L{at[0]:.1f} {at[1]:.1f}"/>')
-        kind = ("base" if name == "base" else "agent" if name in persons else "robot") + " gone" * (name in gone)
+        kind = "base" if name == "base" else "agent" if name in persons else "robot"
+        if name in gone:
+            kind += " gone"
         discs.append(draw_peer(name, at, kind, (colours or {}).get(name, ""), naming))
     return lines + discs
 
 
 def _make_room(place: Point, taken: Sequence[Point], sheet: MapSheet, environment: Environment) -> Point:
-    """The point of the picture nearest to a place at which a disc covers no other, if there is one in its sight."""
+    """Return the nearest point of the picture at which a disc covers no other, if one is in sight of ``place``."""
     wish = sheet.point(place)
     turns = np.exp(2j * np.pi * np.arange(16) / 16)
     for step in (0j, *np.outer(np.arange(1, 25) * RADIUS / 2, turns).ravel().tolist()):
-        x = wish[0] + step.real
-        y = wish[1] + step.imag
+        x, y = wish[0] + step.real, wish[1] + step.imag
         if any(math.dist((x, y), other) < 2.0 * RADIUS for other in taken):
             continue
         is_shown = 0.0 <= x <= sheet.width and 0.0 <= y <= sheet.height
@@ -160,14 +161,14 @@ def _make_room(place: Point, taken: Sequence[Point], sheet: MapSheet, environmen
 
 
 def draw_peer(name: str, at: Sequence[float], kind: str, colour: str = "", naming: Naming = PERSONS) -> str:
-    """Draw somebody as a disc with the number, or the first letter, of the name. A person of a crew is a square.
+    """Draw a member as a disc with the number, or the first letter, of its name. A person of a crew is a square.
 
     Args:
-        name: of the peer.
-        at: in units of the picture.
-        kind: the classes of its style.
-        colour: instead of that of the style.
-        naming: of the mission's agents.
+        name: the peer's name.
+        at: the disc's centre, in units of the picture.
+        kind: the disc's CSS classes.
+        colour: a fill colour that replaces the one from the CSS classes.
+        naming: the words for the mission's agents.
     """
     text = "".join(sign for sign in name if sign.isdigit())[-2:] or name[0].upper()
     fill = f' style="fill:{colour}"' if colour else ""

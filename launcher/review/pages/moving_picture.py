@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from launcher.review.trace.mission_trace import Trail
 
 WIDTH: Final = 880
-"""Of the picture, in pixels, as are all lengths without a unit."""
+"""Width of the picture in pixels. All lengths without a unit are in pixels."""
 
 BAND: Final = 58
 """Height of the band that says whether the person is in contact."""
@@ -68,7 +68,7 @@ TRACK_LASTS_S: Final = 2.0
 """Longest time for which a published track is drawn."""
 
 ON_CHAIN_M: Final = 0.1
-"""A robot that is within this distance of a joint of the chain is that joint."""
+"""A robot within this distance of a vertex of the chain is drawn as a relay."""
 
 _GREEN = "#00775a"
 _RED = "#c0272d"
@@ -93,7 +93,7 @@ text {{ font-family: 'DejaVu Sans'; fill: {_INK} }}
 """
 
 _FONTS: Final = [f"{matplotlib.get_data_path()}/fonts/ttf/DejaVuSans{face}.ttf" for face in ("", "-Bold")]
-"""They come with matplotlib, so a machine needs no fonts of its own."""
+"""The font files. They come with matplotlib, so a machine needs no fonts of its own."""
 
 
 class Moment(NamedTuple):
@@ -105,7 +105,7 @@ class Moment(NamedTuple):
 
 
 class MovingPicture:
-    """Draws a mission whose persons were simulated, with the track of each who has steps. Passers-by are left out.
+    """Animates a mission with simulated persons, and the track of each person with steps. Passers-by are left out.
 
     Raises:
         ValueError: nobody knows where a person truly was, or the run has recorded nothing.
@@ -120,12 +120,14 @@ class MovingPicture:
                 "an animation shows true positions, and those of a real person are not known; "
                 "play the run with --console instead"
             )
+
         firsts_s = [float(one.times_s[0]) for one in run.trace.trails if len(one.times_s)]
         begun_s = max((one for one in firsts_s if one <= min(firsts_s) + STARTING_S), default=math.inf)
         self._moments = [Moment(*one) for one in follow_team(run.trace, run.environment) if one[0] >= begun_s]
         if not self._moments:
             raise ValueError("the run has recorded no positions, so there is nothing to draw")
         self._tracks = {name: tracks_of(run.trace, name) for name in run.trace.persons}
+
         floor = run.true_floor
         places = np.concatenate([one.positions for one in self._trails])
         self._columns = 1 if floor.building is None else math.ceil(math.sqrt(len(floor.building.storeys)))
@@ -137,7 +139,7 @@ class MovingPicture:
             one: [*one.written(floor), Box(8.0, 15.0, BOLD * LETTER * text_length(one.title), 0.6 * LETTER)]
             for one in self._sheets
         }
-        """Where the background of each sheet has names and its title."""
+        """The boxes in which the background of each sheet has names and its title."""
         self._height = BAND + math.ceil(len(self._sheets) / self._columns) * math.ceil(self._sheets[0].height) + STRIP
 
     def write(self, file: Path) -> None:
@@ -160,24 +162,27 @@ class MovingPicture:
 
         # All frames share one palette, so that the file holds only what changes.
         samples = [draw(one) for one in {self._headline(one)[0]: one for one in moments}.values()]
-        colours = _GREEN, _RED, _BLUE, _PERSON, _THING, *[_BELIEF] * any(self._tracks.values())
+        colours = [_GREEN, _RED, _BLUE, _PERSON, _THING]
+        if any(self._tracks.values()):
+            colours.append(_BELIEF)
         samples += [Image.new("RGB", (WIDTH, STRIP), colour) for colour in colours]
         palette = Image.fromarray(np.concatenate([*map(np.asarray, samples)])).quantize(
             128, Image.Quantize.MAXCOVERAGE, kmeans=1
         )
+
         first, *others = (draw(one).quantize(palette=palette, dither=Image.Dither.NONE) for one in moments)
         durations = [FRAME_MS] * len(others) + [LAST_FRAME_MS]
         first.save(file, "GIF", save_all=True, append_images=others, duration=durations, loop=0)
 
     def shown_moments(self) -> list[Moment]:
-        """The moments that get a frame."""
+        """Return the moments that get a frame."""
         weights = np.array([1 if self._break_at(one) is None else SLOWER for one in self._moments])
         step = max(round(STEP_S * self._trace.control_hz), math.ceil(weights.sum() / MOST_FRAMES), 1)
         _, firsts = np.unique((np.cumsum(weights) - weights) // step, return_index=True)
         return [self._moments[first] for first in firsts]
 
     def draw(self, moment: Moment) -> str:
-        """All that moves, as elements of an SVG."""
+        """Return the SVG elements of everything that moves."""
         colour, title, detail = self._headline(moment)
         minutes, seconds = divmod(int(moment.time_s), 60)
         return (
@@ -196,11 +201,12 @@ class MovingPicture:
         return next((one for one in breaks if one.at_s <= moment.time_s < one.at_s + one.lasted_s), None)
 
     def _headline(self, moment: Moment) -> tuple[str, str, str]:
-        """The colour of the band, and its two lines."""
+        """Return the colour of the band, and its two lines of text."""
         now_s = np.array([moment.time_s])
         inside = [name for name, person in self._trace.persons.items() if person.is_inside(now_s)[0]]
         if not inside:
             return _GREY, "Nobody is inside", ""
+
         lost = [name for name in inside if moment.conditions.get(name) != "linked"]
         if not lost and len(inside) > 1:
             return _GREEN, f"All {self._trace.naming.noun}s are in contact with the base station", ""
@@ -209,12 +215,14 @@ class MovingPicture:
             kind = "relay" if self._trace.routers else "robot"
             detail = f"The chain of links leads over {counted(relays, kind)}." if relays else "The link is direct."
             return _GREEN, f"{self._trace.naming.call(inside[0], 'The')} is in contact with the base station", detail
+
         title = f"No contact with {', '.join(map(self._trace.naming.call, lost))}"
         if (one := self._break_at(moment)) is not None:
             return _RED, title, f"The chain broke: {name_cause(one, self._trace.naming)}."
         made_s = self._run.metrics.chain_made_s
         if made_s is None or moment.time_s < made_s:
-            return _GREY, f"{title} yet", "The numbered discs are robots." * bool(self._run.metrics.robots)
+            detail = "The numbered discs are robots." if self._run.metrics.robots else ""
+            return _GREY, f"{title} yet", detail
         return _RED, title, ""
 
     # --- Shapes
@@ -222,11 +230,13 @@ class MovingPicture:
     def _draw_sheet(self, sheet: MapSheet, moment: Moment) -> Iterator[str]:
         labels = []
         taken = [*self._written[sheet]]
+
         for thing in self._trace.scenery.things:
             if thing.span_s[0] <= moment.time_s < thing.span_s[1]:
                 yield f'<path class="thing" d="{sheet.outline(shapely.Polygon(thing.outline))}"/>'
                 if len(self._trace.scenery.things) == 1 and sheet.has(corner := max(thing.outline, key=lambda p: p[1])):
                     labels.append(("obstacle", _THING, Box(*sheet.point(corner), 3.0, 3.0)))
+
         for link in (link for chain in moment.chains for link in pairwise(chain) if any(map(sheet.has, link))):
             yield f'<path class="chain" d="{sheet.line(link)}"/>'
         for track in self._tracks_at(moment):
@@ -238,6 +248,7 @@ class MovingPicture:
                 room = name_likeliest(track)
                 text = "track lost" if track.is_lost else f"believed: {room}" if room else "believed"
                 labels.append((text, _BELIEF, Box(*sheet.point(track.position), 5.0, 5.0)))
+
         broken = self._break_at(moment)
         symbols = []
         chained = [place for chain in moment.chains for place in chain]
@@ -257,22 +268,23 @@ class MovingPicture:
             taken.append(Box(x, y, SYMBOL, SYMBOL))
             if label := _label_of(trail, condition == "down", trail.peer in closers, self._trace.naming):
                 labels.append((*label, taken[-1]))
+
         layout = LabelLayout(sheet.width, sheet.height, taken)
-        for text, colour, beside in reversed(labels):  # the persons choose first
+        for text, colour, beside in reversed(labels):  # the persons' labels are placed first
             if at := layout.place(text, LETTER, beside):
                 yield f'<path d="{at.leader}" stroke="{colour}"/>'
                 yield _text(text, at.x, at.y, f"fill:{colour};text-anchor:middle", "label")
         yield from symbols
 
     def _tracks_at(self, moment: Moment) -> Iterator[TrackReport]:
-        """The latest track of each person with steps who is inside."""
+        """Yield the latest track of each person with steps who is inside."""
         for name, tracks in self._tracks.items():
             after = bisect_right(tracks, moment.time_s, key=lambda entry: entry[0])
             if after and name in moment.conditions and moment.time_s < tracks[after - 1][0] + TRACK_LASTS_S:
                 yield tracks[after - 1][1]
 
     def _draw_strip(self, until_s: float) -> Iterator[str]:
-        """The timeline up to a moment, in the colours of the band. It also has the breaks between two frames."""
+        """Yield the timeline up to a moment, in the colours of the band. It also shows breaks between two frames."""
         per_s = WIDTH / self._trace.duration_s
         half_s = 0.5 / self._trace.control_hz
         for colour, from_s, to_s in self._spells:
@@ -300,7 +312,7 @@ class MovingPicture:
         return "".join(parts)
 
     def _render(self, content: str, *, system: bool = False) -> Image.Image:
-        """An SVG's content in RGBA. The fonts of the ``system`` are slow to load, but have more scripts."""
+        """Render an SVG's content in RGBA. The fonts of the ``system`` are slow to load, but cover more scripts."""
         svg = f'<svg xmlns="http://www.w3.org/2000/svg" width="{WIDTH}" height="{self._height}">{content}</svg>'
         png = resvg_py.svg_to_bytes(svg, style_sheet=_STYLE, font_files=_FONTS, skip_system_fonts=not system)
         return Image.open(io.BytesIO(png)).convert("RGBA")
@@ -311,7 +323,7 @@ def _text(text: str, x: float, y: float, style: str, kind: str = "") -> str:
 
 
 def _draw_symbol(trail: Trail, is_down: bool, relays: bool) -> str:
-    """A peer or a router, around the origin. A robot that relays has the colour of the chain."""
+    """Draw a peer or a router around the origin. A robot that relays has the colour of the chain."""
     edge = 'stroke="#fff" stroke-width="1.5"'
     if is_down:
         cross = '<path d="M-4 -4l8 8m0 -8l-8 8" stroke="#fff" stroke-width="2.5"/>'
@@ -328,7 +340,7 @@ def _draw_symbol(trail: Trail, is_down: bool, relays: bool) -> str:
 
 
 def _label_of(trail: Trail, is_down: bool, closes_gap: bool, naming: Naming) -> tuple[str, str] | None:
-    """What is written beside a peer, and its colour."""
+    """Return the label beside a peer and its colour; None if the peer gets no label."""
     name = "base station" if trail.role == "base_station" else naming.call(trail.peer, "")
     if is_down:
         return f"{name} is down", _RED

@@ -1,12 +1,12 @@
-"""How pages look, in light and in dark."""
+"""The style sheet that all pages share, in a light and a dark theme."""
 
 from typing import Final
 
 HUES: Final = tuple(f"var(--hue{number})" for number in range(6))
-"""Colours that those who are colour-blind tell apart, too."""
+"""Colours that colour-blind readers can also tell apart."""
 
 PERSON_HUES: Final = ("var(--agent)", *(f"var(--person{number})" for number in range(1, 8)))
-"""The persons of a crew, in their order."""
+"""The colours of a crew's persons, in their order."""
 
 STYLE: Final = """
 :root { --ink: #1d2329; --soft: #5d6772; --line: #d9dee4; --ground: #f5f7f9; --sheet: #fff; --code: #e9edf1;

@@ -7,12 +7,12 @@ from html import escape
 
 
 def as_sentence(text: str, names: Collection[str] = ()) -> str:
-    """A text as a sentence. Names keep their spelling."""
+    """Return a text with a capital letter and a full stop. A text that begins with a name keeps its spelling."""
     return f"{text}." if text.partition(" ")[0] in names else f"{text[:1].upper()}{text[1:]}."
 
 
 def draw_table(heads: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
-    """A table of texts, whose first column has the heads of the rows."""
+    """Return an HTML table of texts, whose first column has the headings of the rows."""
     head = "".join(f"<th>{escape(text)}</th>" for text in heads)
     body = "".join(
         f"<tr><th>{escape(row[0])}</th>{''.join(f'<td>{escape(text)}</td>' for text in row[1:])}</tr>" for row in rows

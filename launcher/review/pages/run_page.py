@@ -1,4 +1,4 @@
-"""The report of a run: one HTML file that loads nothing, for people who have no Sightline."""
+"""The report of a run: one self-contained HTML file, for people who do not have Sightline."""
 
 from __future__ import annotations
 
@@ -48,10 +48,10 @@ class RunPage:
     """Writes the report.
 
     Args:
-        name: of the run.
-        run: what is known of it.
-        complete: whether it has ended, and its recordings are merged.
-        seed: of a simulation; None for a live run.
+        name: the name of the run.
+        run: the measured run.
+        complete: whether the run has ended, and its recordings are merged.
+        seed: the seed of a simulation; None for a live run.
     """
 
     def __init__(self, name: str, run: MeasuredRun, complete: bool, seed: int | None = None) -> None:
@@ -68,7 +68,7 @@ class RunPage:
         self._paths = {name: path for name, path in paths.items() if path is not None}
 
     def write(self) -> str:
-        """The whole page."""
+        """Return the HTML of the whole page."""
         head = [
             f'<!doctype html><html lang="en"><head><meta charset="utf-8"><title>{escape(self._name)}</title>',
             '<meta name="viewport" content="width=device-width, initial-scale=1">',
@@ -90,7 +90,7 @@ class RunPage:
         ]
         return "\n".join((*head, *body))
 
-    # --- What came of it
+    # --- Summary
 
     def _summary(self) -> Iterator[str]:
         mission = self._run.mission
@@ -99,6 +99,7 @@ class RunPage:
         routers = len({*mission.routers, *mission.router_traits}) + mission.nodes * metrics.robots
         counts = {"robot": metrics.robots, "router": routers}
         team = " and ".join(counted(count, kind) for kind, count in counts.items() if count) or "the team"
+
         yield f"<header><h1>{escape(self._name)}</h1><p>The task of {team} was to keep a "
         naming = metrics.naming
         alone = "a robot that somebody else drives" if naming.robots else "a walking person"
@@ -112,6 +113,7 @@ class RunPage:
         if not self._complete:
             yield " <b>The run was still running, or had been killed: these are the figures so far.</b>"
         yield "</p>"
+
         if metrics.maydays:
             yield '<div class="alarm"><b>Mayday</b><ul>'
             for call in metrics.maydays:
@@ -126,13 +128,14 @@ class RunPage:
             yield '<div class="alarm"><b>Incidents</b><ul>'
             yield "".join(f"<li>{escape(as_sentence(one.text, (one.who,)))}</li>" for one in metrics.incidents)
             yield "</ul></div>"
+
         yield '<dl class="tiles">'
         for value, what in self._tiles():
             yield f"<div><dd>{escape(value)}</dd><dt>{escape(what)}</dt></div>"
         yield "</dl></header>"
 
     def _tiles(self) -> Iterator[tuple[str, str]]:
-        """The figures that matter most, as the summary has them."""
+        """Yield the value and the caption of each figure in the summary."""
         metrics = self._metrics
         yield from self._contact_tiles()
         if metrics.since_found is not None:
@@ -142,11 +145,13 @@ class RunPage:
             )
         yield from self._break_tiles()
         yield from self._error_tiles()
+
         if metrics.estimate is not None and metrics.estimate.right_storey is not None:
             yield (
                 f"{100.0 * metrics.estimate.right_storey:.1f} %",
                 "right storey, as a share of the time off the stairs",
             )
+
         if metrics.batteries:
             least = min(one.least_charge for one in metrics.batteries.values())
             reliefs = sum(len(one.reliefs_s) for one in metrics.batteries.values())
@@ -158,7 +163,7 @@ class RunPage:
             yield f"{metrics.total_distance_m:.0f} m", "driven by all robots"
 
     def _error_tiles(self) -> Iterator[tuple[str, str]]:
-        """The median error of the positions. With an estimator of the scenario's, each tile says whose it is."""
+        """Yield the median error of the positions. With a scenario's own estimator, each tile names its estimator."""
         metrics = self._metrics
         if metrics.locating is not None and metrics.built_in_locating is not None:
             own = f"the estimator {printable(metrics.locating.estimator)}"
@@ -173,12 +178,13 @@ class RunPage:
             yield f"{located.error_median_m:.1f} m", f"median error of {whose} estimated position"
 
     def _contact_tiles(self) -> Iterator[tuple[str, str]]:
-        """The measured contact, and beside it the true one, as far as either is known."""
+        """Yield the measured contact, and beside it the true contact, as far as either is known."""
         metrics = self._metrics
         measured = self._metrics.measured
         shares, period = counted_shares(metrics)
         who = f"all {metrics.naming.noun}s " if metrics.persons else ""
-        basis = f" {name_truth(metrics.reported)}" * (measured is not None)
+        basis = "" if measured is None else f" {name_truth(metrics.reported)}"
+
         if measured is not None:
             began_s = metrics.contact_began_s
             since = "" if began_s is None else f", since contact began at {began_s:.1f} s"
@@ -189,6 +195,7 @@ class RunPage:
             yield f"{100.0 * shares.chain_connected:.1f} %", what
         elif measured is None:
             yield "unknown", "time in contact: the team has recorded no report of it"
+
         for name, person in ((name, one) for name, one in metrics.persons.items() if one.entered_s is not None):
             true = person.counted.chain_connected
             if person.measured is not None:
@@ -198,7 +205,7 @@ class RunPage:
                 yield f"{100.0 * true:.1f} %", f"{name} in contact"
 
     def _break_tiles(self) -> Iterator[tuple[str, str]]:
-        """The longest break with its cause, and the alarms."""
+        """Yield the longest break with its cause, and the number of alarms."""
         metrics = self._metrics
         if breaks := [one.shown for one in self._breaks]:
             longest = max(breaks, key=lambda one: one.lasted_s)
@@ -207,7 +214,7 @@ class RunPage:
         if metrics.alarms:
             yield str(len(metrics.alarms)), "alarms" if len(metrics.alarms) > 1 else "alarm"
 
-    # --- How it went
+    # --- Timeline and map
 
     def _strip(self) -> Iterator[str]:
         yield "<section><h2>Timeline</h2>"
@@ -215,7 +222,7 @@ class RunPage:
         yield f'<p class="note">{" ".join(self._remarks())}</p></section>'
 
     def _remarks(self) -> Iterator[str]:
-        """What the strip shows, and what is missing in it and why."""
+        """Yield the notes on what the timeline shows, and on what it lacks and why."""
         naming = self._metrics.naming
         who = f"each {naming.noun}" if self._metrics.persons else naming.the
         has_steps = self._run.mission.steps
@@ -227,6 +234,7 @@ class RunPage:
         if any(person.is_known for person in self._trace.persons.values()):
             truth = "True" if self._metrics.reported is None else "Modelled"
             yield f"{truth}: a thin line while {who} was in contact by positions and walls, and red during a break."
+
         if self._run.environment.building is not None:
             if any(person.is_known for person in self._trace.persons.values()):
                 yield f"Storey: where {who} truly was; grey on stairs."
@@ -234,6 +242,7 @@ class RunPage:
                 yield "Shown: the storey that the team named; grey while it could not rule out others."
             elif has_steps:
                 yield "Shown: the likely storey; grey while the track was lost."
+
         if has_steps:
             yield f"Room: where the team believed {who} to be, by their steps; grey while the track was lost."
         if self._trace.estimates:
@@ -247,6 +256,7 @@ class RunPage:
         else:
             whom = naming.a if self._metrics.persons else naming.the
             yield f"No peer ever measured a range to {whom}, so the team had no estimate."
+
         if self._metrics.batteries:
             yield "Charge: each robot in its colour of the map below; a dotted line marks when it was sent home."
         if not self._metrics.reigns:
@@ -257,12 +267,14 @@ class RunPage:
     def _map(self) -> Iterator[str]:
         found = FoundMap.of(self._trace, self._run.environment, self._trace.duration_s)
         picture = WaysPicture(self._trace, self._run.true_floor, self._colours, self._links, self._paths, found)
+
         yield "<section class='map'><h2>Paths</h2>"
         if found is not None:
             yield f"<p>{found.describe()}</p>"
         if doubts := self._run.environment.describe_doubts():
             yield f"<p><b>The map may differ from its plan:</b> {escape('; '.join(doubts))}.</p>"
         yield f"<figure>{picture.draw(self._breaks)}</figure>{found.key() if found else ''}"
+
         yield f"{picture.key()}<p class='note'>Rings: start positions. Discs: last positions."
         if any(len(router.times_s) for router in self._trace.routers):
             yield "Grey: routers."
@@ -278,34 +290,35 @@ class RunPage:
         if picture.believed and self._trace.chains:
             yield "The band along it has the measured margin of the best link, and is missing without contact."
         if self._breaks and (picture.believed or self._trace.are_persons_known):
-            how = ", as estimated if the team measured the break" * bool(picture.believed and self._metrics.measured)
+            is_estimated = picture.believed and self._metrics.measured
+            how = ", as estimated if the team measured the break" if is_estimated else ""
             yield f"Crosses: where {self._metrics.naming.the} was when the chain broke{how}."
         yield "</p></section>"
 
-    # --- What went wrong
+    # --- Alarms, faults and orders
 
     def _alarms(self) -> Iterator[str]:
-        """What the operator was told."""
+        """Yield the section with the alarms that the operator got."""
         if rows := [(f"{one.at_s:.1f} s", describe_length(one), one.cause, one.text) for one in self._metrics.alarms]:
             table = draw_table(("time", "lasted", "alarm", "first message"), rows)
             yield f"<section><details><summary><h2>Alarms</h2></summary>{table}</details></section>"
 
     def _faults(self) -> Iterator[str]:
-        """What failed or was made to fail, and who led after that."""
-        mishaps = self._trace.leader_terms.mishaps
-        if not mishaps:
+        """Yield the section on what failed or was made to fail, and on who led after that."""
+        faults = self._trace.leader_terms.mishaps
+        if not faults:
             return
         followed = {(one.at_s, one.what): tell_succession(one) for one in self._metrics.takeovers}
         columns, title = (3, "What failed, and who took over") if followed else (2, "What failed")
         heads = ("time", "what happened", "takeover")[:columns]
         rows = []
-        for at_s, mishap in mishaps:
-            text = mishap.text + ", as the scenario orders" * mishap.is_planned
-            rows.append((f"{at_s:.1f} s", text, followed.get((at_s, mishap.text), ""))[:columns])
+        for at_s, fault in faults:
+            text = f"{fault.text}, as the scenario orders" if fault.is_planned else fault.text
+            rows.append((f"{at_s:.1f} s", text, followed.get((at_s, fault.text), ""))[:columns])
         yield f"<section><h2>{title}</h2>{draw_table(heads, rows)}</section>"
 
     def _orders(self) -> Iterator[str]:
-        """What operators have ordered, and what the team replied."""
+        """Yield the section with the operators' orders and the team's replies."""
         if rows := [(f"{one.at_s:.1f} s", one.operator, one.text, one.outcome) for one in self._metrics.orders]:
             yield f"<section><h2>Orders</h2>{draw_table(('time', 'operator', 'order', 'reply'), rows)}</section>"
 

@@ -1,4 +1,4 @@
-"""How the report of a run looks, besides what all pages share."""
+"""The style sheet that the report of a run adds to the one that all pages share."""
 
 from typing import Final
 

@@ -20,9 +20,9 @@ class StoreySheet(MapSheet):
     """Positions of any layer are drawn where they lie above or below the storey. Shapes are cut to its own layer.
 
     Args:
-        floor: of a building.
-        storey: its number.
-        places, long_side, around_m: as for any sheet. The same ones give the same section of every storey.
+        floor: the map of a building.
+        storey: the storey's number.
+        places, long_side, around_m: as for any sheet. Equal values give the same section of every storey.
     """
 
     def __init__(self, floor: Environment, storey: int, places: Floats, long_side: float, around_m: float) -> None:
@@ -37,7 +37,7 @@ class StoreySheet(MapSheet):
         self.title = self._building.storeys[storey].name
 
     def point(self, place: Sequence[float] | Floats) -> tuple[float, float]:
-        """Where a position of any layer is in the picture."""
+        """Return the point of the picture for a position of any layer."""
         return super().point(self._space.project_all(place, self._middle))
 
     def has(self, place: Sequence[float] | Floats) -> bool:
@@ -45,7 +45,7 @@ class StoreySheet(MapSheet):
         return self._building.storey_of((place[0], place[1])) == self._storey
 
     def way(self, places: Floats) -> str:
-        """The pieces of a way that lie on this storey and on its flights."""
+        """Return as an SVG path the pieces of a polyline that lie on this storey and on its flights."""
         if len(places) < 2:
             return ""
         is_shown = self._space.are_on_storey(places, self._storey, with_stairs=True)
@@ -55,7 +55,7 @@ class StoreySheet(MapSheet):
         return "".join(way(moved[first:after]) for first, after in edges)
 
     def stairs(self, letter: float = 12.0) -> str:
-        """The flights and lifts, each with a label; ``letter`` is its height, in units of the picture."""
+        """Return the SVG of the flights and lifts, with labels of height ``letter`` in units of the picture."""
         marks = [*mark_storey(self._building, self._storey)]
         shapes = (f'<path class="steps" d="{self.outline(one.area)}{self.outline(one.lines)}"/>' for one in marks)
         labels = []
@@ -65,11 +65,11 @@ class StoreySheet(MapSheet):
         return f'{"".join(shapes)}<g class="rooms">{"".join(labels)}</g>'
 
     def written(self, environment: Environment, letter: float = 12.0) -> list[Box]:
-        """Where the names of rooms, flights and lifts stand."""
+        """Return the boxes in which the names of rooms, flights and lifts stand."""
         return [*super().written(environment, letter), *(box for _, box, _ in self._stair_labels(letter))]
 
     def _stair_labels(self, letter: float) -> Iterator[tuple[str, Box, bool]]:
-        """The label of each flight and lift, where it stands, and whether it runs upwards."""
+        """Yield the label of each flight and lift, its box, and whether it runs upwards."""
         for one in mark_storey(self._building, self._storey):
             west, south, east, north = shapely.bounds(one.area).tolist()
             is_upright = north - south > 1.5 * (east - west)
@@ -80,6 +80,6 @@ class StoreySheet(MapSheet):
 def sheets_of(
     floor: Environment, places: Floats, long_side: float = LONG_SIDE, around_m: float = AROUND_M
 ) -> Iterator[StoreySheet]:
-    """A sheet for each storey of a building, the highest first, around positions (n, 2) of the plane."""
+    """Return a sheet for each storey of a building, the highest first, around positions (n, 2) of the plane."""
     assert floor.building is not None
     return (StoreySheet(floor, storey, places, long_side, around_m) for storey in from_below(floor.building)[::-1])

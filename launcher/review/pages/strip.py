@@ -1,6 +1,6 @@
 """Rows over the time of a mission, of which the timeline and the curves of links are made.
 
-Their boxes are placed by shares of the time, so that their text keeps its size on any screen.
+A row's boxes are placed by shares of the mission's time, so that their text keeps its size on any screen.
 """
 
 from __future__ import annotations
@@ -11,13 +11,13 @@ from typing import Final
 MOST_TICKS: Final = 8
 
 STEPS_S: Final = (1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 10800, 14400)
-"""Times between two ticks; the last of them does for a day."""
+"""The possible times between two ticks. The last one suits a mission of a day."""
 
 
 def draw_box(
     duration_s: float, kind: str, from_s: float, until_s: float, title: str, text: str = "", link: str = ""
 ) -> str:
-    """Something that lasted from one moment of a mission to another. ``kind`` has the classes of its style."""
+    """Return a box that spans an interval of a mission. ``kind`` has the box's CSS classes."""
     left, right = (100.0 * min(max(at_s / duration_s, 0.0), 1.0) for at_s in (from_s, until_s))
     tag, href = ("a", f' href="#{link}"') if link else ("span", "")
     return (
@@ -27,23 +27,23 @@ def draw_box(
 
 
 def draw_plot(label: str, curves: str) -> str:
-    """Curves that fill their row. The mission runs from x = 0 to 1000, and the height from y = 100 to 0."""
+    """Return an SVG of curves that fills its row. Time runs from x = 0 to 1000, and height from y = 100 to 0."""
     return f'<svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label="{label}">{curves}</svg>'
 
 
 def draw_row(name: str, inside: str, kind: str = "", colour: str = "") -> str:
-    """A row with its name, which is already escaped."""
+    """Return a row with its name, which must already be escaped."""
     own = f' style="color:{colour};font-weight:600" title="{name}"' if colour else ""
     return f'<div class="row {kind}"><span{own}>{name}</span><div>{inside}</div></div>'
 
 
 def draw_ticks(duration_s: float) -> str:
-    """The row with the times."""
+    """Return the row with the time axis."""
     ticks = (f'<i style="left:{100 * at_s / duration_s:.2f}%">{at_s} s</i>' for at_s in ticks_of(duration_s))
     return draw_row("", "".join(ticks), "ticks")
 
 
 def ticks_of(duration_s: float) -> range:
-    """Round times in a mission, at most :data:`MOST_TICKS` after its beginning."""
+    """Return round times in a mission, at most :data:`MOST_TICKS` after its beginning."""
     step_s = next((step for step in STEPS_S if duration_s / step <= MOST_TICKS), STEPS_S[-1])
     return range(0, int(duration_s) + 1, step_s)

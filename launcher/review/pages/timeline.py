@@ -1,4 +1,4 @@
-"""The strip of time in a report: contact, alarms, storeys, positions, batteries, leaders and faults."""
+"""The timeline of a report: contact, alarms, storeys, positions, batteries, leaders and faults."""
 
 from __future__ import annotations
 
@@ -29,26 +29,26 @@ if TYPE_CHECKING:
     from planning.arrays import Floats
 
 FINENESS: Final = 600
-"""Greatest number of points of a curve that are drawn: the greatest of each piece of time."""
+"""Greatest number of points that are drawn of a curve. Each point is the greatest value in its interval."""
 
 
 MOST_NUMBERS: Final = 20
-"""More breaks have no numbers in the strip, as these would hide one another."""
+"""Greatest number of breaks that are numbered in the timeline. More numbers would hide one another."""
 
-ROOM: Final = 0.12
-"""Share of the strip that words need."""
+LEAST_TEXT_SHARE: Final = 0.12
+"""Least share of the timeline's width in which a text fits."""
 
 _Item = TypeVar("_Item")
 
 
 class Timeline:
-    """Draws the strip.
+    """Draws the timeline.
 
     Args:
-        trace: of the mission.
-        metrics: its figures.
-        colours: of the peers.
-        breaks: those that the page numbers.
+        trace: the mission's trace.
+        metrics: the mission's figures.
+        colours: the colour of each peer.
+        breaks: the breaks that the page numbers.
     """
 
     def __init__(
@@ -62,13 +62,15 @@ class Timeline:
         self._box = partial(draw_box, self._duration_s)
 
     def draw(self) -> Iterator[str]:
-        """The rows of which something is known."""
+        """Yield the HTML of the rows for which there is data."""
         yield '<div class="strip">'
         metrics = self._metrics
+
         for name in self._trace.persons:
             yield from self._contact(name)
         for alarms in _in_lanes(metrics.alarms, lambda one: (one.at_s, one.at_s + one.lasted_s)):
             yield draw_row("alarms", "".join(map(self._alarm, alarms)))
+
         regions = {name: estimates_of_one(self._trace.for_person(name)) for name in self._trace.persons}
         if self._trace.space.building is not None:
             for name, estimates in regions.items():
@@ -81,21 +83,23 @@ class Timeline:
         for name in self._trace.persons:
             if name not in regions and (boxes := "".join(self._nearest(name))):
                 yield draw_row("nearest", boxes, colour=self._colours[name] if is_named(name) else "")
+
         if metrics.batteries:
             yield draw_row("charge", "".join(self._charges()), "tall")
         if self._metrics.reigns:
             yield draw_row(
-                "leader", "".join(self._office(one.peer, "led", one.from_s, one.until_s) for one in metrics.reigns)
+                "leader", "".join(self._term(one.peer, "led", one.from_s, one.until_s) for one in metrics.reigns)
             )
         for lane in _in_lanes(metrics.acting, lambda one: (one.from_s, one.until_s)):
-            yield draw_row("acting", "".join(self._office(one.peer, "acted", one.from_s, one.until_s) for one in lane))
-        if mishaps := self._trace.leader_terms.mishaps:
-            yield draw_row("faults", "".join(self._faults(mishaps)))
+            yield draw_row("acting", "".join(self._term(one.peer, "acted", one.from_s, one.until_s) for one in lane))
+        if faults := self._trace.leader_terms.mishaps:
+            yield draw_row("faults", "".join(self._faults(faults)))
+
         yield draw_ticks(self._duration_s)
         yield "</div>"
 
     def _contact(self, name: str) -> Iterator[str]:
-        """A row for the contact that the team reported with a person, and one for the true contact."""
+        """Yield a row for the contact that the team reported with a person, and a row for the true contact."""
         metrics = self._metrics
         rows = []
         if self._trace.chains:
@@ -111,7 +115,7 @@ class Timeline:
         yield from (draw_row(title, "".join(boxes)) for title, boxes in rows)
 
     def _reported(self, name: str) -> Iterator[str]:
-        """When the team reported contact with a person, and each break that it measured with its number."""
+        """Yield boxes for the reported contact with a person, and for each measured break with its number."""
         if not (spells := list_spells(self._trace.for_person(name))):
             yield self._box("never", 0.0, self._duration_s, "", "never in contact")
         for one in spells:
@@ -135,18 +139,18 @@ class Timeline:
         return self._box("raised", one.at_s, one.at_s + one.lasted_s, describe_alarm(one), one.cause)
 
     def _person(self, one: PersonFigures) -> Iterator[str]:
-        """The contact of one person of a crew, while that person was inside."""
+        """Yield boxes for the contact of one person of a crew, while that person was inside."""
         if one.entered_s is None or one.chain_breaks is None:
             yield self._box("never", 0.0, self._duration_s, "", "never came in" if one.entered_s is None else "unknown")
             return
         left_s = self._duration_s if one.left_s is None else one.left_s
         for from_s, until_s in ((0.0, one.entered_s), (left_s, self._duration_s)):
-            if until_s - from_s > ROOM * self._duration_s:
+            if until_s - from_s > LEAST_TEXT_SHARE * self._duration_s:
                 yield self._box("never", from_s, until_s, "", "outside")
         yield from self._chain(one.chain_made_s, one.chain_breaks, one.entered_s, left_s)
 
     def _chain(self, made_s: float | None, breaks: Sequence[ChainBreak], from_s: float, end_s: float) -> Iterator[str]:
-        """When it held between two moments, and each break with its number."""
+        """Yield boxes for the times in which the chain held between two moments, and for each numbered break."""
         if made_s is None:
             yield self._box("never", from_s, end_s, "", "never made")
             return
@@ -161,7 +165,7 @@ class Timeline:
                 yield self._break(number, one.at_s, one.lasted_s)
 
     def _storeys(self, name: str, estimates: Sequence[tuple[float, Estimate]]) -> Iterator[str]:
-        """A row for the storeys and flights on which a person was, and one for the storeys that the team named."""
+        """Yield a row for the true storeys and flights of a person, and one for the storeys that the team named."""
         trail = next(one for one in self._trace.trails if one.peer == name)
         person = self._trace.persons[name]
         inside = person.is_inside(trail.times_s)
@@ -171,28 +175,30 @@ class Timeline:
         shown = [(at_s, " or ".join(one.storeys), len(one.storeys) == 1) for at_s, one in estimates]
         shown = shown or [(at_s, one.storey, not one.is_lost) for at_s, one in tracks_of(self._trace, name)]
         whose = f"{name}: " if is_named(name) else ""
+
         for title, states in (("storey", truly), ("shown", shown)):
             changes = [next(same) for _, same in groupby(states, lambda state: state[1])]
             ends_s = [*(at_s for at_s, *_ in changes[1:]), min(person.inside_s[1], self._duration_s)]
-            boxes = "".join(
-                self._box(f"storey{' unsure' * (not is_one)}", at_s, end_s, f"{whose}{text}, from {at_s:.1f} s", text)
-                for (at_s, text, is_one), end_s in zip(changes, ends_s, strict=False)
-            )
+            boxes = ""
+            for (at_s, text, is_one), end_s in zip(changes, ends_s, strict=False):
+                kind = "storey" if is_one else "storey unsure"
+                boxes += self._box(kind, at_s, end_s, f"{whose}{text}, from {at_s:.1f} s", text)
             if boxes:
                 yield draw_row(title, boxes, colour=self._colours[name] if whose else "")
 
     def _rooms(self, name: str) -> Iterator[str]:
-        """The likeliest room of a person with steps, and when their track was lost."""
+        """Yield boxes for the likeliest room of a person with steps, and for the times when their track was lost."""
         tracks = tracks_of(self._trace, name)
         states = ((at_s, "lost" if one.is_lost else name_likeliest(one), one.is_lost) for at_s, one in tracks)
         changes = [next(same) for _, same in groupby(states, lambda state: state[1:])]
         last_s = min(self._trace.persons[name].inside_s[1], self._duration_s)
         for (at_s, text, is_lost), (end_s, *_) in pairwise([*changes, (last_s, "", False)]):
             if text and at_s < end_s:
-                yield self._box(f"storey{' unsure' * is_lost}", at_s, end_s, f"{text}, from {at_s:.1f} s", text)
+                kind = "storey unsure" if is_lost else "storey"
+                yield self._box(kind, at_s, end_s, f"{text}, from {at_s:.1f} s", text)
 
     def _nearest(self, name: str) -> Iterator[str]:
-        """The radio that heard a person best, while any did. Only a team without a ranging kit reports that."""
+        """Yield boxes for the radio that heard a person best. Only a team without a ranging kit reports that."""
         told = ((at_s, one.nearest) for at_s, one in self._trace.told_estimates if one.agent == name and one.nearest)
         states = ((at_s, "" if nearest.age_s else nearest.name) for at_s, nearest in told)
         changes = [next(same) for _, same in groupby(states, lambda state: state[1])]
@@ -201,7 +207,7 @@ class Timeline:
                 yield self._box("storey", at_s, end_s, f"{radio}, from {at_s:.1f} s", radio)
 
     def _region(self, regions: Mapping[str, list[tuple[float, Estimate]]]) -> str:
-        """The area of the set in which each person was known to be, on a logarithmic scale."""
+        """Plot the area of each person's feasible set, on a logarithmic scale."""
         powers = {name: np.log10([max(one.area_m2, 0.01) for _, one in own]) for name, own in regions.items()}
         every = np.concatenate([*powers.values()])
         low = math.floor(every.min())
@@ -217,7 +223,7 @@ class Timeline:
         return lines + draw_plot(f"Area of the estimate of {self._metrics.naming.the}", curves)
 
     def _charges(self) -> Iterator[str]:
-        """Each robot's charge, and when it was sent home."""
+        """Yield a plot of each robot's charge, and marks for the times at which it was sent home."""
         yield '<i style="bottom:0%">0 %</i><i style="bottom:50%">50 %</i>'
         curves = []
         for name in self._metrics.batteries:
@@ -230,7 +236,7 @@ class Timeline:
                 yield f'<b style="--c:{self._colours[name]}">{box}</b>'
 
     def _curve(self, peer: str, times_s: Sequence[float], heights: Floats) -> str:
-        """A line over time with heights (n,) from 0 to 1, in the colour of a peer if one is named."""
+        """Return a curve over time with heights (n,) from 0 to 1, in the colour of a peer if one is named."""
         greatest: dict[int, tuple[float, float]] = {}
         for at_s, height in zip(times_s, heights.tolist(), strict=True):
             share = at_s / self._duration_s
@@ -241,37 +247,37 @@ class Timeline:
             return f'<polyline points="{points}"/>'
         return f'<polyline points="{points}" style="--c:{self._colours[peer]}"><title>{escape(peer)}</title></polyline>'
 
-    def _office(self, peer: str, did: str, from_s: float, until_s: float) -> str:
-        """A time in which a peer led or acted."""
+    def _term(self, peer: str, did: str, from_s: float, until_s: float) -> str:
+        """Return a box for a time in which a peer led, or acted as a leader."""
         box = self._box("led", from_s, until_s, f"{peer} {did} from {from_s:.1f} to {until_s:.1f} s", peer)
         return f'<b style="--c:{self._colours.get(peer, "var(--soft)")}">{box}</b>'
 
-    def _faults(self, mishaps: tuple[tuple[float, Mishap], ...]) -> Iterator[str]:
-        """Each until it was over, as far as that was recorded, and what it was where there is room for the words."""
-        begun = [(at_s, mishap) for at_s, mishap in mishaps if not mishap.over]
+    def _faults(self, faults: tuple[tuple[float, Mishap], ...]) -> Iterator[str]:
+        """Yield a box for each fault until its recorded end, and the fault's text where there is room for it."""
+        begun = [(at_s, fault) for at_s, fault in faults if not fault.over]
         clear_s = 0.0
-        for place, (at_s, mishap) in enumerate(begun):
+        for place, (at_s, fault) in enumerate(begun):
             ends = (
                 later_s
-                for later_s, other in mishaps
-                if other.over and later_s >= at_s and (other.kind, other.who) == (mishap.kind, mishap.who)
+                for later_s, other in faults
+                if other.over and later_s >= at_s and (other.kind, other.who) == (fault.kind, fault.who)
             )
             until_s = next(ends, at_s)
-            text = f"{at_s:.1f} s: {mishap.text}"
+            text = f"{at_s:.1f} s: {fault.text}"
             yield self._box("fault", at_s, until_s, text)
             clear_s = max(clear_s, until_s)
             next_s = begun[place + 1][0] if place + 1 < len(begun) else self._duration_s
-            if next_s - clear_s > ROOM * self._duration_s:
-                yield self._box("told", clear_s, next_s, text, mishap.text)
+            if next_s - clear_s > LEAST_TEXT_SHARE * self._duration_s:
+                yield self._box("told", clear_s, next_s, text, fault.text)
 
 
 def name_evidence(metrics: Metrics) -> str:
-    """The name of the row with the contact that the team reported."""
+    """Return the name of the row with the contact that the team reported."""
     return "probes" if metrics.measured is not None and metrics.measured.by_probes else "reported"
 
 
 def _in_lanes(items: Sequence[_Item], span_s: Callable[[_Item], tuple[float, float]]) -> list[list[_Item]]:
-    """Some things by time, in the fewest rows in which none overlap. ``span_s`` gives the beginning and end of each."""
+    """Distribute items, sorted by time, over the fewest rows without overlap. ``span_s`` gives their intervals."""
     lanes: list[list[_Item]] = []
     for one in items:
         if (lane := next((lane for lane in lanes if span_s(lane[-1])[1] <= span_s(one)[0]), None)) is None:

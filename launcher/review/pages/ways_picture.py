@@ -1,4 +1,4 @@
-"""The map with the ways that everybody went, as SVG, and a key in which each can be switched off without a script."""
+"""The map with the paths of all members, as SVG, and a legend that switches each path off without a script."""
 
 from __future__ import annotations
 
@@ -31,27 +31,27 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 LONG_SIDE: Final = 960
-"""Of the picture, in units of its own."""
+"""Length of the picture's longer side, in units of the picture."""
 
 AROUND_M: Final = 6.0
 """Width of the margin of map that is shown around the paths, to tell where in the building they are."""
 
-STROLL_M: Final = 0.5
-"""Who has not left a circle of this radius, has no way worth drawing."""
+LEAST_PATH_RADIUS_M: Final = 0.5
+"""The path of a member that has stayed within this distance of its start is not drawn."""
 
 
 APART: Final = 24.0
-"""Between two times that are written, in units of the picture."""
+"""Least distance between two time labels, in units of the picture."""
 
 
 class WaysPicture:
-    """Draws the ways of a mission.
+    """Draws the paths of a mission.
 
     Args:
-        trace: of the mission.
-        environment: its map.
-        colours: of the peers.
-        links: as the peers measured them.
+        trace: the mission's trace.
+        environment: the mission's map.
+        colours: the colour of each peer.
+        links: the links as the peers measured them.
         paths: each person whom the team has located → their believed path.
         found: the team's last map, to be drawn as a whole instead of ``environment``.
     """
@@ -71,19 +71,22 @@ class WaysPicture:
         self._colours = colours
         self._trails = [trail for trail in trace.trails if len(trail.times_s)]
         self._persons = {trail.peer: trail for trail in self._trails if trail.role == "tracked_agent"}
+
         tracks = {name: tracks_of(trace, name) for name in trace.persons}
         self.tracks = {name: own[-1][1] for name, own in tracks.items() if own}
-        """The last one of each person with steps."""
+        """The last track of each person with steps."""
         self.believed = {
             name: path
             for name, path in paths.items()
             if name in self.tracks or trace.persons[name].is_probed or not trace.persons[name].is_known
         }
-        """The believed paths that are drawn. Beside a true path, one is drawn only for its steps or its margins."""
+        """The believed paths that are drawn. If the true path is known, the believed one is drawn only with steps or
+        margins."""
         self._graded = [
             one for name, path in self.believed.items() for one in path.list_graded(trace.for_person(name), links)
         ]
         self._routers = [trail for trail in trace.routers if len(trail.times_s)]
+
         ways = [
             *(trail.positions for trail in (*self._trails, *self._routers)),
             *(path.positions for path in self.believed.values()),
@@ -99,7 +102,7 @@ class WaysPicture:
             self._sheets = [MapSheet(environment, places, LONG_SIDE, math.inf, found.bounds(places))]
 
     def draw(self, breaks: Sequence[Break]) -> str:
-        """The picture, or one for each storey; where the agent was at each break is marked with its number."""
+        """Return the picture, or one for each storey. The agent's position at each break is marked with its number."""
         return "".join(sheet.heading() + self._draw(sheet, breaks) for sheet in self._sheets)
 
     def _draw(self, sheet: MapSheet, breaks: Sequence[Break]) -> str:
@@ -112,27 +115,33 @@ class WaysPicture:
             sheet.names(self._environment),
             *(f'<g class="of{place}">{self._way(sheet, trail)}</g>' for place, trail in enumerate(self._trails)),
         ]
+
         parts += (part for name in self.believed for part in self._belief(sheet, name))
         routers = (one for one in self._routers if sheet.has(one.positions[-1]))
         parts += [draw_peer(one.peer, sheet.point(one.positions[-1]), "router", "grey") for one in routers]
+
         broken = {number: cross for number, one in enumerate(breaks, 1) if (cross := self._locate(one)) is not None}
         marked = [*broken.values(), *(trail.positions[-1] for trail in (*self._trails, *self._routers))]
         marked += (path.positions[-1] for name, path in self.believed.items() if name not in self._persons)
         symbols = [Box(*sheet.point(place), RADIUS, RADIUS) for place in marked if sheet.has(place)]
         layout = LabelLayout(sheet.width, sheet.height, [*sheet.written(self._environment), *symbols])
         parts += [*_marks(sheet, broken, layout), *self._times(sheet, layout)]
+
         for place, trail in enumerate(self._trails):
             if not sheet.has(trail.positions[-1]):
                 continue
             at = sheet.point(trail.positions[-1])
             gone = self._trace.duration_s - trail.times_s[-1] > silence_s(self._trace.control_hz)
-            kind = " ".join(["agent"] * (trail.peer in self._trace.persons) + ["gone"] * bool(gone))
+            classes = ["agent"] if trail.peer in self._trace.persons else []
+            if gone:
+                classes.append("gone")
+            kind = " ".join(classes)
             peer = draw_peer(trail.peer, at, kind, self._colours[trail.peer], self._trace.naming)
             parts.append(f'<g class="of{place}">{peer}</g>')
         return "".join(parts) + "</svg>"
 
     def key(self) -> str:
-        """A box for each way, to switch it off, and the rules of style that do so."""
+        """Return the legend: a checkbox that switches each path off, and the CSS rules that make it work."""
         boxes = "".join(
             f'<label style="--c:{self._colours[trail.peer]}"><input type="checkbox" checked id="of{place}">'
             f"{escape(self._trace.naming.call(trail.peer))}</label>"
@@ -150,14 +159,14 @@ class WaysPicture:
         return f'<style>{rules}</style><div class="peers">{boxes}</div>'
 
     def _locate(self, one: Break) -> Point | None:
-        """Where the team took the person to be at a measured break. Without that, where they truly were, if known."""
+        """Return the person's believed position at a measured break, or else their true position, if it is known."""
         name = one.shown.agent
         at_s = one.shown.at_s
         believed = self.believed[name].position_at(at_s) if one.measured and name in self.believed else None
         return believed or (self._persons[name].position_at(at_s) if name in self._persons else None)
 
     def _belief(self, sheet: MapSheet, name: str) -> Iterator[str]:
-        """Where the team took a person to be. The line has a gap wherever the track was lost, old or corrected."""
+        """Yield a person's believed path. The line has a gap wherever the track was lost, old or corrected."""
         path = self.believed[name]
         track = self.tracks.get(name)
         colour = self._colours[name]
@@ -169,8 +178,8 @@ class WaysPicture:
             yield draw_peer(name, sheet.point(way[-1]), "agent gone", colour)
 
     def _way(self, sheet: MapSheet, trail: Trail) -> str:
-        """The way in pieces, as far as it is known, and where it began."""
-        if float(np.hypot(*(trail.positions - trail.positions[0]).T).max()) < STROLL_M:
+        """Return the SVG of a member's path, in pieces as far as it is known, and of its start."""
+        if float(np.hypot(*(trail.positions - trail.positions[0]).T).max()) < LEAST_PATH_RADIUS_M:
             return ""
         gaps = np.flatnonzero(np.diff(trail.times_s) > silence_s(self._trace.control_hz)) + 1
         path = "".join(sheet.way(piece) for piece in np.split(trail.positions, gaps))
@@ -178,10 +187,11 @@ class WaysPicture:
         kind = "trail agents" if trail.role == "tracked_agent" else "trail"
         stroke = f'style="stroke:{self._colours[trail.peer]}"'
         start = f'<circle class="start" {stroke} cx="{x:.1f}" cy="{y:.1f}" r="4"/>'
-        return f'<path class="{kind}" {stroke} d="{path}"/>{start * sheet.has(trail.positions[0])}'
+        shown_start = start if sheet.has(trail.positions[0]) else ""
+        return f'<path class="{kind}" {stroke} d="{path}"/>{shown_start}'
 
     def _times(self, sheet: MapSheet, layout: LabelLayout) -> Iterator[str]:
-        """When each person was where, at the ticks of the strip: on the true path, or else on the believed one."""
+        """Mark each person's position at the timeline's ticks: on the true path, or else on the believed one."""
         shown: list[tuple[float, float]] = []
         ways: dict[str, BelievedPath | Trail] = {**self.believed, **self._persons}
         for (name, way), at_s in product(ways.items(), ticks_of(self._trace.duration_s)[1:]):
@@ -195,7 +205,7 @@ class WaysPicture:
 
 
 def _marks(sheet: MapSheet, broken: Mapping[int, Point], layout: LabelLayout) -> Iterator[str]:
-    """A cross and the number at the position of each break."""
+    """Yield a cross and the number at the position of each break."""
     for number, place in broken.items():
         if sheet.has(place):
             x, y = sheet.point(place)
@@ -204,7 +214,7 @@ def _marks(sheet: MapSheet, broken: Mapping[int, Point], layout: LabelLayout) ->
 
 
 def _label(layout: LabelLayout, text: str, kind: str, letter: float, symbol: Box) -> str:
-    """A text near its symbol, if there is room. ``letter`` is the font size that the style gives to its kind."""
+    """Return a text near its symbol, if there is room. ``letter`` is the font size of its CSS class ``kind``."""
     if (at := layout.place(text, letter, symbol)) is None:
         return ""
     style = "text-anchor:middle;dominant-baseline:auto"
@@ -213,7 +223,7 @@ def _label(layout: LabelLayout, text: str, kind: str, letter: float, symbol: Box
 
 
 def colours_of(trace: MissionTrace) -> dict[str, str]:
-    """A colour of the style for each peer and router: robots take turns, and so do the persons of a crew."""
+    """Return a CSS colour for each peer and router. Robots cycle through a palette, and so do a crew's persons."""
     colours = {}
     robots = 0
     for trail in trace.trails:

@@ -28,30 +28,31 @@ from protocol.messages import LearnedRadio, Point
 
 OPEN_OFFSET_DB: Final = 8.0
 OPEN_WALL_DB: Final = 12.0
-"""The prior standard deviations. Cards differ in their power, and walls range from glass to concrete."""
+"""Prior standard deviations of a link's offset and of a wall's loss. Cards differ in their power, and walls range from
+glass to concrete."""
 
-TELLS_DB: Final = 3.5
-"""A survey tells the loss of a wall only if the standard deviation of that loss is no greater than this."""
+MAX_WALL_SIGMA_DB: Final = 3.5
+"""Greatest standard deviation of a wall's loss at which a survey reports that loss."""
 
 LEAST_READINGS: Final = 20
-"""Least number of readings from which a survey tells the loss of a wall."""
+"""Least number of readings from which a survey reports the loss of a wall."""
 
 LEAST_SUPPORT: Final = 5.0
-"""A track counts if it explains the signals e to this power times as well as paths anywhere do."""
+"""Least log-likelihood ratio by which a track has to explain the signals better than arbitrary paths do."""
 
 MOST_LEGS: Final = 200
-"""Of more legs, an even selection is fitted."""
+"""Greatest number of legs that are fitted. A longer walk is sampled evenly."""
 
 Lack = Literal["plan", "sensors", "signals", "locating", "track", "walls"]
-"""What a walk lacks to tell the loss of a wall."""
+"""The reason why a walk cannot determine the loss of a wall."""
 
 
 @dataclass(frozen=True)
 class Survey:
-    """What the links of a mission say."""
+    """The result of fitting the links of a mission."""
 
     known: RadioMap | None
-    """The fit; None if ``lack`` says why there is none."""
+    """The fitted radio map; None if there is none, for the reason in ``lack``."""
     lack: Lack | None
     sensitivity: Sensitivity | None
     failed_sensors: tuple[str, ...] = ()
@@ -59,7 +60,7 @@ class Survey:
 
     @property
     def learned(self) -> LearnedRadio | None:
-        """The fit as files hold it."""
+        """The fit in the form in which files store it."""
         return None if self.known is None else message_of(self.known)
 
 
@@ -67,9 +68,9 @@ def survey_building(mission: Mission, floor: Environment, trace: MissionTrace) -
     """Survey a building by the records of a mission. The true track of a simulated person is not used.
 
     Args:
-        mission: has the start of each person, and north.
+        mission: gives the start of each person, and north.
         floor: the team's map as it is drawn.
-        trace: of that mission.
+        trace: the mission's trace.
 
     Complexity: O(t) for t seconds of walking, with about 1.5 s of processor time for each minute.
     """
@@ -79,6 +80,8 @@ def survey_building(mission: Mission, floor: Environment, trace: MissionTrace) -
         return Survey(None, "signals" if are_equipped else "sensors", None, _list_failed_sensors(trace))
     if not has_plan(floor):
         return Survey(None, "plan", sensitivity)
+
+    # Fit the links of the persons' walks.
     radio = replace(mission.radio, sensitivity_dbm=sensitivity.dbm)
     located = locate_peers(mission, floor, trace)
     known = radio.learned or replace(radio.known, offset_doubt_db=OPEN_OFFSET_DB, wall_doubt_db=OPEN_WALL_DB)
@@ -93,12 +96,15 @@ def survey_building(mission: Mission, floor: Environment, trace: MissionTrace) -
         fit = fit_legs(radio, floor, known, legs[:: 1 + (len(legs) - 1) // MOST_LEGS])
         if fit.support >= LEAST_SUPPORT:
             known = fit.known
-        elif fit.known.wall_doubt_db <= TELLS_DB:
+        elif fit.known.wall_doubt_db <= MAX_WALL_SIGMA_DB:
             lack = "track"
+
+    # Add the links between peers that know their positions.
     exact = {name: one for name, one in located.items() if name not in {*trace.persons, *mission.carriers}}
     for readings in _read_exact_links(mission.radio, floor, trace, exact):
         known = learn(mission.radio, floor, known, readings)
-    if known.wall_doubt_db > TELLS_DB or known.readings < earlier + LEAST_READINGS:
+
+    if known.wall_doubt_db > MAX_WALL_SIGMA_DB or known.readings < earlier + LEAST_READINGS:
         return Survey(None, lack, sensitivity)
     return Survey(known, None, sensitivity)
 
@@ -114,7 +120,7 @@ def _list_failed_sensors(trace: MissionTrace) -> tuple[str, ...]:
 def _read_exact_links(
     radio: RadioModel, floor: Environment, trace: MissionTrace, exact: Mapping[str, Whereabouts]
 ) -> Iterator[list[Reading]]:
-    """The readings of the links between peers that know their positions, in the batches that a leader would fit."""
+    """Yield the readings of links between peers that know their positions, in the batches that a leader would fit."""
     positions: dict[str, Point] = {}
     book = ReadingBook(radio, positions.get)
     low, high = np.reshape(floor.bounds, (2, 2))

@@ -1,4 +1,4 @@
-"""The recorded reports of each link that tell of its loss: a signal strength, or that nothing arrives."""
+"""Collects the reports that show each link's path loss: a signal strength, or that nothing arrives."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ ALIVE_S: Final = 1.0
 
 
 class LinkHistory(NamedTuple):
-    """What one peer has reported of its link to another, at t mission times."""
+    """One peer's reports of its link to another peer, at t mission times."""
 
     peer: str
     other: str
@@ -36,13 +36,13 @@ class LinkHistory(NamedTuple):
 
     @property
     def is_settled(self) -> Bools:
-        """(t,): whether a report has a signal, or is a silence that lasts on."""
+        """(t,): whether a report has a signal, or belongs to a silence that lasts at least :data:`SETTLES_S` more."""
         heard_s = np.append(self.times_s[self.is_heard], math.inf)
         return self.is_heard | (heard_s[np.searchsorted(heard_s, self.times_s)] > self.times_s + SETTLES_S)
 
 
 def list_histories(trace: MissionTrace) -> list[LinkHistory]:
-    """The links of all peers whose radios give believable signal strengths.
+    """Return the links of all peers whose radios give believable signal strengths.
 
     A silence counts only while both ends work, so that a router that is switched off does not pass for a wall.
     """
@@ -50,20 +50,24 @@ def list_histories(trace: MissionTrace) -> list[LinkHistory]:
     check = SignalCheck()
     for time_s, peer, measured in trace.measured:
         for link in measured.links:
-            if link.delivery and link.signal_dbm:  # a radio may go on telling the last signal of a lost link
+            if link.delivery and link.signal_dbm:  # a radio may go on reporting the last signal of a lost link
                 rows[peer, link.to].append((time_s, link.signal_dbm, link.delivery))
                 check.note(peer, link.to, link.signal_dbm)
             elif not link.delivery and link.by != "ranged":
                 rows[peer, link.to].append((time_s, math.nan, 0.0))
+
     histories = [LinkHistory(*ends, *np.array(table).T) for ends, table in rows.items()]
     believed = {one.peer for one in histories if one.is_heard.any()} - check.odd
     trails = {one.peer: one for one in (*trace.trails, *trace.routers)}
+
     kept = []
     for one in histories:
         if one.peer in believed:
             works = [_find_working(end, trails.get(end), histories, one.times_s) for end in (one.peer, one.other)]
             counts = one.is_heard | np.all(works, axis=0)
-            kept.append(LinkHistory(one.peer, one.other, *(column[counts] for column in one[2:])))
+            kept.append(
+                LinkHistory(one.peer, one.other, one.times_s[counts], one.signals_dbm[counts], one.deliveries[counts])
+            )
     return kept
 
 
@@ -83,7 +87,7 @@ def _find_working(name: str, trail: Trail | None, histories: list[LinkHistory], 
 
 
 def _are_between(signs_s: Floats, times_s: Floats, within_s: float) -> Bools:
-    """Whether each of some times has one of the ascending signs shortly before it, and one shortly after it."""
+    """Whether each of some times has one of the ascending times ``signs_s`` shortly before it, and one after it."""
     signs_s = np.concatenate([[-math.inf], signs_s, [math.inf]])
     after = np.searchsorted(signs_s, times_s)
     return np.asarray((signs_s[after] - times_s < within_s) & (times_s - signs_s[after - 1] < within_s))

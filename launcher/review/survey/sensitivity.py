@@ -13,19 +13,21 @@ from launcher.review.survey.link_histories import LinkHistory
 from planning.radio.coverage import LIVE_SHARE
 
 STEADY: Final = 5
-"""A link has held at the median signal of this many reports in a row. A single weak one may be fading."""
+"""Number of reports in a row over whose median signal a link counts as having held. A single weak report may be due to
+fading."""
 
 FADES_DB: Final = 6.0
-"""A link has faded out if its last signal was at most this far above the weakest that held. Others broke at a wall."""
+"""A link has faded out if its last signal was at most this far above the weakest signal that held. Other links broke at
+a wall."""
 
 LOSSY_SHARE: Final = 0.85
-"""It must also have delivered at most this share by then. Among thick walls, even the weakest link may be strong."""
+"""Greatest last delivery of a link that has faded out. Among thick walls, even the weakest link may be strong."""
 
 LEAST_BREAKS: Final = 2
-"""One break may have another cause than a weak signal."""
+"""Least number of fade-outs that counts. A single break may have another cause than a weak signal."""
 
 JOINED_S: Final = 3.0
-"""Reports that are farther apart are not in a row."""
+"""Longest time between two reports that are in a row."""
 
 
 class Sensitivity(NamedTuple):
@@ -38,7 +40,7 @@ class Sensitivity(NamedTuple):
 
 
 def find_sensitivity(histories: Sequence[LinkHistory]) -> Sensitivity | None:
-    """The sensitivity, or a bound on it; None if no link has held with a signal for some seconds."""
+    """Return the sensitivity, or a bound on it; None if no link has held with a signal for some seconds."""
     held_dbm = []
     last_dbm = {}
     for one in histories:
@@ -53,8 +55,9 @@ def find_sensitivity(histories: Sequence[LinkHistory]) -> Sensitivity | None:
         last_dbm[one.peer, one.other] = one.signals_dbm[:-1][breaks & (one.deliveries[:-1] <= LOSSY_SHARE)]
     if not held_dbm:
         return None
+
     by_link = Counter[frozenset[str]]()
     for ends, own_dbm in last_dbm.items():  # both ends report the same breaks, so the greater count stands
         by_link |= Counter({frozenset(ends): int(np.count_nonzero(own_dbm <= min(held_dbm) + FADES_DB))})
     faded = by_link.total()
-    return Sensitivity(float(np.ceil(min(held_dbm))), faded * (faded >= LEAST_BREAKS))
+    return Sensitivity(float(np.ceil(min(held_dbm))), faded if faded >= LEAST_BREAKS else 0)

@@ -1,8 +1,8 @@
 """Follows a person's recorded steps again, by the walls and the ranges alone.
 
-The team's own track also weighs signal strengths, by the walls that the team believes in. This one is made by the same
-particle filter without them. It is also smoothed: each position is drawn from the past of the particles that have
-outlasted the next steps, because a later turn shows which door the person had taken.
+The team's own track also weighs signal strengths, by the walls that the team believes in. This module runs the same
+particle filter without the signals. It also smooths the track: each position is drawn from the past of the particles
+that have survived the next steps, because a later turn shows which door the person had taken.
 """
 
 from __future__ import annotations
@@ -44,10 +44,10 @@ LONGEST_S: Final = 1200
 def follow_steps(
     person: Person, floor: Environment, steps: Sequence[tuple[float, Steps]], regions: Mapping[int, shapely.Geometry]
 ) -> Iterator[tuple[float, Floats]]:
-    """Each whole second of mission time with the person's equally likely positions (:data:`SAMPLES`, 2), metres.
+    """Yield each whole second of mission time with the person's equally likely positions (:data:`SAMPLES`, 2), metres.
 
     Args:
-        person: has the start and north.
+        person: gives the start and north.
         floor: the map as it is drawn.
         steps: the person's messages with their mission times, ascending; at least one.
         regions: second → the feasible set by ranges, where there is one.
@@ -59,7 +59,7 @@ def follow_steps(
     room = floor.inflated(person.radius_m, containing=person.start)
     follower = ParticleFilter(floor, spread(GeodesicMap(room)), person.speed_m_s, 1.0)
     track = follower.begin_at(person.start, START_M, 0.0)
-    chance = np.random.default_rng(0)
+    rng = np.random.default_rng(0)
     assert track.gait is not None
     # The filter carries each particle's trail through its resampling. Here it gets a position for every moment.
     gait = replace(track.gait, trailed_m=-math.inf)
@@ -77,16 +77,16 @@ def follow_steps(
             column = column + 1
         waiting.append((second, column))
         while waiting[0][1] <= column - LAG - LEG_S:
-            yield from _draw_leg(gait, waiting, column, chance)
+            yield from _draw_leg(gait, waiting, column, rng)
     while waiting:
-        yield from _draw_leg(gait, waiting, column, chance)
+        yield from _draw_leg(gait, waiting, column, rng)
 
 
 def _draw_leg(
-    gait: Gait, waiting: deque[tuple[int, int]], last: int, chance: np.random.Generator
+    gait: Gait, waiting: deque[tuple[int, int]], last: int, rng: np.random.Generator
 ) -> Iterator[tuple[float, Floats]]:
-    """Take the seconds of the oldest leg from those that wait, with the positions of the same particles in each."""
-    trails = gait.trails[chance.choice(len(gait.trails), SAMPLES, p=gait.weights)]
+    """Remove the seconds of the oldest leg from ``waiting``, and yield each with the same particles' positions."""
+    trails = gait.trails[rng.choice(len(gait.trails), SAMPLES, p=gait.weights)]
     leg = waiting[0][0] // LEG_S
     while waiting and waiting[0][0] // LEG_S == leg:
         second, column = waiting.popleft()
@@ -94,18 +94,20 @@ def _draw_leg(
 
 
 def _list_walks(person: Person, steps: Sequence[tuple[float, Steps]]) -> Iterator[tuple[int, Walked | None]]:
-    """Each whole second with the steps that led up to it; None if the person has rested."""
+    """Yield each whole second with the steps that led up to it, or with None if the person has rested."""
     log = StepLog(person.north_rad)
     incarnation = 0
     count = 0
     second = None
     is_regripped = False
+
     for time_s, said in steps:
         incarnation = incarnation + (said.count < count)  # a new process counts anew
         count = said.count
         log.note(said, incarnation, time_s)
         if log.stepped_s is None:
             continue
+
         second = math.floor(log.since_s) if second is None else second
         while second + 1 <= log.until_s:
             walked = log.walked(second, second + 1)

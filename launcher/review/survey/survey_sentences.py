@@ -23,7 +23,7 @@ REMEDIES: Final[dict[Lack, str]] = {
 
 
 def describe_survey(survey: Survey) -> Iterator[str]:
-    """A few sentences: the loss of a wall or what walk would tell it, and then the sensitivity."""
+    """Yield sentences on the loss of a wall, or on the walk that would determine it, and then on the sensitivity."""
     if survey.failed_sensors:
         yield (
             "This run cannot tell the loss of the walls: no radio has reported steady signal strengths, and the team "

@@ -16,7 +16,7 @@ from planning.environment import Environment
 from planning.radio.tracked_fit import Leg
 
 STRAYS: Final = 16
-"""Number of other parts of the walk that stand for where else the person may have been."""
+"""Number of other parts of the walk that serve as alternative positions of the person."""
 
 
 def list_legs(
@@ -27,9 +27,9 @@ def list_legs(
     power_dbm: float,
     silent_dbm: float,
 ) -> Iterator[Leg]:
-    """The legs of one person, by time. A link that is silent counts as weaker than ``silent_dbm``."""
+    """Yield the legs of one person, by time. A link that is silent counts as weaker than ``silent_dbm``."""
     own = located[person]
-    chance = np.random.default_rng(0)
+    rng = np.random.default_rng(0)
     low, high = np.reshape(floor.bounds, (2, 2))
     for _, seconds in sorted(_gather(person, histories, located).items()):
         rows = np.array([own_row for _, own_row, _ in seconds.values()])
@@ -37,7 +37,8 @@ def list_legs(
         ends = np.stack([others, own.positions[rows].transpose(1, 0, 2)], axis=2)
         if ((ends < low - 1.0) | (ends > high + 1.0)).any():  # a peer may claim to be anywhere
             continue
-        elsewhere = (rows + chance.integers(len(own.times_s), size=(STRAYS, 1))) % len(own.times_s)
+
+        elsewhere = (rows + rng.integers(len(own.times_s), size=(STRAYS, 1))) % len(own.times_s)
         strays = np.stack([others[:STRAYS], own.positions[elsewhere, np.arange(STRAYS)[:, None]]], axis=2)
         signals_dbm = np.array([np.mean(signals) for _, _, signals in seconds.values()])
         links = np.unique([name for name, *_ in seconds], return_inverse=True)[1]
@@ -47,7 +48,7 @@ def list_legs(
 def _gather(
     person: str, histories: Sequence[LinkHistory], located: Mapping[str, Whereabouts]
 ) -> dict[int, dict[tuple[str, int, bool], tuple[int, int, list[float]]]]:
-    """Leg → other end, second and silence → the rows of that end's and the person's whereabouts, and the signals."""
+    """Group a person's signals: leg → (other end, second, is silent) → (other end's row, person's row, signals)."""
     legs = defaultdict[int, dict[tuple[str, int, bool], tuple[int, int, list[float]]]](dict)
     own = located[person]
     for one in histories:

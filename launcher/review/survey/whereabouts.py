@@ -1,4 +1,7 @@
-"""Where each peer was, by all that the records tell except signal strengths. Metres in the map frame, mission time."""
+"""Locates each peer from all records except signal strengths. Positions are metres in the map frame.
+
+Times are mission time.
+"""
 
 from __future__ import annotations
 
@@ -37,24 +40,24 @@ class Whereabouts(NamedTuple):
 
     @classmethod
     def exactly(cls, times_s: Floats, positions: Floats) -> Whereabouts:
-        """The whereabouts of a peer whose positions (t, 2) are known."""
+        """Return the whereabouts of a peer whose positions (t, 2) are known."""
         return cls(times_s, np.broadcast_to(positions.reshape(-1, 1, 2), (len(times_s), SAMPLES, 2)))
 
     @classmethod
     def of(cls, likely: Iterable[tuple[float, Floats]]) -> Whereabouts:
-        """The whereabouts from each time with its likely positions."""
+        """Return the whereabouts from pairs of a time and the likely positions at that time."""
         kept = list(likely)
         return cls(np.array([time_s for time_s, _ in kept]), np.reshape([one for _, one in kept], (-1, SAMPLES, 2)))
 
     def find_rows(self, times_s: Floats) -> tuple[Ints, Bools]:
-        """The nearest row for each of some times (n,), and whether that row is near enough."""
+        """Return the nearest row for each of some times (n,), and whether that row is near enough."""
         if not len(self.times_s):
             return np.zeros(len(times_s), np.int64), np.zeros(len(times_s), np.bool_)
         rows = np.searchsorted(0.5 * (self.times_s[1:] + self.times_s[:-1]), times_s)
         return rows, np.abs(self.times_s[rows] - times_s) <= FRESH_S
 
     def find_position(self, time_s: float) -> Point | None:
-        """The first of the positions at a time; None if there is none."""
+        """Return the first of the equally likely positions at a time; None if there is none."""
         row = int(np.searchsorted(self.times_s, time_s - FRESH_S))
         near_s = self.times_s[row : np.searchsorted(self.times_s, time_s + FRESH_S)]
         if not len(near_s):
@@ -64,7 +67,7 @@ class Whereabouts(NamedTuple):
 
 
 def locate_peers(mission: Mission, floor: Environment, trace: MissionTrace) -> dict[str, Whereabouts]:
-    """The whereabouts of each peer. The true track of a simulated person is never read."""
+    """Return the whereabouts of each peer. The true track of a simulated person is never read."""
     found = {name: _locate_person(name, mission, floor, trace) for name in trace.persons}
     always_s = np.arange(0.0, trace.duration_s + FRESH_S, FRESH_S)
     for name, position in {mission.base_station.name: mission.base_station.start, **mission.routers}.items():
@@ -79,24 +82,24 @@ def locate_peers(mission: Mission, floor: Environment, trace: MissionTrace) -> d
 
 def _locate_person(name: str, mission: Mission, floor: Environment, trace: MissionTrace) -> Whereabouts:
     person = brief(mission).team.persons[name]
-    chance = np.random.default_rng(0)
+    rng = np.random.default_rng(0)
     if person.announces:
         told = {
             time_s - one.age_s: one.center
             for time_s, one in trace.told_estimates
             if one.agent == name and one.center is not None and one.age_s is not None
         }
-        errors_m = chance.normal(0.0, math.hypot(REPORTED_M, 0.5 * person.pose_error_m), (SAMPLES, 2))
+        errors_m = rng.normal(0.0, math.hypot(REPORTED_M, 0.5 * person.pose_error_m), (SAMPLES, 2))
         return Whereabouts.of((time_s, pulled_inside(floor, errors_m + told[time_s])) for time_s in sorted(told))
     regions = _find_regions(name, trace)
     if steps := [(time_s, one.steps) for time_s, peer, one in trace.stepped if peer == name]:
         return Whereabouts.of(follow_steps(person, floor, steps, regions))
-    drawn = ((float(second), _draw_within(region, chance)) for second, region in sorted(regions.items()))
+    drawn = ((float(second), _draw_within(region, rng)) for second, region in sorted(regions.items()))
     return Whereabouts.of((time_s, one) for time_s, one in drawn if len(one) == SAMPLES)
 
 
 def _find_regions(name: str, trace: MissionTrace) -> dict[int, shapely.Geometry]:
-    """Each whole second → the smallest feasible set that a peer had about then. These rest on ranges alone."""
+    """Return the smallest feasible set of any peer near each whole second. These sets rest on ranges alone."""
     smallest: dict[int, tuple[float, tuple[tuple[Point, ...], ...]]] = {}
     for time_s, _, one in trace.estimates:
         second = round(time_s)
@@ -109,15 +112,15 @@ def _find_regions(name: str, trace: MissionTrace) -> dict[int, shapely.Geometry]
     return {second: region for second, region in regions.items() if not region.is_empty}
 
 
-def _draw_within(region: shapely.Geometry, chance: np.random.Generator) -> Floats:
-    """Up to ``SAMPLES`` positions, evenly from a region. A region that is scattered widely gives fewer."""
+def _draw_within(region: shapely.Geometry, rng: np.random.Generator) -> Floats:
+    """Draw up to ``SAMPLES`` positions uniformly from a region. A widely scattered region gives fewer."""
     low, high = np.reshape(shapely.bounds(region), (2, 2))
-    points = chance.uniform(low, high, (TRIED, 2))
+    points = rng.uniform(low, high, (TRIED, 2))
     return np.asarray(points[shapely.contains_xy(region, *points.T)][:SAMPLES])
 
 
 def _locate_put_down(router: Trail, carrier: Whereabouts) -> Whereabouts:
-    """A router lies where its carrier was when it began to record there. Its own position may rest on signals."""
+    """Locate a router where its carrier was when it began to record. Its own position may rest on signals."""
     is_first = np.diff(router.times_s, prepend=-np.inf) > 2.0 * FRESH_S
     rows, is_known = carrier.find_rows(router.times_s[is_first][np.cumsum(is_first) - 1])
     return Whereabouts(router.times_s[is_known], carrier.positions[rows[is_known]])

@@ -1,4 +1,4 @@
-"""When voters acted as leaders, and what they and the elected leaders did about gaps. Earlier runs recorded neither."""
+"""Finds when voters acted as leaders, and what leaders did about gaps. Old recordings have neither."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from protocol.messages import Gap
 
 
 class ActingInterval(msgspec.Struct, frozen=True, kw_only=True):
-    """An interval in which a voter acted as the leader of a part that had no elected one."""
+    """An interval in which a voter acted as the leader of a partition that had no elected leader."""
 
     peer: str
     from_s: float
@@ -21,7 +21,7 @@ class ActingInterval(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PlannedGap(NamedTuple):
-    """What a leader or an acting leader has said of a gap, and when."""
+    """A leader's or an acting leader's record of a gap, with its mission time."""
 
     at_s: float
     peer: str
@@ -29,11 +29,12 @@ class PlannedGap(NamedTuple):
 
 
 def find_acting(records: Sequence[tuple[float, str, AnyRecord]]) -> tuple[ActingInterval, ...]:
-    """The intervals by time, given all records by time. No process acts while it is down or hangs."""
+    """Return the acting intervals by time, given all records by time. A process that is down or hung does not act."""
     found: list[ActingInterval] = []
     acting: dict[str, tuple[float, float]] = {}
-    """Peer → since when it acts, and the time of its last record."""
+    """Peer → the time since which it acts, and the time of its last record."""
     incarnations: dict[str, int] = {}
+
     for time_s, peer, record in records:
         ends = isinstance(record, Directed) and not record.acts
         if isinstance(record, TermChange):
@@ -48,12 +49,13 @@ def find_acting(records: Sequence[tuple[float, str, AnyRecord]]) -> tuple[Acting
                 acting[peer] = time_s if was_away else from_s, time_s
         elif isinstance(record, Directed) and record.acts:
             acting[peer] = time_s, time_s
+
     found += [ActingInterval(peer=peer, from_s=from_s, until_s=last_s) for peer, (from_s, last_s) in acting.items()]
     return tuple(sorted((one for one in found if one.until_s > one.from_s), key=lambda one: one.from_s))
 
 
 def list_planned_gaps(records: Sequence[tuple[float, str, AnyRecord]]) -> tuple[PlannedGap, ...]:
-    """All that was recorded of gaps, in the order of the records."""
+    """Return all records of gaps, in the order of the records."""
     return tuple(
         PlannedGap(time_s, peer, record.gap)
         for time_s, peer, record in records
@@ -62,7 +64,7 @@ def list_planned_gaps(records: Sequence[tuple[float, str, AnyRecord]]) -> tuple[
 
 
 def describe_acting(intervals: Sequence[ActingInterval]) -> str:
-    """For how long each voter acted in all, the longest first."""
+    """Return in words how long each voter acted in total, the longest first."""
     seconds = dict.fromkeys((one.peer for one in intervals), 0.0)
     for one in intervals:
         seconds[one.peer] += one.until_s - one.from_s

@@ -1,4 +1,4 @@
-"""Measures how the robots' batteries fared: the least charge, who ran empty, and the reliefs."""
+"""Measures the robots' batteries: the least charge, the robots that ran empty, and the reliefs."""
 
 from __future__ import annotations
 
@@ -16,25 +16,26 @@ RECORDED_S: Final = 2.0
 
 
 class BatteryFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """The battery of one robot. Charges are from 0 to 1, as the robot has said them."""
+    """The battery of one robot. Charges are from 0 to 1, as the robot has reported them."""
 
     least_charge: float
     last_charge: float
     empty_s: float | None
-    """Mission time at which it ran empty; None: never."""
+    """Mission time at which the battery ran empty; None if it never did."""
     charging_s: float
-    """How long it charged, in total."""
+    """Total time for which the robot charged."""
     reliefs_s: tuple[float, ...]
     """Mission times at which a leader sent the robot home to charge, and did not call it back on its way."""
 
 
 def measure_batteries(trace: MissionTrace) -> dict[str, BatteryFigures]:
-    """The figures of each robot that has recorded a charge, in roster order."""
+    """Return the figures of each robot that has recorded a charge, in roster order."""
     figures = {}
     for name in (trail.peer for trail in trace.trails):
         charges = [(time_s, record) for time_s, peer, record in trace.charges if peer == name]
         if not charges:
             continue
+
         duties = [(at_s, one.duty) for at_s, report in trace.reliefs for one in report.robots if one.robot == name]
         changes = [next(same) for _, same in groupby(duties, key=lambda told: told[1])]
         figures[name] = BatteryFigures(
@@ -54,10 +55,11 @@ def measure_batteries(trace: MissionTrace) -> dict[str, BatteryFigures]:
 
 
 def describe_batteries(missions: Sequence[Mapping[str, BatteryFigures]]) -> str:
-    """The least charge, the reliefs and who ran empty, in some missions that have batteries."""
+    """Return in words the reliefs, the robots that ran empty and the least charge, in missions with batteries."""
     robots = [(name, one) for mission in missions for name, one in mission.items()]
     reliefs = sum(len(one.reliefs_s) for _, one in robots)
-    text = f"{reliefs or 'no'} relief{'s' * (reliefs > 1)}"
+    plural = "s" if reliefs > 1 else ""
+    text = f"{reliefs or 'no'} relief{plural}"
     if empty := sorted((one.empty_s, name) for name, one in robots if one.empty_s is not None):
         at_s, first = empty[0]
         others = f"{len(empty)} robots ran empty, first {first}" if len(empty) > 1 else f"{first} ran empty"
@@ -67,7 +69,7 @@ def describe_batteries(missions: Sequence[Mapping[str, BatteryFigures]]) -> str:
 
 
 def describe_battery(one: BatteryFigures) -> str:
-    """How one robot's battery fared."""
+    """Return the figures of one robot's battery in words."""
     parts = [f"least charge {100.0 * one.least_charge:.0f} %, {100.0 * one.last_charge:.0f} % at the end"]
     if one.reliefs_s:
         parts.append(f"sent home at {', '.join(f'{at_s:.0f}' for at_s in one.reliefs_s)} s")

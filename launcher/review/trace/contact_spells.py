@@ -1,4 +1,4 @@
-"""When a team has reported contact. Where peers relay, it does that only while its probes come back."""
+"""Finds when a team has reported contact. If peers relay, it reports contact only while its probes come back."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from planning.arrays import Bools, Floats
 from protocol.messages import ChainReport
 
 LASTS_S: Final = 2.0
-"""A report that has not been repeated for this long vouches for no contact."""
+"""Time after which a report of contact expires, unless it is repeated."""
 
 ContactState: TypeAlias = Literal["measurements", "map", "lost", "outside"]
-"""Contact with the evidence on which it rests, no contact, or nobody in the building."""
+"""The reported state: contact by ``measurements`` or by the ``map``, contact ``lost``, or everybody ``outside``."""
 
 
 class ContactSpell(NamedTuple):
@@ -28,7 +28,7 @@ class ContactSpell(NamedTuple):
 
     @property
     def lasted_s(self) -> float:
-        """Its length."""
+        """The duration of the spell."""
         return self.until_s - self.from_s
 
     @property
@@ -38,7 +38,7 @@ class ContactSpell(NamedTuple):
 
 
 def list_spells(trace: MissionTrace) -> list[ContactSpell]:
-    """The spells from the first report of contact with all persons inside to the end; none if there was no such."""
+    """Return the spells from the first report of contact with all persons inside to the end; none without one."""
     spells: list[ContactSpell] = []
     for state, same in groupby((one for one in _follow_reports(trace) if one.lasted_s > 0.0), lambda one: one.state):
         parts = list(same)
@@ -48,9 +48,9 @@ def list_spells(trace: MissionTrace) -> list[ContactSpell]:
 
 
 def find_beginning_s(trace: MissionTrace) -> float | None:
-    """The mission time at which contact began by the team's reports; None if none reported contact.
+    """Return the mission time at which contact began by the team's reports; None if no report has contact.
 
-    The first report comes only when somebody leads, and says for how long the chain has held by then.
+    The first report comes only when there is a leader. It says for how long the chain has held by then.
     """
     previous_s = 0.0
     for at_s, chain in trace.chains:

@@ -1,4 +1,4 @@
-"""Finds deadlocks: rings of live robots that nobody holds, and that wait for each other.
+"""Finds deadlocks: rings of live robots that wait for each other, while nothing outside the team holds them.
 
 A robot names only one teammate in each control period, and that name flickers. So the search works on spans of time:
 
@@ -6,8 +6,8 @@ A robot names only one teammate in each control period, and that name flickers. 
 2. A robot is *held* if something outside the team keeps it: a person, a missing lease or task, stuck wheels, an empty
    battery, or its own silence. A robot that waits for a held robot is held, too.
 3. A robot is *caught* if it is not held, and waits in a ring or in the queue behind one.
-4. Only a robot that is caught for :data:`DEADLOCK_S` without truly getting on counts. Steps 3 and 4 repeat until the
-   rings consist of such robots alone. So a ring may change its members, as long as none of them gets away.
+4. Only a robot that is caught for :data:`DEADLOCK_S` without true progress counts. Steps 3 and 4 repeat until the rings
+   consist of such robots alone. So a ring may change its members, as long as none of them gets away.
 
 Arrays have one row for each control period, t in all. Robots are numbered in roster order, n in all.
 """
@@ -36,11 +36,11 @@ DEADLOCK_S: Final = 10.0
 PAUSE_S: Final = 2.0
 """A wait or a hold goes on if it is recorded again within this time."""
 
-BLIP_S: Final = 1.0
-"""A shorter hold, such as one late lease, does not explain why a ring stands."""
+SHORTEST_HOLD_S: Final = 1.0
+"""Shortest hold that explains why a ring stands. One late lease, for example, is shorter."""
 
 HEADWAY_M: Final = 0.3
-"""A robot that has truly moved this far has got on, whatever it reports."""
+"""A robot that has truly moved this far has made progress, whatever it reports."""
 
 _NOBODY: Final = -1
 
@@ -54,30 +54,30 @@ class Deadlock(msgspec.Struct, frozen=True, kw_only=True):
     robots: tuple[str, ...]
     """The robots that were part of a ring, in roster order."""
     queued: tuple[str, ...]
-    """The robots that only waited behind them."""
+    """The robots that only waited behind the ring."""
     at_s: float
-    """Mission time at which it began."""
+    """Mission time at which the deadlock began."""
     lasted_s: float
     position: Point
-    """Of the first of ``robots``; metres, in the frame of the map or the building."""
+    """Position of the first of ``robots``; metres, in the frame of the map or the building."""
     room: str = ""
-    """The name of the room there; empty if it has none."""
+    """The name of the room at ``position``; empty if it has none."""
     storey: str = ""
-    """In a building, the name of the storey or the flight there."""
+    """In a building, the name of the storey or the flight at ``position``."""
 
 
 @dataclass(frozen=True, eq=False)
 class _Reports:
-    """What one robot has recorded last, in each control period."""
+    """One robot's latest report in each control period."""
 
     named: Ints
-    """(t,): the number of the teammate that it waits for, or ``_NOBODY``."""
+    """(t,): the number of the teammate for which the robot waits, or ``_NOBODY``."""
     is_held: Bools
-    """(t,): whether something outside the team keeps this robot itself."""
+    """(t,): whether something outside the team holds this robot directly."""
     has_path: Bools
-    """(t,): whether it is not yet where it should be."""
+    """(t,): whether the robot has not yet reached its goal."""
     positions: Floats
-    """(t, 2) metres: where it truly is."""
+    """(t, 2) metres: the robot's true positions."""
 
 
 class _Span(NamedTuple):
@@ -89,22 +89,24 @@ class _Span(NamedTuple):
 
 
 def find_deadlocks(trace: MissionTrace, rooms: Sequence[Room] = ()) -> tuple[Deadlock, ...] | None:
-    """All deadlocks by time; None if the robots drove in stages.
+    """Return all deadlocks by time; None if the robots drove in stages.
 
-    A ring does not count if all its robots, and all behind it, are already where they should be.
+    A ring does not count if all its robots, and all robots behind it, are already at their goals.
 
     Complexity: O(t · pairs of robots that ever wait + changes of the waits · n³) for each round of the search.
     """
     if not trace.steered:
         return None
+
     names = [*trace.steered]
     hz = trace.control_hz
     times_s: Floats = np.arange(0.5, round(trace.duration_s * hz), dtype=np.float64) / hz
     reports = [_read_reports(trace, name, times_s) for name in names]
     least = round(DEADLOCK_S * hz)
     pause = round(PAUSE_S * hz)
+
     waits = _find_waits(reports, pause)
-    caught = ~_find_held(reports, pause, round(BLIP_S * hz))
+    caught = ~_find_held(reports, pause, round(SHORTEST_HOLD_S * hz))
     while True:
         lasting = np.array(
             [_lasting(own, one.positions, least, trace.space) for own, one in zip(caught, reports, strict=True)]
@@ -113,10 +115,12 @@ def find_deadlocks(trace: MissionTrace, rooms: Sequence[Room] = ()) -> tuple[Dea
         in_ring, caught = _find_rings(waits, caught.shape)
         if np.array_equal(caught, lasting):
             break
+
     found = []
     for spans in _group(caught, waits):
         if not any(reports[robot].has_path[first:end].mean() >= 0.5 for robot, first, end in spans):
             continue
+
         ring = sorted(span for span in spans if in_ring[span.robot, span.first : span.end].any())
         members = dict.fromkeys(span.robot for span in ring)
         first = min(span.first for span in ring)
@@ -137,7 +141,7 @@ def find_deadlocks(trace: MissionTrace, rooms: Sequence[Room] = ()) -> tuple[Dea
 
 
 def describe_deadlock(one: Deadlock) -> str:
-    """One sentence with the robots, the place and the time."""
+    """Return a sentence with the robots, the position and the time of a deadlock."""
     x, y = one.position
     room = f"in {one.room} " if one.room else ""
     behind = f", and {_listed(one.queued)} waited behind them" if one.queued else ""
@@ -152,7 +156,7 @@ def _listed(names: Sequence[str]) -> str:
 
 
 def _read_reports(trace: MissionTrace, robot: str, times_s: Floats) -> _Reports:
-    """The reports of a robot at mission times (t,)."""
+    """Return the reports of a robot at mission times (t,)."""
     numbers = {name: number for number, name in enumerate(trace.steered)}
     # The first entry stands for the time before the first record.
     recorded_s = [-np.inf]
@@ -162,22 +166,24 @@ def _read_reports(trace: MissionTrace, robot: str, times_s: Floats) -> _Reports:
         recorded_s.append(time_s)
         entries.append(_read_track(track, numbers))
         positions.append(track.position)
+
     rows = np.searchsorted(recorded_s, times_s, side="right") - 1
     named, is_held, has_path = np.array(entries)[rows].T
     is_silent = times_s - np.array(recorded_s)[rows] > max(SILENT_S, 2.0 / trace.control_hz)
     charges = [(-np.inf, 1.0), *((time_s, one.charge) for time_s, peer, one in trace.charges if peer == robot)]
     since_s, charge = np.array(charges).T
     is_empty = charge[np.searchsorted(since_s, times_s, side="right") - 1] <= 0.0
+
     return _Reports(
-        np.where(is_silent, _NOBODY, named),
-        (is_held > 0) | is_silent | is_empty,
-        has_path > 0,
-        np.array(positions)[rows],
+        named=np.where(is_silent, _NOBODY, named),
+        is_held=(is_held > 0) | is_silent | is_empty,
+        has_path=has_path > 0,
+        positions=np.array(positions)[rows],
     )
 
 
 def _read_track(track: Track, numbers: dict[str, int]) -> tuple[int, bool, bool]:
-    """``named``, ``is_held`` and ``has_path`` of one record."""
+    """Return ``named``, ``is_held`` and ``has_path`` of :class:`_Reports` for one record."""
     if (driving := track.driving) is None:
         return _NOBODY, True, False
     named = numbers.get(driving.waits_for or "", _NOBODY)
@@ -191,13 +197,13 @@ def _read_track(track: Track, numbers: dict[str, int]) -> tuple[int, bool, bool]
 
 
 def _runs(flags: Bools) -> list[tuple[int, int]]:
-    """The first row, and the row after the last, of each run of true flags (t,)."""
+    """Return the first row, and the row after the last, of each run of true flags (t,)."""
     edges = np.flatnonzero(np.diff(flags, prepend=False, append=False)).tolist()
     return list(zip(edges[::2], edges[1::2], strict=True))
 
 
 def _bridged(flags: Bools, pause: int) -> Bools:
-    """Flags (t,) without the pauses of at most ``pause`` rows between two runs."""
+    """Return flags (t,) in which each pause of at most ``pause`` rows between two runs is filled."""
     bridged = flags.copy()
     for (_, end), (first, _) in pairwise(_runs(flags)):
         bridged[end:first] = first - end <= pause
@@ -215,8 +221,8 @@ def _find_waits(reports: Sequence[_Reports], pause: int) -> _Waits:
     return waits
 
 
-def _find_held(reports: Sequence[_Reports], pause: int, blip: int) -> Bools:
-    """When each robot is held, also through others: (n, t) bool."""
+def _find_held(reports: Sequence[_Reports], pause: int, shortest_hold: int) -> Bools:
+    """Return (n, t) bool: whether each robot is held, directly or through other robots."""
     held = np.zeros((len(reports), len(reports[0].named)), dtype=np.bool_)
     rows = np.arange(held.shape[1])
     before = None
@@ -225,12 +231,12 @@ def _find_held(reports: Sequence[_Reports], pause: int, blip: int) -> Bools:
         for robot, one in enumerate(reports):
             through_others = (one.named != _NOBODY) & held[one.named, rows]
             for first, end in _runs(_bridged(one.is_held | through_others, pause)):
-                held[robot, first:end] = end - first >= blip
+                held[robot, first:end] = end - first >= shortest_hold
     return held
 
 
 def _lasting(flags: Bools, positions: Floats, least: int, space: Space) -> Bools:
-    """The flags (t,) in runs of at least ``least`` rows in which a robot at positions (t, 2) does not get on."""
+    """Keep the flags (t,) in runs of at least ``least`` rows in which a robot at positions (t, 2) makes no progress."""
     lasting = np.zeros_like(flags)
     for first, end in _runs(flags):
         if (starts := end - first - least + 1) <= 0:
@@ -245,7 +251,7 @@ def _lasting(flags: Bools, positions: Floats, least: int, space: Space) -> Bools
 
 
 def _find_rings(waits: _Waits, shape: tuple[int, ...]) -> tuple[Bools, Bools]:
-    """When each robot is in a ring, and when it is in or behind one: both of the shape (n, t)."""
+    """Return two (n, t) bool arrays: whether each robot is in a ring, and whether it is in or behind a ring."""
     in_ring = np.zeros(shape, dtype=np.bool_)
     caught = np.zeros(shape, dtype=np.bool_)
     if not waits:
@@ -265,7 +271,7 @@ def _find_rings(waits: _Waits, shape: tuple[int, ...]) -> tuple[Bools, Bools]:
 
 
 def _group(caught: Bools, waits: _Waits) -> Iterator[set[_Span]]:
-    """The spans in which robots are caught, (n, t) bool, in groups that are joined by waits."""
+    """Group the spans in which robots are caught, (n, t) bool. Spans that a wait joins belong to one group."""
     spans = [[_Span(robot, *run) for run in _runs(own)] for robot, own in enumerate(caught)]
     groups = {span: {span} for own in spans for span in own}
     for (robot, other), when in waits.items():

@@ -1,12 +1,14 @@
 """An independent check of the argument against collisions, from the published messages and the true positions.
 
-It shares no code with the robots or the leader. It keeps its own ledger of ground, and finds three kinds of breach:
+It shares no code with the robots or the leader. It keeps its own ledger of reserved areas (*ground*), and finds three
+kinds of breach:
 
-- A robot's true disc is neither on ground that it was granted and still holds, nor where it has last been on some.
-- A robot says that it holds an area that it was not granted, or has let go of before.
-- A grant overlaps the ground of another robot, and deeper than the robot that gets it, or its way out, does already.
+- A robot's true disc is neither on ground that it was granted and still holds, nor where it was last on such ground.
+- A robot reports that it holds an area that it was not granted, or has already released.
+- A grant reaches deeper into the ground of another robot than its receiver, or that receiver's path out, already does.
 
-In a team that drives in parts, the third rule holds between robots that have followed the same book for a moment.
+If the team may drive in partitions, the third rule holds between robots that have followed the same leader's book for a
+moment.
 
 Positions are metres in the map frame. A capsule is x and y of two ends, and a radius.
 
@@ -33,29 +35,30 @@ ROUNDING_M: Final = 0.01
 SETTLED_S: Final = 0.5
 """A robot may hold the ground of its former book for this long after it has answered another."""
 
-NEAR_M: Final = 4.0
-"""A grant for the layer that a robot has left may still be made when the robot is this far beyond the gate."""
+GATE_REACH_M: Final = 4.0
+"""A robot may still get a grant for the layer that it has left, until it is this far beyond the gate."""
 
 
 @dataclass(eq=False)
 class _Entry:
-    """What the ledger has of one robot."""
+    """The ledger's entry for one robot."""
 
     radius_m: float
     pose_error_m: float
     anchor: Point | None = None
-    """Where it has last been on granted ground, or has been put; None while it is off the floor."""
+    """The robot's last position on granted ground, or where it was put. None while it is off the floor."""
     stands_on_m: float = 0.0
-    """The radius of the ground that it holds around its position, by its last report."""
+    """Radius of the ground that the robot holds around its position, by its last report."""
     stood_on: tuple[Capsule, ...] = ()
-    """That ground by its last two reports. A claim begins there, and the later report may still be on its way."""
+    """The ground around the robot's position in its last two reports. A claim begins there, and the later report may
+    still be in transit."""
     kept: tuple[Capsule, ...] = ()
     unanswered: dict[Authority, tuple[Capsule, ...]] = field(default_factory=dict)
-    """The grants that no report names yet."""
+    """The grants that no report confirms yet."""
     book: tuple[str, float] = ("", -math.inf)
-    """The leader whom its reports answer, and since when."""
+    """The leader that the robot's reports answer, and the time since which they do."""
     position: Point | None = None
-    """Where it truly was last."""
+    """The robot's last true position."""
 
     @property
     def ground(self) -> list[Capsule]:
@@ -67,8 +70,8 @@ class GroundLedger:
 
     Args:
         robots: name → the radius of its body, and the greatest error of its pose, metres.
-        building: in which they drive, if the floor has storeys.
-        in_parts: whether the team may drive in parts.
+        building: the building, if the floor has storeys.
+        in_parts: whether the team may drive in partitions.
     """
 
     def __init__(
@@ -82,7 +85,7 @@ class GroundLedger:
         self._entries = {name: _Entry(*sizes) for name, sizes in robots.items()}
 
     def put(self, robot: str, position: Point) -> None:
-        """Note that a robot has come to a position by no command: it starts there, or was pushed."""
+        """Note that a robot has come to a position without a command: it starts there, or was pushed."""
         self._follow(self._entries[robot], position)
         self._entries[robot].anchor = position
 
@@ -98,7 +101,7 @@ class GroundLedger:
             self._note(robot, "every robot is in its reserved area", f"left its reserved area at {where}", now_s)
 
     def hear_report(self, robot: str, report: GroundReport, now_s: float) -> None:
-        """Take a robot's report at the moment at which it is made."""
+        """Check and enter a robot's report at the moment at which it is made."""
         if not report.holds:
             return
         entry = self._entries[robot]
@@ -110,16 +113,18 @@ class GroundLedger:
         if (heard := report.heard) is not None:
             entry.unanswered = {one: grant for one, grant in entry.unanswered.items() if self._may_come(one, heard)}
             entry.book = entry.book if entry.book[0] == heard.leader else (heard.leader, now_s)
-        entry.kept, entry.stands_on_m, entry.stood_on = tuple(kept), disc[4], (*entry.stood_on[-1:], disc)
+        entry.kept = tuple(kept)
+        entry.stands_on_m = disc[4]
+        entry.stood_on = (*entry.stood_on[-1:], disc)
 
     def _may_come(self, grant: Authority, heard: Authority) -> bool:
-        """Whether a robot that has heard one message may still take another."""
+        """Whether a robot that has received the message ``heard`` may still accept the message ``grant``."""
         if self._in_parts:
             return grant.leader != heard.leader or grant.sequence > heard.sequence
         return (grant.epoch, grant.sequence) > (heard.epoch, heard.sequence)
 
     def _ground_by(self, entry: _Entry, keeper: str, now_s: float) -> list[Capsule]:
-        """The ground of a robot that a leader's book has to keep clear."""
+        """Return the ground of a robot that a leader's book has to keep clear."""
         if not self._in_parts:
             return entry.ground
         if entry.book[0] != keeper or now_s < entry.book[1] + SETTLED_S:
@@ -128,7 +133,7 @@ class GroundLedger:
         return [*entry.kept, *(capsule for grant in own for capsule in grant)]
 
     def hear_grants(self, grants: Grants | ActingGrants, positions: Mapping[str, Point], now_s: float) -> None:
-        """Take a leader's message at the moment at which it is made, with the true positions of the robots."""
+        """Check and enter a leader's message at the moment at which it is made, given the robots' true positions."""
         on_floor = {one.robot for one in grants.holdings}
         for robot, entry in self._entries.items() if on_floor else ():
             if robot in on_floor:
@@ -136,8 +141,9 @@ class GroundLedger:
                 entry.anchor = entry.anchor or positions[robot]
             elif not self._in_parts:
                 entry.anchor = None
-            else:  # the book has forgotten it
+            else:  # the book has forgotten this robot
                 entry.book = ("", now_s) if entry.book[0] == grants.authority.leader else entry.book
+
         for holding in (one for one in grants.holdings if one.granted):
             entry = self._entries[holding.robot]
             granted = self._as_held(holding.granted, entry.position)
@@ -149,7 +155,8 @@ class GroundLedger:
                 holders = positions[holding.robot], positions[other]
                 if (depth_m := self._overlap(granted, ground, holders)) <= ROUNDING_M:
                     continue
-                # The leader knows the robot's position only as its pose has it.
+
+                # The leader knows the robot's position only up to the error of its pose.
                 x, y = positions[holding.robot]
                 reach_m = entry.stands_on_m + entry.pose_error_m + math.dist((x, y), granted[0][:2])
                 own = [(x, y, x, y, reach_m), *self._as_held(entry.stood_on, (x, y)), *entry.ground]
@@ -169,7 +176,7 @@ class GroundLedger:
                 entry.anchor = self._as_held(((*entry.anchor, *entry.anchor, 0.0),), position)[0][:2]
 
     def _as_held(self, ground: tuple[Capsule, ...], position: Point | None) -> tuple[Capsule, ...]:
-        """Ground on the level of a robot, as far as it is on a level that a gate near the robot leads to."""
+        """Move ground onto a robot's level, as far as it lies on a level to which a gate near the robot leads."""
         if (
             position is None
             or self._building is None
@@ -179,7 +186,7 @@ class GroundLedger:
         return tuple(self._moved(one, position) if self._is_at_gate(position, one[:2]) else one for one in ground)
 
     def _overlap(self, some: Iterable[Capsule], others: Iterable[Capsule], holders: tuple[Point, Point]) -> float:
-        """The greatest depth by which one robot's ground reaches into another's, given their positions; 0 if none."""
+        """Return the greatest depth by which one robot's ground reaches into another's, given their positions, or 0."""
         building = self._building
         project = self._space.project
         deepest_m = 0.0
@@ -200,12 +207,12 @@ class GroundLedger:
         return deepest_m
 
     def _is_at_gate(self, position: Point, other: Point) -> bool:
-        """Whether a gate near a position leads to the level of another one."""
+        """Whether a gate near ``position`` leads to the level of ``other``."""
         gates = self._space.gates_between(position, other)
-        return any(self._space.from_above_m(position, gate.middle) <= NEAR_M + gate.width_m for gate in gates)
+        return any(self._space.from_above_m(position, gate.middle) <= GATE_REACH_M + gate.width_m for gate in gates)
 
     def _moved(self, capsule: Capsule, position: Point) -> Capsule:
-        """A capsule on the level of a position."""
+        """Return a capsule projected onto the level of a position."""
         start = self._space.project(capsule[:2], position)
         end = self._space.project(capsule[2:4], position)
         return *start, *end, capsule[4]
@@ -215,11 +222,10 @@ class GroundLedger:
 
 
 def _on_axis(position: Point, capsule: Capsule) -> Point:
-    """The point of a capsule's axis that is nearest to a position."""
+    """Return the point of a capsule's axis that is nearest to a position."""
     x, y = position
     ax, ay, bx, by, _ = capsule
-    dx = bx - ax
-    dy = by - ay
+    dx, dy = bx - ax, by - ay
     along = (x - ax) * dx + (y - ay) * dy
     squared = dx * dx + dy * dy
     if along <= 0.0:
@@ -228,7 +234,7 @@ def _on_axis(position: Point, capsule: Capsule) -> Point:
 
 
 def _off_axis(position: Point, capsule: Capsule) -> float:
-    """The distance of a position from a capsule's axis."""
+    """Return the distance of a position from a capsule's axis."""
     return math.dist(position, _on_axis(position, capsule))
 
 
@@ -238,7 +244,7 @@ def _contains(outer: Capsule, inner: Capsule) -> bool:
 
 
 def _nearest_pairs(one: Capsule, two: Capsule) -> Iterator[tuple[Point, Point]]:
-    """Pairs of a point on each axis, among which is the nearest pair."""
+    """Yield candidate pairs of one point on each axis. The nearest pair is among them."""
     for end in one[:2], one[2:4]:
         yield end, _on_axis(end, two)
     for end in two[:2], two[2:4]:
@@ -252,6 +258,6 @@ def _nearest_pairs(one: Capsule, two: Capsule) -> Iterator[tuple[Point, Point]]:
 
 
 def _sides(one: Capsule, two: Capsule) -> tuple[float, float]:
-    """How far to the left of the first axis the ends of the second lie, times the length of the first."""
+    """Return how far to the left of the first axis the ends of the second lie, times the length of the first."""
     ax, ay, bx, by, _ = one
     return (bx - ax) * (two[1] - ay) - (by - ay) * (two[0] - ax), (bx - ax) * (two[3] - ay) - (by - ay) * (two[2] - ax)

@@ -12,24 +12,24 @@ if TYPE_CHECKING:
     from launcher.review.trace.person_trace import PersonTrace
 
 HEADWAY_M: Final = 1.0
-"""A person who has to wait again within this distance has not got on …"""
+"""Two waits of a person belong to one hold-up if they are within this distance, and within :data:`AGAIN_S`."""
 
 AGAIN_S: Final = 10.0
-"""… unless this much time has passed. It suffices to step aside, rest, and come back."""
+"""Longest pause between two waits of one hold-up. It suffices to step aside, rest, and come back."""
 
 
 class HoldUp(NamedTuple):
     """A time in which robots kept the person from getting past one position."""
 
     at_s: float
-    """Mission time at which it began."""
+    """Mission time at which the hold-up began."""
     lasted_s: float
     position: Point
-    """Of the person at its beginning; metres, map frame."""
+    """The person's position at ``at_s``; metres, map frame."""
 
 
 def find_hold_ups(trace: MissionTrace) -> list[HoldUp]:
-    """All hold-ups of all persons, by time. Those at about one position count as one, with the time between.
+    """Return the hold-ups of all persons, by time. Waits at about one position count as one, with the time between.
 
     A hold-up that has not ended lasts until the end of the trace. A person who replays a track is never held up.
     """
@@ -55,5 +55,5 @@ def _hold_ups_of(person: PersonTrace, end_s: float, space: Space) -> list[HoldUp
 
 
 def longest_hold_up_s(trace: MissionTrace) -> float:
-    """The longest time for which robots held the person up, seconds; 0 if they never did."""
+    """Return the longest time for which robots held the person up, in seconds; 0 if they never did."""
     return max((hold_up.lasted_s for hold_up in find_hold_ups(trace)), default=0.0)

@@ -1,7 +1,8 @@
 """The intervals in which each peer led, and in which it obeyed a leader, from its own records.
 
 Every voter records whom it obeys and whether it leads (:class:`agents.records.TermChange`). If its process was killed
-or hung, the interval ends with its last record, or with the end of the lease as the process found it when it went on.
+or hung, the interval ends with its last record. A process that resumes records when its lease ended, and then the
+interval ends there.
 """
 
 from __future__ import annotations
@@ -15,7 +16,7 @@ from agents.records import AnyRecord, TermChange
 from protocol.messages import Term
 
 SILENT_S: Final = 1.0
-"""A process without records for this long was gone, or hung: it records its track ten times as often."""
+"""A process without records for this long was down or hung. A running one records its track ten times as often."""
 
 
 class TermInterval(msgspec.Struct, frozen=True, kw_only=True):
@@ -42,9 +43,10 @@ def find_intervals(
     since_s = last_s = 0.0
     silent_from_s: float | None = None
     incarnation = -1
+
     for time_s, record in entries:
         if silent_from_s is None and time_s - last_s > SILENT_S:
-            silent_from_s = last_s  # later records may be another process', which has not said so yet
+            silent_from_s = last_s  # later records may come from a new process that has not announced itself yet
         if isinstance(record, TermChange):
             term = record.leads if what == "leads" else record.obeys
             restarted = record.incarnation != incarnation
@@ -61,6 +63,7 @@ def find_intervals(
             incarnation = record.incarnation
             silent_from_s = None
         last_s = time_s
+
     if present is not None:
         yield _make_interval(peer, present, since_s, last_s)
 

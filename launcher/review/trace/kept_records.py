@@ -26,11 +26,11 @@ from launcher.review.trace.packed_list import PackedList
 from protocol.messages import AlarmReport, CoverageReport, EstimateReport, MapCorrections
 
 SIGN_OF_LIFE: Final = Weighed(costs={})
-"""A record that says nothing but that its peer was running."""
+"""A placeholder record that only shows that its peer was running."""
 
 
 class KeptRecords:
-    """What a :class:`~launcher.review.trace.mission_trace.MissionTrace` is made of, under the names that it has there.
+    """The parts of a :class:`~launcher.review.trace.mission_trace.MissionTrace`, under the names that they have there.
 
     Args:
         ordered: the first records, by time: mission time in seconds, peer, record.
@@ -95,10 +95,11 @@ class KeptRecords:
                 pass  # no figure needs them
             case _:
                 kept = record
+
         self._times_s.append(time_s)
         self._peers.append(peer)
         self._records.append(kept)
 
     def timeline(self) -> Iterator[tuple[float, str, AnyRecord]]:
-        """All records by time, with :data:`SIGN_OF_LIFE` in place of each bulky one."""
+        """Return all records by time, with :data:`SIGN_OF_LIFE` in place of each bulky one."""
         return zip(self._times_s, self._peers, self._records, strict=True)

@@ -1,7 +1,7 @@
-"""Who led when, how long the team was without a leader, and whether the rules of leading held.
+"""Finds the leaders' terms, the times without a leader, and whether the rules of leading held.
 
-All records bear the time of one machine, or of one simulation, so moments can be compared to a few milliseconds. Those
-of several hosts differ by what their clocks do.
+Records from one machine or one simulation share a clock, so their times can be compared to a few milliseconds. The
+times of several hosts differ as much as their clocks do.
 """
 
 from __future__ import annotations
@@ -19,31 +19,31 @@ from launcher.review.trace.intervals import SILENT_S, TermInterval, find_interva
 from launcher.review.trace.recorded_rules import SLACK_S, RecordedRules
 
 PARTING: Final = frozenset({"kill", "pause", "crash", "partition", "radio"})
-"""Kinds of mishaps that can part the leader from the team."""
+"""The kinds of fault that can separate the leader from the team."""
 
 STANDS_IN_S: Final = 10.0
-"""A voter that begins to act later than this after a leader's mishap does so for another reason."""
+"""A voter that begins to act later than this after a leader's fault does so for another reason."""
 
 
 class Takeover(msgspec.Struct, frozen=True, kw_only=True):
-    """A mishap that parted the leader from the team, and what followed."""
+    """A fault that separated the leader from the team, and what followed."""
 
     at_s: float
-    """Mission time of the mishap."""
+    """Mission time of the fault."""
     what: str
-    """The mishap in words."""
+    """The fault in words."""
     before: str
-    """The leader before."""
+    """The leader before the fault."""
     after: str | None
     """The leader whom all other present peers then obeyed; None if that never happened."""
     took_s: float | None
-    """Time until they did."""
+    """Time until all other present peers obeyed the leader ``after``."""
     back_after_s: float | None = None
-    """Time until the leader before recorded again; None if it never did, or was only cut off."""
+    """Time until the leader ``before`` recorded again; None if it never did, or was only cut off."""
     acting: str | None = None
     """The other voter that first acted as a leader meanwhile; None if none did."""
     acting_after_s: float | None = None
-    """Time until it did."""
+    """Time until the voter ``acting`` began to act."""
 
 
 @dataclass(frozen=True)
@@ -62,20 +62,21 @@ class LeaderTerms:
     acted: tuple[ActingInterval, ...] = ()
     """Intervals in which voters acted as leaders, by time."""
     gaps: tuple[PlannedGap, ...] = ()
-    """What leaders and acting leaders said of gaps, by time."""
+    """The records of gaps by leaders and acting leaders, by time."""
 
 
 def find_leader_terms(
     records: Iterable[tuple[float, str, AnyRecord]], epoch_unix_s: float | None = None, clocks_s: float = 0.0
 ) -> LeaderTerms:
-    """Find who led and who was obeyed when.
+    """Find when each peer led, and when it obeyed which leader.
 
     Args:
         records: mission time, peer, record; in any order.
         epoch_unix_s: start of mission time, in seconds since 1970. Without it, the age of orders is not checked.
-        clocks_s: most by which the clocks of two peers differ; 0 on one host.
+        clocks_s: greatest difference between the clocks of two peers; 0 on one host.
     """
     records = sorted(records, key=lambda entry: entry[0])
+
     times_s: dict[str, list[float]] = {}
     led: list[TermInterval] = []
     obeyed: list[TermInterval] = []
@@ -87,13 +88,14 @@ def find_leader_terms(
         obeyed += find_intervals(peer, entries, "obeys")
     led.sort(key=lambda interval: interval.from_s)
     obeyed.sort(key=lambda interval: interval.from_s)
-    mishaps = tuple((time_s, record) for time_s, _, record in records if isinstance(record, Mishap))
+
+    faults = tuple((time_s, record) for time_s, _, record in records if isinstance(record, Mishap))
     acted = find_acting(records)
     return LeaderTerms(
         led=tuple(led),
         obeyed=tuple(obeyed),
-        takeovers=tuple(_with_acting(one, acted) for one in _takeovers(led, obeyed, mishaps, times_s)),
-        mishaps=mishaps,
+        takeovers=tuple(_with_acting(one, acted) for one in _takeovers(led, obeyed, faults, times_s)),
+        mishaps=faults,
         broken=tuple(RecordedRules(led, obeyed, records, clocks_s).broken(epoch_unix_s)) if voters else (),
         acted=acted,
         gaps=list_planned_gaps(records),
@@ -101,7 +103,7 @@ def find_leader_terms(
 
 
 def _with_acting(takeover: Takeover, acted: Sequence[ActingInterval]) -> Takeover:
-    """The takeover with the voter that first stood in for the leader."""
+    """Return the takeover with the voter added that first acted in place of the leader."""
     until_s = takeover.at_s + min(takeover.took_s or STANDS_IN_S, STANDS_IN_S)
     first = next((one for one in acted if takeover.at_s <= one.from_s < until_s and one.peer != takeover.before), None)
     if first is None:
@@ -110,7 +112,7 @@ def _with_acting(takeover: Takeover, acted: Sequence[ActingInterval]) -> Takeove
 
 
 def _lives(times_s: Sequence[float]) -> list[tuple[float, float]]:
-    """Intervals in which a peer recorded without a long silence."""
+    """Return the intervals in which a peer recorded without a long silence."""
     lives = [(times_s[0], times_s[0])]
     for before_s, time_s in pairwise(times_s):
         if time_s - before_s > SILENT_S:
@@ -122,35 +124,37 @@ def _lives(times_s: Sequence[float]) -> list[tuple[float, float]]:
 def _takeovers(
     led: Sequence[TermInterval],
     obeyed: Sequence[TermInterval],
-    mishaps: Sequence[tuple[float, Mishap]],
+    faults: Sequence[tuple[float, Mishap]],
     times_s: dict[str, list[float]],
 ) -> Iterator[Takeover]:
-    """Find what followed each mishap of a leader. ``times_s`` has the ascending times of each voter's records."""
+    """Find what followed each fault of a leader. ``times_s`` has the ascending times of each voter's records."""
     lives = {peer: _lives(recorded_s) for peer, recorded_s in times_s.items()}
-    for at_s, mishap in mishaps:
+    for at_s, fault in faults:
         before = next((interval for interval in reversed(led) if interval.from_s <= at_s), None)
-        if mishap.over or mishap.kind not in PARTING or before is None or before.peer not in mishap.who:
+        if fault.over or fault.kind not in PARTING or before is None or before.peer not in fault.who:
             continue
         if before.until_s < at_s - SILENT_S:
-            continue  # had ceased to lead before
+            continue  # the peer had already ceased to lead
+
         moments_s = sorted(
             interval.from_s for interval in obeyed if interval.from_s >= at_s and interval.epoch > before.epoch
         )
         again_s = next((time_s for time_s in times_s[before.peer] if time_s > at_s + SLACK_S), None)
-        back_after_s = None if again_s is None or mishap.kind in ("partition", "radio") else again_s - at_s
+        back_after_s = None if again_s is None or fault.kind in ("partition", "radio") else again_s - at_s
+
         after = None
         for moment_s in moments_s:
             there = {
                 peer
                 for peer, spans in lives.items()
-                if peer not in mishap.who and any(begin_s <= moment_s <= end_s for begin_s, end_s in spans)
+                if peer not in fault.who and any(begin_s <= moment_s <= end_s for begin_s, end_s in spans)
             }
             obeying = {interval.peer: interval for interval in obeyed if interval.from_s <= moment_s < interval.until_s}
             terms = {obeying[peer].term if peer in obeying else None for peer in there}
             if len(terms) == 1 and (only := terms.pop()) is not None and only.epoch > before.epoch:
                 after = Takeover(
                     at_s=at_s,
-                    what=mishap.text,
+                    what=fault.text,
                     before=before.peer,
                     after=only.leader,
                     took_s=moment_s - at_s,
@@ -158,5 +162,5 @@ def _takeovers(
                 )
                 break
         yield after or Takeover(
-            at_s=at_s, what=mishap.text, before=before.peer, after=None, took_s=None, back_after_s=back_after_s
+            at_s=at_s, what=fault.text, before=before.peer, after=None, took_s=None, back_after_s=back_after_s
         )

@@ -1,4 +1,4 @@
-"""Takes from a record what only drawings show, so that the trace of a mission of hours fits into memory."""
+"""Strips a record of the data that only drawings show, so that the trace of a long mission fits into memory."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ from agents.records import AnyRecord, Track
 
 
 def without_drawings(record: AnyRecord) -> AnyRecord:
-    """The record without a track's path and location: no figure needs them.
+    """Return the record without a track's path and location, which no figure needs.
 
-    Of a robot's intention only the first point stays, which tells that the robot wants to move. These lines are
-    recorded in every control period, and take half of the memory of all records.
+    Only the first point of a robot's intention is kept, which shows that the robot wants to move. Paths and intentions
+    are recorded in every control period, and take half of the memory of all records.
     """
     if isinstance(record, Track):
         driving = record.driving

@@ -23,18 +23,18 @@ LATER_S: Final = 15.0
 """Time after a call by which the robots have been able to close in."""
 
 SAME_S: Final = 1e-3
-"""A recording keeps times to better than this."""
+"""Tolerance for comparing times. A recording keeps times more exactly than this."""
 
 
 class CallerTrack(msgspec.Struct, frozen=True, kw_only=True):
     """Where a caller with steps probably was at the time of the call."""
 
     position: Point
-    """Metres, map frame."""
+    """The caller's likeliest position; metres, map frame."""
     radius_m: float
-    """The caller was within this distance of that position about 95 times in 100."""
+    """Radius around ``position`` that contains the caller with a probability of about 95 %."""
     storey: str
-    """In a building, the name of the storey of that position."""
+    """In a building, the name of the storey of ``position``."""
     likely: tuple[LikelyRoom, ...]
     """The likely rooms, the likeliest first."""
     is_lost: bool
@@ -50,26 +50,29 @@ class MaydayCall(msgspec.Struct, frozen=True, kw_only=True):
     center: Point | None
     """The centre of the team's estimate of the caller: metres, map frame. None: the team had no region."""
     within_m: float | None
-    """The caller was at most this far from that centre at the time of the call."""
+    """Greatest possible distance of the caller from ``center`` at the time of the call."""
     room: str | None
-    """The named room that holds the centre. The caller may have been in another one."""
+    """The named room that contains ``center``. The caller may have been in another room."""
     storey: str = ""
-    """In a building, the name of the storey or the flight that holds the centre. The same doubt applies."""
+    """In a building, the name of the storey or the flight that contains ``center``. The caller may have been on
+    another."""
     track: CallerTrack | None = None
-    """None for a caller without steps."""
+    """The caller's track; None for a caller without steps."""
     where: str = ""
     """What the team believed of the caller's position, in sentences: the likely rooms, the bound, and its age."""
     later_s: float | None = None
     where_later: str = ""
-    """What it believed :data:`LATER_S` after the call arrived, or at the end. Empty if the likeliest room stayed."""
+    """The team's belief :data:`LATER_S` after the call arrived, or at the end. Empty if the likeliest room stayed the
+    same."""
     arrived_s: float | None
-    """When the base station had the call. None: never, as for the next two."""
+    """Time at which the call reached the base station. This, ``acknowledged_s`` and ``ended_s`` are None for what never
+    happened."""
     acknowledged_s: float | None
     ended_s: float | None
 
 
 def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall, ...]:
-    """All calls by time, also those that never reached the base station."""
+    """Return all calls by time, including those that never reached the base station."""
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     unarrived = [(at_s, peer, one) for at_s, peer, one in trace.maydays if peer != base]
     calls: list[tuple[float, str, str, float | None]] = []
@@ -134,21 +137,21 @@ def _as_track(likely: LikelyDisc, space: Space) -> CallerTrack:
 
 
 def _first_place(place: PersonPlace) -> tuple[str, ...] | None:
-    """The likeliest storey and room, as far as they have names; None if nothing is known."""
+    """Return the likeliest storey and room, as far as they have names; None if nothing is known."""
     if (likely := place.likely) is not None and not likely.is_lost:
         return tuple(filter(None, (likely.storey, *(one.name for one in likely.likely[:1]))))
     return None if place.disc is None else (*place.disc.storeys[:1], *place.disc.rooms[:1])
 
 
 def _locate(trace: MissionTrace, person: str, at_s: float, building: Building | None) -> PersonPlace:
-    """Where the team believed a person to be at a time."""
+    """Return where the team believed a person to be at a mission time."""
     told = [(time_s, one) for time_s, one in trace.told_estimates if one.agent == person]
     speed_m_s = next((trail.speed_m_s for trail in trace.trails if trail.peer == person), 0.0)
     return place_at(told, at_s, speed_m_s, building)
 
 
 def describe_mayday(call: MaydayCall) -> str:
-    """Who called, when and where, and what became of the call."""
+    """Return sentences on who called, when and where, and what became of the call."""
     parts = [f"{in_prose(call.caller)} called at {call.at_s:.1f} s"]
     where = call.where + (f" At {call.later_s:.1f} s: {call.where_later}" if call.where_later else "")
     if call.arrived_s is None:

@@ -66,11 +66,12 @@ from protocol.messages import (
 
 VELOCITY_PERIODS: Final = 1.3
 PATH_PERIODS: Final = 2.0
-"""For how many control periods a velocity and a path may be obeyed. The review states that by itself, so that a
-steering whose commands last longer does not excuse itself."""
+"""Number of control periods for which a velocity and a path may be obeyed. The review has its own copy of these values,
+so that longer commands of the steering cannot excuse themselves."""
 
 LIVE_VELOCITY_PERIODS: Final = 3.0
-"""A live robot on wheels extends its commands up to this if its control loop runs late. No record says when it did."""
+"""A live robot on wheels extends its commands up to this many control periods if its control loop runs late. No record
+says when it did."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -81,54 +82,55 @@ class Trail:
     role: RoleName
     radius_m: float
     speed_m_s: float
-    """Its greatest speed."""
+    """The body's top speed."""
     times_s: Floats
     """(n,) float, mission time, ascending."""
     positions: Floats
     """(n, 2) float, metres: positions of :attr:`space`."""
     climbs: bool = False
-    """Whether it is a robot that takes stairs."""
+    """Whether the peer is a robot that takes stairs."""
     has_driver: bool = False
-    """Whether it is a robot with a driver. Its positions are those that it reports, and no simulated wall stops it."""
+    """Whether the peer is a robot with a driver. It reports its own positions, and no simulated wall stops it."""
     stopping_s: float | None = None
-    """Of a robot whose simulated scanner shows bystanders: the time that a command lasts, plus its stated braking time.
-    None for all others. The scanner of a driver shows no simulated body."""
+    """The time that a command lasts, plus the stated braking time. None unless the peer is a robot whose simulated
+    scanner shows bystanders. The scanner of a driver shows no simulated body."""
     space: Space = ONE_FLOOR
     scanner: ScannerLimits = BUILT_IN_SCANNER
-    """The limits of its simulated scanner, if it has one."""
+    """The limits of the robot's simulated scanner, if it has one."""
     headings_rad: Floats | None = None
     """(n,) float, counter-clockwise from the x axis; NaN where a record has none."""
     footprint: Footprint = ()
-    """Its outline within ``radius_m``; empty for a disc."""
+    """The robot's outline within ``radius_m``; empty for a disc."""
     is_recording_router: bool = False
-    """Whether it is a router that runs Sightline. Any other router has one record, and stands there from then on."""
+    """Whether this is a router that runs Sightline. Any other router has one record, and stands there from then on."""
     lies_on_floor: bool = False
-    """Whether it is a router that was put down during the mission. Others may be mounted out of the robots' way."""
+    """Whether this is a router that was put down during the mission. Others may be mounted out of the robots' way."""
 
     @property
     def is_peer(self) -> bool:
-        """Whether it is present only while it records."""
+        """Whether this member runs Sightline, and so is present only while it records."""
         return self.role != "router" or self.is_recording_router
 
     @property
     def hull(self) -> Hull:
-        """Its true shape."""
+        """The body's true shape."""
         return Hull(self.radius_m, self.footprint)
 
     def beyond_m(self, arms: ArrayLike, times_s: ArrayLike, exact_m: float = np.inf) -> Floats:
-        """:meth:`Hull.beyond_m` with its headings at mission times (n,)."""
+        """Return :meth:`Hull.beyond_m` for the body's headings at mission times (n,)."""
         return self.hull.beyond_m(arms, self._headings_at(times_s), exact_m)
 
     def gaps_m(self, shape: shapely.Geometry, rows: Bools, exact_m: float) -> Floats:
-        """:meth:`Hull.gaps_m` at the chosen ones of its records (n,); infinite at the others."""
+        """Return :meth:`Hull.gaps_m` at the records that ``rows`` (n,) selects, and infinity at the others."""
         gaps_m = np.full(len(rows), np.inf)
         gaps_m[rows] = self.hull.gaps_m(shape, self.positions[rows], self._headings_at(self.times_s[rows]), exact_m)
         return gaps_m
 
     def nearing_m_s(self, row: int, arm: Floats) -> float:
-        """The mean speed of its outline towards a point in the period that ends with a record; 0 if there is none.
+        """Return the outline's mean speed towards a point in the period that ends with a record; 0 without a period.
 
-        The point is at ``arm`` (2,) from its centre; metres, map frame. A footprint also nears it by turning.
+        The point is at ``arm`` (2,) from the body's centre; metres, map frame. A footprint also approaches it by
+        turning.
         """
         if not 0 < row < len(self.times_s):
             return 0.0
@@ -147,7 +149,7 @@ class Trail:
         return np.asarray(np.angle(np.interp(times_s, self.times_s, np.exp(1j * self.headings_rad))))
 
     def heading_at(self, time_s: float) -> float | None:
-        """The heading at a mission time, evenly between two records; None if they have none."""
+        """Return the heading at a mission time, interpolated between two records; None if they have no heading."""
         if self.headings_rad is None:
             return None
         after = int(np.searchsorted(self.times_s, time_s))
@@ -156,14 +158,14 @@ class Trail:
         return None if np.isnan(heading_rad) else heading_rad
 
     def position(self, row: int) -> Point:
-        """The position of one record, metres."""
+        """Return the position in one record, metres."""
         x, y = self.positions[row].tolist()
         return x, y
 
     def positions_at(self, times_s: Floats) -> Floats:
-        """Positions (t, 2), metres, at mission times (t,), in a trail that is not empty.
+        """Return the positions (t, 2), metres, at mission times (t,). The trail must not be empty.
 
-        They lie evenly between two records, and on the level of the nearer one.
+        A position is interpolated between two records, and lies on the level of the nearer record.
         """
         if not self._changes_level:
             return np.column_stack([np.interp(times_s, self.times_s, axis) for axis in self._axes])
@@ -172,7 +174,7 @@ class Trail:
         return self.space.between(self.positions[before], self.positions[before + 1], rows - before)
 
     def position_at(self, time_s: float) -> Point:
-        """:meth:`positions_at` for one time."""
+        """Return :meth:`positions_at` for one time."""
         x, y = self.positions_at(np.array([time_s]))[0].tolist()
         return x, y
 
@@ -195,14 +197,14 @@ class MissionTrace:
     """The records of a mission, each kind by time."""
 
     trails: tuple[Trail, ...]
-    """One for each peer on the roster, in roster order."""
+    """One trail for each peer on the roster, in roster order."""
     decisions: tuple[tuple[float, Decision], ...]
     planned: Sequence[Planned]
     """All planning jobs."""
     motions: tuple[tuple[float, Ordered], ...]
-    """Empty if robots steer themselves."""
+    """The ordered motions in stages; empty if robots steer themselves."""
     trees: tuple[tuple[float, str, TopologyChange], ...]
-    """Proposals for another tree, each when it was settled, with its leader."""
+    """Proposals for another tree, each with the time at which it was settled, and its leader."""
     estimates: Sequence[tuple[float, str, Estimate]]
     """Each peer's estimates of each person who announces nothing."""
     logs: tuple[tuple[float, str, LogLine], ...]
@@ -210,55 +212,56 @@ class MissionTrace:
     lateness: Sequence[tuple[float, str, Lateness]]
     """How late each process woke."""
     persons: Mapping[str, PersonTrace]
-    """What belongs to each person, by name, in roster order. There is at least one person."""
+    """The records of each person, by name, in roster order. There is at least one person."""
     control_hz: float
     planning_period_s: float
     duration_s: float
     leader_terms: LeaderTerms
     """Who led, and who took over from whom."""
     hearings: Sequence[tuple[float, str, Hearing]] = ()
-    """Over whom each peer hears the others, where peers pass on what they hear."""
+    """The neighbours from which each peer receives the others' messages, if peers relay."""
     routers: tuple[Trail, ...] = ()
     """The routers, whether or not they are peers. :attr:`trails` has none of them."""
     redundancy: int = 1
-    """Number of ways to the person that the team was to keep."""
+    """Number of independent chains to the person that the team was to keep."""
     true_floor: Environment | None = None
-    """The floor as it truly was, without things; None: as the team's map has it."""
+    """The floor as it truly was, without things; None if it is the team's map."""
     radio: RadioModel = field(default_factory=RadioModel)
     seed: int = 0
-    """Of the mission; it decides where the radio's shadows fall."""
+    """The mission's seed, which decides where the radio's shadows fall."""
     is_live: bool = False
     """Whether real processes ran whose modelled links were either up or down, as in some stored runs."""
     real_time_factor: float = 1.0
     """Seconds of mission time in each second of a live run."""
     carried: tuple[tuple[float, str, Carried], ...] = ()
-    """Users' messages, each when it arrived, and where."""
+    """Users' messages, each with the time and the peer at which it arrived."""
     chains: tuple[tuple[float, ChainReport], ...] = ()
-    """What the team has reported of its contact."""
+    """The team's reports of its contact."""
     corrections: Sequence[tuple[float, MapCorrections]] = ()
-    """The revisions of the team's map in rising order, each with the time at which it was first told."""
+    """The revisions of the team's map in rising order, each with the time at which it was first published."""
     coverages: Sequence[tuple[float, CoverageReport]] = ()
-    """What the team has known of its radio, and where it has reached; empty with links by sight."""
+    """The team's reports of its radio model and its coverage; empty with links by sight."""
     has_hosts: bool = False
     """Whether the peers ran on several hosts, whose radios no model knows."""
     scenery: Scenery = NO_SCENERY
     """The things and bystanders on the true floor."""
     testimony: Testimony | None = None
-    """The truth of somebody else's simulator. It goes before the true floor and its things."""
+    """The ground truth from an external simulator. It takes precedence over the true floor and its things."""
     charges: tuple[tuple[float, str, Charge], ...] = ()
-    """The robots' batteries."""
+    """The charges of the robots' batteries."""
     reliefs: tuple[tuple[float, ReliefReport], ...] = ()
-    """What the leaders did about them."""
+    """The leaders' reports on the reliefs of robots with low batteries."""
     received_orders: tuple[tuple[float, OrderReceived], ...] = field(default=(), kw_only=True)
     order_replies: tuple[OrderReply, ...] = field(default=(), kw_only=True)
     bumps: tuple[tuple[float, str, Bump], ...] = field(default=(), kw_only=True)
-    """What moving bodies have felt, each with its time and its peer."""
+    """The contacts that moving bodies have sensed, each with its time and its peer."""
     maydays: tuple[tuple[float, str, MaydaySent], ...] = ()
-    """Calls for help and the answers to them, each when and where it was sent."""
+    """Calls for help and the answers to them, each with the time and the peer at which it was sent."""
     told_estimates: Sequence[tuple[float, EstimateReport]] = ()
-    """What the team has reported of where each person is."""
+    """The team's published estimates of each person's position."""
     breaches: tuple[str, ...] = ()
-    """What :mod:`launcher.review.trace.ground_ledger` has found in a simulation of robots that steer themselves."""
+    """The breaches that :mod:`launcher.review.trace.ground_ledger` has found in a simulation of self-steering
+    robots."""
     steered: Mapping[str, Sequence[tuple[float, Track]]] = field(default_factory=dict)
     """The records of each robot's control periods, with what held it up; empty if the team drove in stages. They
     may lack paths and most of each intention (:mod:`launcher.review.trace.lean_records`)."""
@@ -269,17 +272,17 @@ class MissionTrace:
     rules: int = RULES
     """The edition of the rules that held when the mission ran (:attr:`agents.mission.Mission.rules`)."""
     channel_uses: tuple[tuple[float, ChannelUse], ...] = ()
-    """What the peers have sent, second by second."""
+    """The peers' use of the radio channel, second by second."""
     space: Space = ONE_FLOOR
-    """Of all positions in the records."""
+    """The space of all positions in the records."""
     obeyed: Sequence[tuple[float, str, Obeyed]] = ()
     """Each change of a robot's task; empty if the team drove in stages, and in older recordings."""
     measured: Sequence[tuple[float, str, Measured]] = ()
-    """What each peer has measured of its links; empty in older recordings."""
+    """Each peer's measurements of its links; empty in older recordings."""
     stepped: Sequence[tuple[float, str, Stepped]] = ()
     """The steps that each person has published; empty in older recordings."""
     alarms: Sequence[tuple[float, AlarmReport]] = ()
-    """The messages ``alarm`` that had an active alarm."""
+    """The ``alarm`` messages that had an active alarm."""
     without: tuple[str, ...] = ()
     """The leader's planners that were switched off."""
 
@@ -290,7 +293,7 @@ class MissionTrace:
 
     @property
     def naming(self) -> Naming:
-        """What sentences call the agents."""
+        """The words by which sentences name the agents."""
         return Naming.of(self.persons)
 
     @property
@@ -305,12 +308,12 @@ class MissionTrace:
 
     @property
     def learned(self) -> LearnedRadio | None:
-        """The most that the team has known of its radio; None if it has said nothing of that."""
+        """The team's radio model with the most readings; None if the team has published none."""
         latest_first = (told.learned for _, told in reversed(self.coverages))
         return max(latest_first, key=lambda one: one.readings, default=None)
 
     def for_person(self, name: str) -> MissionTrace:
-        """The trace as if this person had been the only one; for all code that is about one person."""
+        """Return the trace as if this person had been the only one. All code about one person uses such a trace."""
         estimates = self.estimates
         if len(self.persons) > 1:
             estimates = PackedList(one for one in estimates if one[2].agent == name)
@@ -340,6 +343,7 @@ class MissionTrace:
         kept = records if isinstance(records, KeptRecords) else KeptRecords(sorted(records, key=lambda entry: entry[0]))
         ordered = [entry for entry in kept.timeline() if entry[2] is not SIGN_OF_LIFE]
         live = {peer for _, peer, _ in kept.lateness}  # nothing wakes late in virtual time
+
         trails = tuple(
             Trail(
                 entry.name,
@@ -359,6 +363,7 @@ class MissionTrace:
             if entry.role != "router"
             for times_s, positions, headings_rad in [_poses(kept.tracks[entry.name])]
         )
+
         if duration_s is None:
             duration_s = kept.ends_s
         has_probes = mission.is_relayed and mission.rules > FIRST_RULES  # the oldest teams sent none
@@ -430,28 +435,39 @@ class MissionTrace:
 def _router_trails(
     mission: Mission, kept: KeptRecords, ordered: Iterable[tuple[float, str, AnyRecord]], space: Space
 ) -> Iterator[Trail]:
-    """The trail of each router that has stood anywhere. A router that is a peer records only while it stands."""
+    """Yield the trail of each router that has stood anywhere. A router that is a peer records only while it stands."""
     peers = mission.router_traits
     stands = {name: (0.0, place) for name, place in mission.routers.items()}
     for time_s, _, record in ordered:
         for node in record.deployment.nodes if isinstance(record, Decision) else ():
             stands.setdefault(node.name, (time_s, node.position))
+
     for name, (since_s, place) in stands.items():
         if name not in peers:
             times_s = np.array([since_s])
             positions = np.array([place])
             is_dropped = name not in mission.routers
-            yield Trail(name, "router", 0.0, 0.0, times_s, positions, space=space, lies_on_floor=is_dropped)
+            yield Trail(
+                peer=name,
+                role="router",
+                radius_m=0.0,
+                speed_m_s=0.0,
+                times_s=times_s,
+                positions=positions,
+                space=space,
+                lies_on_floor=is_dropped,
+            )
+
     for name, traits in peers.items():
         times_s, positions, _ = _poses(kept.tracks[name])
         if len(times_s) or traits.position is not None:
             yield Trail(
-                name,
-                "router",
-                0.0,
-                0.0,
-                times_s,
-                positions,
+                peer=name,
+                role="router",
+                radius_m=0.0,
+                speed_m_s=0.0,
+                times_s=times_s,
+                positions=positions,
                 space=space,
                 is_recording_router=True,
                 lies_on_floor=traits.position is None,
@@ -476,7 +492,7 @@ def _stopping_s(mission: Mission, robot: str, is_live: bool) -> float | None:
 
 
 def _poses(tracks: Iterable[tuple[float, Track]]) -> tuple[Floats, Floats, Floats]:
-    """The times, positions and headings of a :class:`Trail`."""
+    """Return the times, positions and headings for a :class:`Trail`."""
     rows = [(time_s, *track.position, track.heading_rad) for time_s, track in tracks]
     table = np.array(rows, dtype=np.float64).reshape(-1, 4)
     return table[:, 0].copy(), table[:, 1:3].copy(), table[:, 3].copy()

@@ -76,6 +76,6 @@ def pack(items: list[Item]) -> bytes:
 
 
 def unpack(packed: bytes) -> list[Item]:
-    """The values that :func:`pack` was given."""
+    """Return the values that :func:`pack` was given."""
     items: list[Item] = pickle.loads(zstandard.decompress(packed))
     return items

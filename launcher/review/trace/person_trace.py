@@ -19,13 +19,13 @@ class PersonTrace:
     is_known: bool
     """Whether the agent's track is known: the true one of a simulated agent, or the one that a real robot reports."""
     inside_s: tuple[float, float]
-    """From when until when the person was in the building, in mission time; inf for what did not happen."""
+    """Mission times at which the person entered and left the building; inf for what did not happen."""
     advised: tuple[tuple[float, Advised], ...]
-    """What the person's device said, with every change."""
+    """Each change of the advice on the person's device."""
     heeded: tuple[tuple[float, Heeded], ...]
-    """What a simulated person who heeds did, with every change."""
+    """Each change of the advice that a simulated person followed, if that person heeds."""
     hindered: tuple[tuple[float, Hindered], ...]
-    """When a simulated person began and ceased to wait for robots."""
+    """Each time at which a simulated person began or ceased to wait for robots."""
     postures: tuple[Posture, ...] = ()
     is_ranged: bool = False
     """Whether the team locates the person by ranges alone."""

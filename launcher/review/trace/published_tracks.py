@@ -9,11 +9,11 @@ from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import TrackReport
 
 RIVALS_S: Final = 0.75
-"""Estimates that follow each other within this time may come from two parts of the team. The higher epoch counts."""
+"""Estimates that follow each other within this time may come from two partitions. The higher epoch counts."""
 
 
 def tracks_of(trace: MissionTrace, person: str) -> list[tuple[float, TrackReport]]:
-    """The tracks of a person by mission time, seconds; none for a person without steps."""
+    """Return the tracks of a person with their mission times in seconds; none for a person without steps."""
     tracks = []
     last_s = -math.inf
     epoch = 0
@@ -26,5 +26,5 @@ def tracks_of(trace: MissionTrace, person: str) -> list[tuple[float, TrackReport
 
 
 def name_likeliest(track: TrackReport) -> str:
-    """The likeliest room or stairs; empty if the track is lost, or if that place has no name."""
+    """Return the name of the likeliest room or stairs; empty if the track is lost, or if that place has no name."""
     return track.likely[0].name if track.likely and not track.is_lost else ""

@@ -28,7 +28,7 @@ SLACK_S: Final = 0.005
 WALL_SLACK_S: Final = 0.05
 """Wall clocks and mission clocks drift apart by no more than this."""
 
-TAKING_S: Final = 0.25
+RECORDING_DELAY_S: Final = 0.25
 """A peer that accepts orders of a new leader records the change of leader within this time."""
 
 ROUNDING_S: Final = 1e-6
@@ -63,10 +63,12 @@ class RecordedRules:
         self._wall_slack_s = WALL_SLACK_S + clocks_s
         self._led = led
         self._obeyed = obeyed
+
         self._records: dict[type, list[tuple[float, str, Any]]] = defaultdict(list)
         self._times_s: dict[str, list[float]] = defaultdict(list)
         self._restarts_s: dict[str, list[float]] = defaultdict(list)
         """The time of the first record after each restart of a peer."""
+
         incarnations: dict[str, int] = {}
         for entry in records:
             time_s, peer, record = entry
@@ -77,14 +79,15 @@ class RecordedRules:
                     self._restarts_s[peer].append(time_s)
                 incarnations[peer] = record.incarnation
         self._voters = incarnations.keys()
+
         self._in_force_s: dict[Number, float] = {}
-        """When each tree first came into force."""
+        """The time at which each tree first came into force."""
         for time_s, _, change in self._all(TopologyChange):
             if change.committed:
                 self._in_force_s.setdefault(change.number, time_s)
 
     def broken(self, epoch_unix_s: float | None) -> Iterator[str]:
-        """A sentence for each violation; see :func:`launcher.review.trace.leader_terms.find_leader_terms`."""
+        """Yield a sentence for each violation; see :func:`launcher.review.trace.leader_terms.find_leader_terms`."""
         yield from self._leaders()
         yield from self._orders()
         yield from self._obedience(epoch_unix_s)
@@ -142,17 +145,21 @@ class RecordedRules:
             if last is not None and order <= (last.epoch, last.sequence):
                 yield f"{what} at {time_s:.2f} s, after order {last.epoch}.{last.sequence}"
             before[peer] = taken
+
             if taken.motion is not None:
                 plan = taken.epoch, *taken.motion
                 if plan < plans.get(peer, plan):
                     yield f"{what} at {time_s:.2f} s, although it had already accepted a newer plan"
                 plans[peer] = plan
-            # A process that was killed, or hung, before TAKING_S had passed may not have recorded its new leader.
-            recorded = self._goes_on(peer, time_s + TAKING_S) and self._records_within(peer, time_s, TAKING_S)
+
+            # A process that was killed or hung within RECORDING_DELAY_S may not have recorded its new leader.
+            recorded = self._goes_on(peer, time_s + RECORDING_DELAY_S) and self._records_within(
+                peer, time_s, RECORDING_DELAY_S
+            )
             if recorded and not any(
                 interval.peer == peer
                 and (interval.epoch, interval.leader) == (taken.epoch, taken.leader)
-                and interval.from_s - TAKING_S <= time_s <= interval.until_s + self._slack_s
+                and interval.from_s - RECORDING_DELAY_S <= time_s <= interval.until_s + self._slack_s
                 for interval in self._obeyed
             ):
                 yield f"{what} from {taken.leader} at {time_s:.2f} s, when that was not its leader"
@@ -168,6 +175,7 @@ class RecordedRules:
             if answer.proposal is not None:
                 for other in answer.confirmed:
                     confirmed[peer, answer.proposal].setdefault(other, time_s)
+
         latest: dict[int, int] = {}
         for time_s, _, change in self._all(TopologyChange):
             epoch, number = change.number
@@ -176,6 +184,7 @@ class RecordedRules:
                 yield f"{what} was proposed {change.rounds} times"
             if not change.committed:
                 continue
+
             if not spans(change.members, change.edges):
                 yield f"{what} is invalid: the links {change.edges} are not a spanning tree of {change.members}"
             if number <= latest.get(epoch, -1):
@@ -213,6 +222,7 @@ class RecordedRules:
             released[peer, order.epoch, motion.plan, motion.revision].append((time_s, motion.released))
         for time_s, peer, advance in self._all(Advance):
             released[peer, advance.epoch, advance.plan, advance.revision].append((time_s, advance.released))
+
         for time_s, peer, change in self._all(TopologyChange):
             if change.motion is None:
                 continue
@@ -247,7 +257,7 @@ class RecordedRules:
 
 
 def _overlaps(intervals: Sequence[TermInterval], slack_s: float) -> Iterator[tuple[TermInterval, TermInterval]]:
-    """Pairs of intervals of different leaders that overlap. O(n²) in the worst case.
+    """Yield the pairs of intervals of different leaders that overlap. O(n²) in the worst case.
 
     A leader may begin a higher epoch within its lease. Peers still in the old epoch follow the same process.
     """
@@ -261,7 +271,7 @@ def _overlaps(intervals: Sequence[TermInterval], slack_s: float) -> Iterator[tup
 
 
 def _epoch_of(record: AnyRecord) -> int | None:
-    """The epoch of an order; None for other records."""
+    """Return the epoch of an order; None for other records."""
     match record:
         case Decision():
             return record.deployment.authority.epoch

@@ -1,4 +1,4 @@
-"""What held up robots that steer themselves, from the limits that they recorded in each control period."""
+"""Finds what held up self-steering robots, from the limits that they recorded in each control period."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ AGAIN_S = 1.0
 """Two waits for one teammate count separately if more than this time has passed between them."""
 
 LEAST_S: Final = 0.25
-"""A robot that was held up for less in all is not said to have been held up."""
+"""Least total time for which a robot counts as held up."""
 
 
 class RobotWait(msgspec.Struct, frozen=True, kw_only=True):
@@ -39,16 +39,16 @@ class RobotWait(msgspec.Struct, frozen=True, kw_only=True):
 
     robot: str
     at_s: float
-    """Mission time at which it began."""
+    """Mission time at which the wait began."""
     lasted_s: float
     position: Point
-    """Of the robot at its middle; metres, map frame."""
+    """The robot's position in the middle of the wait; metres, map frame."""
     room: str = ""
-    """The name of the room there; empty if it has none."""
+    """The name of the room at ``position``; empty if it has none."""
     storey: str = ""
-    """In a building, the name of the storey or the flight there."""
+    """In a building, the name of the storey or the flight at ``position``."""
     driving: DrivingReport
-    """What the robot reported there, without its intention."""
+    """The robot's report in the middle of the wait, without its intention."""
 
 
 class DrivingFigures(msgspec.Struct, frozen=True, kw_only=True):
@@ -57,15 +57,15 @@ class DrivingFigures(msgspec.Struct, frozen=True, kw_only=True):
     seconds: float
     """The time of all robots together, each from its first task on."""
     free: float
-    """No limit bound the robot, and it drove or turned."""
+    """Share in which a robot drove or turned, and no limit bound it."""
     resting: float
-    """The robot stood where it should be."""
+    """Share in which a robot stood at its goal."""
     waiting: dict[str, float]
     """Cause → the share in which it made a robot stand (:func:`agents.wording.hold_up_of`); the greatest first."""
     slowed: dict[str, float]
-    """The same for robots that drove more slowly than they wished."""
+    """Cause → the share in which it made a robot drive more slowly than it wished; the greatest first."""
     longest_wait: RobotWait | None
-    """Of one robot for another; None if no robot stood for a teammate."""
+    """The longest wait of one robot for another; None if no robot stood for a teammate."""
 
 
 class _Period(NamedTuple):
@@ -94,9 +94,11 @@ def measure_driving(trace: MissionTrace, rooms: Sequence[Room] = ()) -> DrivingF
                 resting_s += until_s - from_s
             else:
                 free_s += until_s - from_s
+
     seconds = free_s + resting_s + sum(waiting_s.values()) + sum(slowed_s.values())
     if not seconds:
         return None
+
     longest = max(waits, key=_span_s, default=None)
     return DrivingFigures(
         seconds=seconds,
@@ -109,9 +111,9 @@ def measure_driving(trace: MissionTrace, rooms: Sequence[Room] = ()) -> DrivingF
 
 
 def measure_task_sources(trace: MissionTrace) -> dict[str, float]:
-    """Source → its share, from 0 to 1, of the time in which robots obeyed a task; the greatest first.
+    """Return each source's share, from 0 to 1, of the time in which robots obeyed a task; the greatest first.
 
-    It is empty if the robots drove in stages, or the recording names no sources.
+    The result is empty if the robots drove in stages, or the recording names no sources.
     """
     times_s = defaultdict[str, float](float)
     for robot in trace.steered:
@@ -125,7 +127,7 @@ def measure_task_sources(trace: MissionTrace) -> dict[str, float]:
 def main_hold_up(
     trace: MissionTrace, robot: str, from_s: float, until_s: float, rooms: Sequence[Room] = ()
 ) -> RobotWait | None:
-    """What held up a robot for longest between two mission times, with the sum of that time; None if nothing did."""
+    """Return the cause that held up a robot longest between two mission times, with its total time, or None."""
     causes = defaultdict[tuple[str, str | None, bool], list[_Period]](list)
     for period in _periods(trace, robot, from_s, until_s):
         if cause := hold_up_of(period.driving):
@@ -135,13 +137,13 @@ def main_hold_up(
 
 
 def describe_wait(wait: RobotWait, naming: Naming = PERSONS) -> str:
-    """Such as "robot3 waited for robot5 in the door (1.2 s)"."""
+    """Return a clause such as "robot3 waited for robot5 in the door (1.2 s)"."""
     text = describe_hold_up(wait.robot, wait.driving, wait.room, past=True, naming=naming)
     return f"{text}{on_storey(wait.storey)} ({wait.lasted_s:.1f} s)"
 
 
 def describe_shares(shares: Sequence[Mapping[str, float]], most: int | None = None, naming: Naming = PERSONS) -> str:
-    """The mean of some missions' ``waiting`` or ``slowed``, with at most ``most`` of its causes."""
+    """Return in words the mean of some missions' ``waiting`` or ``slowed``, with at most ``most`` of its causes."""
     causes = dict.fromkeys(cause for one in shares for cause in one)
     means = _shares({cause: fmean(one.get(cause, 0.0) for one in shares) for cause in causes}, 1.0)
     parts = [
@@ -159,9 +161,9 @@ def _name_cause(cause: str, naming: Naming) -> str:
 def _periods(
     trace: MissionTrace, robot: str, from_s: float = -math.inf, before_s: float = math.inf
 ) -> Iterator[_Period]:
-    """The control periods that begin between two times, from the robot's first task on.
+    """Yield the control periods that begin between two times, from the robot's first task on.
 
-    A record that no other follows soon stands for one period.
+    A record that is not soon followed by another stands for one period.
     """
     tracks = trace.steered.get(robot, ())
     tasked = next((row for row, (_, one) in enumerate(tracks) if one.mode not in ("waiting", "holding")), len(tracks))
@@ -176,7 +178,7 @@ def _periods(
 
 
 def _waits_for_teammates(periods: Sequence[_Period], space: Space) -> list[list[_Period]]:
-    """The periods in which a robot stood for a teammate, grouped into waits."""
+    """Return the periods in which a robot stood for a teammate, grouped into waits."""
     waits: list[list[_Period]] = []
     latest: dict[str | None, list[_Period]] = {}
     for period in periods:

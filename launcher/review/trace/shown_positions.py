@@ -7,11 +7,11 @@ from protocol.messages import Point
 
 
 def on_storey(storey: str) -> str:
-    """What follows a place: `` on storey first``, `` on the stairs from ground to first``, or nothing."""
+    """Return the suffix of a position: `` on storey first``, `` on the stairs from ground to first``, or nothing."""
     return f" on {'the' if storey.startswith(('stairs from ', 'ramp from ')) else 'storey'} {storey}" if storey else ""
 
 
 def tell_position(position: Point, space: Space, digits: int = 1, unit: str = " m") -> str:
-    """A position, metres, as ``(12.1, 4.0) m``, or ``(12.1, 4.0) m on storey first``."""
+    """Format a position in metres as ``(12.1, 4.0) m``, or ``(12.1, 4.0) m on storey first``."""
     x, y = space.in_frame(position)
     return f"({x:.{digits}f}, {y:.{digits}f}){unit}{space.describe_level(position)}"

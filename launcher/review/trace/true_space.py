@@ -2,10 +2,10 @@
 
 A position (:mod:`planning.space`) stands for a point in space: x and y in the building's frame, and the
 elevation of the floor or the step there. Two bodies *meet* if they overlap as seen from above, their floors differ by
-less than :data:`BODY_HEIGHT_M`, and neither a ceiling nor the side of a flight is between them. The last holds if the
-straight line from one to the other changes between storeys and flights only over first and last steps, however many.
+less than :data:`BODY_HEIGHT_M`, and neither a ceiling nor the side of a flight is between them. That is so if the
+straight line between them changes between storeys and flights only over first and last steps, however often.
 
-Of a building, this module takes only its description. It shares no geometry with the robots.
+This module uses only the description of a building. It shares no geometry with the robots.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from planning.space import Space
 from protocol.messages import Point
 
 BODY_HEIGHT_M: Final = 1.8
-"""Of a person. No robot is taken to be higher."""
+"""Height of a person. No robot is taken to be higher."""
 
 _EDGE_M: Final = 1e-6
 """A point that is within this distance of a first or last step is on both of its sides."""
@@ -32,10 +32,10 @@ def can_meet(one: Point, other: Point, building: Building | None, near: tuple[Po
     """Whether bodies at two positions of the plane, metres, would touch if they were wide enough.
 
     Args:
-        one: may lie beyond the ends of its layer, as ground and a late pose do.
-        other: likewise.
-        building: None for a single floor.
-        near: for each of the two, the position of the robot whose ground it is.
+        one: a position. It may lie beyond the ends of its layer, as a reserved area or a late pose can.
+        other: a second position of the same kind.
+        building: the building; None for a single floor.
+        near: for each of the two positions, the position of the robot in whose reserved area it lies.
     """
     if building is None:
         return True
@@ -47,7 +47,7 @@ def can_meet(one: Point, other: Point, building: Building | None, near: tuple[Po
 
 
 def arms_between(ones: Floats, others: Floats, building: Building | None, within_m: float) -> Floats:
-    """The vectors (n, 2) from ``ones[i]`` to ``others[i]``, each (n, 2) metres in the plane, as seen from above.
+    """Return the vectors (n, 2) from ``ones[i]`` to ``others[i]``, each (n, 2) metres in the plane, as seen from above.
 
     Bodies in different layers stay hundreds of metres apart, unless they can meet and are within ``within_m``.
     """
@@ -64,14 +64,14 @@ def arms_between(ones: Floats, others: Floats, building: Building | None, within
 
 
 def touch(one: Point, other: Point, within_m: float, building: Building | None) -> bool:
-    """Whether bodies meet whose radii add up to ``within_m``, at two positions of the plane; metres."""
+    """Whether two bodies meet at two positions of the plane, if their radii add up to ``within_m``; metres."""
     if building is None or building.layer_of(one) == building.layer_of(other):
         return math.dist(one, other) < within_m
     return Space.of(building).from_above_m(one, other) < within_m and can_meet(one, other, building)
 
 
 def layers_along(start: Point, end: Point, building: Building) -> list[tuple[float, int]]:
-    """The layers that a walk along a straight line passes, as seen from above, each with the share at which it begins.
+    """Return the layers that a straight walk passes, seen from above, each with the share of the line where it begins.
 
     The walk begins in the layer of ``start``. Both ends are metres in the plane.
     """
@@ -88,7 +88,7 @@ def layers_along(start: Point, end: Point, building: Building) -> list[tuple[flo
 
 
 def _locate(position: Point, near: Point, building: Building) -> Point:
-    """The same point in the layer whose floor or steps are under it, for a body that has come from ``near``."""
+    """Return the same point in the layer whose floor or steps are under it, for a body that came from ``near``."""
     layer = building.layer_of(position)
     point = building.in_frame(position)
     if building.flight_of(layer) is not None:
@@ -121,7 +121,7 @@ def _leads_to(start: Point, end: Point, building: Building) -> bool:
 
 
 def _crossing(gate: Gate, first: Point, last: Point) -> float | None:
-    """The share of a line, building's frame, after which it passes over or under a gate; None if it does not."""
+    """Return the share of a line, in the building's frame, at which it passes over or under a gate, or None."""
     start, end = ((complex(*point) - complex(*gate.middle)) / complex(*gate.inward) for point in (first, last))
     if min(start.real, end.real) > _EDGE_M or max(start.real, end.real) < -_EDGE_M or start.real == end.real:
         return None

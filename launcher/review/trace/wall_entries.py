@@ -20,10 +20,10 @@ from planning.space import Space
 
 
 def wall_entries(trace: MissionTrace, plan: Environment) -> Iterator[str]:
-    """A sentence for each robot whose centre was in a wall, and for each whose centre drove into a thing.
+    """Yield a sentence for each robot whose centre was in a wall, and for each whose centre drove into a thing.
 
     Args:
-        trace: of the mission.
+        trace: the mission's trace.
         plan: the team's map. Without a true floor its walls are the true ones, except where an operator opened them.
             Unexplored space is no wall.
     """
@@ -42,7 +42,7 @@ def wall_entries(trace: MissionTrace, plan: Environment) -> Iterator[str]:
 
 
 def _steps(trail: Trail) -> NDArray[np.object_]:
-    """For each record, the line from the position before, so that a thin wall between two records counts.
+    """Return for each record the line from the previous position, so that a thin wall between two records counts.
 
     A step that is longer than the robot is wide may cut a corner or be a jump of the pose. Only its end counts.
     """
@@ -54,7 +54,7 @@ def _steps(trail: Trail) -> NDArray[np.object_]:
 
 
 def _entered(thing: Thing, trail: Trail, steps: NDArray[np.object_]) -> Bools:
-    """Which steps reach into a thing. One that has appeared on top of the robot counts once the robot has left it."""
+    """Return which steps reach into a thing. A thing that appeared on the robot counts once the robot has left it."""
     shape = shapely.Polygon(thing.outline)
     from_s, until_s = thing.span_s
     is_there = (from_s <= trail.times_s) & (trail.times_s < until_s)
