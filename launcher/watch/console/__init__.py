@@ -1,7 +1,7 @@
-"""How does an operator watch a mission in a browser, and take a hand in it?
+"""The console, in which an operator watches a mission in a browser and gives orders.
 
 A small server forwards the team's published messages to a page, and the page's orders to the team. It computes nothing
 about the mission. :mod:`launcher.watch.console.frames` defines what server and page send each other. A page that does
-not keep up misses messages, and nobody waits for it. The page in ``page/`` is plain HTML, CSS and JavaScript modules
-without a build step. It loads nothing from elsewhere, and treats the team's texts as text alone.
+not keep up misses messages, and never slows the server. The page in ``page/`` is plain HTML, CSS and JavaScript modules
+without a build step. It loads nothing from elsewhere, and never interprets the team's texts as markup.
 """

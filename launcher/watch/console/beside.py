@@ -1,4 +1,4 @@
-"""What accompanies a run: a console in the browser, and a stream to rerun's viewer."""
+"""Starts the views that accompany a run: a console in the browser, and a stream to rerun's viewer."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ def show_beside(folder: RunFolder, *, console: bool, live: bool) -> Iterator[Non
     """Show a run until the block ends.
 
     Args:
-        folder: of the run.
-        console: whether in the browser.
-        live: whether in rerun's viewer.
+        folder: the folder of the run.
+        console: whether to show the run in the browser.
+        live: whether to show the run in rerun's viewer.
     """
     with contextlib.ExitStack() as stack:
         if console:

@@ -1,4 +1,4 @@
-"""Where the team believed each caller to be at their mayday, by the rule and in the words of the report."""
+"""Finds where the team believed each caller to be at their mayday, by the same rule and words as the report."""
 
 from __future__ import annotations
 
@@ -19,19 +19,19 @@ class CallPlaces:
     """Keeps the team's estimates, because a mayday may arrive long after the call.
 
     Args:
-        mission: the team's.
+        mission: the team's mission.
         keeps_s: estimates that are this much older than the latest are dropped.
     """
 
     def __init__(self, mission: Mission, keeps_s: float = math.inf) -> None:
         self.frame = CallsFrame(where={})
-        """What pages have been told."""
+        """The frame that pages got last."""
         self._mission = mission
         self._keeps_s = keeps_s
         self._told = {name: deque[tuple[float, EstimateReport]]() for name in mission.person_traits}
 
     def hear(self, said: Iterable[Envelope]) -> None:
-        """Take in the next messages."""
+        """Keep the estimates among the next messages."""
         for envelope in said:
             estimate = envelope.body
             time_s = envelope.sent_at_s - self._mission.epoch_unix_s
@@ -47,7 +47,7 @@ class CallPlaces:
                     told.popleft()
 
     def look(self, lines: Iterable[TextLine], building: Building | None) -> list[CallsFrame]:
-        """The frame for the open maydays among the base station's texts, if it has changed."""
+        """Return the frame for the open maydays among the base station's texts, if it has changed."""
         where = {}
         for line in lines:
             person = line.agents[0] if line.agents else AGENT

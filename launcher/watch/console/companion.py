@@ -1,4 +1,4 @@
-"""A process beside a launcher: it leaves the processors to the peers, and ends with its launcher."""
+"""Companions: processes that run beside a launcher at a lower priority than the peers, and end with it."""
 
 from __future__ import annotations
 
@@ -16,35 +16,37 @@ from typing import Final
 from agents.runtime import call_oneself
 from launcher.describe.scenario_file.run_folder import RunFolder
 
-BEHIND: Final = 5
-"""Niceness: peers go first, and yet the operator sees what happens on a busy machine."""
+NICENESS: Final = 5
+"""A companion's niceness. The peers go first, and yet the operator sees what happens on a busy machine."""
 
 END_WITHIN_S: Final = 3.0
 
-REVIVES_S: Final = (0.25, 30.0)
-"""Least and greatest wait before a companion is started again. It doubles while the companion keeps dying young."""
+RESTART_WAITS_S: Final = (0.25, 30.0)
+"""Least and greatest wait before a companion is restarted. The wait doubles while the companion keeps ending soon after
+its start."""
 
 LAUNCHER: Final = "SIGHTLINE_LAUNCHER"
-"""Environment variable with the launcher's process id: it may be gone before its companion can ask for its parent."""
+"""Environment variable with the launcher's process id. The launcher may be gone before its companion can look up its
+parent."""
 
 
 class Companion:
     """The present process as a companion of the one that started it.
 
     Args:
-        name: that ``ps`` and ``top`` show.
+        name: the process name that ``ps`` and ``top`` show.
     """
 
     def __init__(self, name: str) -> None:
         self._launcher = int(os.environ[LAUNCHER])
         call_oneself(name)
-        os.nice(BEHIND)
+        os.nice(NICENESS)
         if os.getsid(0) == os.getpid():  # many systems share processors between sessions first
             with contextlib.suppress(OSError):
-                Path("/proc/self/autogroup").write_text(str(BEHIND), encoding="ascii")
+                Path("/proc/self/autogroup").write_text(str(NICENESS), encoding="ascii")
 
     def is_alone(self) -> bool:
-        """Whether its launcher is gone."""
+        """Whether the companion's launcher is gone."""
         return os.getppid() != self._launcher
 
 
@@ -61,14 +63,14 @@ def companion(
     """Run a module beside this process until the block ends.
 
     Args:
-        module: is told the run's folder and the words.
-        folder: of the run; what the module prints goes to a log there.
+        module: the module to run. Its arguments are the run's folder and ``words``.
+        folder: the folder of the run. The module's output goes to a log there.
         words: further arguments.
-        descriptors: open files that it inherits.
-        log_name: of its log, without the ending; empty: the last part of the module's name.
-        environment: further variables for it.
-        revived: if it is given, a process that ends is started again, and this is told its exit status from another
-            thread. The descriptors must then stay open.
+        descriptors: open files that the new process inherits.
+        log_name: the log's name without its suffix. The default is the last part of the module's name.
+        environment: further environment variables for the new process.
+        revived: if it is given, a process that ends is restarted, and ``revived`` is called with its exit status from
+            another thread. The descriptors must then stay open.
     """
 
     def start() -> subprocess.Popen[bytes]:
@@ -79,7 +81,7 @@ def companion(
                 stdout=log,
                 stderr=log,
                 pass_fds=descriptors,
-                start_new_session=True,  # Ctrl-C is for the launcher, which ends it
+                start_new_session=True,  # Ctrl-C reaches only the launcher, which then ends its companions
                 env={**os.environ, **(environment or {}), "OPENBLAS_NUM_THREADS": "1", LAUNCHER: str(os.getpid())},
             )
 
@@ -90,15 +92,15 @@ def companion(
         nonlocal process
         pause_s = 0.0
         started_s = time.monotonic()
-        while not over.wait(REVIVES_S[0]):
+        while not over.wait(RESTART_WAITS_S[0]):
             if (status := process.poll()) is not None:
                 tell(status)
-                pause_s = pause_s if time.monotonic() < started_s + REVIVES_S[1] else 0.0
+                pause_s = pause_s if time.monotonic() < started_s + RESTART_WAITS_S[1] else 0.0
                 if over.wait(pause_s):
                     return
-                with contextlib.suppress(OSError):  # such as a lack of memory: it is tried again
+                with contextlib.suppress(OSError):  # after a lack of memory, for example, the next round tries again
                     process = start()
-                pause_s = min(max(2.0 * pause_s, REVIVES_S[0]), REVIVES_S[1])
+                pause_s = min(max(2.0 * pause_s, RESTART_WAITS_S[0]), RESTART_WAITS_S[1])
                 started_s = time.monotonic()
 
     watch = None if revived is None else threading.Thread(target=revive, args=(revived,), name=module, daemon=True)

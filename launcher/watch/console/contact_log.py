@@ -1,6 +1,7 @@
-"""The contact that a listener believes in, as pages get it: a frame for each change.
+"""The state of contact as a listener sees it, in the form that pages get: one frame for each change.
 
-The terminal's :class:`~launcher.run.live.observer.TeamView` decides it, so console, terminal and TAK cannot differ.
+The terminal's :class:`~launcher.run.live.observer.TeamView` decides the state, so console, terminal and TAK cannot
+differ.
 """
 
 from __future__ import annotations
@@ -19,19 +20,19 @@ class ContactLog:
     """Keeps the changes of contact in a mission.
 
     Args:
-        mission: the team's.
+        mission: the team's mission.
         keeps_s: a frame is dropped when the next one is this much older than the latest.
     """
 
     def __init__(self, mission: Mission, keeps_s: float = math.inf) -> None:
         self.frames: list[ContactFrame] = []
-        """In their order. There is none before the team's first report."""
+        """The frames in order. There is none before the team's first report."""
         self._view = TeamView(mission)
         self._keeps_s = keeps_s
         self._linked: frozenset[str] = frozenset()
 
     def add(self, time_s: float, said: Iterable[Envelope], linked: frozenset[str]) -> list[ContactFrame]:
-        """Note what was said until a mission time, and whose tokens are there then. Return the frame of a change."""
+        """Note the messages until a mission time, and the peers with a token then. Return the frame of any change."""
         for envelope in said:
             self._view.hear(envelope, time_s)
         for name in linked ^ self._linked:

@@ -1,10 +1,10 @@
-"""The texts between person and base station, as one end knows them. A pure core; times are mission time, seconds.
+"""The texts between person and base station, as one end knows them. Times are mission time, in seconds.
 
-The peer at this end keeps the texts and their states. This core adds what the peer does not have: texts that it has
-not taken yet, and texts that it has refused.
+This module does no input or output. The peer at this end keeps the texts and their states. This module adds the texts
+that the peer does not have: those that it has not accepted yet, and those that it has refused.
 
 An operator's answers to a mayday (:mod:`protocol.carrying.mayday_answers`) are shown as states of that mayday. In a
-crew they go to the person who has called, and count for no other.
+crew they go to the person who has called, and count for nobody else.
 """
 
 from __future__ import annotations
@@ -23,10 +23,10 @@ from protocol.carrying.notices import PastText, Receipt, digest_of
 SHOWN_CHANNELS: Final = (TEXT, MAYDAY)
 
 MOST_LINES: Final = 200
-"""Beyond this number the oldest texts are forgotten, and maydays last."""
+"""Greatest number of texts that are kept. The oldest are forgotten first, but maydays only after all other texts."""
 
 AGAIN_S: Final = 2.0
-"""A text is put again if the peer answers, and still does not have it after this time."""
+"""A text is sent to the peer again if the peer answers, and still does not have the text after this time."""
 
 
 class Conversation:
@@ -40,24 +40,24 @@ class Conversation:
         self._sender = sender
         self._lines: dict[str, TextLine] = {}
         self._put_s: dict[str, float] = {}
-        """Id of a line that the peer does not have → when it was put last; minus infinity: never."""
+        """Id of a line that the peer does not have → when it was last sent to the peer; minus infinity if never."""
         self._ids: dict[tuple[str, str, float, str], str] = {}
-        """Sender, channel, time and person of each text that the peer has told last → id of its line."""
+        """Sender, channel, time and person of each text in the peer's last answer → id of its line."""
         self.has_learnt = False
-        """Whether the peer has told its texts yet."""
+        """Whether the peer has reported its texts yet."""
 
     @property
     def lines(self) -> tuple[TextLine, ...]:
-        """What pages show."""
+        """The lines that pages show."""
         return fold_answers(self._lines.values())
 
     @property
     def is_sending(self) -> bool:
-        """Whether there are texts that the peer has neither taken nor refused."""
+        """Whether there are texts that the peer has neither accepted nor refused."""
         return bool(self._put_s)
 
     def write(self, token: str, channel: str, text: str, now_s: float, agent: str = "") -> None:
-        """Take a page's text, for one person of a crew or for all. A page that repeats a token sends it only once."""
+        """Add a page's text, for one person of a crew or for all. A text with a repeated token is sent only once."""
         if token not in self._lines:
             self._put_s[token] = -math.inf
             self._add(
@@ -73,7 +73,7 @@ class Conversation:
             )
 
     def hear(self, receipt: Receipt) -> None:
-        """Note a refusal. The peer tells all other states with its texts."""
+        """Note a refusal. The peer reports all other states together with its texts."""
         if receipt.state != "refused":
             return
         content = receipt.sender, receipt.channel, receipt.digest
@@ -83,7 +83,7 @@ class Conversation:
             self._lines[line.id] = structs.replace(line, state="refused", reason=receipt.reason, agents=agents)
 
     def learn(self, past: Sequence[PastText], now_s: float) -> list[TextLine]:
-        """Take in the texts that the peer has just told. Return the lines that are to be put now."""
+        """Merge the texts that the peer has just reported. Return the lines that are to be sent to the peer now."""
         known = self._ids
         self._ids = {}
         for text in past:
@@ -101,15 +101,18 @@ class Conversation:
             if is_new or name in self._lines:
                 fields = structs.asdict(text)
                 self._add(TextLine(id=name, agents=_named(fields.pop("agent")), **fields))
+
         if not self.has_learnt:  # what pages wrote before the peer's first answer is newer than its past
-            self.has_learnt, told = True, set(self._ids.values())
+            self.has_learnt = True
+            told = set(self._ids.values())
             self._lines = dict(sorted(self._lines.items(), key=lambda entry: entry[0] not in told))
+
         due = [name for name, put_s in self._put_s.items() if now_s >= put_s + AGAIN_S]
         self._put_s |= dict.fromkeys(due, now_s)
         return [self._lines[name] for name in due]
 
     def _find_put(self, sender: str, channel: str, digest: str, agent: str) -> TextLine | None:
-        """The oldest line with this content that has been put, and that the peer is not known to have."""
+        """Return the oldest line with this content that has been sent, and that the peer is not known to have."""
         put = (self._lines[name] for name, put_s in self._put_s.items() if put_s > -math.inf)
         alike = (one for one in put if (one.sender, one.channel, one.agents) == (sender, channel, _named(agent)))
         return next((one for one in alike if digest_of(one.text.encode()) == digest), None)
@@ -127,7 +130,7 @@ def _named(agent: str) -> tuple[str, ...]:
 
 
 def fold_answers(lines: Iterable[TextLine]) -> tuple[TextLine, ...]:
-    """The lines without the answers to maydays; each mayday has the states of its answers instead."""
+    """Return the lines without the answers to maydays. Each mayday carries the states of its answers instead."""
     shown = list[TextLine]()
     answers = dict[tuple[str, tuple[str, ...]], TextState]()
     for line in lines:

@@ -1,8 +1,8 @@
-"""Who is let in: a page that this server gave out itself, to somebody who was told its address.
+"""Access control for a page's server. It admits only its own pages, opened by somebody who knows its address.
 
-The address holds a secret. Besides, a request must call this server by its address, and a page from elsewhere is turned
-away: browsers say truthfully where a page that opens a WebSocket has come from. So no other page that is open in the
-operator's browser can read the mission or give orders, whatever name its makers have given to this machine's address.
+The address contains a secret. A request must also name this server by its own address, and a page of another origin is
+refused. Browsers truthfully report the origin of a page that opens a WebSocket. So no other page in the operator's
+browser can read the mission or give orders, even if its own domain name resolves to this machine's address.
 """
 
 from __future__ import annotations
@@ -26,31 +26,31 @@ LOOPBACK: Final = "127.0.0.1"
 
 
 class Door(msgspec.Struct, frozen=True, kw_only=True):
-    """Where the server of a page listens."""
+    """The address at which the server of a page listens, and the secret that admits a request."""
 
     host: str = LOOPBACK
     """An IP address of this machine."""
     port: int
     secret: str
     names: tuple[str, ...] = ()
-    """What the user's own certificate calls this machine; the address has the first. Empty: there is none."""
+    """This machine's names in the user's own certificate; empty without one. ``address`` uses the first name."""
 
     @property
     def exposed(self) -> bool:
-        """Whether other machines can reach it; what is said is encrypted then."""
+        """Whether other machines can reach the server. If so, the traffic is encrypted."""
         return not ip_address(self.host).is_loopback
 
     @property
     def address(self) -> str:
-        """For the browser."""
+        """The URL for the browser."""
         return f"{self._scheme}://{_in_address((*self.names, self.host)[0])}:{self.port}/{self.secret}/"
 
     def admit(self, path: str, headers: Mapping[str, str]) -> str | None:
-        """The path behind the secret; None if the request is to be refused."""
+        """Return the part of the path after the secret; None if the request is to be refused."""
         secret, slash, inside = path[1:].partition("/")
         if not slash or not hmac.compare_digest(secret.encode(), self.secret.encode()):
             return None
-        named = headers.get("Host", "")  # its port may be another one: that of a tunnel
+        named = headers.get("Host", "")  # its port may differ from the server's, because of a tunnel
         # Browsers leave the port out if it is 80 or 443.
         if re.sub(r":[0-9]+\Z", "", named).lower() not in map(_in_address, (self.host, "localhost", *self.names)):
             return None
@@ -67,8 +67,8 @@ def open_door(host: str = LOOPBACK, port: int | None = None, note: Path | None =
 
     Args:
         host: IP address of this machine.
-        port: to listen on; None: a free one.
-        note: file that keeps the address, so that a server that is started again has the same; None: it is new.
+        port: the port to listen on. With None, a free port is chosen.
+        note: a file that stores the address, so that a restarted server keeps it. With None, the address is new.
 
     Raises:
         ScenarioFault: there is no such address, or the port is taken.
@@ -94,7 +94,7 @@ def open_door(host: str = LOOPBACK, port: int | None = None, note: Path | None =
 
 
 def is_own_address(host: str) -> bool:
-    """Whether an IP address is one of this machine."""
+    """Whether an IP address belongs to this machine."""
     try:
         _listen(host, 0).close()
     except OSError:

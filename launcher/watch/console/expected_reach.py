@@ -1,4 +1,4 @@
-"""The floor that no chain of the team is expected to reach. The console works it out, so it costs the peers nothing."""
+"""The floor that no chain of the team is expected to reach. The console computes it, so it costs the peers nothing."""
 
 from __future__ import annotations
 
@@ -21,22 +21,23 @@ OUT_OF_SERVICE: Final = frozenset({"robot_silent", "robot_lost", "battery_empty"
 RECENT_S: Final = 2.0
 """A report counts if it is at most this much older than the newest of its kind."""
 
-RESTS: Final = 30.0
-"""News of the radio waits for this multiple of the last computation's time, because the team learns all the time."""
+IDLE_FACTOR: Final = 30.0
+"""A change of the learned radio is applied only after this multiple of the last computation's time, because the team
+learns all the time."""
 
 
 class Means(NamedTuple):
-    """What a team has to make a chain with."""
+    """The resources from which a team can make a chain."""
 
     robots: frozenset[str]
     learned: LearnedRadio | None = None
-    """None: the radio is as the mission says."""
+    """The radio model that the team has learned; None if the mission's model applies."""
     silent: frozenset[str] = frozenset()
     """The routers that have failed."""
 
 
 def find_means(mission: Mission, latest: Collection[Envelope]) -> Means:
-    """The robots that still serve and the learned radio, by the latest message of each speaker and kind."""
+    """Return the robots in service and the learned radio, from the latest message of each sender and kind."""
     robots = {robot.name for robot in mission.robots}
     silent = frozenset[str]()
     if isinstance(report := _in_force(latest, AlarmReport), AlarmReport):
@@ -49,7 +50,7 @@ def find_means(mission: Mission, latest: Collection[Envelope]) -> Means:
 
 
 def _in_force(latest: Iterable[Envelope], kind: type[AlarmReport | ChainReport]) -> AlarmReport | ChainReport | None:
-    """Both parts of a split team may report. The same one is chosen each time, so that the picture stays calm."""
+    """Return the current report of a kind. If several partitions report, the choice is stable, to avoid flicker."""
     reports = [(one.sent_at_s, one.sender, one.body) for one in latest if isinstance(one.body, kind)]
     since_s = max((sent_s for sent_s, _, _ in reports), default=0.0) - RECENT_S
     recent = {(body.epoch, sender): body for sent_s, sender, body in reports if sent_s >= since_s}
@@ -57,7 +58,7 @@ def _in_force(latest: Iterable[Envelope], kind: type[AlarmReport | ChainReport])
 
 
 def find_beyond(mission: Mission, plan: Environment, means: Means) -> ReachFrame:
-    """The floor beyond a team's reach. It is empty if the plan has unexplored space, through which chains may lead.
+    """Return the floor beyond a team's reach. It is empty if the plan has unexplored space, which chains may cross.
 
     Raises:
         ValueError: the map cannot be planned on.
@@ -76,14 +77,14 @@ class ExpectedReach:
     """Keeps the reach up to date in a thread, because a large map takes seconds.
 
     Args:
-        mission: the team's.
+        mission: the team's mission.
         load_plan: returns a copy of the team's map that no other thread uses. If it raises OSError or ValueError,
             nothing is drawn.
     """
 
     def __init__(self, mission: Mission, load_plan: Callable[[], Environment]) -> None:
         self.frame = self._found = ReachFrame()
-        """What pages have been told."""
+        """The frame that pages got last."""
         self._mission = mission
         self._load_plan = load_plan
         self._means: Means | None = None
@@ -91,7 +92,7 @@ class ExpectedReach:
         self._rested_s = -math.inf
 
     def look(self, latest: Collection[Envelope]) -> list[ReachFrame]:
-        """What is new for pages, given the latest message of each speaker and kind. It never waits."""
+        """Return the frame if it has changed, given the latest message of each sender and kind. This never blocks."""
         if self._thread is not None and self._thread.is_alive():
             return []
         told = self.frame
@@ -111,4 +112,4 @@ class ExpectedReach:
             self._found = find_beyond(self._mission, self._load_plan(), means)
         except (OSError, ValueError):
             self._found = ReachFrame()
-        self._rested_s = time.monotonic() + RESTS * (time.thread_time() - begun_s)
+        self._rested_s = time.monotonic() + IDLE_FACTOR * (time.thread_time() - begun_s)

@@ -1,4 +1,4 @@
-"""What is heard of a team: pure, and the same for running and simulated teams."""
+"""Filters and collects a team's messages, without input or output, for running and simulated teams alike."""
 
 from __future__ import annotations
 
@@ -13,7 +13,8 @@ from protocol.keys import parse
 from protocol.messages import STANDS_FOR_S, Envelope, MalformedMessage, MapCorrections, MapReport, decode, subject_of
 
 REPLIES: Final = frozenset({"order_reply", "goal_reply"})
-"""Each of these counts. Of other kinds, a speaker's latest message replaces those before."""
+"""The kinds of messages of which each one counts. For other kinds, a sender's latest message replaces its earlier
+ones."""
 
 KINDS: Final = REPLIES | {
     "heartbeat",
@@ -35,35 +36,35 @@ KINDS: Final = REPLIES | {
 """Kinds of messages that pages draw from."""
 
 PAST_S: Final = 300
-"""Pages that come later get the messages of a running team from this many seconds before."""
+"""Length of the history of a running team that a page gets when it opens."""
 
 Gathered: TypeAlias = dict[tuple[str, str, int], Envelope]
-"""Messages by speaker, kind with the person whom they are about and, of replies, their number."""
+"""Messages by sender, by kind together with the person concerned, and, for replies, by sequence number."""
 
 
 class Feed:
-    """Takes the events of a bus, and gives on what is sound and new.
+    """Receives the events of a bus, and passes on the messages that are valid and new.
 
     Args:
-        names: on the roster. Nobody else is listened to.
-        kinds: of the messages that are given on.
+        names: the names on the roster. Other senders are ignored.
+        kinds: the kinds of messages that are passed on.
     """
 
     def __init__(self, names: Collection[str], kinds: Collection[str] = KINDS) -> None:
         self.up: frozenset[str] = frozenset()
-        """Whose tokens are there."""
+        """The peers whose liveliness tokens are present."""
         self.map: MapReport | None = None
-        """The map, once the base station has said it."""
+        """The map, once the base station has published it."""
         self.corrections = MapCorrections()
         """The highest revision of the map that anybody has published."""
         self.latest: Gathered = {}
-        """The latest message of each speaker and kind, replies aside."""
+        """The latest message of each sender and kind, except replies."""
         self._names = frozenset(names)
         self._kinds = kinds
         self._new: Gathered = {}
 
     def hear(self, event: BusEvent) -> Envelope | None:
-        """Take in an event. Return the message, if it is one and new."""
+        """Process an event. Return its message if it has a new one."""
         match event:
             case Received(key, payload):
                 return self._hear(key, payload)
@@ -74,7 +75,7 @@ class Feed:
         return None
 
     def take(self) -> tuple[Envelope, ...]:
-        """What has been said since the last call."""
+        """Return the messages that have arrived since the last call."""
         new = tuple(self._new.values())
         self._new = {}
         return new
@@ -89,15 +90,17 @@ class Feed:
             return None
         if envelope.sender != address.speaker or envelope.kind != address.kind:
             return None
+
         if isinstance(envelope.body, MapReport):
             self.map = self.map or envelope.body
             return None
         if isinstance(envelope.body, MapCorrections):
             self.corrections = max(self.corrections, envelope.body, key=lambda body: body.revision)
             return None
+
         before = self.latest.get(_slot(envelope))
         if before is not None and _order(envelope) <= _order(before):
-            return None  # late, or heard twice
+            return None  # late, or received twice
         envelope = worded(envelope)
         gather(self.latest, [envelope], replies=False)
         gather(self._new, [envelope])
@@ -105,12 +108,12 @@ class Feed:
 
 
 class PeersUp:
-    """Which peers of a running team are up: those that are linked to this program, and those whose messages arrive.
+    """Tracks which peers of a running team are up: those linked to this program, and those whose messages arrive.
 
-    On several hosts a program sees the tokens of nearby peers only, and these pass on the messages of the others.
+    On several hosts a program sees only the tokens of nearby peers, which relay the messages of the others.
 
     Args:
-        grace_s: for how long a peer counts as up after its token has gone, as it may only have driven out of reach.
+        grace_s: time for which a peer counts as up after its token has gone. It may only have driven out of reach.
     """
 
     def __init__(self, grace_s: float = 0.0) -> None:
@@ -118,19 +121,19 @@ class PeersUp:
         self._heard_s: dict[str, float] = {}
 
     def note(self, event: BusEvent, message: Envelope | None, now_s: float) -> None:
-        """Take in an event, and what :meth:`Feed.hear` has made of it."""
+        """Process an event, together with the message that :meth:`Feed.hear` returned for it."""
         if message is not None:
             self._heard_s[message.sender] = now_s
         elif isinstance(event, PeerVanished) and event.peer in self._heard_s:
             self._heard_s[event.peer] = min(self._heard_s[event.peer], now_s + self._grace_s - STANDS_FOR_S)
 
     def at(self, now_s: float, linked: frozenset[str]) -> frozenset[str]:
-        """Who is up at a mission time, given whose tokens are there."""
+        """Return the peers that are up at a mission time, given the peers whose tokens are present."""
         return linked | {name for name, heard_s in self._heard_s.items() if now_s - STANDS_FOR_S < heard_s}
 
 
 class Past:
-    """What a running team has said lately, a frame a second."""
+    """The recent messages of a running team, in one frame per second."""
 
     def __init__(self) -> None:
         self.frames: deque[MessagesFrame] = deque(maxlen=PAST_S)
@@ -138,7 +141,7 @@ class Past:
         self._now_s = 0.0
 
     def keep(self, now_s: float, said: Iterable[Envelope]) -> None:
-        """Remember what was said until a mission time."""
+        """Store the messages that arrived until a mission time."""
         if int(now_s) != int(self._now_s) and self._second:
             self.frames.append(MessagesFrame(time_s=self._now_s, messages=tuple(self._second.values())))
             self._second = {}
@@ -147,11 +150,11 @@ class Past:
 
 
 def gather(gathered: Gathered, messages: Iterable[Envelope], *, replies: bool = True) -> None:
-    """Add messages to others, in their order. Each replaces the last of its speaker, kind and person, replies aside.
+    """Add messages to a collection. Except for replies, each replaces the last of its sender, kind and person.
 
     Args:
-        gathered: is changed.
-        messages: to be added.
+        gathered: the collection, which is changed in place.
+        messages: the messages to add.
         replies: whether replies are added at all.
     """
     for message in messages:

@@ -1,4 +1,4 @@
-"""What server and page say to each other: JSON texts on a WebSocket, each an object with a ``kind``.
+"""The frames that server and page exchange: JSON texts on a WebSocket, each an object with a ``kind``.
 
 A binary message, in either direction, is one Opus packet of voice. Without a WebSocket the same messages travel by
 :mod:`launcher.watch.console.page_polling`. In a building, positions are points of the plane (:mod:`planning.plane`) in
@@ -27,7 +27,7 @@ SHOWN: Final = (
     "heartbeat_hz", "planning_period_s", "retreat_after_s", "duration_s", "epoch_unix_s", "announces",
     "agent_simulated", "pose_error_m", "topology",
 )  # fmt: skip
-"""Fields of a mission that pages are told. Folders, drivers and keys are nobody's business there."""
+"""The fields of a mission that pages get. Folders, drivers and credentials are withheld."""
 
 
 class _Frame(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind"):
@@ -35,16 +35,16 @@ class _Frame(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind"):
 
 
 class MissionFrame(_Frame, frozen=True, kw_only=True, tag="mission"):
-    """What the mission is; the first frame."""
+    """Describes the mission. This is the first frame."""
 
     mission: dict[str, Any]
     source: Literal["live", "simulation", "recording"]
     orders: tuple[str, ...]
-    """What may be asked: ``order``, ``goal``, ``fault``."""
+    """The kinds of request that a page may send: ``order``, ``goal``, ``fault``."""
 
 
 class MapFrame(_Frame, frozen=True, kw_only=True, tag="map"):
-    """The map."""
+    """The team's map of the floor or the building."""
 
     map: MapReport
 
@@ -53,7 +53,7 @@ class OwnerFrame(_Frame, frozen=True, kw_only=True, tag="owner"):
     """The first frame of a person's page."""
 
     mission: str
-    """Differs between missions and between persons, so that a phone keeps a mayday for this one alone."""
+    """An id that differs between missions and between persons, so that a phone keeps a mayday only for this id."""
     counts_steps: bool = False
     """Whether the page is to send the readings of the phone's motion sensors."""
 
@@ -65,13 +65,13 @@ class BuildingFrame(_Frame, frozen=True, kw_only=True, tag="building"):
 
 
 class SignalFrame(_Frame, frozen=True, kw_only=True, tag="signal"):
-    """How well the team receives a person's device, for that person's page; until the next such frame."""
+    """How well the team receives a person's device, for that person's page. It applies until the next such frame."""
 
     scale: SignalScale
     radio: str
     """The peer that has measured the signal."""
     signal_dbm: float | None
-    """None: no peer has lately reported one."""
+    """The received power; None if no peer has recently reported one."""
 
 
 class PlanFrame(_Frame, frozen=True, kw_only=True, tag="plan"):
@@ -87,23 +87,23 @@ class RevisionFrame(_Frame, frozen=True, kw_only=True, tag="revision"):
     """How the team's corrections of the map have changed since the last such frame. No page misses one."""
 
     time_s: float
-    """Mission time from which it holds. A page that plays a recording gets the later revisions too."""
+    """Mission time from which the revision applies. A page that plays a recording gets the later revisions too."""
     removed: tuple[int, ...]
-    """Indices into the areas so far."""
+    """The removed areas, as indices into the areas so far."""
     added: tuple[MapArea, ...]
-    """They follow the areas that remain."""
+    """The new areas. They are appended to the areas that remain."""
 
 
 class ContactFrame(_Frame, frozen=True, kw_only=True, tag="contact"):
-    """Who is believed to be in contact, until the next such frame. No page misses one, and none judges for itself."""
+    """The believed contact, until the next such frame. No page misses such a frame, or judges contact itself."""
 
     time_s: float
-    """As in ``revision``."""
+    """Mission time from which the frame applies, as in ``revision``."""
     team: Contact
-    """Of the person, or of all persons of a crew who are inside."""
+    """The contact of the person, or of all persons of a crew who are inside."""
     persons: dict[str, Contact]
     states: dict[str, str]
-    """Of each person of a crew, as in the message ``chain``."""
+    """The state of each person of a crew, as in the message ``chain``."""
 
 
 class ReachFrame(_Frame, frozen=True, kw_only=True, tag="reach"):
@@ -111,53 +111,55 @@ class ReachFrame(_Frame, frozen=True, kw_only=True, tag="reach"):
 
     pitch_m: float = 0.0
     beyond: tuple[tuple[float, float, float], ...] = ()
-    """Strips of that height, as in the message ``coverage``. Empty: all is reached, or the reach is unknown."""
+    """Strips of the height ``pitch_m``, as in the message ``coverage``. Empty if the team reaches all floor, or if its
+    reach is unknown."""
 
 
 class MessagesFrame(_Frame, frozen=True, kw_only=True, tag="messages"):
-    """What the team has said since the last such frame."""
+    """The messages that the team has published since the last such frame."""
 
     time_s: float
     """Mission time."""
     messages: tuple[Envelope, ...]
     is_recap: bool = False
-    """Whether they are the latest of each kind however old, so that each counts from when it was sent."""
+    """Whether the messages are the latest of each kind, however old. Each then counts from the time at which it was
+    sent."""
 
 
 class PastFrame(_Frame, frozen=True, kw_only=True, tag="past"):
-    """The last minutes, a frame a second, for pages that come later."""
+    """The messages of the last minutes, in one frame per second, for pages that open later."""
 
     frames: tuple[MessagesFrame, ...]
 
 
 class PeersFrame(_Frame, frozen=True, kw_only=True, tag="peers"):
-    """Whose processes are up."""
+    """The peers whose processes are up."""
 
     up: tuple[str, ...]
 
 
 class TruthFrame(_Frame, frozen=True, kw_only=True, tag="truth"):
-    """Where the agent truly is; of simulations and recordings only."""
+    """The agent's true position. Only simulations and recordings have it."""
 
     time_s: float
     agent: Point
-    """Of a crew, the first person of ``crew``."""
+    """The agent's position. For a crew, it is that of the first person of ``crew``."""
     crew: dict[str, Point] = {}
-    """The same for each simulated person of a crew."""
+    """The position of each simulated person of a crew."""
 
 
 class PlayingFrame(_Frame, frozen=True, kw_only=True, tag="playing"):
-    """Where a simulation or a recording stands."""
+    """The state of the playback of a simulation or a recording."""
 
     at_s: float
     duration_s: float
     speed: float
-    """Mission time per time."""
+    """Seconds of mission time per second of playback."""
     paused: bool
 
 
 class AnswerFrame(_Frame, frozen=True, kw_only=True, tag="answer"):
-    """What came of a page's ask."""
+    """The result of a page's request."""
 
     id: int
     accepted: bool
@@ -176,13 +178,14 @@ class SimulatorFrame(_Frame, frozen=True, kw_only=True, tag="simulator"):
 
 
 class EndedFrame(_Frame, frozen=True, kw_only=True, tag="ended"):
-    """There is nothing more to be seen."""
+    """Tells a page that there is nothing more to show."""
 
     text: str
 
 
 TextState: TypeAlias = Literal["sending", "waiting", "delivered", "refused", "received"]
-"""``sending``: the peer at this end does not have the text yet. ``waiting``: it has, and the other end has not."""
+"""The state of a text. ``sending``: the peer at this end does not have it yet. ``waiting``: that peer has it, but the
+other end does not."""
 
 
 class TextLine(msgspec.Struct, frozen=True, kw_only=True):
@@ -193,18 +196,19 @@ class TextLine(msgspec.Struct, frozen=True, kw_only=True):
     channel: str
     text: str
     at_s: float
-    """Mission time at which it was sent."""
+    """Mission time at which the text was sent."""
     state: TextState
     reason: str = ""
-    """Why it was refused."""
+    """Why the text was refused."""
     acknowledgement: TextState | None = None
-    """The state of the acknowledgement of a mayday; None: this end knows of none."""
+    """The state of a mayday's acknowledgement; None if this end knows of none."""
     ending: TextState | None = None
-    """The same of the text that ends a mayday."""
+    """The state of the text that ends a mayday; None if this end knows of none."""
     agents: tuple[str, ...] = ()
-    """At the base station of a crew: the person who has sent it, or those whom it is for; empty: it is for all."""
+    """At the base station of a crew: the person who has sent the text, or the persons whom it is for. Empty if it is
+    for all."""
     waits_for: tuple[str, ...] = ()
-    """The persons of a crew who do not have it yet."""
+    """The persons of a crew who do not have the text yet."""
 
 
 class TextsFrame(_Frame, frozen=True, kw_only=True, tag="texts"):
@@ -212,7 +216,7 @@ class TextsFrame(_Frame, frozen=True, kw_only=True, tag="texts"):
 
     lines: tuple[TextLine, ...]
     is_whole: bool = True
-    """False until the peer at this end has told the server which texts it keeps."""
+    """False until the peer at this end has reported its texts to the server."""
 
 
 class CallsFrame(_Frame, frozen=True, kw_only=True, tag="calls"):
@@ -223,15 +227,15 @@ class CallsFrame(_Frame, frozen=True, kw_only=True, tag="calls"):
 
 
 class CapacityFrame(_Frame, frozen=True, kw_only=True, tag="capacity"):
-    """What the chain carries. A page that gets this frame may send texts and voice."""
+    """The capacity of the chain. A page that gets this frame may send texts and voice."""
 
     capacity: Capacity | None
-    """None: the peer at this end is silent."""
+    """The chain's capacity; None if the peer at this end is silent."""
     voice_refusal: str
-    """Why that peer has just refused voice; empty if it has not."""
+    """Why the peer at this end has just refused voice; empty if it has not."""
     crew: dict[str, Capacity] = {}
-    """At the base station of a crew: what the chain carries to each person. ``capacity`` is then the least of those
-    that are reached."""
+    """At the base station of a crew: the capacity of the chain to each person. ``capacity`` is then the least among the
+    persons in reach."""
     speaker: str = ""
     """The person of a crew whose voice is played."""
 
@@ -261,7 +265,7 @@ ConsoleFrame: TypeAlias = (
 
 
 class WantedGoal(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """Where a simulated person shall go."""
+    """A goal to which a page sends a simulated person."""
 
     position: Point
     agent: Name | None = None
@@ -277,7 +281,7 @@ class WantedFault(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class Ask(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="ask", forbid_unknown_fields=True):
-    """A page asks something of the team: one of the three."""
+    """A page's request to the team: an order, a goal or a fault."""
 
     id: int
     order: Instruction | None = None
@@ -288,11 +292,11 @@ class Ask(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="ask"
     only_seen: bool = False
     """Whether the order opens only the plan's walls that scanners see through."""
     ends: OrderIds = ()
-    """The orders that a ``go_on`` or an ``open`` ends; empty: the team names them."""
+    """The orders that a ``go_on`` or an ``open`` ends. If it is empty, the team chooses them."""
 
 
 class Play(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="play", forbid_unknown_fields=True):
-    """A page wants a simulation or a recording to be played otherwise."""
+    """A page's request to change the playback of a simulation or a recording."""
 
     at_s: Annotated[float, msgspec.Meta(ge=0.0, le=1e6)] | None = None
     """Mission time to go to."""
@@ -303,7 +307,7 @@ class Play(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="pla
 class _Sending(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", forbid_unknown_fields=True):
     id: int
     token: Annotated[str, msgspec.Meta(pattern="^[0-9a-f-]{1,40}$")]
-    """Stays the same if the page sends this again after its connection broke."""
+    """An id that stays the same if the page sends this again after its connection broke."""
 
 
 class Write(_Sending, frozen=True, kw_only=True, tag="write"):
@@ -312,14 +316,14 @@ class Write(_Sending, frozen=True, kw_only=True, tag="write"):
     channel: Literal["text", "mayday"]
     text: Annotated[str, msgspec.Meta(min_length=1)]
     agent: Name | None = None
-    """The person of a crew whom it is for; None: all."""
+    """The person of a crew whom the text is for; None for all."""
 
 
 class Acknowledge(_Sending, frozen=True, kw_only=True, tag="acknowledge"):
     """An operator acknowledges a mayday, or ends it."""
 
     at_s: float
-    """That of its :class:`TextLine`."""
+    """The ``at_s`` of the mayday's :class:`TextLine`."""
     agent: Name | None = None
     """The person of a crew who has called."""
     ends: bool = False
@@ -329,7 +333,7 @@ class SpeakTo(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="
     """A page says whom its voice is for from now on."""
 
     agent: Name | None = None
-    """A person of a crew; None: all."""
+    """A person of a crew; None for all."""
 
 
 class Motion(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="motion", forbid_unknown_fields=True):
@@ -337,20 +341,22 @@ class Motion(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="m
 
     id: int
     batch: msgspec.Raw
-    """Only the person's peer reads it (:mod:`agents.peer.phone_inlet`)."""
+    """The readings. Only the person's peer decodes them (:mod:`agents.peer.phone_inlet`)."""
 
 
 def describe_mission(mission: Mission) -> dict[str, Any]:
-    """What pages are told of a mission."""
+    """Return the description of a mission that pages get."""
     told = {field: msgspec.to_builtins(getattr(mission, field)) for field in SHOWN}
     told["roster"] = [{key: entry[key] for key in ("name", "role", "start")} for entry in told["roster"]]
-    told["routers"], told["links"] = mission.routers, mission.radio.links
+    told["routers"] = mission.routers
+    told["links"] = mission.radio.links
     told["signal_scale"] = msgspec.to_builtins(SignalScale.of(mission.radio.sensitivity_dbm))
     told["footprints"] = mission.footprints
     told["radii_m"] = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
     told["built_in"] = [robot.name for robot in mission.robots if robot.name not in mission.drivers]
     told["hold_ups"] = {cause: words._asdict() for cause, words in name_hold_ups(mission.naming).items()}
     told["naming"] = asdict(mission.naming)
+
     peers = {entry.name for entry in mission.processes}
     told["crew"] = {
         name: {"speed_m_s": one.speed_m_s, "simulated": one.simulated, "has_peer": name in peers}

@@ -1,4 +1,4 @@
-"""Makes records of what a running team says, so that a viewer of recordings can show it."""
+"""Converts the messages of a running team into records, so that a viewer of recordings can show them."""
 
 from __future__ import annotations
 
@@ -40,16 +40,16 @@ from protocol.messages import (
 )
 
 REPORTS_S: Final = 1.2
-"""A peer that still reports the chain has done so within this time."""
+"""A peer that has not reported the chain for this long has stopped reporting it."""
 
 _FOLLOWS: Final = TermChange(incarnation=0, standing="", leads=None, obeys=None)
 
 
 class LiveRecords:
-    """Remembers what a team has said, as records are written only when something changes.
+    """Remembers a team's earlier messages, because records are written only when something changes.
 
     Args:
-        mission: the team's.
+        mission: the team's mission.
     """
 
     def __init__(self, mission: Mission) -> None:
@@ -65,65 +65,67 @@ class LiveRecords:
         self._motion: tuple[int, int, int] = (-1, -1, -1)
         self._alarms: dict[tuple[str, str | None], Alarm] = {}
         self._directing: dict[str, tuple[float, tuple[TermChange, Directed]]] = {}
-        """Each peer that has lately reported the chain → when, and the records of whether it leads or acts."""
+        """Each peer that has recently reported the chain → the time of its report, and the records of whether it leads
+        or acts."""
 
     def take(self, envelope: Envelope) -> Iterator[tuple[str, AnyRecord]]:
-        """The records of a message, each with the peer under whose name it belongs."""
-        speaker = envelope.sender
+        """Yield the records for a message, each with the peer under whose name it belongs."""
+        sender = envelope.sender
         body = envelope.body
+
         match body:
             case State() | Intent():
-                yield speaker, self._track(speaker, body)
+                yield sender, self._track(sender, body)
             case DeploymentOrder():
                 for record in self._order(body):
-                    yield speaker, record
+                    yield sender, record
             case ChainReport():
                 yield REFEREE, self._chain(body)
-                yield speaker, Told(body=body)
-                yield from self._direct(speaker, envelope.sent_at_s, body)
+                yield sender, Told(body=body)
+                yield from self._direct(sender, envelope.sent_at_s, body)
             case EstimateReport(center=center, agent=agent) if center is not None and agent in self._persons:
                 self._places[agent] = body.track.position if body.track and not body.track.is_lost else center
-                yield speaker, Told(body=body)
+                yield sender, Told(body=body)
                 if not self._persons[agent].announces:
                     yield self._mission.base_station.name, _estimate(body, center)
             case EstimateReport(agent=agent) if body.nearest or body.track:
                 if body.track and agent in self._persons:
                     self._places[agent] = body.track.position
-                yield speaker, Told(body=body)
+                yield sender, Told(body=body)
             case BatteryReport():
-                yield speaker, Charge(charge=body.charge, endurance_s=body.endurance_s, charging=body.charging)
+                yield sender, Charge(charge=body.charge, endurance_s=body.endurance_s, charging=body.charging)
             case AlarmReport(alarms=alarms):
                 lasting = {(alarm.cause, alarm.who): alarm for alarm in alarms}
                 for which in lasting.keys() - self._alarms.keys():
                     text = f"alarm: {lasting[which].text}; {lasting[which].remedy}"
-                    yield speaker, LogLine(level="warning", text=text)
+                    yield sender, LogLine(level="warning", text=text)
                 for which in self._alarms.keys() - lasting.keys():
-                    yield speaker, LogLine(level="info", text=f"over: {self._alarms[which].text}")
+                    yield sender, LogLine(level="info", text=f"over: {self._alarms[which].text}")
                 self._alarms = lasting
 
-    def _direct(self, speaker: str, sent_at_s: float, chain: ChainReport) -> Iterator[tuple[str, AnyRecord]]:
-        """Who leads or acts, and its gap. A peer that no longer reports does neither, as far as a listener knows."""
-        term = None if chain.leader is None else Term(epoch=chain.epoch, leader=speaker, incarnation=0)
+    def _direct(self, sender: str, sent_at_s: float, chain: ChainReport) -> Iterator[tuple[str, AnyRecord]]:
+        """Yield records of who leads or acts, and of its gap. A peer that no longer reports counts as doing neither."""
+        term = None if chain.leader is None else Term(epoch=chain.epoch, leader=sender, incarnation=0)
         records = structs.replace(_FOLLOWS, leads=term), Directed(acts=chain.acting is not None, gap=chain.gap)
-        if speaker not in self._directing or self._directing[speaker][1] != records:
-            yield from ((speaker, record) for record in records)
-        self._directing[speaker] = sent_at_s, records
+        if sender not in self._directing or self._directing[sender][1] != records:
+            yield from ((sender, record) for record in records)
+        self._directing[sender] = sent_at_s, records
         for peer in [peer for peer, (at_s, _) in self._directing.items() if at_s < sent_at_s - REPORTS_S]:
             del self._directing[peer]
             yield from ((peer, _FOLLOWS), (peer, Directed(acts=False)))
 
-    def _track(self, speaker: str, body: State | Intent) -> Track:
-        self._places[speaker] = body.position
-        role = self._mission.entry(speaker).role
+    def _track(self, sender: str, body: State | Intent) -> Track:
+        self._places[sender] = body.position
+        role = self._mission.entry(sender).role
         if isinstance(body, State) and body.progress is not None:
-            self._finished[speaker] = body.progress.finished
+            self._finished[sender] = body.progress.finished
         return Track(
             role=role,
             position=body.position,
             velocity=body.velocity,
             mode=body.mode,
             path=body.path,
-            radius_m=self._radii_m[speaker],
+            radius_m=self._radii_m[sender],
             target=body.target if isinstance(body, State) else body.goal,
             heading_rad=body.heading_rad if isinstance(body, State) else None,
             driving=body.driving if isinstance(body, State) else None,
@@ -137,7 +139,7 @@ class LiveRecords:
             self._decision = order.decision
             self._edges = order.edges
             yield Decision(deployment=order, planning_s=0.0, topology_changed=changed)
-        if motion is None or self._mission.motion == "steering":  # its paths are only what the leader expects
+        if motion is None or self._mission.motion == "steering":  # with steering, the paths are only predictions
             return
         if (epoch, motion.plan, motion.revision) != self._motion:
             self._motion = epoch, motion.plan, motion.revision
@@ -151,7 +153,7 @@ class LiveRecords:
         )
 
     def _chain(self, chain: ChainReport) -> Connectivity:
-        """The links that the leader speaks of; it says nothing about others."""
+        """Return the connectivity of the links in the leader's report, which says nothing about other links."""
         links = [
             (link, (self._places[link.ends[0]], self._places[link.ends[1]]))
             for link in chain.links

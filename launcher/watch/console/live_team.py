@@ -1,4 +1,4 @@
-"""A running team as pages see it: by its messages alone, as any program outside the team."""
+"""A running team as pages see it: by its messages alone, like any program outside the team."""
 
 from __future__ import annotations
 
@@ -55,20 +55,20 @@ from protocol.credentials.holders import LAUNCHER
 if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
 
-SILENT_S: Final = 3.0
-"""A team counts as no longer heard when none of its peers has been up for this long."""
+UNREACHABLE_AFTER_S: Final = 3.0
+"""A team counts as unreachable when none of its peers has been up for this long."""
 
 
 @dataclass(frozen=True)
 class Operator:
-    """As whom to speak in a team that has keys."""
+    """The operator under whose name the console sends, in a team that has credentials."""
 
     name: str = LAUNCHER
     keys: Path | None = None
-    """Folder with its keys; None: that of the mission."""
+    """The folder with the operator's credentials; None for the mission's own folder."""
 
     def identity(self, mission: Mission, clock: Callable[[], float]) -> Identity | None:
-        """Its identity; None if the team has no keys. Raises KeyFault."""
+        """Return the operator's identity; None if the team has no credentials. Raises KeyFault."""
         if self.keys is not None:
             mission = structs.replace(mission, keys=str(self.keys))
         return identity_of(mission, self.name, clock)
@@ -80,13 +80,13 @@ class LiveTeam:
     See also :class:`~launcher.watch.console.source.Source`.
 
     Args:
-        mission: the team's.
-        now_s: mission time.
-        identity: as whom to speak in a team that has keys.
-        cause: causes or ends a fault, and says what was done or raises ScenarioFault; it may take seconds. None: this
-            is not the launcher's machine.
+        mission: the team's mission.
+        now_s: returns the mission time.
+        identity: the identity under which to send, in a team that has credentials.
+        cause: causes or ends a fault, and returns what was done or raises ScenarioFault. It may take seconds. None if
+            this is not the launcher's machine.
         map_file: the team's map. It need not be on this machine.
-        clock: of the run, which may follow a simulator; None if the run's folder is not on this machine.
+        clock: the run's clock, which may follow a simulator; None if the run's folder is not on this machine.
     """
 
     def __init__(
@@ -100,11 +100,12 @@ class LiveTeam:
     ) -> None:
         saved = read_saved_map(map_file)
         self.has_keys = identity is not None
-        """Whether the team hears only those whom it knows."""
+        """Whether the team accepts only senders with credentials."""
         self._mission = mission
         self._now_s = now_s
         self._cause = cause
         self._plans = saved.plans
+
         self._feed = Feed([entry.name for entry in mission.roster])
         self._past = Past()
         self._feed.map = saved.map
@@ -113,12 +114,14 @@ class LiveTeam:
         self._calls = CallPlaces(mission, PAST_S)
         self._reach = ExpectedReach(mission, partial(Environment.load, map_file))
         self._up = PeersUp(UNLINKED_S if mission.meeting else 0.0)
+
         self._is_watched = False
         """Whether a page has opened yet."""
         self._told_map = False
         self._told_up = frozenset[str]()
         self._gone_s: float | None = None
-        """Since when nobody has been up, if pages have not been told; None: somebody is, or they have."""
+        """The time since which no peer has been up. None if a peer is up, or if pages have already been told."""
+
         name = f"console_{secrets.token_hex(4)}" if identity is None else identity.name
         self._inbox: Inbox[None] = Inbox()
         self._bus = watch_team(mission, name, self._inbox.put, KINDS, identity)
@@ -126,21 +129,22 @@ class LiveTeam:
         self._simulator = None if clock is None else clock.simulator
         self._told_stands = False
         self._requests = Requests(
-            mission.team,
-            name,
-            self._bus.publish,
-            lambda: mission.epoch_unix_s + now_s(),
-            mission.recording_id,
-            mission.naming,
+            team=mission.team,
+            operator=name,
+            publish=self._bus.publish,
+            unix_s=lambda: mission.epoch_unix_s + now_s(),
+            run=mission.recording_id,
+            naming=mission.naming,
         )
+
         has_peer = any(person in mission.processes for person in mission.persons)
         self.talk = Talk(mission.team, mission.base_station, now_s, identity) if has_peer else None
-        """Joins pages to the base station, for texts and voice; None: no person carries a peer."""
+        """The pages' link to the base station, for texts and voice; None if no person carries a peer."""
         self._launcher = ThreadPoolExecutor(1, "console faults")
         self._causing: list[tuple[int, Future[str], Reply]] = []
 
     def greeting(self) -> list[ConsoleFrame]:
-        """What a page must know to begin with."""
+        """Return the frames that a new page needs first."""
         self._is_watched = True
         orders = ("order", *(["goal"] if self._mission.agent_simulated else []), *(["fault"] if self._cause else []))
         return [
@@ -158,11 +162,11 @@ class LiveTeam:
         ]
 
     def _steady_s(self) -> float:
-        """A clock that nobody sets, and that passes as mission time does."""
+        """Return the time of a steady clock that passes at the rate of mission time."""
         return self._factor * time.monotonic() if self._simulator is None else self._simulator.now_s()
 
     def look(self) -> list[ConsoleFrame]:
-        """What is new since the last look."""
+        """Return the frames that are new since the last call."""
         for event in self._inbox.wait(0.0):
             if event is not None:
                 envelope = self._feed.hear(event)
@@ -171,10 +175,12 @@ class LiveTeam:
                     self._requests.hear(envelope)
         self._requests.repeat(self._steady_s())
         self._answer_faults()
+
         now_s = self._now_s()
         said = self._feed.take()
         frames = list[ConsoleFrame]()
         self._past.keep(now_s, said)
+
         if self._feed.map is not None and not self._told_map:
             self._told_map = True
             if self._feed.map.building is not None:
@@ -189,6 +195,7 @@ class LiveTeam:
         if self._simulator is not None and (stands := self._simulator.pace == 0.0) != self._told_stands:
             self._told_stands = stands
             frames.append(SimulatorFrame(stands=stands))
+
         self._calls.hear(said)
         frames += self._calls.look(() if self.talk is None else self.talk.lines, self._requests.building)
         if self._is_watched:
@@ -196,13 +203,14 @@ class LiveTeam:
         changes = self._contacts.add(now_s, said, self._feed.up)
         if said or changes:
             frames += [*changes, MessagesFrame(time_s=now_s, messages=said)]
-        if self._gone_s is not None and now_s > self._gone_s + SILENT_S:
+
+        if self._gone_s is not None and now_s > self._gone_s + UNREACHABLE_AFTER_S:
             self._gone_s = None
             frames.append(EndedFrame(text="No peer of the team is reachable."))
         return frames
 
     def ask(self, ask: Ask, reply: Reply) -> None:
-        """Ask something of the team."""
+        """Send a page's request to the team."""
         if ask.order is not None:
             self._requests.order(
                 ask.id, ask.order, reply, self._steady_s(), ask.area, only_seen=ask.only_seen, ends=ask.ends
@@ -215,7 +223,7 @@ class LiveTeam:
             reply(AnswerFrame(id=ask.id, accepted=False, text="this console cannot send that request"))
 
     def play(self, wish: Play) -> None:
-        """Do nothing: time goes on by itself."""
+        """Do nothing, because a running team has no playback."""
 
     def close(self) -> None:
         """Leave the team."""
@@ -239,12 +247,12 @@ def join_run(folder: RunFolder, operator: Operator, *, leads: bool) -> LiveTeam:
     """Join the team of a run on this machine.
 
     Args:
-        folder: of the run.
-        operator: as whom to speak in a team that has keys.
+        folder: the folder of the run.
+        operator: the operator under whose name to send, in a team that has credentials.
         leads: whether the run's launcher is here, which can cause faults.
 
     Raises:
-        ScenarioFault: it is no run.
+        ScenarioFault: the folder is not that of a run.
         KeyFault: the operator's keys are missing or void.
     """
     mission = folder.read_mission()
@@ -258,11 +266,11 @@ def join_from_elsewhere(file: Path, operator: Operator) -> LiveTeam:
     """Join a team, given a copy of its ``mission.json``. A copy of its map beside that file adds the original plan.
 
     Args:
-        file: the copy.
-        operator: as whom to speak in a team that has keys.
+        file: the copy of ``mission.json``.
+        operator: the operator under whose name to send, in a team that has credentials.
 
     Raises:
-        ScenarioFault: it is no mission.
+        ScenarioFault: the file is not a mission.
         KeyFault: the operator's keys are missing or void.
     """
     try:
@@ -276,6 +284,6 @@ def join_from_elsewhere(file: Path, operator: Operator) -> LiveTeam:
 
 
 def as_fault_order(fault: WantedFault) -> FaultOrder:
-    """A page's wish as the launcher takes it."""
+    """Convert a page's request for a fault into an order for the launcher."""
     who = (fault.who,) if isinstance(fault.who, str) else fault.who or ()
     return FaultOrder(action=fault.action, who=who, for_s=fault.for_s)

@@ -10,10 +10,10 @@ from planning.environment import Environment
 
 
 def plan_frames(floor: Environment) -> tuple[PlanFrame, ...]:
-    """The frame of a map's plan, or those of a building's storeys."""
+    """Return the frame of a map's plan, or the frames of a building's storeys."""
     return frames_of(pictures_of(plans_of(floor)))
 
 
 def frames_of(pictures: Iterable[PlanPicture]) -> tuple[PlanFrame, ...]:
-    """The frames of the pictures of plans."""
+    """Return one frame for each picture of a plan."""
     return tuple(PlanFrame(webp=one.webp, bounds=one.bounds, storey=one.storey) for one in pictures)

@@ -1,7 +1,7 @@
 """A connection to a page over plain requests, for browsers and networks that refuse its WebSocket.
 
-The page always has one request for ``down`` open, which is answered when there is something to tell. It sends with
-requests for ``up``, one at a time. The server reads no request bodies, so these carry their messages in headers.
+The page always has one request for ``down`` open, which is answered when the server has a message. The page sends with
+requests for ``up``, one at a time. The server reads no request bodies, so these requests carry messages in headers.
 Messages travel as a JSON list of texts: each is ``t`` and a text, or ``b`` and bytes in Base64.
 
 A page that loses a request gives the connection up, and opens a new one, as it does with a WebSocket.
@@ -20,7 +20,7 @@ from typing import Final, Protocol
 import msgspec
 
 PREFIX: Final = "poll/"
-"""Of the names ``poll/open``, ``poll/ID/down`` and ``poll/ID/up/NUMBER``."""
+"""The prefix of the paths ``poll/open``, ``poll/ID/down`` and ``poll/ID/up/NUMBER``."""
 
 HEADER: Final = "Sightline-Part-"
 """Headers of this name and a number from 0 hold the parts of a page's list of messages, in Base64."""
@@ -29,14 +29,14 @@ HOLDS_S: Final = 2.0
 """Time after which a request for ``down`` is answered, even with nothing."""
 
 GONE_S: Final = 6.0
-"""A page that has not asked for this long is gone."""
+"""A page that has sent no request for ``down`` for this long is gone."""
 
 
 class PageConnection(Protocol):
-    """What a server needs of a connection to a page. A WebSocket has it too."""
+    """The interface that a server needs of a connection to a page. A WebSocket implements it too."""
 
     def __aiter__(self) -> AsyncIterator[str | bytes]:
-        """The page's messages, until it is gone."""
+        """Yield the page's messages until the page is gone."""
 
     async def send(self, message: bytes, *, text: bool | None = None) -> None:
         """Send bytes, or a text in UTF-8. Waits while the page does not keep up."""
@@ -58,7 +58,7 @@ class _PolledConnection:
             yield message
 
     async def send(self, message: bytes, *, text: bool | None = None) -> None:
-        await self._asked.wait()  # so what waits for a slow page stays where newer frames replace it
+        await self._asked.wait()  # so frames for a slow page stay in the server's queue, where newer ones replace them
         self._down.append(f"t{message.decode()}" if text else f"b{base64.b64encode(message).decode()}")
         self._filled.set()
 
@@ -75,7 +75,10 @@ class _PolledConnection:
         return msgspec.json.encode(messages)
 
     def take_up(self, number: str, headers: Mapping[str, str]) -> bytes | None:
-        """None if the request is malformed or out of turn: a browser may repeat one, and no order may count twice."""
+        """Queue the messages of an ``up`` request, and return the answer; None if it is malformed or out of turn.
+
+        A browser may repeat a request, and no order may count twice.
+        """
         parts = itertools.takewhile(bool, (headers.get(f"{HEADER}{index}", "") for index in itertools.count()))
         try:
             listed = msgspec.json.decode(base64.b64decode("".join(parts)), type=list[str])
@@ -107,7 +110,7 @@ class Polls:
         self._open: dict[str, tuple[_PolledConnection, asyncio.Future[None]]] = {}
 
     async def answer(self, name: str, headers: Mapping[str, str]) -> bytes | None:
-        """The JSON that answers a request whose name begins with :data:`PREFIX`; None: the connection is gone."""
+        """Return the JSON answer to a request whose name begins with :data:`PREFIX`; None if the connection is gone."""
         match name.removeprefix(PREFIX).split("/"):
             case ["open"]:
                 page = secrets.token_hex(8)

@@ -45,26 +45,26 @@ class Film(Protocol):
     map: MapReport
     plans: tuple[PlanFrame, ...]
     reel: Reel
-    """What has happened so far."""
+    """The moments that have happened so far."""
     duration_s: float
-    """When it ends; may be later than the reel does."""
+    """Mission time at which the film ends. It may be later than the end of the reel."""
     orders: tuple[str, ...]
-    """What may be asked."""
+    """The kinds of request that a page may send."""
 
     def go_on(self, time_s: float) -> None:
-        """Let more happen, until this time or for as long as pages can wait."""
+        """Extend the reel until a mission time, or for as long as pages can wait."""
 
     def ask(self, ask: Ask, reply: Reply) -> None:
-        """Ask something of the team at the end of the reel."""
+        """Send a page's request to the team, at the end of the reel."""
 
 
 class Player:
-    """Shows a film from the moment on at which the first page opens; see :class:`~.source.Source`.
+    """Plays a film, starting when the first page opens; see :class:`~.source.Source`.
 
     Args:
-        film: to be played.
-        clock: seconds.
-        reach: of the film's team; None: it is not shown.
+        film: the film to play.
+        clock: returns the time in seconds.
+        reach: the expected reach of the film's team; None if it is not shown.
     """
 
     def __init__(
@@ -73,21 +73,24 @@ class Player:
         self._film = film
         self._clock = clock
         self._reach = reach
-        self._at_s = self._speed = 0.0
+
+        self._at_s = 0.0
         self._speed = 1.0
         self._paused = False
         self._wanted_s: float | None = None
-        """Where a page wants to go, while the film has not come that far."""
+        """The mission time to which a page wants to go, while the film has not come that far."""
+
         self._shown = 0
-        """Moments that pages know."""
+        """Number of moments that pages have got."""
         self._revised = len(film.reel.revisions.frames)
-        """Revisions of the map that pages know."""
+        """Number of revisions of the map that pages have got."""
         self._contacts = ContactLog(film.mission)
         self._judged = 0
-        """The changes of contact that pages know, and the number of moments that they are about."""
+        """Number of moments that have been entered into the log of contact."""
         self._calls = CallPlaces(film.mission)
         self._building = None if film.map.building is None else rebuild(film.map.building)
         self._follow_reel()
+
         self._up: frozenset[str] = frozenset()
         self._texts: tuple[TextLine, ...] = ()
         self._looked_s = clock()
@@ -97,7 +100,7 @@ class Player:
         """Whether a page has opened yet."""
 
     def greeting(self) -> list[ConsoleFrame]:
-        """What a page must know to begin with."""
+        """Return the frames that a new page needs first."""
         self._watched = True
         film = self._film
         mission = MissionFrame(mission=describe_mission(film.mission), source=film.source, orders=film.orders)
@@ -107,7 +110,7 @@ class Player:
         return [mission, *floor, *revisions, *self._contacts.frames, self._calls.frame, past, *self._all()]
 
     def look(self) -> list[ConsoleFrame]:
-        """What is new since the last look."""
+        """Advance the playback, and return the frames that are new since the last call."""
         now_s = self._clock()
         passed_s = now_s - self._looked_s
         self._looked_s = now_s
@@ -115,11 +118,13 @@ class Player:
         if self._wanted_s is not None:
             aim_s = self._wanted_s
         aim_s = min(aim_s, self._film.duration_s)
+
         self._film.go_on(aim_s)
         reel = self._film.reel
         self._at_s = min(aim_s, reel.ends_s)
         if self._wanted_s is not None and self._at_s >= min(self._wanted_s, self._film.duration_s) - 1e-6:
             self._wanted_s = None
+
         count = reel.count(self._at_s)
         revisions = reel.revisions.frames[self._revised :]
         self._revised = len(reel.revisions.frames)
@@ -130,6 +135,7 @@ class Player:
             self._jumped = False
             self._shown = count
             return [*changes, *self._all()]
+
         frames = [*changes, *self._news(count)]
         ended = self._at_s >= self._film.duration_s - 1e-6
         if now_s >= self._told_s + TELL_S or ended is not self._ended:
@@ -140,7 +146,7 @@ class Player:
         return frames
 
     def ask(self, ask: Ask, reply: Reply) -> None:
-        """Ask something of the team, which is at the end of the reel."""
+        """Send a page's request to the team, unless the playback is behind the end of the reel."""
         behind_s = self._film.reel.ends_s - self._at_s
         if not self._film.orders:
             reply(AnswerFrame(id=ask.id, accepted=False, text="a recording takes no orders"))
@@ -151,7 +157,7 @@ class Player:
             self._film.ask(ask, reply)
 
     def play(self, wish: Play) -> None:
-        """Go elsewhere, or on at another speed."""
+        """Jump to another time, change the speed, or pause."""
         if wish.at_s is not None:
             self._jumped = wish.at_s < self._film.reel.ends_s
             self._wanted_s = wish.at_s
@@ -163,7 +169,7 @@ class Player:
         """Do nothing."""
 
     def _follow_reel(self) -> list[ConsoleFrame]:
-        """Take in the moments that the reel has gained. Return their changes of contact."""
+        """Process the moments that the reel has gained. Return their changes of contact."""
         moments = self._film.reel.moments
         frames: list[ConsoleFrame] = []
         for number in range(self._judged, len(moments)):
@@ -174,7 +180,7 @@ class Player:
         return frames
 
     def _news(self, count: int) -> list[ConsoleFrame]:
-        """What has happened in the moments that pages do not know."""
+        """Return the frames for the first ``count`` moments, as far as pages do not have them yet."""
         frames: list[ConsoleFrame] = []
         if count > self._shown:
             said = self._film.reel.between(self._shown, count)
@@ -190,7 +196,7 @@ class Player:
         return frames
 
     def _all(self) -> list[ConsoleFrame]:
-        """All that is true at the present moment."""
+        """Return the frames with the whole state at the present moment."""
         frames: list[ConsoleFrame] = [self._playing()]
         if self._texts or self._film.reel.texts(self._at_s):
             frames.append(self._arrived())

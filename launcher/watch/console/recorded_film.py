@@ -18,10 +18,10 @@ from planning.environment import Environment
 
 
 class RecordedFilm:
-    """See :class:`~launcher.watch.console.player.Film`. Nobody hears what pages ask.
+    """A :class:`~launcher.watch.console.player.Film` of a recording. It ignores the pages' requests.
 
     Args:
-        folder: of the run, or the file of a simulation; nothing changes there.
+        folder: the folder of a run, or the recording of a simulation. It is only read.
 
     Raises:
         ValueError: recording, mission or map are missing or damaged.
@@ -32,7 +32,7 @@ class RecordedFilm:
 
     def __init__(self, folder: RunFolder | Path) -> None:
         self.reach: ExpectedReach | None = None
-        """None for the file of a simulation, which has only the outlines of its map."""
+        """The team's expected reach. None for the recording of a simulation, which has only the outlines of its map."""
         if isinstance(folder, Path):
             setting = read_setting(folder)
             self.reel = make_reel(stream_records(folder), setting.mission)
@@ -49,7 +49,7 @@ class RecordedFilm:
         self.duration_s = self.reel.ends_s
 
     def go_on(self, time_s: float) -> None:
-        """Do nothing: all has happened."""
+        """Do nothing, because the reel of a recording is complete."""
 
     def ask(self, ask: Ask, reply: Reply) -> None:
         """Do nothing."""

@@ -1,8 +1,8 @@
-"""Makes the messages of a mission again from its records.
+"""Reconstructs the messages of a mission from its records.
 
-Recordings hold what operators were told as it was said. Of recordings from before that was so, chain and region are
-made again from what the peers knew. Simulated bodies are at their true positions, where messages held what the robots
-believed.
+A recording contains the messages that operators got. For a recording in an older format without them, chain and region
+are reconstructed from what the peers knew. Simulated bodies are shown at their true positions, whereas the original
+messages had the positions that the robots believed.
 """
 
 from __future__ import annotations
@@ -56,27 +56,30 @@ PRESENT_S: Final = 2.0
 """A peer that has recorded nothing for this long was down."""
 
 UNTIL_NEXT_S: Final = 86400.0
-"""Only changes of the advice are recorded, so each stays valid for the longest mission."""
+"""Validity of reconstructed advice. Only changes of the advice are recorded, so each has to outlast the longest
+mission."""
 
-DEADLY: Final = ("kill", "crash")
-"""Mishaps that end a process."""
+FATAL_FAULTS: Final = ("kill", "crash")
+"""The kinds of fault that end a process."""
 
 
 def make_reel(records: Iterable[tuple[float, str, AnyRecord]], mission: Mission) -> Reel:
-    """The moments of a recorded mission.
+    """Return the moments of a recorded mission.
 
     Args:
-        records: by time: mission time in seconds, peer, record.
+        records: mission time in seconds, peer and record, sorted by time.
         mission: the mission.
     """
     known, ahead = tee(records)
     remade = _Remade(mission, complete=any(isinstance(record, Told) for _, _, record in ahead))
-    del ahead  # or all records that it has not read would be kept for it
+    del ahead  # otherwise tee would keep all records that this iterator has not read
+
     reel = Reel()
     names = {entry.name for entry in mission.roster}
     seen_s = dict[str, float]()
     persons = mission.person_traits
     number = 0
+
     for moment, group in groupby(known, key=lambda entry: int(entry[0] / MOMENT_S)):
         at_s = round((moment + 1) * MOMENT_S, 3)
         tracks: dict[str, Track] = {}
@@ -92,16 +95,18 @@ def make_reel(records: Iterable[tuple[float, str, AnyRecord]], mission: Mission)
                 continue
             if isinstance(record, Carried):
                 reel.add_arrival(time_s, peer, record, mission)
-            if isinstance(record, Mishap) and record.kind in DEADLY and not record.over:
+            if isinstance(record, Mishap) and record.kind in FATAL_FAULTS and not record.over:
                 for name in record.who:
                     seen_s.pop(name, None)
-            for speaker, body in remade.bodies(time_s, peer, record):
+            for sender, body in remade.bodies(time_s, peer, record):
                 number += 1
-                said.append(_envelope(speaker, number, mission.epoch_unix_s + time_s, body))
+                said.append(_envelope(sender, number, mission.epoch_unix_s + time_s, body))
+
         for peer, track in tracks.items():
             if (state := _report(track, announces=peer in persons and persons[peer].announces)) is not None:
                 number += 1
                 said.append(_envelope(peer, number, mission.epoch_unix_s + at_s, state))
+
         up = frozenset(peer for peer, last_s in seen_s.items() if last_s > at_s - PRESENT_S)
         places = {name: tracks[name].position for name in persons if name in tracks and persons[name].simulated}
         reel.add(Instant.of(at_s, tuple(said), up, places))
@@ -109,11 +114,11 @@ def make_reel(records: Iterable[tuple[float, str, AnyRecord]], mission: Mission)
 
 
 class _Remade:
-    """Remembers what later messages repeat.
+    """Reconstructs messages from records, and remembers the state that later messages repeat.
 
     Args:
         mission: the mission.
-        complete: whether the recording holds what operators were told.
+        complete: whether the recording contains the messages that operators got.
     """
 
     def __init__(self, mission: Mission, *, complete: bool) -> None:
@@ -123,14 +128,14 @@ class _Remade:
         self._order: DeploymentOrder | None = None
         self._persons = mission.person_traits.keys()
         self._advice: dict[str, Advice] = {}
-        """The latest on the device of each person."""
+        """The latest advice on the device of each person."""
         self._leader: str | None = None
         self._epoch = 0
         self._holds: tuple[bool | None, float] = (None, 0.0)
         """Whether the chain holds, and since when."""
 
     def bodies(self, time_s: float, peer: str, record: AnyRecord) -> Iterator[tuple[str, AnyBody]]:
-        """The messages that a record stands for, each with its speaker."""
+        """Yield the messages that a record stands for, each with its sender."""
         match record:
             case Told(body=body):
                 yield peer, body
@@ -147,7 +152,7 @@ class _Remade:
                     reason=record.reason,
                 )
                 yield peer, self._advice[agent]
-            case Mishap(over=False) if record.kind in DEADLY:
+            case Mishap(over=False) if record.kind in FATAL_FAULTS:
                 for agent in self._advice.keys() & record.who:
                     yield agent, structs.replace(self._advice[agent], valid_for_s=0.0)
             case Measured(links=links):
@@ -206,7 +211,7 @@ class _Remade:
 
 
 def _report(track: Track, *, announces: bool) -> State | Intent | None:
-    """What a peer said of its own body. An agent that announces nothing said nothing."""
+    """Return a peer's message about its own body; None for an agent that announces nothing."""
     if track.role != "tracked_agent":
         return State(
             position=track.position,
@@ -228,5 +233,5 @@ def _topology(leader: str, change: TopologyChange) -> Topology:
     return Topology(authority=authority, warrant=Warrant(lease_s=0.0, marks=()), committed=tree)
 
 
-def _envelope(speaker: str, number: int, sent_at_s: float, body: AnyBody) -> Envelope:
-    return worded(Envelope(sender=speaker, incarnation=0, sequence=number, sent_at_s=sent_at_s, body=body))
+def _envelope(sender: str, number: int, sent_at_s: float, body: AnyBody) -> Envelope:
+    return worded(Envelope(sender=sender, incarnation=0, sequence=number, sent_at_s=sent_at_s, body=body))

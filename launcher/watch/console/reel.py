@@ -1,4 +1,4 @@
-"""What a team has said in a simulation or a recording, moment by moment, so that it can be played from anywhere."""
+"""Stores the messages of a simulation or a recording moment by moment, so that playback can start anywhere."""
 
 from __future__ import annotations
 
@@ -23,30 +23,30 @@ from protocol.messages import Envelope, Point
 MOMENT_S: Final = 0.1
 """Time between two moments."""
 
-SNAP: Final = 100
-"""Moments between two notes of all that was true."""
+SNAPSHOT_MOMENTS: Final = 100
+"""Number of moments between two snapshots of the latest messages."""
 
 MOST_PAST: Final = 600
-"""Longer missions are told of in larger steps than a second."""
+"""Greatest number of frames in the history. A longer mission has frames of more than a second."""
 
 
 @dataclass(frozen=True, slots=True)
 class Instant:
-    """What happened until a moment, since the one before."""
+    """The messages since the previous moment, and the state at this one."""
 
     time_s: float
     """Mission time."""
     said: tuple[Envelope, ...]
     up: frozenset[str]
-    """Whose processes were up."""
+    """The peers whose processes were up."""
     agent: Point | None
-    """Where the agent truly was, or the first person of ``crew``; None: nobody knows."""
+    """The true position of the agent, or of the first person of ``crew``; None if it is unknown."""
     crew: Mapping[str, Point] = field(default_factory=dict)
-    """The same for each person of a crew."""
+    """The true position of each person of a crew."""
 
     @classmethod
     def of(cls, time_s: float, said: tuple[Envelope, ...], up: frozenset[str], places: Mapping[str, Point]) -> Instant:
-        """A moment at which the persons truly were at these positions, metres, map frame."""
+        """Return a moment at which the persons truly were at ``places``; metres, map frame."""
         return cls(time_s, said, up, next(iter(places.values()), None), {} if AGENT in places else places)
 
 
@@ -56,7 +56,7 @@ class Reel:
 
     moments: PackedList[Instant] = field(default_factory=PackedList)
     revisions: RevisionLog = field(default_factory=RevisionLog)
-    """Of the team's map."""
+    """The revisions of the team's map."""
     _times_s: list[float] = field(default_factory=list)
     _latest: Gathered = field(default_factory=dict)
     _snaps: list[Gathered] = field(default_factory=list)
@@ -64,7 +64,7 @@ class Reel:
 
     def add(self, moment: Instant) -> None:
         """Add the next moment."""
-        if len(self.moments) % SNAP == 0:
+        if len(self.moments) % SNAPSHOT_MOMENTS == 0:
             self._snaps.append(dict(self._latest))
         self.moments.append(moment)
         self._times_s.append(moment.time_s)
@@ -93,7 +93,7 @@ class Reel:
             self._texts.append((time_s, line))
 
     def texts(self, time_s: float) -> tuple[TextLine, ...]:
-        """The latest texts that have arrived until a time."""
+        """Return the latest texts that have arrived until a time."""
         count = bisect_right(self._texts, time_s, key=lambda entry: entry[0])
         return _merged(fold_answers(line for _, line in self._texts[max(count - MOST_LINES, 0) : count]))
 
@@ -103,32 +103,32 @@ class Reel:
         return self._times_s[-1] if self._times_s else 0.0
 
     def count(self, time_s: float) -> int:
-        """How many moments there are until a time. O(log n)."""
+        """Return the number of moments until a time. O(log n)."""
         return bisect_right(self._times_s, time_s + 1e-6)
 
     def latest(self, count: int) -> tuple[Envelope, ...]:
-        """The latest message of each speaker and kind after ``count`` moments."""
+        """Return the latest message of each sender and kind after ``count`` moments."""
         if not count:
             return ()
-        snap = (count - 1) // SNAP
+        snap = (count - 1) // SNAPSHOT_MOMENTS
         known = dict(self._snaps[snap])
-        for moment in self.moments[snap * SNAP : count]:
+        for moment in self.moments[snap * SNAPSHOT_MOMENTS : count]:
             gather(known, moment.said, replies=False)
         return tuple(known.values())
 
     def between(self, first: int, last: int) -> tuple[Envelope, ...]:
-        """What was said from one moment until before another, of most kinds the latest only."""
+        """Return the messages from moment ``first`` until before ``last``. Of most kinds, only the latest is kept."""
         return _said(self.moments[number] for number in range(len(self.moments))[first:last])
 
     def thinned(self) -> tuple[MessagesFrame, ...]:
-        """All that was said, a frame a second, or fewer of a long mission."""
+        """Return all messages in one frame per second, or in fewer frames for a long mission."""
         step = max(round(1.0 / MOMENT_S), -(-len(self.moments) // MOST_PAST))
         parts = (self.moments[begin : begin + step] for begin in range(0, len(self.moments), step))
         return tuple(MessagesFrame(time_s=part[-1].time_s, messages=_said(part)) for part in parts)
 
 
 def _merged(lines: Iterable[TextLine]) -> tuple[TextLine, ...]:
-    """The lines with one for each message, however many persons of a crew it has reached."""
+    """Return one line for each message, however many persons of a crew it has reached."""
     merged: dict[object, TextLine] = {}
     for line in lines:
         is_copy = line.agents and line.state == "delivered"

@@ -1,4 +1,4 @@
-"""Asks the team as an operator does: again and again until it answers."""
+"""Sends an operator's requests to the team, and repeats each until the team answers."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ class _Request:
     id: int
     body: Goal | OperatorOrder
     done: str
-    """What to tell the page if the team accepts."""
+    """The text for the page if the team accepts."""
     reply: Reply
     begun_s: float
     next_s: float
@@ -49,15 +49,15 @@ class _Request:
 
 
 class Requests:
-    """What pages have asked and the team has not answered.
+    """The pages' requests that the team has not answered yet.
 
     Args:
-        team: its name.
-        operator: as whom to speak.
+        team: the team's name.
+        operator: the name under which to send.
         publish: sends a message under a key.
-        unix_s: seconds since 1970 by the team's clock.
+        unix_s: returns the seconds since 1970 by the team's clock.
         run: names the run that the orders are for.
-        naming: of the mission's agents.
+        naming: the words for the mission's agents.
     """
 
     def __init__(
@@ -75,7 +75,7 @@ class Requests:
         self._publish = publish
         self._unix_s = unix_s
         self.building: Building | None = None
-        """In which the team is; None: on a single floor, or the map is not known yet."""
+        """The team's building; None on a single floor, or while the map is not known."""
         self._run = run
         self._sequence = 0
         self._now_s = 0.0
@@ -108,7 +108,7 @@ class Requests:
         self._add(_Request(number, body, done, reply, now_s, now_s, OrderTally(now_s)))
 
     def send_agent(self, number: int, goal: Point, reply: Reply, now_s: float, agent: str | None = None) -> None:
-        """Send a simulated person somewhere: the one of a crew that ``agent`` names, or else the first."""
+        """Send a simulated person to a goal. ``agent`` names a person of a crew, and the default is the first."""
         body = Goal(goal=goal, correlation=secrets.token_hex(8), agent=agent)
         place, layer = self._locate(goal)
         goes = "drives" if (agent or AGENT) in self._naming.robots else "walks"
@@ -116,7 +116,7 @@ class Requests:
         self._add(_Request(number, body, done, reply, now_s, now_s))
 
     def hear(self, envelope: Envelope) -> None:
-        """Tell the page, if the message settles a request."""
+        """Answer the page if a message settles one of its requests."""
         body = envelope.body
         if not isinstance(body, OrderReply | GoalReply) or (request := self._open.get(body.correlation)) is None:
             return
@@ -127,7 +127,7 @@ class Requests:
             self._close(request, AnswerFrame(id=request.id, accepted=body.accepted, text=body.reason or request.done))
 
     def repeat(self, now_s: float) -> None:
-        """Say again what is not settled, and give up what has not been for long."""
+        """Repeat the requests that are not settled, and give up those whose time is over."""
         self._now_s = now_s
         for request in list(self._open.values()):
             self._follow(request)
@@ -137,7 +137,7 @@ class Requests:
                 self._say(request.body)
 
     def _follow(self, request: _Request) -> None:
-        """Tell the page who has confirmed so far, or what has come of a request whose time is over."""
+        """Tell the page who has confirmed so far, or the result of a request whose time is over."""
         tally = request.tally
         number = request.id
         now_s = max(self._now_s, request.begun_s)
@@ -157,17 +157,18 @@ class Requests:
         request.reply(answer)
 
     def _locate(self, position: Point) -> tuple[Point, str]:
-        """A position as operators know it, and the words for its storey that follow it."""
+        """Return a position in the frame that operators know, and the suffix that names its storey."""
         space = Space.of(self.building)
-        return space.in_frame(position), (storey := space.name_storey(position)) and f" on storey {storey}"
+        storey = space.name_storey(position)
+        return space.in_frame(position), f" on storey {storey}" if storey else ""
 
     def _add(self, request: _Request) -> None:
         self._open[request.body.correlation] = request
 
     def _say(self, body: Goal | OperatorOrder) -> None:
         now_s = self._unix_s()
-        # Other programs may speak with the same keys, and peers take only what is later than the last word of a name.
-        # So the time counts at which this is said, not that at which the console was started.
+        # Other programs may send with the same credentials, and peers accept only what is later than a sender's last
+        # message. So the incarnation is the time of sending, and not the time at which the console was started.
         envelope = Envelope(
             sender=self._operator, incarnation=int(1e3 * now_s), sequence=self._sequence, sent_at_s=now_s, body=body
         )
@@ -177,7 +178,7 @@ class Requests:
 
 
 def _conclude(number: int, order: Instruction, reply: OrderReply | None, done: str) -> AnswerFrame:
-    """The last answer to a page's order."""
+    """Return the final answer to a page's order."""
     if reply is None:
         return AnswerFrame(id=number, accepted=False, text=UNANSWERED, doubt="unknown")
     outcome = outcome_of(order, reply)

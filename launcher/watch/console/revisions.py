@@ -10,7 +10,7 @@ from protocol.messages import MapCorrections
 
 
 class RevisionLog:
-    """Keeps the revisions of a mission. A whole revision can be large, and most of its areas are those of the last.
+    """Keeps the revisions of a mission as differences. A whole revision can be large, and changes little.
 
     Args:
         keeps_s: revisions that are this much older than the latest are merged into one.
@@ -18,12 +18,12 @@ class RevisionLog:
 
     def __init__(self, keeps_s: float = math.inf) -> None:
         self.frames: list[RevisionFrame] = []
-        """In their order. The first one starts from no areas."""
+        """The frames in order. The first one starts from no areas."""
         self._keeps_s = keeps_s
         self._latest = PLAN
 
     def add(self, time_s: float, corrections: MapCorrections) -> RevisionFrame | None:
-        """Note the revision that is known at a mission time. Return its frame, unless it is not a later one."""
+        """Note the revision that is known at a mission time. Return its frame; None unless the revision is newer."""
         if corrections.revision <= self._latest.revision:
             return None
         patch = patch_between(self._latest, corrections)

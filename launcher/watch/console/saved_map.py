@@ -1,4 +1,4 @@
-"""What pages of a running team take from the run's map file, if that is on this machine."""
+"""Reads the parts of a run's map file that pages need, if that file is on this machine."""
 
 from __future__ import annotations
 
@@ -15,15 +15,16 @@ from protocol.messages import MapReport
 
 
 class SavedMap(NamedTuple):
-    """What is known of a map before the team has said anything."""
+    """The parts of a map that are known before the team has published anything."""
 
     plans: tuple[PlanFrame, ...] = ()
     map: MapReport | None = None
-    """Of a building only. Pages need it from the start, as it tells on which storey a position is."""
+    """The map of a building; None for a single floor. Pages need it from the start, to find the storey of a
+    position."""
 
 
 def read_saved_map(file: Path) -> SavedMap:
-    """What a run's map file says; nothing if it is absent or damaged."""
+    """Read a run's map file. The result is empty if the file is absent or damaged."""
     try:
         return SavedMap(frames_of(pictures_of([read_polygon_file(file).plan])))
     except ValueError:
@@ -32,7 +33,7 @@ def read_saved_map(file: Path) -> SavedMap:
 
 
 def read_saved_building(file: Path) -> Environment | None:
-    """The floor of a run's map file if that is a building; None also if the file is absent or damaged."""
+    """Return the building in a run's map file; None for a single floor, or if the file is absent or damaged."""
     try:
         floor = Environment.load(file) if b'"storeys"' in file.read_bytes() else None
     except (OSError, ValueError):

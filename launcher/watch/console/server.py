@@ -1,6 +1,6 @@
 """Forwards between the console's pages and a source. The server has a thread of its own for the source.
 
-A page that does not keep up misses messages and voice, and nobody waits for it. Voice is passed on as it comes.
+A page that does not keep up misses messages and voice, and never slows the server. Voice is passed on as it comes.
 """
 
 from __future__ import annotations
@@ -42,23 +42,24 @@ from launcher.watch.console.source import Reply, Source
 if TYPE_CHECKING:
     from launcher.watch.console.talk import Talk
 
-LOOK_S: Final = 0.1
-"""Time between two looks at the source."""
+POLL_PERIOD_S: Final = 0.1
+"""Time between two polls of the source."""
 
 MOST_WAITING: Final = 20
-"""Greatest number of messages frames, and of packets of voice, that wait for a page. Then the oldest is dropped."""
+"""Greatest number of ``messages`` frames, and of packets of voice, that wait for a page. Beyond it, the oldest is
+dropped."""
 
 _MOST_ALIKE: Final[dict[type, int]] = {MessagesFrame: MOST_WAITING, TextsFrame: 1, CapacityFrame: 1}
 """The kinds of frames that a slow page may miss, because later ones replace them."""
 
 MOST_BYTES: Final = 1 << 16
-"""Longest text from a page."""
+"""Greatest length of a message from a page."""
 
 PAGE: Final = Path(__file__).resolve().parent / "page"
 """The page's own files. They are read anew for each request."""
 
 Texts: TypeAlias = Sequence[tuple[ConsoleFrame, bytes]]
-"""Frames, each with its text."""
+"""Frames, each with its encoded JSON."""
 
 TakeMotion: TypeAlias = Callable[[bytes], Awaitable[str]]
 """Passes a batch of a phone's readings on, and returns why it was not taken; empty if it was."""
@@ -71,18 +72,18 @@ class OpenPage:
 
     def __init__(self, connection: PageConnection) -> None:
         self.speaks_to = ""
-        """The person of a crew whom its voice is for; empty: all."""
+        """The person of a crew whom the page's voice is for; empty for all."""
         self.greeted = False
-        """Whether it knows what it must know to begin with."""
+        """Whether the page has got its first frames."""
         self.handing: asyncio.Task[None] | None = None
-        """Passes its last batch of readings on. Its texts and voice do not wait for that."""
+        """The task that passes the page's last batch of readings on. Texts and voice do not wait for that task."""
         self._connection = connection
         self._waiting: deque[tuple[ConsoleFrame, bytes]] = deque()
         self._voice: deque[bytes] = deque(maxlen=MOST_WAITING)
         self._filled = asyncio.Event()
 
     def put(self, frames: Texts) -> None:
-        """Send frames as soon as the page has taken those before."""
+        """Queue frames, to be sent as soon as the page has taken the earlier ones."""
         for frame in frames:
             alike = [entry for entry in self._waiting if type(entry[0]) is type(frame[0])]
             if len(alike) >= _MOST_ALIKE.get(type(frame[0]), math.inf):
@@ -96,7 +97,7 @@ class OpenPage:
         self._filled.set()
 
     async def send(self) -> None:
-        """Send what waits until the page is gone."""
+        """Send the queued voice and frames until the page is gone."""
         while True:
             await self._filled.wait()
             self._filled.clear()
@@ -111,12 +112,12 @@ class ConsoleServer:
     """Serves the console's pages, and forwards between them and a source.
 
     Args:
-        source: is shown.
+        source: the source to show.
         door: where the server listens.
-        protection: encrypts what is said; None: nobody else can listen.
-        talk: joins the pages to an end of the chain; None: they cannot talk.
-        folders: hold the page's files. The first folder that has a file counts.
-        take_motion: takes the readings of a phone; None: pages send none.
+        protection: encrypts the traffic; None if no other machine can reach the server.
+        talk: joins the pages to an end of the chain; None if they cannot send texts or voice.
+        folders: the folders with the page's files. The first folder that has a file counts.
+        take_motion: takes the readings of a phone; None if pages send none.
     """
 
     def __init__(
@@ -140,10 +141,11 @@ class ConsoleServer:
         self._pages: list[OpenPage] = []
 
     async def run(self, listener: socket.socket, ended: asyncio.Event, farewell: str) -> None:
-        """Serve on a bound socket until it is enough, and then tell the pages why, unless the text is empty."""
+        """Serve on a bound socket until ``ended`` is set. Then send ``farewell`` to the pages, unless it is empty."""
         if self._talk is not None:
             self._talk.play = partial(self._hear_voice, asyncio.get_running_loop())
         polls = Polls(self._accompany)
+
         try:
             async with open_site(
                 self._door,
@@ -157,11 +159,12 @@ class ConsoleServer:
                 while not ended.is_set():
                     await self._look()
                     with contextlib.suppress(TimeoutError):
-                        await asyncio.wait_for(ended.wait(), LOOK_S)
+                        await asyncio.wait_for(ended.wait(), POLL_PERIOD_S)
+
                 if farewell:
                     for page in self._pages:
-                        page.put(_written([EndedFrame(text=farewell)]))
-                    await asyncio.sleep(LOOK_S)
+                        page.put(_encoded([EndedFrame(text=farewell)]))
+                    await asyncio.sleep(POLL_PERIOD_S)
                 await polls.close()
         finally:
             await self._with_source(self._source.close)
@@ -171,22 +174,22 @@ class ConsoleServer:
         return await asyncio.get_running_loop().run_in_executor(self._worker, call)
 
     async def _look(self) -> None:
-        """Tell all pages what is new, and new pages all that they must know."""
-        news = await self._with_source(lambda: _written([frame for one in self._shown for frame in one.look()]))
+        """Send the news to all pages, and the first frames to new pages."""
+        news = await self._with_source(lambda: _encoded([frame for one in self._shown for frame in one.look()]))
         newcomers = [page for page in self._pages if not page.greeted]
         for page in self._pages:
             if page.greeted:
                 page.put(news)
         if newcomers:
             greeting = await self._with_source(
-                lambda: _written([frame for one in self._shown for frame in one.greeting()])
+                lambda: _encoded([frame for one in self._shown for frame in one.greeting()])
             )
             for page in newcomers:
                 page.put(greeting)
                 page.greeted = True
 
     def _hear_voice(self, loop: asyncio.AbstractEventLoop, packet: bytes) -> None:
-        """Pass a packet on to all pages. Any thread."""
+        """Pass a packet on to all pages. Any thread may call this."""
 
         def play() -> None:
             for page in self._pages:
@@ -196,7 +199,7 @@ class ConsoleServer:
             loop.call_soon_threadsafe(play)
 
     async def _accompany(self, connection: PageConnection) -> None:
-        """Speak with a page until it is gone."""
+        """Exchange messages with a page until it is gone."""
         page = OpenPage(connection)
         sending = asyncio.create_task(page.send())
         self._pages.append(page)
@@ -213,11 +216,11 @@ class ConsoleServer:
             self._pages.remove(page)
 
     async def _take(self, page: OpenPage, text: str) -> None:
-        """Pass on what a page asks."""
+        """Decode a page's request, and pass it on."""
         loop = asyncio.get_running_loop()
 
         def reply(answer: AnswerFrame) -> None:
-            loop.call_soon_threadsafe(page.put, _written([answer]))
+            loop.call_soon_threadsafe(page.put, _encoded([answer]))
 
         try:
             wish = msgspec.json.decode(text, type=Ask | Play | Write | Acknowledge | SpeakTo | Motion)
@@ -239,7 +242,7 @@ class ConsoleServer:
             reply(AnswerFrame(id=wish.id, accepted=False, text="this page is not linked to a running chain"))
         else:
             self._talk.write(wish)
-            page.put(_written([*self._talk.greeting(), AnswerFrame(id=wish.id, accepted=True, text="")]))
+            page.put(_encoded([*self._talk.greeting(), AnswerFrame(id=wish.id, accepted=True, text="")]))
 
 
 async def _hand_over(wish: Motion, take: TakeMotion, reply: Reply) -> None:
@@ -252,12 +255,12 @@ class _Numbered(msgspec.Struct):
 
 
 def number_of(text: str | bytes) -> int:
-    """The number of a request, even of a malformed one, so that the page knows which one is answered."""
+    """Return the number of a request, even of a malformed one, so that the page knows which one is answered."""
     try:
         return msgspec.json.decode(text, type=_Numbered).id
     except msgspec.DecodeError:
         return 0
 
 
-def _written(frames: Sequence[ConsoleFrame]) -> Texts:
+def _encoded(frames: Sequence[ConsoleFrame]) -> Texts:
     return [(frame, msgspec.json.encode(frame)) for frame in frames]

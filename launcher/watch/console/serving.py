@@ -33,14 +33,14 @@ def serve_until_told(
     """Show a source until a signal ends this process.
 
     Args:
-        source: is shown, and closed in the end.
+        source: the source to show. It is closed in the end.
         door: where the server listens.
-        listener: bound to that.
-        protection: encrypts what is said.
-        enough: ends it, too; asked once a second.
-        farewell: tells the pages why it ended; empty: they try to connect again.
+        listener: a socket that is bound to the door's address.
+        protection: encrypts the traffic.
+        enough: is called once a second, and also ends the server if it returns True.
+        farewell: tells the pages why the server has ended. If it is empty, they try to connect again.
         talk: joins the pages to an end of the chain.
-        folders: hold the page's files.
+        folders: the folders with the page's files.
         take_motion: takes the readings of a phone.
     """
 
@@ -61,7 +61,7 @@ def serve_until_told(
 
 
 def set_by_signals() -> asyncio.Event:
-    """An event of the running loop that is set when this process is told to end."""
+    """Return an event of the running loop that is set when a signal tells this process to end."""
     ended = asyncio.Event()
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         asyncio.get_running_loop().add_signal_handler(number, ended.set)

@@ -29,15 +29,15 @@ def show(
     """Print the address of a page that shows a source, and serve it until Ctrl-C.
 
     Args:
-        source: is shown, and closed in the end.
-        host: IP address to listen on. Who may see the page from elsewhere, is for the caller to check.
-        port: to listen on; None: a free one.
-        note: file that keeps the address (:func:`~launcher.watch.console.door.open_door`).
+        source: the source to show. It is closed in the end.
+        host: IP address to listen on. The caller has to check whether other machines may see the page.
+        port: the port to listen on. With None, a free port is chosen.
+        note: a file that stores the address (:func:`~launcher.watch.console.door.open_door`).
         browser: whether to open the page where there is a display.
         talk: joins the page to the base station.
 
     Raises:
-        ScenarioFault: the port is taken, or the address is none of this machine.
+        ScenarioFault: the port is taken, or the address does not belong to this machine.
     """
     try:
         door, listener = open_door(host, port, note)
@@ -52,7 +52,7 @@ def show(
 
 
 def protect(door: Door, keep: Path | None = None) -> tuple[ssl.SSLContext | None, str]:
-    """What encrypts a door that other machines can reach, and its fingerprint; None and an empty text on loopback.
+    """Return the TLS context for a door and its certificate's fingerprint; None and an empty text on loopback.
 
     Args:
         door: where the server listens.

@@ -18,12 +18,12 @@ class SignalScale(msgspec.Struct, frozen=True, kw_only=True):
 
     sensitivity_dbm: float
     steps_dbm: tuple[float, ...]
-    """In rising order. Any signal has one bar, and one more for each step that it reaches."""
+    """Thresholds in rising order. Any signal has one bar, and one more for each threshold that it reaches."""
     void_s: float
-    """An older report says nothing."""
+    """Age at which a report expires."""
 
     @classmethod
     def of(cls, sensitivity_dbm: float) -> SignalScale:
-        """The scale of radios with this sensitivity."""
+        """Return the scale for radios with this sensitivity."""
         steps_dbm = tuple(sensitivity_dbm + margin_db for margin_db in (FAILING_DB, GOOD_DB, AMPLE_DB, STRONG_DB))
         return cls(sensitivity_dbm=sensitivity_dbm, steps_dbm=steps_dbm, void_s=VOID_S)

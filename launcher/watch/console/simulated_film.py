@@ -1,4 +1,4 @@
-"""A simulation as pages see it. It goes on as far as they look, and hears what they ask there."""
+"""A simulation as pages see it. It runs only as far as they have played it, and takes their requests there."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from protocol.buses.bus import BusEvent
 NAME: Final = "console"
 
 PATIENCE_S: Final = 0.08
-"""Pages wait for their next frame while the simulation goes on; so it stops after this time, and goes on later."""
+"""Longest time for which the simulation runs at once. Pages wait for their next frame meanwhile."""
 
 
 class SimulatedFilm:
@@ -39,10 +39,10 @@ class SimulatedFilm:
     See also :class:`~launcher.watch.console.player.Film`.
 
     Args:
-        mission: the team's.
-        environment: its map.
-        team: before anything has happened.
-        duration_s: when the mission ends.
+        mission: the team's mission.
+        environment: the team's map.
+        team: the simulated team, before it has started.
+        duration_s: mission time at which the mission ends.
     """
 
     source: Literal["simulation", "recording"] = "simulation"
@@ -78,7 +78,7 @@ class SimulatedFilm:
             self.reel.add(Instant.of(ends_s, self._feed.take(), self._feed.up, places))
 
     def ask(self, ask: Ask, reply: Reply) -> None:
-        """Ask something of the simulated team."""
+        """Send a page's request to the simulated team."""
         if ask.order is not None:
             self._requests.order(
                 ask.id, ask.order, reply, self.reel.ends_s, ask.area, only_seen=ask.only_seen, ends=ask.ends
@@ -99,7 +99,7 @@ class SimulatedFilm:
             self._requests.hear(envelope)
 
     def _cause(self, order: FaultOrder) -> str:
-        """Cause or end a fault, and say what was done. Raises ScenarioFault."""
+        """Cause or end a fault, and return a text on what was done. Raises ScenarioFault."""
         check_order(order, self.mission)
         who = [self._find(name) for name in order.who]
         if problem := why_no_cut(order, who):
@@ -118,20 +118,20 @@ class SimulatedFilm:
         return describe_done(order, who)
 
     def _find(self, who: str) -> str:
-        """The peer that a name or a role stands for. Raises ScenarioFault."""
+        """Return the peer that a name or a role stands for. Raises ScenarioFault."""
         if (peer := self._team.faults.find(who)) is None:
             raise ScenarioFault(f"the team has no {who} at the moment; try again in a second")
         return peer
 
 
 def show_simulation(mission: Mission, environment: Environment, team: SimulatedTeam, duration_s: float) -> float:
-    """Show a simulation until a signal ends this process. Return the mission time that it has come to.
+    """Show a simulation until a signal ends this process. Return the mission time that it has reached.
 
     Args:
-        mission: the team's.
-        environment: its map.
-        team: before anything has happened.
-        duration_s: when the mission ends.
+        mission: the team's mission.
+        environment: the team's map.
+        team: the simulated team, before it has started.
+        duration_s: mission time at which the mission ends.
     """
     film = SimulatedFilm(mission, environment, team, duration_s)
     # Unlike deepcopy, this keeps arrays read-only, so that no kernel is compiled anew.

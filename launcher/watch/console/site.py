@@ -1,4 +1,4 @@
-"""Gives out the files of a page to whoever the door admits, and lets that page open its WebSocket.
+"""Serves the files of a page to each request that the door admits, and lets that page open its WebSocket.
 
 The console, the person's page and the editor are all served here, so they have the same safeguards.
 """
@@ -44,7 +44,7 @@ SAFE: Final = {
 
 
 def file_response(content: bytes, suffix: str, policy: str = POLICY) -> Response:
-    """The answer to a request for a file, whose name ends in one of :data:`TYPES`."""
+    """Return the response to a request for a file, whose name ends in one of :data:`TYPES`."""
     kind = {"Content-Type": f"{TYPES[suffix]}; charset=utf-8", "Content-Length": str(len(content))}
     return Response(HTTPStatus.OK, "OK", Headers(SAFE | kind | {"Content-Security-Policy": policy}), content)
 
@@ -60,17 +60,18 @@ def open_site(
     made: Callable[[str], Response | None] = lambda _: None,
     polls: Polls | None = None,
 ) -> AbstractAsyncContextManager[object]:
-    """A server that runs within ``async with``.
+    """Return a server that runs within ``async with``.
 
     Args:
         door: where the server listens, and whom it admits.
-        listener: bound to that address.
-        folders: hold the page's files, which are read anew for each request. The first folder that has a file counts.
+        listener: a socket that is bound to the door's address.
+        folders: the folders with the page's files, which are read anew for each request. The first folder that has a
+            file counts.
         accompany: talks with a page that has opened its WebSocket, until the page is gone.
-        most_bytes: of a message from a page.
-        protection: encrypts the traffic; None: nobody else can listen.
-        made: answers for a name that is no file in the folders, or returns None.
-        polls: talks with pages whose WebSocket is refused; None: those get no connection.
+        most_bytes: greatest length of a message from a page.
+        protection: encrypts the traffic; None if no other machine can reach the server.
+        made: returns the response for a name that is no file in the folders, or None.
+        polls: talks with pages whose WebSocket is refused. With None, these pages get no connection.
     """
 
     async def answer(connection: ServerConnection, request: Request) -> Response | None:

@@ -1,4 +1,4 @@
-"""The seam between the server and what it shows: a running team, a simulation, or a recording."""
+"""The interface between the server and what it shows: a running team, a simulation, or a recording."""
 
 from __future__ import annotations
 
@@ -8,23 +8,23 @@ from typing import Protocol, TypeAlias
 from launcher.watch.console.frames import AnswerFrame, Ask, ConsoleFrame, Play
 
 Reply: TypeAlias = Callable[[AnswerFrame], None]
-"""Tells the page that has asked."""
+"""Sends an answer to the page that has made a request."""
 
 
 class Source(Protocol):
-    """What pages are shown. The server calls one method at a time, from any thread."""
+    """A source of frames for pages. The server calls one method at a time, from any thread."""
 
     def greeting(self) -> list[ConsoleFrame]:
-        """What a page must know to begin with."""
+        """Return the frames that a new page needs first."""
 
     def look(self) -> list[ConsoleFrame]:
-        """What is new since the last look. The server looks ten times a second."""
+        """Return the frames that are new since the last call. The server calls this ten times a second."""
 
     def ask(self, ask: Ask, reply: Reply) -> None:
-        """Ask something of the team. A later look calls ``reply`` once."""
+        """Send a page's request to the team. A later call of :meth:`look` calls ``reply`` once."""
 
     def play(self, wish: Play) -> None:
-        """Play a simulation or a recording otherwise. A running team does not care."""
+        """Change the playback of a simulation or a recording. A running team ignores this."""
 
     def close(self) -> None:
-        """Leave."""
+        """Release the source's connections and threads."""

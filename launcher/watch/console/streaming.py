@@ -1,6 +1,6 @@
 """Streams a running mission to rerun's viewer: ``python -m launcher.watch.console.streaming RUN PORT``.
 
-It hears the team as the console does, in a process of its own that ends with its parent. Viewers may come and go.
+It listens to the team as the console does, in a process of its own that ends with its parent. Viewers may come and go.
 """
 
 from __future__ import annotations
@@ -27,25 +27,27 @@ from planning.environment import Environment
 from protocol.buses.inbox import Inbox
 from protocol.credentials.holders import LAUNCHER
 
-LOOK_S = 0.1
+POLL_PERIOD_S = 0.1
 
 UNTOLD: Final = ("lambda2", "planning_ms", "in_sight_s", "move_costs", "motion_costs", "events")
-"""The entities of what only the planners, the robots and the review know."""
+"""The entities that a stream lacks, because only the planners, the robots and the review have their data."""
 
 
 def stream(folder: RunFolder, port: int, is_enough: Callable[[], bool]) -> None:
-    """Stream a run to all viewers that connect to a port of this machine, until it is enough."""
+    """Stream a run to all viewers that connect to a port of this machine, until ``is_enough`` returns True."""
     mission = folder.read_mission()
     clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
     recorder = RerunRecorder(Served(port), team=mission.team, recording_id=f"{mission.recording_id}-live", peer="live")
     recorder.log_map(Environment.load(folder.path / mission.map_path))
     recorder.log_blueprint(mission, UNTOLD)
+
     feed = Feed([entry.name for entry in mission.roster])
     records = LiveRecords(mission)
     inbox = Inbox[None]()
     name = LAUNCHER if mission.keys else "live_viewer"
     identity = identity_of(mission, LAUNCHER, clock.unix_s)
     bus = watch_team(mission, name, inbox.put, KINDS - {"map", "advice", "links"}, identity)
+
     drawn = feed.corrections
     try:
         while not is_enough():
@@ -58,7 +60,7 @@ def stream(folder: RunFolder, port: int, is_enough: Callable[[], bool]) -> None:
             if feed.corrections is not drawn:
                 drawn = feed.corrections
                 recorder.record(clock.now_s(), mission.base_station.name, Told(body=drawn))
-            time.sleep(LOOK_S)
+            time.sleep(POLL_PERIOD_S)
     finally:
         bus.close()
         recorder.close()

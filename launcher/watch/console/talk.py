@@ -20,11 +20,11 @@ if TYPE_CHECKING:
 
 ASK_S: Final = 2.0
 HURRY_S: Final = 0.25
-"""Time between two queries for the peer's texts; the second while texts wait for the peer, or it does not answer.
-Each arrival and each receipt causes a query at once."""
+"""Times between two queries for the peer's texts. ``HURRY_S`` applies while texts wait for the peer, or the peer does
+not answer. Each arrival and each receipt causes a query at once."""
 
 STANDS_S: Final = 3.0
-"""The peer repeats its capacity, and a refusal of voice, once a second. Pages are not told older ones."""
+"""Greatest age of a capacity, or of a refusal of voice, that pages still get. The peer repeats both once a second."""
 
 PAUSE_S: Final = 0.3
 """A speaker who is silent for this long leaves the turn to others."""
@@ -38,7 +38,7 @@ class SpeakersTurn:
         self._until_s = -math.inf
 
     def speaker(self, now_s: float) -> object:
-        """Who has the turn; None if nobody has."""
+        """Return the speaker who has the turn; None if nobody has it."""
         return self._speaker if now_s < self._until_s else None
 
     def take(self, speaker: object, now_s: float) -> bool:
@@ -54,15 +54,15 @@ class Talk:
     """The link of a server's pages to the base station or to the person's peer. Any thread may call it.
 
     Args:
-        team: its name.
-        peer: the end of the chain.
-        now_s: mission time.
-        identity: as whom to send in a team that has keys.
+        team: the team's name.
+        peer: the peer at this end of the chain.
+        now_s: returns the mission time.
+        identity: the identity under which to send, in a team that has credentials.
     """
 
     def __init__(self, team: str, peer: RosterEntry, now_s: Callable[[], float], identity: Identity | None) -> None:
         self.play: Callable[[bytes], None] = lambda _: None
-        """Is called from another thread with each packet of voice that arrives."""
+        """The callback for each packet of voice that arrives. It is called from another thread."""
         self._now_s = now_s
         self._lock = threading.Lock()
         self._changed = threading.Event()
@@ -71,7 +71,8 @@ class Talk:
         self._speaking = SpeakersTurn()
         self._hearing = SpeakersTurn()
         self._capacities: dict[str, tuple[Capacity, float]] = {}
-        """Person of a crew, or "" → the latest capacity, and when it came. Replaced whole, for other threads."""
+        """Person of a crew, or "" → the latest capacity, and when it came. The dictionary is replaced as a whole,
+        because other threads read it."""
         self._refusal = "", -math.inf
         self._told: list[ConsoleFrame] = []
         self._client = DataClient(team, peer.name, peer.endpoint, self._hear, identity, (*SHOWN_CHANNELS, VOICE))
@@ -85,7 +86,7 @@ class Talk:
             return self._conversation.lines
 
     def greeting(self) -> list[ConsoleFrame]:
-        """What a page must know to begin with."""
+        """Return the frames that a new page needs first."""
         now_s = self._now_s()
         refusal, refusal_s = self._refusal
         since_s = now_s - STANDS_S
@@ -104,13 +105,13 @@ class Talk:
         ]
 
     def look(self) -> list[ConsoleFrame]:
-        """What has changed since the last look."""
+        """Return the frames that have changed since the last call."""
         before = self._told
         self._told = self.greeting()
         return [frame for frame in self._told if frame not in before]
 
     def write(self, wish: Write | Acknowledge) -> None:
-        """Send a page's text, or its answer to a mayday. It waits here while the peer is down."""
+        """Send a page's text, or its answer to a mayday. The text is queued here while the peer is down."""
         if isinstance(wish, Write):
             channel = str(wish.channel)
             text = wish.text
@@ -127,7 +128,7 @@ class Talk:
             self._client.put(VOICE, packet, agent)
 
     def close(self) -> None:
-        """Leave."""
+        """Close the link to the peer, and end the thread that follows its texts."""
         self._open = False
         self._changed.set()
         self._client.close()
@@ -148,7 +149,7 @@ class Talk:
             self.play(tidings.payload)
 
     def _follow_texts(self) -> None:
-        """Ask the peer for its texts, and put those that it lacks, until the end."""
+        """Query the peer for its texts, and send it those that it lacks, until this link is closed."""
         while self._open:
             past = self._client.past_texts()
             with self._lock:

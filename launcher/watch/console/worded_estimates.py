@@ -1,4 +1,4 @@
-"""Gives the estimates of earlier versions the bound and the sentence that pages show."""
+"""Completes an estimate in an older format with the bound and the sentence that pages show."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from protocol.messages import Envelope, EstimateReport
 
 
 def worded(envelope: Envelope) -> Envelope:
-    """The message as it is, unless it is an estimate that lacks ``within_m`` and ``text``."""
+    """Add ``within_m`` and ``text`` to an estimate that lacks them. Return any other message unchanged."""
     estimate = envelope.body
     if not isinstance(estimate, EstimateReport) or (estimate.text and estimate.within_m is not None):
         return envelope

@@ -1,4 +1,4 @@
-"""What the person's page is shown besides the talk: the advice of the person's own peer, and the signal."""
+"""The source for the person's page. It provides the advice of the person's own peer, and the signal."""
 
 from __future__ import annotations
 
@@ -28,14 +28,14 @@ TELL_S: Final = 1.0
 
 
 class AdviceSource:
-    """A :class:`~launcher.watch.console.source.Source` that shows nothing else of the team, and takes no orders.
+    """A :class:`~launcher.watch.console.source.Source` of only the advice and the signal. It takes no orders.
 
     Args:
-        mission: the team's.
-        name: of the person.
-        now_s: mission time.
-        identity: opens the link in a team that has keys.
-        building: in which the mission is; None: on a single floor.
+        mission: the team's mission.
+        name: the person's name.
+        now_s: returns the mission time.
+        identity: opens the link in a team that has credentials.
+        building: the mission's building; None on a single floor.
     """
 
     def __init__(
@@ -53,11 +53,13 @@ class AdviceSource:
         self._epoch_unix_s = mission.epoch_unix_s
         self._now_s = now_s
         self._factor = mission.real_time_factor  # the page counts by the wall clock
+
         self._feed = Feed([person.name], {"advice"})
         self._told_s = -math.inf
         self._reports = Feed([entry.name for entry in mission.roster], SIGNAL_KINDS)
         self._signal = OwnSignal(mission, name)
         self._told_signal = self._signal.frame(now_s())
+
         self._inbox: Inbox[None] = Inbox()
         self._bus = ZenohBus.open(
             mission.team,
@@ -70,15 +72,15 @@ class AdviceSource:
             identity=identity,
         )
         self.talk = Talk(mission.team, person, now_s, identity)
-        """Joins pages to the person's peer, for texts and voice."""
+        """The pages' link to the person's peer, for texts and voice."""
 
     def greeting(self) -> list[ConsoleFrame]:
-        """Whose page it is, the building if there is one, the signal, and the advice in force."""
+        """Return the first frames: the page's owner, the building if there is one, the signal, and the advice."""
         building = [] if self._building is None else [BuildingFrame(building=self._building)]
         return [self._owner, *building, self._told_signal, *self._in_force()]
 
     def _in_force(self) -> list[ConsoleFrame]:
-        """The advice in force, with the time for which it is still valid; a frame without messages if there is none."""
+        """Return a frame with the advice in force and its remaining validity. Without advice it has no messages."""
         now_s = self._now_s()
         for envelope in self._feed.latest.values():
             if isinstance(advice := envelope.body, Advice) and advice.agent == self._person:
@@ -89,7 +91,7 @@ class AdviceSource:
         return [MessagesFrame(time_s=now_s, messages=())]
 
     def look(self) -> list[ConsoleFrame]:
-        """The signal when it changes, and the advice in force, whenever the peer has spoken and once a second."""
+        """Return the signal if it has changed, and the advice after each message of the peer and once a second."""
         for event in self._inbox.wait(0.0):
             if event is not None:
                 self._feed.hear(event)
@@ -106,13 +108,13 @@ class AdviceSource:
         return frames
 
     def ask(self, ask: Ask, reply: Reply) -> None:
-        """Refuse."""
+        """Refuse the request, because the person's page gives no orders."""
         reply(AnswerFrame(id=ask.id, accepted=False, text="the person's page gives no orders; use the console"))
 
     def play(self, wish: Play) -> None:
-        """Do nothing: time goes on by itself."""
+        """Do nothing, because a running team has no playback."""
 
     def close(self) -> None:
-        """Leave."""
+        """Close the links to the person's peer."""
         self._bus.close()
         self.talk.close()

@@ -33,10 +33,10 @@ def serve_device(folder: RunFolder, certificate: CertificateBundle | None = None
     listen, a warning is printed and the run goes on.
 
     Args:
-        folder: of the run on this host.
-        certificate: the user's own; None: the one that the pages had before.
+        folder: the folder of the run on this host.
+        certificate: the user's own certificate. With None, the pages keep the one that they had before.
     """
-    from launcher.watch.device.phone_page import page_served  # not on a router, which serves no page
+    from launcher.watch.device.phone_page import page_served  # imported late, because a router serves no page
 
     mission = folder.read_mission()
     with contextlib.ExitStack() as stack:
@@ -56,7 +56,7 @@ def serve_device(folder: RunFolder, certificate: CertificateBundle | None = None
 
 
 def _choose_address(mission: Mission, person: RosterEntry) -> str:
-    """Where a person's page listens: on this host's hotspot if that is up, and else on their peer's address.
+    """Return the address for a person's page: this host's hotspot if that is up, and else their peer's address.
 
     The page stays on 127.0.0.1 unless the team has keys and other machines can reach that peer.
     """

@@ -20,8 +20,8 @@ class OwnSignal:
     """Chooses the radio whose link matters to a person. Times are mission times.
 
     Args:
-        mission: the team's.
-        person: whose device it is.
+        mission: the team's mission.
+        person: the name of the person who carries the device.
     """
 
     def __init__(self, mission: Mission, person: str) -> None:
@@ -33,14 +33,14 @@ class OwnSignal:
         self._reports: dict[str, tuple[LinkReport, float]] = {}
 
     def hear(self, envelope: Envelope, now_s: float) -> None:
-        """Take in a message whose sender has been checked."""
+        """Process a message whose sender has been checked."""
         if isinstance(body := envelope.body, LinkReport):
             self._reports[envelope.sender] = body, now_s
         elif isinstance(body, RouterDown) and self._carriers.get(body.router) == envelope.sender:
             del self._carriers[body.router]
 
     def frame(self, now_s: float) -> SignalFrame:
-        """The strongest signal at a radio that is linked to the base station, or else at any radio.
+        """Return the strongest signal at a radio that is linked to the base station, or else at any radio.
 
         A router that is still carried does not count, because it receives its carrier well anywhere.
         """
@@ -57,7 +57,7 @@ class OwnSignal:
         return SignalFrame(scale=self._scale, radio=best, signal_dbm=signals_dbm.get(best))
 
     def _joined(self, links: list[set[str]]) -> set[str]:
-        """The relays that some links join to the base station."""
+        """Return the relays that some links join to the base station."""
         between_relays = [ends for ends in links if ends.isdisjoint(self._persons | self._carriers.keys())]
         joined = {self._base}
         while further := {end for ends in between_relays if ends & joined for end in ends} - joined:

@@ -35,7 +35,7 @@ PAGE_PORTS: Final = range(17431, 17439)
 
 
 def read_certificate(file: Path | None, key_file: Path | None) -> CertificateBundle | None:
-    """The certificate that the options ``--certificate`` and ``--key`` name; None if they are not given.
+    """Read the certificate that the options ``--certificate`` and ``--key`` name; None if they are not given.
 
     Raises:
         ScenarioFault: only the key is given.
@@ -52,14 +52,14 @@ def read_certificate(file: Path | None, key_file: Path | None) -> CertificateBun
 
 @dataclass(frozen=True)
 class PhoneDoor:
-    """Where the page of one person of a team is served, in this run and in those beside it.
+    """The address of one person's page, shared by this run and the other runs in the same parent folder.
 
     Args:
-        folder: of the run.
-        team: its name.
-        person: whose page it is.
+        folder: the folder of the run.
+        team: the team's name.
+        person: the name of the person whose page it is.
         host: IP address of this machine. The caller checks that a team without keys stays on loopback.
-        number: of the person among those of the team, from 0. It chooses the port that the page prefers.
+        number: the person's index among the team's persons, from 0. It chooses the port that the page prefers.
     """
 
     folder: RunFolder
@@ -72,9 +72,9 @@ class PhoneDoor:
         """Listen for the person's phone, and print the address. If a phone can reach it, also print its QR code.
 
         Args:
-            port: to listen on from now on; None: the one that the page had before, or else the person's of
-                :data:`PAGE_PORTS`. If that is taken, the page takes a free one for this run, and warns.
-            certificate: the user's own, to be used from now on; None: the one that the page had before.
+            port: the port to listen on from now on. With None, the page uses its previous port, or else the person's
+                port in :data:`PAGE_PORTS`. If that is taken, the page takes a free one for this run, and warns.
+            certificate: the user's own certificate, to be used from now on. With None, the page keeps its previous one.
 
         Raises:
             ScenarioFault: there is no such address, or the given port is taken.
@@ -95,14 +95,14 @@ class PhoneDoor:
         return door, listener
 
     def protection(self, door: Door) -> ssl.SSLContext | None:
-        """What encrypts a door that :meth:`open` has returned; None if nobody else can listen."""
+        """Return the TLS context for a door that :meth:`open` has returned; None if it needs no encryption."""
         if door.names:
             return load_page_certificate(self._own_certificate)[0]
         return protect(door, self._made_certificate)[0]
 
     @property
     def _made_certificate(self) -> Path:
-        """A phone connects again by itself only to a server with the certificate that its user has accepted."""
+        """The file of the page's self-made certificate. A phone reconnects only to a certificate that it knows."""
         return self.folder.device / f"{self.host}.pem"
 
     @property
@@ -110,7 +110,7 @@ class PhoneDoor:
         return self.folder.device / f"{self.host}.own.pem"
 
     def _choose_certificate(self, given: CertificateBundle | None) -> tuple[str, ...]:
-        """The names in the user's certificate; empty if the page has to make its own."""
+        """Return the names in the user's certificate; empty if the page has to make its own."""
         file = self._own_certificate
         if given is not None:
             names = names_for(given, self.host)
@@ -137,7 +137,7 @@ class PhoneDoor:
         except ScenarioFault:
             if port is not None:
                 raise
-            door, listener = open_door(self.host)  # it is not noted, so the next run tries the usual port again
+            door, listener = open_door(self.host)  # this port is not stored, so the next run tries the usual one again
             warn(f"the page's usual port {usual} is taken, so it has another address")
             return door, listener
 

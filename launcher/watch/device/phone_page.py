@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from protocol.credentials.certificate_files import CertificateBundle
 
 FOLDERS: Final = (Path(__file__).resolve().parent / "page", PAGE)
-"""Where the page's files are looked for."""
+"""The folders in which the page's files are looked for."""
 
 DOOR: Final = "SIGHTLINE_DOOR"
 """Environment variable that tells the server its door. Other users can read a process's arguments, but not this."""
@@ -43,7 +43,7 @@ def page_served(
 ) -> Iterator[None]:
     """Print the page's address, and serve the page until the block ends. This process keeps the port meanwhile.
 
-    The arguments, and what is raised, are those of :meth:`PhoneDoor.open`.
+    The arguments and the exceptions are those of :meth:`PhoneDoor.open`.
     """
     log_name = "device" if place.person == AGENT else f"device_{place.person}"
 
@@ -72,17 +72,17 @@ def page_served(
 def serve_phone(
     folder: RunFolder, person: str, door: Door, listener: socket.socket, enough: Callable[[], bool]
 ) -> None:
-    """Serve the person's page until a signal ends this process. In a team with keys it speaks as the person's peer.
+    """Serve the person's page until a signal ends this process. With credentials, it sends as the person's peer.
 
     Args:
-        folder: of the run.
-        person: whose page it is.
-        door: of :meth:`PhoneDoor.open`.
-        listener: bound to that.
-        enough: ends it, too; asked once a second.
+        folder: the folder of the run.
+        person: the name of the person whose page it is.
+        door: the door that :meth:`PhoneDoor.open` has returned.
+        listener: a socket that is bound to the door's address.
+        enough: is called once a second, and also ends the server if it returns True.
 
     Raises:
-        ScenarioFault: the folder is no run.
+        ScenarioFault: the folder is not that of a run.
         KeyFault: the key of the person's peer is missing or void.
     """
     mission = folder.read_mission()

@@ -15,7 +15,8 @@ from segno.helpers import make_wifi_data
 from launcher.terminal import out, tell
 
 _COLOURS: Final = "#ffffff on #000000"
-"""The characters draw the light modules. Not every phone reads the negative that a light terminal would show."""
+"""White on black, because the characters draw the light modules. Not every phone reads the negative that a light
+terminal would show."""
 
 
 def print_code(text: str, console: Console = out) -> None:

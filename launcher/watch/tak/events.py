@@ -24,13 +24,13 @@ from planning.space import Space
 from protocol.messages import Point
 
 STALE_S: Final = 5.0
-"""TAK greys out what has not been repeated for this long."""
+"""Time after which TAK greys out an event that has not been repeated."""
 
 UNKNOWN: Final = "9999999.0"
-"""Stands for a height or an error that is not known."""
+"""The value for a height or an error that is not known."""
 
 TYPES: Final = {"tracked_agent": "a-f-G-U-C", "base_station": "a-f-G-I", "robot": "a-f-G-E-V", "router": "a-f-G-E"}
-"""Friendly, on the ground: a unit, an installation, a vehicle, equipment."""
+"""The event type of each role. All are friendly and on the ground: a unit, an installation, a vehicle, equipment."""
 
 _CONTACT: Final = {True: ("IN CONTACT", 0x00A040), False: ("NO CONTACT", 0xE02020), None: ("CONTACT UNKNOWN", 0xE0A000)}
 
@@ -38,16 +38,13 @@ _PATH_COLOUR: Final = 0xA1217C
 
 
 def to_degrees(anchor: GeographicAnchor, position: Point) -> tuple[float, float]:
-    """Latitude and longitude of a position in the map frame. Within 1 km of the anchor it is right to 0.2 m."""
-    x = position[0] - anchor.position[0]
-    y = position[1] - anchor.position[1]
-    cosine = math.cos(math.radians(anchor.bearing_deg))
-    sine = math.sin(math.radians(anchor.bearing_deg))
+    """Return latitude and longitude of a position in the map frame, exact to 0.2 m within 1 km of the anchor."""
+    x, y = position[0] - anchor.position[0], position[1] - anchor.position[1]
+    cosine, sine = math.cos(math.radians(anchor.bearing_deg)), math.sin(math.radians(anchor.bearing_deg))
     east_m, north_m = metres_per_radian(anchor.latitude_deg)
     longitude_deg = anchor.longitude_deg + math.degrees((x * cosine + y * sine) / east_m)
-    return anchor.latitude_deg + math.degrees((y * cosine - x * sine) / north_m), (
-        longitude_deg + 180.0
-    ) % 360.0 - 180.0
+    latitude_deg = anchor.latitude_deg + math.degrees((y * cosine - x * sine) / north_m)
+    return latitude_deg, (longitude_deg + 180.0) % 360.0 - 180.0
 
 
 class GlobePoint(NamedTuple):
@@ -56,11 +53,11 @@ class GlobePoint(NamedTuple):
     latitude_deg: float
     longitude_deg: float
     height_m: float | None = None
-    """Of the floor or the step, above the ellipsoid; None if the anchor has no height."""
+    """Height of the floor or the step above the ellipsoid; None if the anchor has no height."""
 
 
 def on_globe(anchor: GeographicAnchor, position: Point, building: Building | None) -> GlobePoint:
-    """Where a position of the map frame is, or one of a building's plane."""
+    """Return the point on the globe for a position in the map frame, or in a building's plane."""
     if building is None:
         return GlobePoint(*to_degrees(anchor, position), anchor.height_m)
     in_frame = structs.replace(anchor, position=building.in_frame(anchor.position))
@@ -76,9 +73,10 @@ def describe_status(
     calling: Collection[str] = (),
     building: Building | None = None,
 ) -> list[bytes]:
-    """The events of one moment, each an XML document. Whose position is not known has none, and goes stale in TAK.
+    """Return the events of one moment, each an XML document.
 
-    ``calling`` names the persons whose mayday stands. In a ``building``, remarks name the storey.
+    A member without a known position gets no event, and goes stale in TAK. ``calling`` names the persons with an open
+    mayday. In a ``building``, remarks name the storey.
     """
     places = {peer.name: peer.position for peer in status.peers if peer.up and peer.position is not None}
     errors_m: dict[str, float | None] = {
@@ -88,19 +86,21 @@ def describe_status(
     places |= {one.name: one.position for one in routers if one.is_heard and one.position is not None}
     errors_m |= {one.name: one.error_m or None for one in routers if one.state == "put_down"}
     labels = {name: name_of(mission, name) for name in places}
+
     for person in status.persons:
         if person.state == "outside":
             places.pop(person.name, None)
         elif (disc := person.place.mark) is not None:
             places[person.name], errors_m[person.name] = disc.center, disc.radius_m
-        mayday = "MAYDAY, " * (person.name in calling)
+        mayday = "MAYDAY, " if person.name in calling else ""
         labels[person.name] = f"{name_of(mission, person.name)}: {mayday}{_in_words(person)}{warn_of(person.place)}"
-        # Without steps, a mark of their own would claim a position.
+        # A person without steps gets no mark of their own here, because that would claim a position.
         if person.nearest is not None and person.likely is None and person.state != "outside":
             radio = person.nearest.name
             if (mark := radio if radio in places else mission.base_station.name) in places:
                 verb = "is" if person.contact and person.contact.holds else "was"
                 labels[mark] += f"; {radio} {verb} nearest to {labels[person.name]}"
+
     events = []
     remarks = {person.name: person.place.text for person in status.persons if person.place.mark}
     for name, place in places.items():
@@ -112,9 +112,9 @@ def describe_status(
         if name in remarks:
             SubElement(events[-1][-1], "remarks").text = remarks[name]
         elif building is not None:
-            SubElement(
-                events[-1][-1], "remarks"
-            ).text = f"{name_of(mission, name)} is{Space.of(building).describe_level(place)}."
+            level = Space.of(building).describe_level(place)
+            SubElement(events[-1][-1], "remarks").text = f"{name_of(mission, name)} is{level}."
+
     if status.deployment is not None:
         places |= {router.name: router.position for router in status.deployment.routers}
         for person in status.persons:  # a line in TAK cannot branch
@@ -127,6 +127,7 @@ def describe_status(
                 label = f"{mission.team} {chain}: {_in_words(person)}"
                 event = _labelled(uid_of(mission, uid), "u-d-f", label, line[0], None, unix_s)
                 events.append(_line(event, line, _CONTACT[None if person.contact is None else person.contact.holds][1]))
+
     for person in status.persons:
         if (likely := person.likely) and not likely.is_lost and len(likely.path) > 1 and person.state != "outside":
             line = [on_globe(anchor, corner, building) for corner in likely.path]
@@ -137,22 +138,22 @@ def describe_status(
 
 
 def warn_of(place: PersonPlace) -> str:
-    """What the label of a person's mark ends with if that mark is only a lost track; else nothing."""
+    """Return the suffix for the label of a person's mark if that mark is only a lost track; else an empty text."""
     return ", track lost" if place.disc is None and place.likely is not None and place.likely.is_lost else ""
 
 
 def uid_of(mission: Mission, name: str) -> str:
-    """The identifier in TAK of a peer or of a chain."""
+    """Return the identifier in TAK of a peer or of a chain."""
     return f"sightline.{mission.team}.{name}"
 
 
 def name_of(mission: Mission, peer: str) -> str:
-    """What TAK calls a peer."""
+    """Return the name of a peer in TAK."""
     return f"{mission.team} {mission.naming.call(peer, article='')}"
 
 
 def _in_words(person: PersonStatus) -> str:
-    """Whether a person is in contact, on what that rests, and what the team does about it."""
+    """Return in words whether a person is in contact, by which evidence, and what the team does about it."""
     contact = person.contact
     words = _CONTACT[None if contact is None else contact.holds][0]
     words += ", by the map" if contact is not None and contact.by_map else ""
@@ -160,15 +161,15 @@ def _in_words(person: PersonStatus) -> str:
 
 
 def make_event(uid: str, kind: str, point: GlobePoint, error_m: float | None, unix_s: float, lasts_s: float) -> Element:
-    """An event whose last child is an empty ``detail``.
+    """Return an event whose last child is an empty ``detail``.
 
     Args:
-        uid: its identifier.
-        kind: its type in Cursor on Target.
-        point: where it is.
-        error_m: the radius around that position that holds the truth; None: unknown.
+        uid: the event's identifier.
+        kind: the event's type in Cursor on Target.
+        point: the event's position.
+        error_m: the radius around that position that contains the true one; None if it is unknown.
         unix_s: the present time.
-        lasts_s: time until it goes stale.
+        lasts_s: time until the event goes stale.
     """
     now = time_text(unix_s)
     stale = time_text(unix_s + lasts_s)
@@ -189,12 +190,12 @@ def make_event(uid: str, kind: str, point: GlobePoint, error_m: float | None, un
 
 
 def time_text(unix_s: float) -> str:
-    """A time as TAK reads it, such as ``2026-01-01T00:00:00.250Z``."""
+    """Format a time as TAK reads it, such as ``2026-01-01T00:00:00.250Z``."""
     return datetime.fromtimestamp(unix_s, UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
 
 
 def as_document(event: Element) -> bytes:
-    """An event as it is sent."""
+    """Return an event as the XML document that is sent."""
     return bytes(tostring(event, encoding="UTF-8", xml_declaration=True))
 
 
@@ -205,7 +206,7 @@ def _labelled(uid: str, kind: str, label: str, point: GlobePoint, error_m: float
 
 
 def _line(event: Element, line: list[GlobePoint], colour: int) -> Element:
-    """The event as a drawn line of a colour, 0xRRGGBB."""
+    """Turn an event into a drawn line of a colour, 0xRRGGBB, and return it."""
     detail = event[-1]
     for latitude_deg, longitude_deg, height_m in line:
         height = "" if height_m is None else f",{height_m:.1f}"

@@ -1,4 +1,4 @@
-"""Hears a running team as any operator does, and sends its status and its texts to one TAK address once a second."""
+"""Listens to a running team like any operator, and sends its status and its texts to TAK once a second."""
 
 from __future__ import annotations
 
@@ -39,12 +39,12 @@ _ADDRESS: Final = re.compile(r"(tcp|udp|tls)://[A-Za-z0-9.-]+:([0-9]{1,5})\Z")
 
 
 def feed_tak(folder: RunFolder, address: str, ended: threading.Event) -> None:
-    """Send events until the run is over, or it is enough. A connection that breaks is made again.
+    """Send events until the run is over, or ``ended`` is set. A connection that breaks is made again.
 
     Args:
-        folder: of a run whose scenario has an ``[anchor]``.
+        folder: the folder of a run whose scenario has an ``[anchor]``.
         address: ``tcp://HOST:PORT``, or the same with ``udp`` or ``tls``.
-        ended: set when it is enough.
+        ended: the caller sets this event to stop the feed.
 
     Raises:
         ScenarioFault: address or anchor does not fit, PyTAK is not installed, or TAK does not answer at first.
@@ -88,7 +88,7 @@ class _HeardTeam:
         self._talk_events = TalkEvents(self._mission, self._anchor, self._building)
 
     async def listen(self) -> None:
-        """Read the team's messages, without end. It goes on while TAK does not answer, so none is taken for new."""
+        """Read the team's messages for ever, even while TAK does not answer, so that no old one is taken for new."""
         while True:
             for event in self._inbox.wait(0.0):
                 if event is not None:
@@ -96,7 +96,7 @@ class _HeardTeam:
             await asyncio.sleep(SENDS_S / LOOKS)
 
     def events(self) -> list[bytes]:
-        """What TAK must be told now."""
+        """Return the events that TAK has to get now."""
         now_s = self._clock.now_s()
         unix_s = self._clock.wall_s()
         lines = self._talk.lines
@@ -119,10 +119,11 @@ async def _send_all(
     except ConnectionError as problem:
         raise ScenarioFault(f"--to {address}: {problem}") from problem
     tell(f"Sending the mission to {address}. Ctrl-C ends it.")
+
     try:
         while not is_over():
             if (await asyncio.wait([listening], timeout=SENDS_S))[0]:
-                listening.result()  # raises what has ended it
+                listening.result()  # raises the exception that has ended the task
             try:
                 if link is None:
                     link = await connect()

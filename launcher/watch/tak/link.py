@@ -25,7 +25,7 @@ _OTHER_NAME: Final = (62, 64)
 
 
 class TakLink:
-    """A connection to TAK. What TAK says on it is read and dropped, or a server would close it."""
+    """A connection to TAK. Incoming data is read and dropped, because a server would otherwise close the connection."""
 
     def __init__(self, worker: Any, reader: asyncio.StreamReader | None) -> None:
         self._worker = worker
@@ -36,11 +36,11 @@ class TakLink:
         """Connect to ``tcp://``, ``udp://`` or ``tls://HOST:PORT``, with PyTAK's settings for TLS.
 
         Raises:
-            ConnectionError: it fails; the text says why, and what to do.
+            ConnectionError: the connection fails. The text says why, and what to do.
             ScenarioFault: PyTAK is not installed.
         """
         try:
-            with warnings.catch_warnings(action="ignore"):  # of parts that are not used here
+            with warnings.catch_warnings(action="ignore"):  # PyTAK warns about parts that are not used here
                 import pytak
         except ModuleNotFoundError as problem:
             raise ScenarioFault(f"this needs the module pytak; {EXTRAS['pytak']}") from problem
@@ -67,14 +67,14 @@ class TakLink:
                 await self._worker.send_data(event)
 
     def close(self) -> None:
-        """Hang up."""
+        """Close the connection."""
         if self._reading is not None:
             self._reading.cancel()
         self._worker.writer.close()
 
 
 def _explain(problem: Exception) -> str:
-    """Why a connection has failed, and what to do."""
+    """Return a text on why a connection has failed, and what to do."""
     cause = problem.__cause__
     if not isinstance(cause, ssl.SSLCertVerificationError):
         return f"cannot connect ({str(problem) or 'no answer'}); check the address, and that TAK listens"

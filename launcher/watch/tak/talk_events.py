@@ -28,18 +28,19 @@ CANCELS: Final = 5
 ROOM: Final = "All Chat Rooms"
 
 _NO_XML: Final = re.compile("[^\t\n\r -\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
-"""A server closes the connection at a sign that XML 1.0 does not allow."""
+"""Matches the characters that XML 1.0 does not allow. A server closes the connection when it gets one."""
 
 
 class TalkEvents:
-    """Says what one connection to TAK must be told of the texts. A pure core.
+    """Decides which events about the texts one connection to TAK has to get. It does no input or output.
 
-    A new connection needs a new one, because nobody knows what TAK got before a break. A text keeps its identifier.
+    A new connection needs a new instance, because nobody knows what TAK got before a break. A text keeps its
+    identifier.
 
     Args:
-        mission: the team's.
-        anchor: places its map.
-        building: None on a single floor.
+        mission: the team's mission.
+        anchor: places the team's map on the globe.
+        building: the building; None on a single floor.
     """
 
     def __init__(self, mission: Mission, anchor: GeographicAnchor, building: Building | None = None) -> None:
@@ -51,11 +52,11 @@ class TalkEvents:
         """Caller → how often the end of their emergency has been sent."""
 
     def calling(self, lines: Sequence[TextLine]) -> set[str]:
-        """Who has a mayday that no operator has ended."""
+        """Return the callers who have a mayday that no operator has ended."""
         return {caller for caller, calls in self._maydays(lines).items() if not all(call.ending for call in calls)}
 
     def due(self, lines: Sequence[TextLine], locate: Callable[[str], PersonPlace], unix_s: float) -> list[bytes]:
-        """The events to be sent now, each an XML document: every emergency that stands, and what is new.
+        """Return the events to be sent now, each an XML document: every open emergency, and all that is new.
 
         Args:
             lines: the texts at the base station, the oldest first.
@@ -80,7 +81,7 @@ class TalkEvents:
         return maydays
 
     def _author(self, line: TextLine) -> str:
-        """The peer that a text comes from; the sending program if a crew's text comes from no person's peer."""
+        """Return the peer that a text comes from, or the sending program if a crew's text comes from no person."""
         if line.state != "received":
             return self._mission.base_station.name
         if line.agents:
@@ -91,7 +92,7 @@ class TalkEvents:
         return self._mission.epoch_unix_s + time_s / self._mission.real_time_factor
 
     def _event(self, uid: str, kind: str, place: PersonPlace, unix_s: float) -> tuple[Element, Element]:
-        """An event and its detail. Without a position it stands at the base station, with an unknown error."""
+        """Return an event and its detail. Without a position it is placed at the base station, with unknown error."""
         disc = place.mark
         center, error_m = (self._mission.base_station.start, None) if disc is None else (disc.center, disc.radius_m)
         event = make_event(uid, kind, on_globe(self._anchor, center, self._building), error_m, unix_s, LASTS_S)
@@ -103,9 +104,11 @@ class TalkEvents:
         event, detail = self._event(f"{uid}-9-1-1", "b-a-o-tbl", place, unix_s)
         SubElement(detail, "link", uid=uid, type=TYPES["tracked_agent"], relation="p-p")
         is_unknown = place.mark is None
-        SubElement(detail, "contact", callsign=f"{name}: MAYDAY{', position unknown' * is_unknown}{warn_of(place)}")
+        unknown = ", position unknown" if is_unknown else ""
+        SubElement(detail, "contact", callsign=f"{name}: MAYDAY{unknown}{warn_of(place)}")
         SubElement(detail, "emergency", type="911 Alert").text = name
-        where = place.text + " This mark is at the base station." * is_unknown
+
+        where = f"{place.text} This mark is at the base station." if is_unknown else place.text
         called, now = (time_text(at_s)[11:19] for at_s in (self._wall_s(call.at_s), unix_s))
         answer = "acknowledged" if call.acknowledgement else "not acknowledged"
         remarks = f"Mayday at {called} UTC, {answer}. At {now} UTC: {where} {call.text}"
@@ -124,12 +127,14 @@ class TalkEvents:
             if line.id in self._chatted or line.state in ("sending", "refused"):
                 continue
             self._chatted.add(line.id)
+
             author = self._author(line)
             is_own = line.state != "received"
             uid = uid_of(self._mission, author)
             sent_unix_s = self._wall_s(line.at_s)
             message = str(uuid.uuid5(uuid.NAMESPACE_OID, f"{uid}/{sent_unix_s!r}/{line.id}"))
             event, detail = self._event(f"GeoChat.{uid}.{ROOM}.{message}", "b-t-f", locate(author), unix_s)
+
             chat = SubElement(
                 detail,
                 "__chat",
@@ -143,6 +148,7 @@ class TalkEvents:
             SubElement(chat, "chatgrp", uid0=uid, uid1=ROOM, id=ROOM)
             kind = TYPES["base_station" if is_own else "tracked_agent"]
             SubElement(detail, "link", uid=uid, type=kind, relation="p-p")
+
             remarks = SubElement(detail, "remarks", source=f"BAO.F.ATAK.{uid}", to=ROOM, time=time_text(sent_unix_s))
             head = f"To {', '.join(line.agents)}: " if is_own and line.agents else ""
             head = "MAYDAY: " if line.channel == MAYDAY and not is_own else head

@@ -17,14 +17,14 @@ TRUST_PASSWORD: Final = "PYTAK_TLS_CA_PASSWORD"
 SERVER_NAME: Final = "PYTAK_TLS_SERVER_EXPECTED_HOSTNAME"
 
 USUAL_PASSWORD: Final = "atakatak"
-"""TAK's tools protect the files of a client package with it, unless they are told another."""
+"""The default password with which TAK's tools protect the files of a client package."""
 
 
 def tls_settings(environment: Mapping[str, str], scratch: Path) -> dict[str, str]:
-    """PyTAK's settings for TLS. Without a trust store, the issuers in the client's own file are trusted.
+    """Return PyTAK's settings for TLS. Without a trust store, the issuers in the client's own file are trusted.
 
     Args:
-        environment: has the user's settings, under PyTAK's names.
+        environment: the user's settings, under PyTAK's names.
         scratch: a private folder for the converted files, which must stay while connections are made.
 
     Raises:
