@@ -1,4 +1,4 @@
-"""How does the thesis do it? A team loads these references only if its scenario asks for one.
+"""The thesis' methods, as reference implementations. A team loads them only if its scenario asks for one.
 
 Start with :mod:`agents.thesis.policy`.
 """

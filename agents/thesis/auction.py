@@ -6,11 +6,10 @@ time and beside their control loops. The best offer is the chain that the leader
 ``"one-edge"`` (thesis §3.6, algorithm 7). The leader's plan uses it instead of that search.
 
 An auction closes when all have bid, and after :data:`OPEN_S` at the latest. Late bids are dropped; the next auction
-follows soon. Lots and bids are repeated, so that lost messages cost only time. The team drives on meanwhile, and the
-plan after the auction begins where the robots are by then.
+follows soon. Lots and bids are repeated, so that lost messages cost only time.
 
-The team goes on while an auction is open: to hold it until the auction closes would break the chain for several per
-cent of the time when messages are lost.
+The team drives on while an auction is open, and the plan after the auction begins where the robots are by then. Holding
+the team until the auction closes would break the chain for several per cent of the time when messages are lost.
 """
 
 from __future__ import annotations
@@ -30,8 +29,10 @@ from agents.thesis.deployments.of_roadmap import deployments_of
 from protocol.messages import Auction, Authority, Bid, Offer
 
 DESCRIBING: Final = "describing what is auctioned"
+"""Name of the job that builds the auction lot, beside the control loop."""
+
 BIDDING: Final = "looking for an offer"
-"""Names of the jobs beside the control loop."""
+"""Name of the job that searches for offers, beside the control loop."""
 
 OPEN_S: Final = 0.25
 """Longest time that an auction is open."""
@@ -41,22 +42,22 @@ AGAIN_S: Final = 0.08
 
 
 class LotPlanner(Protocol):
-    """The part of ``Planners`` that is used here. Pure, so that jobs can run it."""
+    """The part of ``Planners`` that is used here. Its methods are pure, so that jobs can run them."""
 
     def auction_lot(self, request: PlanRequest) -> AuctionLot:
-        """What to auction before the leader plans."""
+        """Return the lot to auction before the leader plans."""
 
     def bid(self, auction_lot: AuctionLot, bidder: str) -> tuple[Offer, ...]:
         """The offers of one bidder."""
 
 
 @dataclass(slots=True)
-class _Held:
+class _OpenAuction:
     """An open auction of this peer."""
 
     number: int = -1
     auction_lot: AuctionLot | None = None
-    """None until the job has described it."""
+    """The lot; None until the job has built it."""
     bidders: frozenset[str] = frozenset()
     bids: dict[str, tuple[Offer, ...]] = field(default_factory=dict)
     closes_s: float = math.inf
@@ -67,18 +68,18 @@ class PresentLots:
     """Makes lots and bids on the present map.
 
     Args:
-        planner: returns the team planner of that map.
+        planner: returns the team planner of the present map.
     """
 
     def __init__(self, planner: Callable[[], TeamPlanner]) -> None:
         self._planner = planner
 
     def auction_lot(self, request: PlanRequest) -> AuctionLot:
-        """What to auction before the leader plans for the same request."""
+        """Return the lot to auction before the leader plans for the same request."""
         planner = self._planner()
-        told = planner.situation_of(request)
+        situation = planner.situation_of(request)
         deployments = deployments_of(planner.roadmap)
-        return deployments.auction_lot(told.whereabouts, told.robots, told.previous, told.obstacles)
+        return deployments.auction_lot(situation.whereabouts, situation.robots, situation.previous, situation.obstacles)
 
     def bid(self, auction_lot: AuctionLot, bidder: str) -> tuple[Offer, ...]:
         """The offers of one bidder."""
@@ -89,7 +90,7 @@ class Auctioneer:
     """Bids in the leader's auctions, and holds auctions while this peer leads.
 
     Args:
-        allegiance: tells whose auctions count, and whether this peer leads.
+        allegiance: says whose auctions count, and whether this peer leads.
         planner: this peer's planner.
         base: name of the base station.
     """
@@ -103,12 +104,12 @@ class Auctioneer:
         self._planner = planner
         self._base = base
         self._name = allegiance.name
-        self._numbers = self._said = 0
-        self._held: _Held | None = None
+        self._numbers = self._sequence = 0
+        self._held: _OpenAuction | None = None
         self._bids: Bids | None = None
         """Outcome of an auction that has closed, until the leader takes it."""
         self._closed = False
-        """Whether one has closed during the present event."""
+        """Whether an auction has closed during the present event."""
         self._wanted: tuple[int, int, AuctionLot] | None = None
         """Epoch, number and lot of the latest auction, until a job searches for offers."""
         self._bidding: tuple[int, int] | None = None
@@ -120,7 +121,7 @@ class Auctioneer:
 
     @property
     def next_s(self) -> float:
-        """When the open auction is repeated or closes; at once if one has just closed, so that the leader plans."""
+        """The time at which the open auction is repeated or closes; at once after it closes, so the leader plans."""
         if self._closed:
             return AT_ONCE_S
         return math.inf if self._held is None else min(self._held.again_s, self._held.closes_s)
@@ -132,11 +133,11 @@ class Auctioneer:
 
     def hold(self, request: PlanRequest) -> list[Effect]:
         """Begin an auction before the leader plans; only when not :attr:`busy`."""
-        self._held = _Held()
+        self._held = _OpenAuction()
         return [Compute(DESCRIBING, self._planner.auction_lot, (request,))]
 
     def take(self) -> Bids | None:
-        """The outcome of a closed auction, once; without offers if the auction could not be held."""
+        """Return the outcome of a closed auction, once. It has no offers if the auction could not be held."""
         bids = self._bids
         self._bids = None
         return bids
@@ -146,6 +147,7 @@ class Auctioneer:
         self._closed = False
         if self._bids is not None and not self._allegiance.leads(now_s):
             self._bids = None
+
         match event:
             case Heard(_, envelope) if isinstance(envelope.body, Auction):
                 self._hear(envelope.body, envelope.sender, envelope.incarnation, now_s)
@@ -155,12 +157,14 @@ class Auctioneer:
                 self._open(event, now_s)
             case JobDone(job=name) if name == BIDDING:
                 self._offer(event)
+
         held = self._held
         if held is not None and held.auction_lot is not None:
             if now_s >= held.closes_s or held.bids.keys() >= held.bidders or not self._allegiance.leads(now_s):
                 self._close(held)
             elif now_s >= held.again_s:
-                self._say(held, now_s)
+                self._publish(held, now_s)
+
         self._look_for_an_offer()
         effects = self._effects
         self._effects = []
@@ -175,24 +179,23 @@ class Auctioneer:
         if done.failure or term is None:
             self._close(held)
             return
+
         auction_lot: AuctionLot = done.result
         self._numbers += 1
-        held.number, held.auction_lot, held.bidders = (
-            self._numbers,
-            auction_lot,
-            frozenset((self._base, *auction_lot.robots)),
-        )
+        held.number = self._numbers
+        held.auction_lot = auction_lot
+        held.bidders = frozenset((self._base, *auction_lot.robots))
         held.closes_s = now_s + OPEN_S
         self._wanted = (term.epoch, held.number, auction_lot)
-        self._say(held, now_s)
+        self._publish(held, now_s)
 
-    def _say(self, held: _Held, now_s: float) -> None:
+    def _publish(self, held: _OpenAuction, now_s: float) -> None:
         term = self._allegiance.term
         warrant = self._allegiance.warrant(now_s)
         held.again_s = now_s + AGAIN_S
         if term is not None and warrant is not None and held.auction_lot is not None:
-            self._said += 1
-            authority = Authority(epoch=term.epoch, leader=self._name, sequence=self._said)
+            self._sequence += 1
+            authority = Authority(epoch=term.epoch, leader=self._name, sequence=self._sequence)
             self._effects.append(Publish(to_auction(held.auction_lot, held.number, authority, warrant)))
 
     def _hear(self, auction: Auction, sender: str, incarnation: int, now_s: float) -> None:
@@ -211,13 +214,13 @@ class Auctioneer:
 
     def _look_for_an_offer(self) -> None:
         if self._wanted is not None and self._bidding is None:
-            *order, auction_lot = self._wanted
-            self._bidding = (order[0], order[1])
+            epoch, number, auction_lot = self._wanted
+            self._bidding = (epoch, number)
             self._wanted = None
             self._effects.append(Compute(BIDDING, self._planner.bid, (auction_lot, self._name)))
 
     def _offer(self, done: JobDone) -> None:
-        """Bid what the job has found."""
+        """Bid the offers that the job has found."""
         order = self._bidding
         self._bidding = None
         if done.failure or order is None:
@@ -238,14 +241,14 @@ class Auctioneer:
         if bidder in held.bidders and all(self._is_sound(offer, held) for offer in bid.offers):
             held.bids[bidder] = bid.offers
 
-    def _is_sound(self, offer: Offer, held: _Held) -> bool:
+    def _is_sound(self, offer: Offer, held: _OpenAuction) -> bool:
         """Whether an offer names an aim of the auction, and robots of the lot, each once."""
         assert held.auction_lot is not None
         relays = [relay.robot for relay in offer.relays]
         known = len(set(relays)) == len(relays) and all(robot in held.auction_lot.robots for robot in relays)
         return offer.aim < len(held.auction_lot.aims) and known and bool(relays)
 
-    def _close(self, held: _Held) -> None:
+    def _close(self, held: _OpenAuction) -> None:
         """Close the auction, and keep its outcome until the leader takes it."""
         self._held = None
         missed = held.bidders - held.bids.keys()

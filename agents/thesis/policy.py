@@ -2,7 +2,7 @@
 
 The tree of lines of sight joins all robots, the base station and the goal. It starts as a line. For each new goal at
 most one of its links changes, at the least cost (algorithm 7); only if no such tree exists, all trees are searched.
-Nobody looks after the chain while the person and the robots are on their ways.
+The chain is not maintained while the person and the robots are moving.
 """
 
 from __future__ import annotations
@@ -26,13 +26,13 @@ FIRST_ROBOT = 2
 """Numbers of the nodes in the tree."""
 
 MOST_FOR_ALL_TREES: Final = 10
-"""With more robots, a search over all trees takes too long; then the cheapest chain has to do."""
+"""Greatest number of robots for a search over all trees. With more robots, that search takes too long."""
 
 
 class ThesisPolicy:
     """Redeploys the team for each goal of the person, as the thesis does in §4.4.2.
 
-    Of a person who announces no goal, each place out of the chain's sight is a new one.
+    For a person who announces no goal, each position out of the chain's sight counts as a new goal.
     """
 
     def __init__(self, site: Site) -> None:
@@ -40,7 +40,7 @@ class ThesisPolicy:
         self._links = DEPLOYMENTS.chain.metres_per_weight * site.links.weights
 
     def plan(self, situation: Situation) -> Posts:
-        """The posts for the present goal, which stay the same until there is another."""
+        """Return the posts for the present goal. They stay the same until the goal changes."""
         known: Posts | None = situation.notes.get("posts")
         goal = situation.agent if situation.way is None else _point(situation.way[-1])
         if known is not None and set(situation.notes["team"]) != set(situation.robots):
@@ -49,6 +49,7 @@ class ThesisPolicy:
             last = [self._site.base, *known.relays.values()][-1]
             if goal == situation.notes["goal"] or (situation.way is None and self._site.joins(last, goal)):
                 return known
+
         posts = self._redeploy(situation, goal)
         if posts is None:
             return known or Posts(situation.relays)
@@ -56,12 +57,13 @@ class ThesisPolicy:
         return posts
 
     def _redeploy(self, situation: Situation, goal: Point) -> Posts | None:
-        """The cheapest redeployment for a goal; None if there is none. Its tree is noted."""
+        """Return the cheapest redeployment for a goal, and note its tree; None if there is none."""
         names = list(situation.robots)
         notes = situation.notes
         move, W = self._costs(situation, goal)
         line = [BASE, *range(FIRST_ROBOT, len(move)), AGENT]
         tree = notes["tree"] if notes.get("team") == names else np.array([*pairwise(line)], dtype=np.int64)
+
         found = redeploy(move, W, search="one-edge", tree=tree)
         if found.tree is None and len(names) <= MOST_FOR_ALL_TREES:
             found = redeploy(move, W, search="exact")
@@ -71,7 +73,7 @@ class ThesisPolicy:
         return self._read(names, found.tree, found.cells)
 
     def _costs(self, situation: Situation, goal: Point) -> tuple[Floats, Floats]:
-        """What it costs each node to go to each place, (k + 2, N + 2), and each link, (N + 2, N + 2), in metres."""
+        """The costs in metres of moving each node to each place, (k + 2, N + 2), and of each link, (N + 2, N + 2)."""
         graph = self._site.links
         number = len(self._links)
         W = np.full((number + 2, number + 2), np.inf)
@@ -81,6 +83,7 @@ class ThesisPolicy:
         direct = float(graph.direct_weights(self._site.base, [goal])[0])
         W[number, number + 1] = W[number + 1, number] = DEPLOYMENTS.chain.metres_per_weight * direct
         np.fill_diagonal(W, 0.0)
+
         move = np.full((FIRST_ROBOT + len(situation.robots), number + 2), np.inf)
         move[BASE, number] = move[AGENT, number + 1] = 0.0
         for row, at in enumerate(situation.robots.values(), FIRST_ROBOT):
@@ -96,6 +99,7 @@ class ThesisPolicy:
             while place in relays and list(relays)[-1] != place:  # the path comes back to where it was
                 relays.popitem()
             relays.setdefault(place, names[node - FIRST_ROBOT])
+
         spares = {
             name: _point(positions[places[node]])
             for node, name in enumerate(names, FIRST_ROBOT)

@@ -1,4 +1,4 @@
-"""How does the thesis plan whole deployments?
+"""The thesis' planners of whole deployments.
 
 These are reference policies. A scenario selects them by ``placements``, ``search`` or ``topology``. Start with
 :mod:`agents.thesis.deployments.policy`.

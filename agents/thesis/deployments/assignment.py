@@ -1,4 +1,4 @@
-"""Which robot takes which place. Robots are alike, so an assignment exists in which nobody overtakes."""
+"""Assigns robots to positions. The robots are alike, so an assignment exists in which no robot overtakes another."""
 
 from __future__ import annotations
 
@@ -16,16 +16,16 @@ from protocol.messages import Point
 def assign(
     geodesics: GeodesicMap, robots: Mapping[str, Point], places: Sequence[Point], before: Mapping[str, Point]
 ) -> list[str]:
-    """The robot for each place that makes the sum of squared distances least.
+    """Return the robot for each position, so that the sum of squared distances is least.
 
-    The sum of distances would not do: for robots on one way it is the same whoever overtakes. The squares are least if
-    nobody does.
+    The plain sum of distances would not do: for robots on one path, it is the same whichever robot overtakes. The sum
+    of squares is least if no robot overtakes.
 
     Args:
         geodesics: shortest paths of the robots.
-        robots: their positions; at least as many as places.
-        places: the places to fill.
-        before: where each robot was sent last; it is preferred for a place near that.
+        robots: the robots' positions; at least as many as ``places``.
+        places: the positions to fill.
+        before: the last goal of each robot. A robot is preferred for a position near its last goal.
 
     Complexity: O(k n²) for k robots and n places, and a search for each robot.
     """

@@ -1,4 +1,4 @@
-"""What an auction is about: all that a bidder needs to search for chains as the leader would; to and from messages."""
+"""The auction lot, which holds all that a bidder needs to search as the leader would, and its message."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ class AuctionLot:
     """A team, its chain, and the aims that another chain could serve."""
 
     center: Point
-    """Middle of where the person may be."""
+    """The centre of the positions where the person may be."""
     aims: tuple[Aim, ...]
     robots: Mapping[str, Point]
     """Positions of the robots, in free space."""
     standing: tuple[str, ...]
     """Relays of the present chain, from the base station outward."""
     obstacles: tuple[Point, ...] = ()
-    """Places of lost robots, where nobody else can stand."""
+    """Positions of lost robots, where no other robot can stand."""
 
 
 def to_auction(auction_lot: AuctionLot, number: int, authority: Authority, warrant: Warrant) -> Auction:
@@ -57,14 +57,15 @@ def from_auction(auction: Auction) -> AuctionLot:
     """The auction lot of a message.
 
     Raises:
-        ValueError: an aim has not one share for each place, or shares that do not add up to 1; or a relay of the chain
-            appears twice, or has no position.
+        ValueError: an aim does not have one share for each position, or its shares do not add up to 1; or a relay of
+            the chain appears twice, or has no position.
     """
     robots = {placement.robot: placement.position for placement in auction.robots}
     if unknown := [name for name in auction.standing if name not in robots]:
         raise ValueError(f"{unknown[0]} is a relay of the chain, but its position is missing")
     if len(set(auction.standing)) < len(auction.standing):
         raise ValueError("a robot appears twice among the relays of the chain")
+
     aims = []
     for aim in auction.aims:
         if len(aim.places) != len(aim.shares):

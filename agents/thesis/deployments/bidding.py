@@ -1,4 +1,4 @@
-"""Bids for the next tree: what one bidder offers, and which offers win.
+"""Bids for the next tree: the offers of one bidder, and the choice of the winning offers.
 
 An auction divides the search ``"one-edge"`` of :mod:`agents.thesis.deployments.proposals` among the team: each bidder
 examines the trees that replace one of its own links (:mod:`planning.trees.own_edges`).
@@ -43,7 +43,7 @@ class Bidder(Proposer):
         finds.
 
         Args:
-            auction_lot: what the auction is about.
+            auction_lot: the team, its chain and the aims.
             base: name of the base station.
             agent: name of the person.
             bidder: name of the bidder.
@@ -57,6 +57,7 @@ class Bidder(Proposer):
             for node, edge in edges.items()
             if names[node] == bidder or (node == AGENT and names[edge[0] + edge[1] - AGENT] == bidder)
         ]
+
         drive = self._drives(order, auction_lot.robots, auction_lot.obstacles)
         offers = []
         for number, aim in enumerate(auction_lot.aims):
@@ -81,9 +82,9 @@ class Bidder(Proposer):
         return tuple(offers)
 
     def award(self, bids: Bids, robots: Collection[str]) -> list[Proposal]:
-        """The best offer for each aim. Nobody offers a chain without relays, so these are added here.
+        """Return the best offer for each aim. No bidder offers a chain without relays, so these are added here.
 
-        An offer counts only if its relays stand at placements that this peer knows, too, and see what it claims.
+        An offer counts only if its relays stand at placements that this peer also knows, and see what the offer claims.
 
         Args:
             bids: the outcome of an auction.
@@ -94,12 +95,13 @@ class Bidder(Proposer):
             direct = self._direct(aim)
             offers = [
                 (offer, name)
-                for name, those in bids.offers.items()
-                for offer in those
+                for name, bidder_offers in bids.offers.items()
+                for offer in bidder_offers
                 if offer.aim == number
                 and all(relay.robot in robots for relay in offer.relays)
                 and self._holds(offer, aim)
             ]
+
             if direct is not None:
                 won.append(direct)
             elif offers:
@@ -109,7 +111,9 @@ class Bidder(Proposer):
                 why = structs.replace(
                     aim.why, whole=offer.whole, seen=seen, bidder=bidder, added=offer.added, removed=offer.removed
                 )
-                won.append(Proposal(offer.relays, True, why, offer.cost, offer.total_cost_m))
+                won.append(
+                    Proposal(offer.relays, complete=True, why=why, cost=offer.cost, total_cost_m=offer.total_cost_m)
+                )
         return won
 
     def _holds(self, offer: Offer, aim: Aim) -> bool:
@@ -126,7 +130,7 @@ class Bidder(Proposer):
 
     @cached_property
     def _places(self) -> dict[Point, int]:
-        """Position → placement. Positions survive the wire to the last bit."""
+        """Position → the index of its placement. Messages carry positions exactly, to the last bit."""
         return {(x, y): place for place, (x, y) in enumerate(self._graph.positions.tolist())}
 
     def _find_near(

@@ -8,8 +8,8 @@ broken while they drive. So this planner compares several proposals:
 - the cheapest chain (:mod:`agents.thesis.deployments.proposals`) for where the person may be now, and for where they
   may be some metres on.
 
-A rollout (:mod:`agents.thesis.deployments.rollout`) follows each proposal along the ways that the person may take. The
-planner chooses the one under which the chain holds longest.
+A rollout (:mod:`agents.thesis.deployments.rollout`) follows each proposal along the paths that the person may take. The
+planner chooses the proposal under which the chain holds longest.
 
 The other robots are spares. One of them accompanies the person, so that at the next corner the chain grows by a robot
 that is there already; the others stay where they are (:mod:`agents.thesis.deployments.spares`).
@@ -60,16 +60,16 @@ PlacementKind: TypeAlias = Literal["cells", "points"]
 LinkEnds: TypeAlias = tuple[tuple[Point, Point], ...]
 
 REPLACED_M: Final = 0.3
-"""A router within this distance of a relay does that relay's work."""
+"""A router within this distance of a relay replaces that relay."""
 
 KEPT_PLANNERS: Final = 4
-"""Planners for other routers that are kept."""
+"""Number of cached planners for other sets of routers."""
 
 
 class DeploymentPlanner:
     """Plans deployments between a fixed base station and one person.
 
-    A mission builds one, from a compiled map. Every answer is a function of its arguments alone.
+    A mission builds one planner, from a compiled map. Every result is a function of the method's arguments alone.
 
     Args:
         environment: the map as drawn, which decides on lines of sight.
@@ -77,29 +77,29 @@ class DeploymentPlanner:
         robot_radius_m: radius of the robots' discs, metres.
         decomposition: kind of cells; ignored if placements are points.
         placements: ``"cells"``: relays stand in cells that see each other wholly. ``"points"``: they stand at corners
-            and on a grid, with exact lines of sight, and fewer relays do.
+            and on a grid, with exact lines of sight, and fewer relays suffice.
         search: how to find chains (:mod:`agents.thesis.deployments.proposals`).
-        spacing_m: pitch of the grid of points, metres; None: one that suits the map.
+        spacing_m: spacing of the grid of points, metres; None chooses one that suits the map.
         base_name: name of the base station.
         agent_name: name of the person.
         robot_speed_m_s: speed of the robots in rollouts.
         agent_speed_m_s: greatest speed of the person.
         range_bound_m: range bound: the greatest error of a range to the person.
-        margin_m: how far a robot may be from its place; ``environment`` is the map in which sight holds all the same
-            (:mod:`planning.environment.certain_sight`).
-        radio: by which links are weighed; needs points. None: they cost the usual.
-        routers: relays that are no robots: name → where it stands, metres.
-        may_end_at_router: whether a chain may end at one, which ranges nobody.
-        redundancy: 2: spares make a second way to the person, which shares no relay with the chain.
-        spares_joined: whether spares wait in sight of the chain, as radio ends at walls.
+        margin_m: greatest distance of a robot from its planned position. ``environment`` must be the map in which sight
+            holds despite this margin (:mod:`planning.environment.certain_sight`).
+        radio: the model by which links are weighed; needs points. With None, links have their usual cost.
+        routers: the name of each router → its position, metres.
+        may_end_at_router: whether a chain may end at a router, which ranges nobody.
+        redundancy: with 2, spares make a second route to the person, which shares no relay with the chain.
+        spares_joined: whether spares wait in sight of the chain, because radio ends at walls.
         max_link_m: greatest length of a link.
-        radio_links: decides on links in the place of sight; needs points.
+        radio_links: decides on links instead of sight; needs points.
         lanes: where robots can be in narrow doors (:mod:`planning.world.door_lanes`).
 
     Raises:
         NoChain: the base station is outside the map.
         TooManyCells: the map has more cells than the constants allow.
-        UnfitSpacing: ``spacing_m`` is no positive distance, or gives too many points.
+        UnfitSpacing: ``spacing_m`` is not a positive distance, or gives too many points.
         ValueError: the map has no room for such robots around the base station.
     """
 
@@ -130,6 +130,7 @@ class DeploymentPlanner:
     ) -> None:
         if not environment.contains([base])[0]:
             raise NoChain(f"{describe_place(base)} is outside the map")
+
         self._environment = environment
         self._base = base
         self._margin_m = margin_m
@@ -137,6 +138,7 @@ class DeploymentPlanner:
         self._agent_name = agent_name
         self._robot_speed_m_s = robot_speed_m_s
         self._agent_speed_m_s = agent_speed_m_s
+
         compiled = CompiledMap(environment, decomposition, robot_radius_m, containing=base, lanes=lanes)
         if placements == "cells":
             _check_number(compiled)
@@ -149,6 +151,7 @@ class DeploymentPlanner:
         """Says which positions are linked without a router."""
         self.graph = limit_links(self.graph, self.links)
         self._geodesics = self.graph.geodesics
+
         apart_m = 2 * (robot_radius_m + margin_m) + constants.DEPLOYMENTS.apart_m
         self._range = partial(
             RangingPlaces,
@@ -181,11 +184,12 @@ class DeploymentPlanner:
             refuges=self.graph.positions,
             speed_ratio=robot_speed_m_s / agent_speed_m_s,
         )
-        self._others: dict[tuple[frozenset[tuple[str, Point]], LinkEnds], DeploymentPlanner] = {}
-        self._count_with(routers or {}, ())
 
-    def _count_with(self, routers: Mapping[str, Point], dead_links: LinkEnds) -> None:
-        """Build all that depends on where routers are, and which links are dead."""
+        self._others: dict[tuple[frozenset[tuple[str, Point]], LinkEnds], DeploymentPlanner] = {}
+        self._use_routers(routers or {}, ())
+
+    def _use_routers(self, routers: Mapping[str, Point], dead_links: LinkEnds) -> None:
+        """Build everything that depends on the routers' positions and on the dead links."""
         self._routers = dict(routers)
         self._dead_links = dead_links
         self.links = replace(self.links, dead=dead_links)
@@ -195,7 +199,7 @@ class DeploymentPlanner:
         self._waiting = self._wait(ranging_places=ranging_places, most_relays=self.most_relays_needed())
 
     def among(self, routers: Mapping[str, Point] | None, dead_links: LinkEnds | None = None) -> DeploymentPlanner:
-        """The planner of the same team with other routers or dead links (None: the same). It shares all else."""
+        """Return this team's planner for other routers or dead links (None keeps them). It shares everything else."""
         routers = self._routers if routers is None else routers
         dead_links = self._dead_links if dead_links is None else dead_links
         if (routers, dead_links) == (self._routers, self._dead_links):
@@ -205,7 +209,7 @@ class DeploymentPlanner:
             if len(self._others) >= KEPT_PLANNERS:
                 del self._others[next(iter(self._others))]
             self._others[key] = other = copy(self)
-            other._count_with(routers, dead_links)
+            other._use_routers(routers, dead_links)
         return self._others[key]
 
     def cheapest_relays(
@@ -231,7 +235,7 @@ class DeploymentPlanner:
         return needed
 
     def _in_sight(self, points: Sequence[Point]) -> Floats:
-        """The points (n, 2) of a person, which may be nearer to a wall than sight is planned."""
+        """Return a person's points (n, 2), pulled into the map in which sight is planned."""
         return pulled_inside(self._environment, points) if self._margin_m else np.array(points)
 
     def most_relays_needed(self) -> int:
@@ -251,15 +255,15 @@ class DeploymentPlanner:
         Args:
             agent: whereabouts of the person.
             robots: positions of the robots that take part.
-            previous: the plan that stands; None before the first.
-            obstacles: places where lost robots may stand.
+            previous: the plan in force; None before the first.
+            obstacles: positions where lost robots may stand.
             bids: offers of an auction of :meth:`auction_lot`. With None, or if nobody offers a chain, the planner
                 searches for chains itself.
 
         Returns:
-            A plan that gives each of ``robots`` exactly one place.
+            A plan that gives each of ``robots`` exactly one position.
 
-        Complexity: O(k N²) for each aim, k robots and N placements; then O(p t k² s) for t moments on p ways and
+        Complexity: O(k N²) for each aim, k robots and N placements; then O(p t k² s) for t moments on p paths and
         the s triangles that a line of sight passes.
         """
         now = agent.aims[0]
@@ -268,16 +272,18 @@ class DeploymentPlanner:
             waiting = tuple(Placement(robot=name, position=place, spare=True) for name, place in robots.items())
             why = ChainReason(agent=agent.center, off_map=not self._environment.contains([agent.center])[0])
             return Plan(placements=waiting, edges=(), cost=0.0, relays_needed=0, why=why)
+
         robots = {name: self._inside(place) for name, place in robots.items()}
         relays = () if previous is None else previous.relays
         standing = self._standing(agent, robots, relays, previous)
         names = [relay.robot for relay in relays if relay.robot in robots]
+
         new = [] if bids is None else self.proposer.award(bids, robots)
         new = new or self.proposer.chains(agent, robots, names, obstacles)
         chosen = self._best(standing, new or [self.proposer.outward(now, robots, obstacles)], agent, robots)
         return self._complete(chosen, agent, robots, needed, previous, obstacles)
 
-    def _second_way(
+    def _second_chain(
         self,
         chosen: Proposal,
         used: Sequence[Router],
@@ -286,15 +292,17 @@ class DeploymentPlanner:
         previous: Plan | None,
         obstacles: Sequence[Point],
     ) -> tuple[Placement, ...]:
-        """Places of spares that make another chain, without relays of the chosen one; none if they do not suffice."""
+        """Return placements of spares for a second chain that shares no relay with the chosen one; none if too few."""
         if self._redundancy < 2 or not chosen.complete or not (chosen.relays or used):
             return ()
+
         taken = [*obstacles, *(relay.position for relay in chosen.relays)]
         names = {router.name for router in used}
         other = self.among({name: place for name, place in self._routers.items() if name not in names})
         before = () if previous is None else tuple(structs.replace(one, spare=False) for one in previous.second_way)
         clear = all(math.dist(relay.position, place) > self._waiting.apart_m for relay in before for place in taken)
         standing = other._standing(agent, spares, before, previous) if before and clear else None
+
         kept = [relay.robot for relay in before if relay.robot in spares]
         new = other.proposer.chains(agent, spares, kept, taken)
         if not new:
@@ -304,7 +312,7 @@ class DeploymentPlanner:
     def auction_lot(
         self, agent: Whereabouts, robots: Mapping[str, Point], previous: Plan | None, obstacles: Sequence[Point] = ()
     ) -> AuctionLot:
-        """What to auction before :meth:`plan` is asked the same question."""
+        """Return the lot to auction before :meth:`plan` is called with the same arguments."""
         relays = () if previous is None else previous.relays
         inside = {name: self._inside(place) for name, place in robots.items()}
         standing = tuple(relay.robot for relay in relays if relay.robot in robots)
@@ -333,7 +341,14 @@ class DeploymentPlanner:
         is_cut = not LinkModel(self._environment, dead=self._dead_links).carries(places[:-1], places[1:]).all()
         if not (sees or self.routing.reaches(last, agent)) or is_cut:
             return None
-        return Proposal(relays, True, previous.why, previous.cost, previous.total_cost_m, previous.lower_bound_m)
+        return Proposal(
+            relays,
+            complete=True,
+            why=previous.why,
+            cost=previous.cost,
+            total_cost_m=previous.total_cost_m,
+            lower_bound_m=previous.lower_bound_m,
+        )
 
     def _best(
         self, standing: Proposal | None, new: list[Proposal], agent: Whereabouts, robots: Mapping[str, Point]
@@ -353,21 +368,21 @@ class DeploymentPlanner:
         )
         different = {proposal.relays: proposal for proposal in reversed(new)}
 
-        def worth_of(relays: tuple[Placement, ...]) -> float:
-            return rollout.worth(relays) - self._lost_on_air(relays, agent)
+        def value_of(relays: tuple[Placement, ...]) -> float:
+            return rollout.worth(relays) - self._transmission_cost_s(relays, agent)
 
-        worth = {relays: worth_of(relays) for relays in different}
+        worth = {relays: value_of(relays) for relays in different}
         best = max(worth, key=lambda relays: worth[relays])
         if standing is None:
             return different[best]
-        stands = worth_of(standing.relays)
+        stands = value_of(standing.relays)
         if worth[best] > stands + constants.DEPLOYMENTS.chain.keeping_s:
             return different[best]
         freed = [relays for relays in worth if worth[relays] > stands and self._left_behind(standing, relays, agent)]
         return different[max(freed, key=lambda relays: worth[relays])] if freed else standing
 
-    def _lost_on_air(self, relays: tuple[Placement, ...], agent: Whereabouts) -> float:
-        """What the transmissions of a chain cost it, in seconds for which it holds; 0 unless radio weighs the links."""
+    def _transmission_cost_s(self, relays: tuple[Placement, ...], agent: Whereabouts) -> float:
+        """The cost of a chain's transmissions, in seconds of contact; 0 unless links are weighed by radio."""
         if self._radio is None:
             return 0.0
         stops = self.routing.stops(_stops(relays), agent)
@@ -375,7 +390,7 @@ class DeploymentPlanner:
         return constants.DEPLOYMENTS.chain.transmission_s * float(transmissions(self._radio, lengths_m).sum())
 
     def _left_behind(self, standing: Proposal, kept: tuple[Placement, ...], agent: Whereabouts) -> bool:
-        """Whether these are relays of the standing chain, and all its others are replaced, or far from the person."""
+        """Whether ``kept`` is part of the standing chain, whose other relays are replaced or far from the person."""
         others = set(standing.relays) - set(kept)
         if not others or not set(kept) < set(standing.relays):
             return False
@@ -394,13 +409,15 @@ class DeploymentPlanner:
         previous: Plan | None,
         obstacles: Sequence[Point],
     ) -> Plan:
-        """The plan of the chosen chain, with a place for each spare."""
+        """Return the plan of the chosen chain, with a position for each spare."""
         relays = chosen.relays
         edges, routers = self.routing.links(_stops(relays), agent if chosen.complete else None)
+
         manned = {relay.robot for relay in relays}
         spares = {name: place for name, place in robots.items() if name not in manned}
-        second = self._second_way(chosen, routers, agent, spares, previous, obstacles)
+        second = self._second_chain(chosen, routers, agent, spares, previous, obstacles)
         spares = {name: place for name, place in spares.items() if name not in {relay.robot for relay in second}}
+
         before = (
             {} if previous is None else {place.robot: place.position for place in previous.placements if place.spare}
         )
@@ -409,6 +426,7 @@ class DeploymentPlanner:
         waiting = {relay.robot: relay.position for relay in second}
         waiting |= self._waiting.places(agent, chain, spares, before, taken)
         placements = tuple(Placement(robot=name, position=place, spare=True) for name, place in waiting.items())
+
         why = chosen.why
         if previous is not None and relays == previous.relays and edges != previous.edges:
             why = agent.aims[0].why  # the robots stay, and the chain runs over other routers
@@ -425,7 +443,7 @@ class DeploymentPlanner:
         )
 
     def _inside(self, place: Point | Floats) -> Point:
-        """The nearest place where a robot can be. The person may be thinner, and positions arrive late."""
+        """The nearest position where a robot can be. The person may be thinner, and reported positions are late."""
         x, y = self._geodesics.nearest(place)
         return float(x), float(y)
 
@@ -435,7 +453,7 @@ def _stops(relays: Sequence[Placement]) -> list[Stop]:
 
 
 def _check_number(compiled: CompiledMap) -> None:
-    """Raise TooManyCells before their mutual visibility is computed, which takes long."""
+    """Raise TooManyCells if the map has too many cells, before their slow mutual visibility is computed."""
     name = compiled.environment.name
     kind = compiled.kind
     number = len(compiled.cells)
@@ -448,5 +466,5 @@ def _check_number(compiled: CompiledMap) -> None:
 
 
 def remedy_for(kind: CellKind) -> str:
-    """What the user can do to get fewer cells of this kind."""
+    """Return advice to the user on how to get fewer cells of this kind."""
     return "use inflection cells" if kind == "aspect" else "simplify it, a grid by a larger tolerance"

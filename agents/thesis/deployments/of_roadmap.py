@@ -7,12 +7,13 @@ from agents.thesis.deployments.deployment_planner import DeploymentPlanner
 
 
 def build_deployments(roadmap: Roadmap) -> DeploymentPlanner:
-    """A new planner. Raises as :class:`DeploymentPlanner` does."""
+    """Build a new deployment planner. It raises the errors of :class:`DeploymentPlanner`."""
     team = roadmap.team
     world = roadmap.world
     radio = roadmap.briefing.radio
     planning = roadmap.briefing.planning
     robots = team.envelope
+
     return DeploymentPlanner(
         world.sight(robots.margin_m, drivable=True),
         team.base_position,
@@ -39,7 +40,7 @@ def build_deployments(roadmap: Roadmap) -> DeploymentPlanner:
 
 
 def deployments_of(roadmap: Roadmap) -> DeploymentPlanner:
-    """The planner that a roadmap keeps, for those who need more of it than a site does."""
+    """Return the roadmap's deployment planner with its full type, for callers that need more than a site offers."""
     planner = roadmap.deployments
     assert isinstance(planner, DeploymentPlanner)
     return planner

@@ -1,4 +1,4 @@
-"""The reference policy that plans whole deployments: the thesis' trees, cells and auction behind the policy seam."""
+"""The reference policy that plans whole deployments, with the thesis' trees, cells and auction."""
 
 from __future__ import annotations
 
@@ -15,20 +15,21 @@ class WholeDeployments:
         self._planner = deployments_of(site.roadmap)
 
     def plan(self, situation: Situation) -> PlannedPosts:
-        """A deployment without dead links and silent routers, or with them if no other chain reaches the person.
+        """Plan a deployment without dead links and silent routers, or with them if no other chain reaches the person.
 
-        While nobody ranges the person, the relays stay and the other robots look.
+        While nobody ranges the person, the relays stay and the other robots search.
         """
         request = situation.plan_request
         previous = situation.previous
         stands = previous is not None and previous.serves and len(situation.relays) == len(previous.relays)
         if request.memory.search_map is not None and stands and situation.robots:
             return self._site.search(situation, keeps_relays=True)
+
         links = request.links
-        asked = (situation.whereabouts, situation.robots, previous, situation.obstacles)
+        arguments = (situation.whereabouts, situation.robots, previous, situation.obstacles)
         planner = self._planner.among(dict(links.routers))
         if links != links.unmeasured:  # bidders do not know what was measured
-            plan = planner.among(links.working_routers, links.dead).plan(*asked)
+            plan = planner.among(links.working_routers, links.dead).plan(*arguments)
             if plan.serves:
                 return PlannedPosts.of(plan)
-        return PlannedPosts.of(planner.plan(*asked, request.bids))
+        return PlannedPosts.of(planner.plan(*arguments, request.bids))

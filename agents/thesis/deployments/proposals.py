@@ -4,7 +4,7 @@ Every search minimises the cost of a chain, in metres:
 
     Σ over relays of (driven + 3 · driven while the person is already there + 1.5)  +  3 · Σ over links of W
 
-W is the virtual weight of a link between placements (thesis eq. 25–26). The factors stand in
+W is the virtual weight of a link between placements (thesis eq. 25–26). The factors are defined in
 :class:`agents.policies.constants.ChainConstants`. The searches are those of
 :func:`planning.trees.redeployment.redeploy`:
 
@@ -13,12 +13,12 @@ W is the virtual weight of a link between placements (thesis eq. 25–26). The f
   standing chain, with the spares as neighbours of the person, whom they follow. So an exchange of one edge makes a
   spare the last relay, or a relay a spare.
 
-There is one proposal for each *aim* (:mod:`agents.policies.whereabouts`). Its last relay should see all places of the
-aim: a whole piece of an announced way, or every place where an independent person may be now or some metres on. If the
-robots make no such chain, a chain that sees a part will do: the end of the announced way, or as much of the set as
-possible, where ``unseen_m`` is charged for all that is out of sight. The proposal's ``why`` says which of the two it
-is. Its lower bound holds for chains of that kind, by any robots in any order; a chain that loses sight of the person on
-the way may cost less.
+There is one proposal for each *aim* (:mod:`agents.policies.whereabouts`). Its last relay should see all positions of
+the aim: a whole piece of an announced path, or every position where an independent person may be now or some metres on.
+If the robots make no such chain, a chain that sees a part is accepted. That part is the end of the announced path, or
+as much of the set as possible; ``unseen_m`` is charged for the share that is out of sight. The proposal's ``why`` says
+which kind of chain it is. Its lower bound holds for chains of that kind, by any robots in any order. A chain that loses
+sight of the person along their path may cost less.
 """
 
 from __future__ import annotations
@@ -47,7 +47,7 @@ from protocol.messages import ChainReason, Placement, Point
 EdgeExchange: TypeAlias = tuple[tuple[int, int] | None, tuple[int, int] | None]
 
 KEPT_POINTS: Final = 1024
-"""Number of points whose links and ways to all placements stay in memory: relays and spares stand for long."""
+"""Number of points whose links and distances to all placements are cached. Relays and spares stand still for long."""
 
 ROUNDING: Final = 1e-9
 """Relative difference below which two costs are the same."""
@@ -63,17 +63,18 @@ class Proposal:
     """A chain that could be ordered."""
 
     relays: tuple[Placement, ...]
-    """From the base station outward."""
+    """The relays, from the base station outward."""
     complete: bool
     """Whether the chain reaches the person."""
     why: ChainReason | None
-    """None for a standing chain whose leader did not say why."""
+    """The reason for the chain; None for a standing chain whose leader gave none."""
     cost: float = 0.0
     """Sum of the links' virtual weights (thesis eq. 25–26); 0 without a chain."""
     total_cost_m: float | None = None
     """The cost of the chain that the search minimised, metres."""
     lower_bound_m: float | None = None
-    """No chain that sees as much as ``why`` says costs less; equal to ``total_cost_m`` if that is proven least."""
+    """A lower bound on the cost of any chain that sees as much as ``why`` says. It equals ``total_cost_m`` if that cost
+    is proven least."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,7 +84,7 @@ class FoundChain:
     robots: tuple[int, ...]
     """Indices of the relays, from the base station outward."""
     places: tuple[int, ...]
-    """Placement of each."""
+    """The index of each relay's placement."""
     lower_bound_m: float
     exchange: EdgeExchange = (None, None)
     """The edge of the team's tree that the search removed, and the one that it added."""
@@ -95,10 +96,10 @@ class Proposer:
     Args:
         graph: placements of the relays.
         base: position of the base station, metres, map frame.
-        search: one of those that the module names.
+        search: one of the searches that the module describes.
         robot_speed_m_s: speed of the robots.
         agent_speed_m_s: speed of the person.
-        apart_m: least distance between the places of two relays, and between those and obstacles.
+        apart_m: least distance between two relays, and between a relay and an obstacle.
     """
 
     def __init__(
@@ -134,14 +135,14 @@ class Proposer:
             agent: whereabouts of the person.
             robots: positions of the robots, in free space.
             standing: relays of the present chain, from the base station outward.
-            obstacles: places of lost robots, where nobody else can stand.
+            obstacles: positions of lost robots, where no other robot can stand.
         """
         order = team_order(np.array(agent.center), robots, standing)
         tree = team_tree(order, standing)
         drive = self._drives(order, robots, obstacles)
         found = [self._chain(aim, order, drive, self._search, tree) for aim in agent.aims]
         if self._search in ("one-edge", "fixed") and not any(found):
-            # No tree near the present one serves.
+            # No tree near the present one reaches the person.
             found = [self._chain(aim, order, drive, "chain", tree) for aim in agent.aims]
         return [proposal for proposal in found if proposal is not None]
 
@@ -158,13 +159,13 @@ class Proposer:
             return None
         weight = float(aim.shares @ direct)
         cost = self._constants.metres_per_weight * weight
-        return Proposal((), True, aim.why, weight, cost, cost)
+        return Proposal((), complete=True, why=aim.why, cost=weight, total_cost_m=cost, lower_bound_m=cost)
 
     def _chain(self, aim: Aim, order: list[str], drive: Floats, search: Search, tree: Ints) -> Proposal | None:
         """The cheapest chain for an aim; None if the robots cannot make one."""
         direct = self._direct(aim)
         chosen = self._constants
-        # No two links cost less than 2. One in sight costs more only if radio weighs it.
+        # Two links together cost at least 2. A direct link costs more than that only if it is weighed by radio.
         if direct is not None and direct.cost <= 2.0 + chosen.relay_m / chosen.metres_per_weight:
             return direct
         found = self._serve(aim, order, drive, partial(self._find, search=search, tree=tree))
@@ -177,9 +178,10 @@ class Proposer:
     ) -> tuple[Proposal, bool, EdgeExchange] | None:
         """The cheapest chain with relays for an aim, whether it sees the whole aim, and which edges it exchanges."""
         chosen = self._constants
-        # The robots have until the person is there.
+        # Driving is late only beyond the time at which the person arrives.
         move = drive + chosen.lateness * np.maximum(0.0, drive - aim.ahead_m * self._speed_ratio)
         weights, share, all_seen = self._view(aim)
+
         for whole, sees in ((True, all_seen), (False, share > 0.0)):
             unseen_m = chosen.unseen_m * (1.0 - share)
             to_agent = np.where(sees, chosen.metres_per_weight * weights + unseen_m, np.inf)
@@ -191,6 +193,7 @@ class Proposer:
                     self._placement(order[robot], place)
                     for robot, place in zip(found.robots, found.places, strict=True)
                 )
+
                 last = found.places[-1]
                 links = [self._from_base[found.places[0]], *(self._links[hop] for hop in pairwise(found.places))]
                 cost = float(sum(links)) / chosen.metres_per_weight + float(weights[last])
@@ -198,18 +201,22 @@ class Proposer:
                 total_m = (
                     driven + chosen.relay_m * len(relays) + chosen.metres_per_weight * cost + float(unseen_m[last])
                 )
-                # A search adds up in another order.
+
+                # The search sums in another order, so its bound may differ by rounding.
                 bound_m = total_m if found.lower_bound_m >= total_m * (1.0 - ROUNDING) else found.lower_bound_m
                 why = structs.replace(aim.why, whole=whole, seen=float(share[last]))
-                return Proposal(relays, True, why, cost, total_m, bound_m), whole, found.exchange
+                proposal = Proposal(
+                    relays, complete=True, why=why, cost=cost, total_cost_m=total_m, lower_bound_m=bound_m
+                )
+                return proposal, whole, found.exchange
         return None
 
     def _view(self, aim: Aim) -> tuple[Floats, Floats, Bools]:
-        """What each placement sees of an aim, (N,) each.
+        """Describe each placement's view of an aim.
 
         Returns:
-            Mean weight of its links to the places that it sees, their share, and whether it sees all places, also those
-            without a share.
+            Three arrays (N,): the mean weight of the placement's links to the positions that it sees, the share of
+                those positions, and whether it sees all positions, also those without a share.
         """
         counting = aim.shares > 0.0
         rows = np.array([self._link_weights(x, y) for x, y in aim.places[counting].tolist()])
@@ -229,7 +236,7 @@ class Proposer:
 
     def _as_tree(self, move: Floats, to_agent: Floats) -> tuple[Floats, Floats]:
         """Costs of each node at each place, and weights of all links, for a search over trees."""
-        # Base and person become two nodes of the tree, in two places of their own.
+        # The base station and the person become two nodes of the tree, each with a place of its own.
         places = len(self._links)
         base = places
         agent = places + 1
@@ -238,13 +245,14 @@ class Proposer:
         W[base, :places] = W[:places, base] = self._from_base
         W[agent, :places] = W[:places, agent] = to_agent
         np.fill_diagonal(W, 0.0)
+
         costs = np.full((FIRST_ROBOT + len(move), places + 2), np.inf)
         costs[BASE, base] = costs[AGENT, agent] = 0.0
         costs[FIRST_ROBOT:, :places] = move + self._constants.relay_m
         return costs, W
 
     def relays_needed(self, points: ArrayLike) -> Ints:
-        """Least number of relays for a person at each of these points (m, 2), metres: (m,) int; NO_CHAIN if none do."""
+        """Return the least number of relays (m,) for a person at each point (m, 2), metres; NO_CHAIN if none do."""
         return self._graph.relays_to(self._base, points)
 
     def relays_for(self, aim: Aim) -> int:
@@ -254,13 +262,13 @@ class Proposer:
         return int(min(self._relays[self._best_views(aim)], default=NO_CHAIN))
 
     def _best_views(self, aim: Aim) -> Bools:
-        """Which placements (N,) see most of an aim, among those that a chain reaches and that see any of it."""
+        """A mask (N,) of the placements that see most of an aim, among those that a chain reaches and that see any."""
         share = np.where(self._relays == NO_CHAIN, 0.0, self._view(aim)[1])
         best: Bools = (share > 0.0) & (share >= share.max() * (1.0 - ROUNDING))
         return best
 
     def _taken(self, obstacles: Sequence[Point]) -> Bools:
-        """Which placements (N,) are too near to an obstacle."""
+        """A mask (N,) of the placements that are too near to an obstacle."""
         gaps = self._graph.positions[:, None] - np.reshape(obstacles, (-1, 2))
         return np.any(np.hypot(gaps[..., 0], gaps[..., 1]) < self._apart_m, axis=1)  # type: ignore[no-any-return]
 
@@ -270,9 +278,9 @@ class Proposer:
         return any(math.dist(one, other) < self._apart_m for one, other in combinations(points, 2))
 
     def outward(self, aim: Aim, robots: Mapping[str, Point], obstacles: Sequence[Point] = ()) -> Proposal:
-        """A proposal for too few robots: they stand at the first places of a shortest chain for the aim.
+        """Return a proposal for too few robots: they stand at the first placements of a shortest chain for the aim.
 
-        There must be such a chain.
+        Such a chain must exist.
         """
         needed = self.relays_for(aim)
         weights = np.where(self._taken(obstacles) | ~self._best_views(aim), np.inf, self._view(aim)[0])
@@ -281,11 +289,12 @@ class Proposer:
         for relays in range(needed - 1, 0, -1):
             places.insert(0, int(np.argmin(np.where(self._relays == relays, self._links[places[0]], np.inf))))
         places = places[: len(robots)]
+
         names = list(robots)
         costs = np.array([self._graph.distances_from(place)[places] for place in robots.values()])
         chosen = identify_robots(costs.reshape(len(names), len(places)))
         manned = tuple(self._placement(names[robot], place) for robot, place in zip(chosen, places, strict=True))
-        return Proposal(manned, False, aim.why)
+        return Proposal(manned, complete=False, why=aim.why)
 
     def _placement(self, robot: str, place: int) -> Placement:
         x, y = self._graph.positions[place].tolist()
@@ -327,6 +336,7 @@ def path_between(tree: Ints) -> list[int]:
                 if other not in before:
                     before[other] = node
                     reached.append(other)
+
     path = [AGENT]
     while path[-1] != BASE:
         path.append(before[path[-1]])

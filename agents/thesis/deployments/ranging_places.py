@@ -1,13 +1,13 @@
-"""Ranging places: where a spare learns most about the person.
+"""Ranging places: the positions at which a spare learns most about the person.
 
-The control law is that of :mod:`estimation.control.look_ahead`. A robot goes to the place from which a range is
-expected to leave least of the feasible set. The prediction takes the set as it will be in a moment, grown by what the
-person can walk, and cuts it with ranges from the last relays and from that place. So the robots do not all measure
-along one line, from which nobody can tell the person from their mirror image.
+The control law comes from :mod:`estimation.control.look_ahead`. A robot goes to the position from which a range is
+expected to leave least of the feasible set. The prediction takes the set as it will be in a moment, grown by the
+distance that the person can walk. It cuts that set with ranges from the last relays and from the candidate position. So
+the robots do not all measure along one line, from which the person cannot be told from their mirror image.
 
-This costs the chain nothing. Relays stand where the chain needs them; only a spare goes to a ranging place, and that is
-so near to the person that the spare is at hand when the chain has to grow. Of a person who announces their way nothing
-is to be learned; a place that sees them is then as good as any, and the nearest is chosen.
+This costs the chain nothing. Relays stand where the chain needs them, and only a spare goes to a ranging place. That
+place is near the person, so the spare is at hand when the chain has to grow. Nothing needs to be learned about a person
+who announces their path. All positions that see them are then equally good, and the nearest is chosen.
 """
 
 from __future__ import annotations
@@ -37,11 +37,11 @@ class RangingPlaces:
     Args:
         environment: the map as drawn, or the link model on it.
         geodesics: shortest paths of the robots.
-        apart_m: least distance between the places of two robots.
+        apart_m: least distance between the positions of two robots.
         agent_speed_m_s: greatest speed of the person.
         bound_m: range bound: the greatest error of a range.
         joined: whether radio may end at walls, so that spares have to stay in sight of the chain.
-        routers: places of relays that are no robots, metres.
+        routers: positions of the routers, metres.
     """
 
     def __init__(
@@ -74,14 +74,14 @@ class RangingPlaces:
         stays: Point | None,
         taken: Sequence[Point],
     ) -> Point | None:
-        """The best place for a robot; None if there is no room near the person.
+        """Return the best ranging place for a robot; None if there is no room near the person.
 
         Args:
             agent: whereabouts of the person.
             relays: positions of the base station and the relays, from the base station outward.
             robot: position of the robot, in free space.
-            stays: place that the robot keeps unless another one is clearly better; None if it has none.
-            taken: places of others.
+            stays: the position that the robot keeps unless another is clearly better; None if it has none.
+            taken: the positions of other robots.
 
         Complexity: O(c m²) for c places and m points of the set, and a geodesic for each place.
         """
@@ -89,6 +89,7 @@ class RangingPlaces:
         points = np.concatenate([agent.aims[0].places, *(walk(way, np.array([self._ahead_m])) for way in agent.ways)])
         last = relays[-chosen.anchors :]
         anchors = [relay for relay, seen in zip(last, self._sight(last, points), strict=True) if seen > 0.5]
+
         ring = np.array(agent.center) + self._ring
         near = self._apart_m < math.dist(robot, agent.center) < max(chosen.near_m)
         own = np.reshape([place for place, fits in ((stays, stays), (robot, near)) if fits], (-1, 2))
@@ -97,11 +98,13 @@ class RangingPlaces:
         places = places[(gaps.min(axis=1, initial=np.inf) > self._apart_m) & self.are_joined(places, relays)]
         if len(places) == 0:
             return None
+
         stops = np.empty((len(places), len(anchors) + 1, 2))
         stops[:, :-1] = np.reshape(anchors, (-1, 2))
         stops[:, -1] = places
         left = predict_shares(points, stops, self._bound_m, False)
         seen = self._sight(places, points)
+
         costs_m = chosen.halving_m * seen * np.log2(left) + chosen.unseen_m * (1.0 - seen)
         costs_m += self._geodesics.lengths(robot, places) + self._way_on(agent, places)
         if stays is not None:
@@ -110,15 +113,16 @@ class RangingPlaces:
         return x, y
 
     def _way_on(self, agent: Whereabouts, places: Floats) -> Floats:
-        """How far it is from each place (c, 2) to where the person goes on, (c,), metres: the expected length.
+        """The expected path length (c,) from each position (c, 2) to where the person walks on, in metres.
 
-        A robot that goes back for a better range loses that way twice, and for good if the person is as fast.
+        A robot that goes back for a better range loses that distance twice. It never makes it up if the person is as
+        fast.
         """
         ends = [self._geodesics.nearest(walk(way, np.array([self._constants.onward_m]))[0]) for way in agent.ways]
         return np.asarray(agent.chances @ np.array([self._geodesics.lengths(end, places) for end in ends]))
 
     def are_joined(self, places: Sequence[Point] | Floats, relays: Sequence[Point]) -> Bools:
-        """Which places, (c, 2) metres, are in sight of base station, relay or router: who is there hears the team."""
+        """Return which positions (c, 2), metres, hear the team: those in sight of base station, relay or router."""
         if not self._joined:
             return np.ones(len(places), dtype=np.bool_)
         return self._sight(places, np.reshape([*relays, *self._routers], (-1, 2))) > 0.0

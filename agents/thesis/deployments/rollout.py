@@ -18,13 +18,13 @@ from protocol.messages import Placement, Point
 
 
 class Prospect:
-    """Tells how long a moving team keeps base station and person joined, for each way that the person may take.
+    """Predicts how long a moving team keeps the base station connected to the person, for each possible path.
 
     Args:
         environment: the map as drawn, or the link model on it.
-        agent: the person's whereabouts, with p ways.
-        agent_speed_m_s: the person's speed on them.
-        routers: (R, 2) float, metres: relays that are no robots.
+        agent: the person's whereabouts, with p paths.
+        agent_speed_m_s: the person's speed on those paths.
+        routers: (R, 2) float, metres: the positions of the routers.
         routers_see: whether a chain may end at a router.
     """
 
@@ -44,13 +44,13 @@ class Prospect:
         step_s = self._constants.step_s
         self.times_s = np.arange(step_s, self._constants.foresight_s + step_s / 2, step_s)
         """(t,) float: the moments that are checked, seconds from now."""
-        self._counts_s = np.exp(-self.times_s / self._constants.fading_s)
-        """What each moment counts, (t,)."""
+        self._discounts = np.exp(-self.times_s / self._constants.fading_s)
+        """The discount factor of each moment, (t,)."""
         self._chances = agent.chances
         self._agent = np.stack([walk(way, self.times_s * agent_speed_m_s) for way in agent.ways])
 
     def holds(self, team: Floats) -> Bools:
-        """Whether the chain holds, (p, t), on each way at each moment.
+        """Return whether the chain holds, (p, t), on each path at each moment.
 
         Args:
             team: positions in metres, base station first, (t, k, 2) float; the same whatever the person does.
@@ -58,7 +58,7 @@ class Prospect:
         return self._holds(team, self._agent)
 
     def holds_at_last(self, team: Sequence[Point]) -> Bools:
-        """Whether the chain holds at the last moment, (p,), if the team stands at these places by then."""
+        """Return whether the chain holds at the last moment, (p,), if the team stands at these positions by then."""
         return self._holds(np.array([team]), self._agent[:, -1:])[:, 0]
 
     def _holds(self, team: Floats, agent: Floats) -> Bools:
@@ -67,15 +67,15 @@ class Prospect:
         return chain_holds(self._environment, everybody, agent, self._blind)
 
     def value(self, holds: Bools) -> Floats:
-        """Seconds for which the chain holds on each way, (p,), later ones counting less; ``holds`` is (p, t)."""
-        return np.array([self._constants.step_s * float(self._counts_s[row].sum()) for row in holds])
+        """Return the discounted seconds for which the chain holds on each path, (p,). ``holds`` is (p, t)."""
+        return np.array([self._constants.step_s * float(self._discounts[row].sum()) for row in holds])
 
     def expect(self, worth_s: Floats) -> float:
-        """Mean over the ways, by their chances, of what has these values (p,) on them."""
+        """Return the mean of one value for each path, (p,), weighted by the paths' probabilities."""
         return float(self._chances @ worth_s)
 
     def worth(self, team: Floats) -> float:
-        """Expected seconds of a chain, for a team as in :meth:`holds`; one broken at the end stays broken for long."""
+        """Return the expected seconds of contact for a team as in :meth:`holds`, less the cost of a final break."""
         holds = self.holds(team)
         broken_s = self._constants.rest * self._constants.hopeless_s
         return self.expect(self.value(holds) - broken_s * ~holds[:, -1])
@@ -89,12 +89,12 @@ class Rollout:
         geodesics: shortest paths of the robots.
         base: position of the base station.
         agent: the person's whereabouts.
-        robots: their positions, in free space.
-        agent_speed_m_s: speed of the person on their ways.
+        robots: the robots' positions, in free space.
+        agent_speed_m_s: speed of the person on their paths.
         robot_speed_m_s: speed of the robots on shortest paths.
-        routers: as for a :class:`Prospect`.
-        routers_see: likewise.
-        alone: whether only relays join, and no robot that happens to stand well.
+        routers: (R, 2) float, metres: the positions of the routers.
+        routers_see: whether a chain may end at a router.
+        alone: whether only the relays count for the chain, and no other robot that happens to stand well.
     """
 
     def __init__(
@@ -122,20 +122,21 @@ class Rollout:
         self._ways: dict[tuple[str, Point], Floats] = {}
 
     def worth(self, relays: Sequence[Placement]) -> float:
-        """How good it is to send these relays, in expected seconds of a chain.
+        """Return the value of sending these relays, in expected seconds of contact.
 
-        The relays drive to their places. All other robots stay where they are.
+        The relays drive to their goals. All other robots stay where they are.
 
-        Complexity: one shortest path for each new pair of robot and place; O(p t k² s) for t moments on p ways, k
+        Complexity: one shortest path for each new pair of robot and goal; O(p t k² s) for t moments on p paths, k
         robots, and the s triangles that a line of sight passes.
         """
         places = {relay.robot: relay.position for relay in relays}
         tracks = [np.broadcast_to(self._base, (len(self._driven_m), 2))]
         for name, place in self._robots.items():
             if name in places:
-                tracks.append(walk(self._to(name, places[name]), self._driven_m))
+                tracks.append(walk(self._path_to(name, places[name]), self._driven_m))
             elif not self._alone:
                 tracks.append(np.broadcast_to(place, (len(self._driven_m), 2)))
+
         holds = self._prospect.holds(np.stack(tracks, axis=1))
         worth_s = self._prospect.value(holds) - self._constants.relay_s * len(relays)
         broken = ~holds[:, -1]
@@ -144,31 +145,31 @@ class Rollout:
         return self._prospect.expect(worth_s)
 
     def _broken_after_s(self, places: Mapping[str, Point]) -> Floats:
-        """How long after the last moment the chain stays broken, (p,), if it is broken then."""
-        farthest_m = max((length(self._to(name, place)) for name, place in places.items()), default=0.0)
+        """The time (p,) for which the chain stays broken after the last moment, if it is broken then."""
+        farthest_m = max((length(self._path_to(name, place)) for name, place in places.items()), default=0.0)
         hopeless_s = self._constants.hopeless_s
         arrives_s = min(max(farthest_m / self._robot_speed_m_s - self._constants.foresight_s, 0.0), hopeless_s)
         return np.where(self._prospect.holds_at_last([self._base, *places.values()]), arrives_s, hopeless_s)
 
-    def _to(self, name: str, place: Point) -> Floats:
+    def _path_to(self, name: str, place: Point) -> Floats:
         if (name, place) not in self._ways:
             self._ways[name, place] = self._geodesics.path(self._robots[name], place)
         return self._ways[name, place]
 
 
 class Haste:
-    """Takes the place of a rollout for goals that are near: the sooner all get on, the better.
+    """Replaces a rollout when the goals are near: the sooner all members approach them, the better.
 
     Args:
-        goals: of the k members, metres.
-        speed_m_s: of the robots.
+        goals: the goals of the k members, metres.
+        speed_m_s: the robots' speed.
     """
 
     def __init__(self, goals: Sequence[Point], speed_m_s: float) -> None:
         self._goals = np.array(goals)
         self._speed_m_s = speed_m_s
-        self.times_s = np.array([0.6, 1.2, 1.8])  # what comes later is hardly ever released
+        self.times_s = np.array([0.6, 1.2, 1.8])  # later stages are hardly ever released
 
     def worth(self, team: Floats) -> float:
-        """Less the seconds that members at these places, (t, k, 2) metres, still have to drive: the mean over time."""
+        """Return minus the members' total remaining driving time, averaged over their positions (t, k, 2), metres."""
         return -float(np.hypot(*(team - self._goals).T).sum()) / len(team) / self._speed_m_s

@@ -1,8 +1,8 @@
 """Decides whether a robot can rely on a motion that it receives: checks it against the mission, then certifies it.
 
-A robot checks everything in the message that it knows itself: size and speed of the robots, members of the team, place
-of the base station. Only the others know whether they are where the message places them; each checks that before it
-moves.
+A robot checks everything in the message that it knows itself: the size and speed of the robots, the members of the
+team, and the position of the base station. Only the other robots know whether they are where the message puts them.
+Each checks that before it moves.
 
 Stored runs may have motions of robots with scanners or door margins, and on revised maps. A review certifies these
 again, so the judge allows for them.
@@ -27,21 +27,22 @@ from planning.world.world import World
 from protocol.messages import MemberWay, OrderedMotion
 
 Judge: TypeAlias = Callable[[OrderedMotion], str]
-"""Returns what is wrong with a motion; empty if it is certified."""
+"""Returns the fault of a motion; empty if the motion is certified."""
 
 SCANNED_SLACK_M = 0.1
-"""Scanned outlines move by up to this from one revision to the next. Robots with scanners may use this much of their
-margin towards walls, since each stops for what it measures. Else every revision would void the stages under way."""
+"""Greatest distance by which scanned outlines move from one revision to the next. Robots with scanners may use this
+much of their margin towards walls, because each stops for what it measures. Otherwise every revision would void the
+stages under way."""
 
 REMEMBERED = 64
-"""Verdicts that are cached: all robots of a simulation ask about the same motions."""
+"""Number of cached verdicts. All robots of a simulation ask about the same motions."""
 
 
 def certificate_judge(mission: Mission | Briefing, environment: Environment | World) -> Judge:
     """The judge of a team's motions.
 
     Args:
-        mission: roster, radius and speed of the robots.
+        mission: gives the roster, and the radius and speed of the robots.
         environment: the map as drawn, or a revision of it.
     """
     briefing = brief(mission)
@@ -61,6 +62,7 @@ def certificate_judge(mission: Mission | Briefing, environment: Environment | Wo
                 return fault
         if team.base not in {way.member for way in motion.ways}:
             return f"{team.base} is not in the motion"
+
         asks_nothing = motion.connection == "none" or (motion.connection == "joined" and len(motion.joined) < 2)
         try:
             certificate = certify(
@@ -77,6 +79,7 @@ def certificate_judge(mission: Mission | Briefing, environment: Environment | Wo
             )
         except (InvalidMotion, InvalidSchedule) as problem:
             return str(problem)
+
         # A lost robot is where it is, whatever a revision has put there.
         lost = {way.member for way in motion.ways if world.is_revised and not way.scheduled and way.radius_m > 0.0}
         # A person may walk where only wheels must not go.
@@ -88,10 +91,10 @@ def certificate_judge(mission: Mission | Briefing, environment: Environment | Wo
 
 
 def certified_precedences(mission: Mission | Briefing, environment: Environment | World) -> Precedences:
-    """Who has to wait for whom in the team's certified motions.
+    """Return a function that says which members wait for which others in the team's certified motions.
 
     Args:
-        mission: roster and exactness of the robots.
+        mission: gives the roster, and the accuracy of the robots.
         environment: the map as drawn, or a revision of it.
     """
     briefing = brief(mission)
@@ -107,7 +110,7 @@ def certified_precedences(mission: Mission | Briefing, environment: Environment 
 
 
 def _door_radii_m(team: Team, world: World) -> dict[str, float]:
-    """How near to walls the path of each robot may lead, since it crawls there; empty without door margins."""
+    """The least distance from walls of each robot's path, where it crawls; empty without door margins."""
     radii = (world.found and team.door_radii.scanned) or team.door_radii
     return {name: radii.least_m(one.clear_radius_m) for name, one in team.robots.items() if radii.sizes}
 
@@ -117,13 +120,13 @@ def _world_of(team: Team, environment: Environment | World) -> World:
 
 
 def _find_fault(team: Team, radio: Radio, way: MemberWay) -> str:
-    """How the way of one member contradicts the mission; empty if it does not."""
+    """Return a sentence on how one member's path contradicts the mission; empty if it does not."""
     router = radio.routers.get(way.member)
     if router is not None:
         if way.scheduled or any(place != router for place in way.waypoints):
             return f"{way.member} stands at {describe_place(router)}, but the motion puts it elsewhere"
         return ""
-    if way.member not in team.starts:  # a lost robot may be on several pieces of its way, each with a name of its own
+    if way.member not in team.starts:  # a lost robot may be on several pieces of its path, each with its own name
         return f"{way.member} is not on the roster" if way.scheduled else ""
     if way.member in team.persons:
         return f"{way.member} is the person, who takes no orders and cannot be scheduled" if way.scheduled else ""
@@ -131,6 +134,7 @@ def _find_fault(team: Team, radio: Radio, way: MemberWay) -> str:
         if any(place != team.base_position for place in way.waypoints):
             return f"{way.member} stands at {describe_place(team.base_position)}, but the motion puts it elsewhere"
         return ""
+
     own = team.robots[way.member]
     if way.radius_m < own.clear_radius_m:
         return f"{way.member} has a radius of {way.radius_m:g} m, less than the mission's {own.clear_radius_m:g} m"

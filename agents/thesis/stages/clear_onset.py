@@ -1,8 +1,8 @@
-"""Robots that stand too near to each other or to a wall come clear before the motion begins that is planned for them.
+"""Moves robots that stand too near to each other or to a wall apart, before their planned motion begins.
 
 Somebody has pushed or carried them there, or their localisation has corrected itself. The moves that clear them become
-the first stages of the motion (:mod:`planning.motion.coming_clear`). A robot without room for that takes no part, and
-all others drive around it.
+the first stages of the motion (:mod:`planning.motion.coming_clear`). A robot without room for such a move takes no
+part, and all others drive around it.
 """
 
 from __future__ import annotations
@@ -26,23 +26,25 @@ from protocol.messages import OrderedMotion, Point
 def clear_onset(
     team: Team, geodesics: GeodesicMap, judge: Judge, onset: Onset, lost: Mapping[str, Floats]
 ) -> tuple[Onset, dict[str, Point]]:
-    """The onset after the moves that clear the robots, and those without room, with their places.
+    """Return the start state after the moves that clear the robots, and the positions of the robots without room.
 
     Args:
-        team: names the base station, and has the robots' size and speed.
-        geodesics: has the space of their centres.
-        judge: certifies the moves; if it refuses them, who should move has no room.
-        onset: where everybody stands.
-        lost: lost robot → places where it may be, (m, 2) float, metres.
+        team: names the base station, and gives the robots' size and speed.
+        geodesics: gives the free space of the robots' centres.
+        judge: certifies the moves. If it refuses them, the robots that should move count as having no room.
+        onset: the start state, with every member's position.
+        lost: lost robot → positions where it may be, (m, 2) float, metres.
     """
     robots = [name for name in onset.places if name != team.base]
     if not robots or onset.kept is not None:
         return onset, {}
+
     starts = np.array([onset.places[name] for name in robots])
     clearing = come_clear(geodesics, starts, team.envelope.clear_radius_m, list(lost.values()))
     hemmed_in = {robots[row]: onset.places[robots[row]] for row in clearing.hemmed_in}
     ends = {name: (float(x), float(y)) for name, (x, y) in zip(robots, clearing.places, strict=True)}
     places = {name: ends.get(name, place) for name, place in onset.places.items() if name not in hemmed_in}
+
     kept = None
     if clearing.moves:
         kept = _order(team, onset, places, dict(zip(robots, clearing.pieces(starts), strict=True)))

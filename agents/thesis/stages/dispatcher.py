@@ -2,12 +2,12 @@
 
 All motions that follow each other without a standstill are one *plan*, and each changed motion is a *revision* of it. A
 plan goes on while all robots that take part accept its revisions. It ends when a robot is lost, refuses a revision, or
-has forgotten the plan. Then the leader orders everybody to hold. When all robots say that they stand, the next plan
-begins from there. A lost robot that is heard again stops nobody: it stands, and the next revision takes it in.
+has forgotten the plan. Then the leader orders everybody to hold. When all robots report that they stand, the next plan
+begins from there. A lost robot that is heard again stops nobody: it stands, and the next revision includes it.
 
-Others keep clear of wherever a lost robot may be (:mod:`agents.thesis.stages.lost_robots`), and of where a robot stands
-that takes no part in a plan, since it does not get on (:mod:`agents.thesis.stages.stragglers`) or the planner has left
-it out.
+The other robots keep clear of wherever a lost robot may be (:mod:`agents.thesis.stages.lost_robots`). They also keep
+clear of a robot that takes no part in a plan, because it makes no progress (:mod:`agents.thesis.stages.stragglers`) or
+the planner has left it out.
 """
 
 from __future__ import annotations
@@ -34,19 +34,19 @@ if TYPE_CHECKING:
 
 
 FIRST: Final = Authority(epoch=0, leader="", sequence=0)
-"""Before all orders."""
+"""An authority that precedes all orders."""
 
 LATE_S: Final = 0.2
-"""Time after which more may be due although nobody has got on: a robot that is late holds up the others less and less.
-"""
+"""Time after which more stages may be due although no robot has made progress. The later a robot is, the less it holds
+up the others."""
 
 LEAST_HORIZON_S: Final = 0.41
-"""A little more than a stage. With less, robots stand after each until the leader has heard of it and answered, and an
-person who is as fast gets away."""
+"""Least horizon of the releases: a little more than a stage. With less, robots stand after each stage until the leader
+has heard of it and answered, and a person who is as fast gets away."""
 
 PATIENCE_S: Final = 2.0
-"""After this time without accepting a revision, a robot that speaks has forgotten the plan. After this time without
-answering an order to hold, it does not hear the leader."""
+"""A robot that reports but accepts no revision for this time has forgotten the plan. A robot that does not answer an
+order to hold for this time does not hear the leader."""
 
 
 class Dispatcher:
@@ -54,8 +54,8 @@ class Dispatcher:
 
     Args:
         base: name of the base station.
-        position: its position, metres, map frame.
-        lost: all robots of the roster, until they are heard.
+        position: the base station's position, metres, map frame.
+        lost: the lost robots. At first these are all robots of the roster, until they are heard.
         epoch: epoch of the leader's term.
         braking_s: longest time that a robot needs to stand.
     """
@@ -66,9 +66,10 @@ class Dispatcher:
         self._position = position
         self._epoch = epoch
         self._lost = lost
+
         self._authority: MovementAuthority | None = None
         self._ended: MovementAuthority | None = None
-        """That of the plan before, until the next one begins."""
+        """The account of the previous plan, until the next plan begins."""
         self._heading: Mapping[str, Point] = {}
         self._plan = 0
         """Number of the present plan, or of the next."""
@@ -77,51 +78,57 @@ class Dispatcher:
         self._held: Authority | None = None
         """The first order to hold since the last plan ended."""
         self._held_s = 0.0
+
         self._heard_s: dict[str, float] = {}
-        """Since when each robot has been heard without a break."""
+        """The time since which each robot has been heard without a break."""
         self._ordered: Authority | None = None
         """The first order of the present revision."""
         self._ordered_s = 0.0
         self._states: dict[str, State] = {}
         self._reported_s: dict[str, float] = {}
-        """When each robot reported last."""
+        """The time of each robot's last report."""
         self._willing_s: dict[str, float] = {}
-        """When each robot last drove or refused nothing. One that cannot get back to its way does neither."""
+        """The last time at which each robot drove, or refused nothing. A robot that cannot get back to its path does
+        neither."""
+
         self._stragglers = Stragglers(braking_s)
         self.aside: dict[str, Point] = {}
-        """Robots that are heard, but take no part in the plan, and where they stand. Read only."""
+        """The positions of the robots that are heard, but take no part in the plan. Read only."""
         self._returning: dict[str, Authority] = {}
-        """Lost robots that are heard again while a plan is under way, and the last order given before. The plan goes
-        on, and keeps clear of where they may be until they stand."""
+        """Lost robots that are heard again while a plan is under way, each with the last order given before. The plan
+        goes on, and keeps clear of where they may be until they stand."""
         self._joining = set[str]()
-        """Those that stand: the next revision takes them in."""
+        """The returned robots that stand. The next revision includes them."""
         self._offered: dict[str, Point] = {}
-        """Those of them that are in the question under way."""
+        """The positions of the joining robots that are in the plan request under way."""
         self._last: Authority | None = None
         """The last order given."""
         self._excused = frozenset[str]()
+        """The robots that an operator has excused from all plans."""
         self._halted = False
-        """Robots that take part in no plan, as an operator wants it, and whether nobody does."""
+        """Whether an operator has halted the whole team."""
         self.cut_off: set[str] = set()
-        """Robots that are aside, and get no further try. A program may name some."""
+        """The robots that are aside and get no further try. A program may add some."""
+
         self.reports: list[str] = []
         """Sentences that say why plans ended. The reader empties the list."""
         self.forgotten = False
-        """Whether a plan ended because a robot forgot it or does not get on. Then the leader plans at once; after a
-        refusal it waits until planning is due, since the robot may refuse again. The reader resets it."""
+        """Whether a plan ended because a robot forgot it or makes no progress. The leader then plans at once. After a
+        refusal it waits until planning is due, because the robot may refuse again. The reader resets this flag."""
         self.awaited = False
-        """Whether a robot waits for a revision that takes it into the plan. The reader resets it."""
+        """Whether a robot waits for a revision that includes it in the plan. The reader resets this flag."""
         self.news = False
         """Whether there is something new to order."""
+
         self._due = False
         """Whether robots have progressed since the last release, so that more may be due."""
-        self._looked_s = self._began_s = -math.inf
-        """When more was released last, if it was due, and when the slowest robot began its stage."""
+        self._release_checked_s = self._began_s = -math.inf
+        """The time of the last check for stages to release, and the time at which the slowest robot began its stage."""
         self._permitted = True
 
     @property
     def motion(self) -> OrderedMotion | None:
-        """The motion to order; None: everybody holds."""
+        """The motion to order; None if everybody holds."""
         return None if self._authority is None else self._authority.motion
 
     @property
@@ -138,26 +145,26 @@ class Dispatcher:
 
     @property
     def ordered_s(self) -> float:
-        """When the present revision was first ordered."""
+        """The time at which the present revision was first ordered."""
         return self._ordered_s
 
     @property
     def heading(self) -> Mapping[str, Point]:
-        """Goals of the motion under way; empty if there is none, or if it ends before them."""
+        """The goals of the motion under way; empty if there is none, or if it ends before its goals."""
         return self._heading
 
     @property
     def places(self) -> dict[str, Point]:
-        """Where the base station is, and the robots that are heard."""
+        """The positions of the base station and of the robots that are heard."""
         return {self._base: self._position, **{robot: state.position for robot, state in self._states.items()}}
 
     @property
     def lost(self) -> dict[str, Floats]:
-        """Robot that takes no part → places where it may be, (m, 2) float, metres."""
+        """Robot that takes no part → positions where it may be, (m, 2) float, metres."""
         return self._lost.places | {robot: np.array([place]) for robot, place in self.aside.items()}
 
     def note_order(self, authority: Authority, now_s: float) -> bool:
-        """Note the authority under which the leader gave the last order; whether it was the first of a revision."""
+        """Note the authority of the leader's last order. Return whether that order was the first of a revision."""
         self.news = False
         self._last = authority
         if self._authority is None:
@@ -176,6 +183,7 @@ class Dispatcher:
         passed_s = now_s - self._reported_s.get(robot, now_s)
         self._states[robot] = state
         self._reported_s[robot] = now_s
+
         if before is None:
             self._heard_s[robot] = now_s
             self._returning[robot] = self._last or FIRST
@@ -195,7 +203,7 @@ class Dispatcher:
                     self._joining.add(robot)
                     self.awaited = True
         elif robot in self.aside:
-            self._look_after(robot, before, state, now_s)
+            self._reconsider_aside(robot, before, state, now_s)
         elif why := self._stragglers.watch(robot, before, state, passed_s):
             self._stragglers.set_aside(robot, now_s)
             self.give_up(why)
@@ -229,7 +237,7 @@ class Dispatcher:
         )
 
     def excuse(self, robots: Iterable[str], *, everybody: bool) -> None:
-        """Plan without these robots from now on, or without everybody. If that is new, all hold first."""
+        """Plan without these robots from now on, or without any robot. If that is a change, all robots hold first."""
         before = self._excused
         self._excused = frozenset(robots)
         halted = self._halted
@@ -255,27 +263,28 @@ class Dispatcher:
     def release(self, now_s: float, more_s: float = 0.0) -> None:
         """Release all stages that are due, or will be within ``more_s``."""
         authority = self._authority
-        if not self._permitted or authority is None or not (self._due or now_s >= self._looked_s + LATE_S):
+        if not self._permitted or authority is None or not (self._due or now_s >= self._release_checked_s + LATE_S):
             return
         if authority.finished > authority.released:
             self._began_s = now_s
         if authority.release(self._horizon_s + more_s, now_s - self._began_s):
             self.news = True
         self._due = False
-        self._looked_s = now_s
+        self._release_checked_s = now_s
 
     @property
     def lead_s(self) -> float:
-        """How long the robots take to reach the onset."""
+        """The time that the robots take to reach the start state of the next motion."""
         return 0.0 if self._authority is None else self._authority.lead_s()
 
     def onset(self, now_s: float) -> Onset | None:
-        """Where the next motion can begin if no further stage is released; None until everybody stands."""
+        """Return the next motion's start state if no further stage is released; None until everybody stands."""
         if self._authority is not None:
             self._authority.prune()
             onset = self._authority.onset()
             self._offered = {robot: self._states[robot].position for robot in self._joining}
             return replace(onset, places={**onset.places, **self._offered})
+
         standing = [state.position for state in self._states.values()]
         if not self._all_stand() or not self._lost.settle(standing, now_s):
             return None
@@ -288,22 +297,25 @@ class Dispatcher:
         return Onset(self._plan, 0, 0, {self._base: self._position, **ready})
 
     def take(self, planned: PlannedMotion, now_s: float) -> bool:
-        """Take a motion over unless its plan has ended or nobody would move or join; whether it was taken."""
+        """Adopt a motion, unless its plan has ended or no robot would move or join. Return whether it was adopted."""
         motion = planned.motion
         known = self._authority
         if motion.plan != self._plan or (known is not None and known.over and not (_moves(motion) or self._offered)):
             return False
+
         if known is None:
             self._authority = MovementAuthority(self._epoch, motion, list(planned.option.goals))
             self._held = self._ended = None
             self._lost.begin()
         else:
             known.revise(motion, [*planned.option.goals])
+
         for robot in self._states if known is None else self._offered:
             if robot not in planned.option.goals and robot not in self.aside:
                 self.aside[robot] = self._states[robot].position
                 self._stragglers.set_aside(robot, now_s)
         self._joining -= self._offered.keys()
+
         self._heading = planned.option.goals if planned.arrives else {}
         self._ordered = None
         self.news = True
@@ -319,6 +331,7 @@ class Dispatcher:
                 self._began_s = now_s
         if not state.refusing or state.velocity != (0.0, 0.0):
             self._willing_s[robot] = now_s
+
         ours = (self._epoch, self._plan)
         if _plan(before) == ours and (_plan(state) != ours or _turned(state)):
             self.give_up(f"{robot} has stopped following plan {self._plan}")
@@ -331,8 +344,8 @@ class Dispatcher:
         elif now_s - self._ordered_s > PATIENCE_S:
             self._begin_afresh(f"{robot} has not accepted a revision for {PATIENCE_S:g} s")
 
-    def _look_after(self, robot: str, before: State, state: State, now_s: float) -> None:
-        """Take a robot in again that was set aside, when it stands elsewhere or has rested."""
+    def _reconsider_aside(self, robot: str, before: State, state: State, now_s: float) -> None:
+        """Include a robot that was set aside again, when it stands elsewhere or has rested."""
         if state.position == before.position and math.dist(state.position, self.aside[robot]) > ASTRAY_M:
             self._stragglers.forget(robot)
             self._begin_afresh(f"{robot} has moved")
@@ -350,24 +363,26 @@ class Dispatcher:
             self._ended = self._authority
             self._authority = None
             self._held = None
+
         for robot in self._returning:
             self._lost.find(robot)
         self._returning.clear()
         self._joining.clear()
         self._willing_s.clear()
+
         self._offered = {}
         self._ordered = None
         self._heading = {}
-        self._plan += self._asked  # what is being planned is out of date
+        self._plan += self._asked  # the motion that is being planned is out of date
         self._asked = False
 
     def _all_stand(self) -> bool:
         return self._held is not None and all(self._stands(robot) for robot in self._states)
 
     def _stands(self, robot: str) -> bool:
-        """Whether a robot has heard the order to hold, and says that it stands and follows no motion.
+        """Whether a robot has heard the order to hold, and reports that it stands and follows no motion.
 
-        One that is stuck may try for long to settle where it says that it is.
+        A stuck robot need not stand still: it may try for long to settle at the position that it reports.
         """
         state = self._states[robot]
         held = self._held
@@ -385,5 +400,5 @@ def _plan(state: State) -> tuple[int, int] | None:
 
 
 def _turned(state: State) -> bool:
-    """Whether a robot has turned back for want of a leader."""
+    """Whether a robot has turned back because it has no leader."""
     return state.progress is not None and state.progress.retreat is not None

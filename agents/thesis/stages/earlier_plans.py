@@ -1,9 +1,9 @@
-"""Where robots may be that a new leader does not hear: on the way that an earlier leader gave them, or back.
+"""Finds where the robots may be that a new leader does not hear: on the paths from an earlier leader, or back.
 
-When a peer leads, the lease of the leader before has ended (docs/design/election.md). So whoever still followed that
-one has stopped by then. It drove on from where it was last heard, along its way, for no longer than from the order that
-it named then until this term began. All peers hear all orders. So the new leader knows the latest revision of that way,
-even if the robot had not yet said that it accepts it.
+When a peer leads, the previous leader's lease has ended (docs/design/election.md). So a robot that still followed that
+leader has stopped by then. It drove on along its path from where it was last heard. It drove at most from the time of
+the order that it last reported until this term began. All peers receive all orders. So the new leader knows the latest
+revision of that path, even if the robot had not yet reported that it accepts it.
 """
 
 from __future__ import annotations
@@ -30,12 +30,12 @@ FASTER: Final = 1.0 / (1.0 - CLOCK_DRIFT)
 class EarlierPlans:
     """Tells a new leader where earlier leaders may have sent the robots that it does not hear.
 
-    Made when a term begins, before the new leader's first order.
+    It is created when a term begins, before the new leader's first order.
 
     Args:
-        team: has the robots' starts and their speed.
-        reports: latest reports of the others.
-        orders: taken before the term.
+        team: gives the robots' starts and their speed.
+        reports: the latest reports of the other peers.
+        orders: the orders that were accepted before the term.
         now_s: when the term begins.
     """
 
@@ -49,7 +49,7 @@ class EarlierPlans:
         self._motions = dict(orders.motions)
 
     def way(self, robot: str) -> LostWay:
-        """Where a lost robot may stand, drive, or go back; its start if it was never heard."""
+        """Return the paths on which a lost robot may stand, drive or go back; its start if it was never heard."""
         state = self._reports.last_state(robot)
         if state is None:
             return LostWay(np.array([self._starts[robot]]), NOBODY)
@@ -59,23 +59,23 @@ class EarlierPlans:
         epoch, motion = self._motions.get(robot, (-1, None))
         if motion is None or (epoch, motion.plan) <= (progress.epoch, progress.plan):  # it needs no leader to go back
             return LostWay(np.array([state.position, *state.path]), NOBODY)
-        # It may have met that leader on its way back, and have followed this motion from there.
+        # The robot may have met that leader on its path back, and have followed this motion from there.
         return LostWay(np.array(self._ahead(robot, state)), np.array(state.path).reshape(-1, 2))
 
     def behind(self, robot: str) -> Floats:
-        """Where a lost robot came by, the latest place first, (n, 2) float, metres."""
+        """Return a lost robot's past path, the latest position first, (n, 2) float, metres."""
         return np.array(self._reports.behind(robot)).reshape(-1, 2)
 
     def _ahead(self, robot: str, state: State) -> tuple[Point, ...]:
-        """From where it was to where it can have got."""
-        ahead = said = state.path or (state.position,)
+        """Return a robot's path from its last reported position to the farthest position that it can have reached."""
+        ahead = reported = state.path or (state.position,)
         detour_m = 0.0
         if robot in self._motions:
             epoch, motion = self._motions[robot]
-            ahead = way_from(epoch, motion, robot, said, state.progress)
-            goes_on = any(way.member == robot and said[-1] in way.waypoints for way in motion.ways)
-            if not goes_on and len(ahead) > len(said) and ahead[: len(said)] == said:
-                # It has left the way that it said, and nobody knows where.
-                detour_m = length(ahead[: len(said) + 1]) - math.dist(said[0], ahead[len(said)])
+            ahead = way_from(epoch, motion, robot, reported, state.progress)
+            goes_on = any(way.member == robot and reported[-1] in way.waypoints for way in motion.ways)
+            if not goes_on and len(ahead) > len(reported) and ahead[: len(reported)] == reported:
+                # The robot has left the path that it reported, at an unknown point.
+                detour_m = length(ahead[: len(reported) + 1]) - math.dist(reported[0], ahead[len(reported)])
         drove_s = max(self._began_s - self._orders.given_after_s(state.obeying), 0.0) + self._braking_s
         return tuple((float(x), float(y)) for x, y in head(ahead, self._speed_m_s * drove_s + detour_m))

@@ -12,7 +12,7 @@ from protocol.messages import ChainReason, Plan, Point
 
 
 def exchange_goals(plan: Plan, geodesics: GeodesicMap, robots: Mapping[str, Point], previous: Plan | None) -> Plan:
-    """The plan with the goals of some robots, given with their positions, assigned anew."""
+    """Return the plan in which the goals of some robots are assigned anew. ``robots`` gives their positions."""
     before = {} if previous is None else {one.robot: one.position for one in previous.placements}
     theirs = [one for one in plan.placements if one.robot in robots]
     names = assign(geodesics, robots, [one.position for one in theirs], before)
@@ -20,7 +20,7 @@ def exchange_goals(plan: Plan, geodesics: GeodesicMap, robots: Mapping[str, Poin
 
 
 def rename_robots(plan: Plan, renamed: Mapping[str, str]) -> Plan:
-    """The plan in which the goals and links of some robots are those of others."""
+    """Return the plan in which the goals and links of some robots pass to other robots."""
     exchanged = tuple(old for old, new in renamed.items() if old != new)
     if not exchanged:
         return plan

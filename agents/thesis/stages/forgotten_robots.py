@@ -1,7 +1,8 @@
-"""Finds robots that the leader has forgotten, in the way of one that has not.
+"""Lets a robot object to a motion whose path is blocked by a robot that the leader has forgotten.
 
-A leader that has restarted, and is told nothing else, assumes that an absent robot stands at its start. A robot that
-joins later may know its last report: it is there, or as much farther along its way as a body goes on without its mind.
+A leader that has restarted assumes that an absent robot stands at its start, unless it is told otherwise. A robot that
+joins later may know the absent robot's last report. The absent robot is then at the reported position, or farther along
+its path by the distance that a body drives without commands.
 """
 
 from __future__ import annotations
@@ -23,17 +24,17 @@ def object_to_forgotten(
     apart_m: float,
     drives_m: float,
 ) -> str:
-    """Why another robot blocks the way of a robot; empty if none does.
+    """Return a sentence on why another robot blocks a robot's path; empty if none does.
 
     Args:
-        motion: the one ordered.
-        robot: the one that has a way in it.
-        starts: where each other robot stood when the mission began, metres.
-        last: what the others reported last, even if they are absent now.
+        motion: the ordered motion.
+        robot: the robot whose path in the motion is checked.
+        starts: the position of each other robot when the mission began, metres.
+        last: the last reports of the other robots, even if they are absent now.
         apart_m: least distance between the centres of two robots.
-        drives_m: how far a body can have got since its last report.
+        drives_m: greatest distance that a body can have driven since its last report.
 
-    Complexity: O(k m n) for k robots, m waypoints of the way and n of those reported.
+    Complexity: O(k m n) for k robots, m waypoints of the robot's path and n waypoints of a reported path.
     """
     ways = {way.member: way for way in motion.ways}
     own = None

@@ -1,8 +1,8 @@
-"""What a robot heeds if its body cannot stand at once.
+"""Commands a robot whose body cannot stop at once.
 
-The body is told its way as far as the robot may go, so that it can stand at the end. If it is to stand before, it
-brakes along its way. Meanwhile the robot keeps its motion and says how far it has come; it forgets a motion only when
-its body surely stands.
+The body is given its path as far as the robot may go, so that it can stop at the end. If it has to stop earlier, it
+brakes along that path. Meanwhile the robot keeps its motion and reports its progress. It forgets a motion only when its
+body surely stands.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from agents.thesis.stages.tolerance import BodyTolerance
 from protocol.messages import Point
 
 SOON_S: Final = 0.03
-"""Least time between two looks at how far a body with inertia has come."""
+"""Least time between two checks of the progress of a body with inertia."""
 
 
 class Inertia:
@@ -24,28 +24,28 @@ class Inertia:
 
     Args:
         braking_s: longest time that the body needs to stand; 0 for one without inertia.
-        tolerance: how exact the body is.
+        tolerance: the body's accuracy.
     """
 
     def __init__(self, braking_s: float, tolerance: BodyTolerance) -> None:
         self._braking_s = braking_s
         self._look_m = tolerance.look_m
         self._stands_s = -math.inf
-        """When the body will stand at the latest, by the last commands."""
+        """The latest time at which the body will stand, according to the last commands."""
         self._end: Point | None = None
-        """Where the body has to stand, unless it may go farther soon."""
+        """The position at which the body has to stop, unless it may go farther soon."""
 
     def command(
         self, leg: Leg, position: Point, drives_s: float, now_s: float, upcoming: Point | None = None
     ) -> tuple[Drive, float]:
-        """The command for a leg, and after what time to decide anew.
+        """Return the command for a leg, and the time after which to decide anew.
 
         Args:
-            leg: from ``position`` on.
+            leg: the leg, which begins at ``position``.
             position: the body's pose.
             drives_s: the longest time that the body may drive without a further command.
             now_s: the present time.
-            upcoming: where it will go next; a body that stands turns there meanwhile.
+            upcoming: the next waypoint. A body that stands turns towards it meanwhile.
         """
         if not self._braking_s:
             drives_s = min(leg.lasts_s, drives_s)
@@ -55,6 +55,7 @@ class Inertia:
             self._stands_s = min(self._stands_s, now_s + self._braking_s)
             turns = () if upcoming is None or not self.stands(now_s) else (upcoming,)
             return Drive(leg.velocity, drives_s, turns), max(0.0, self._stands_s - now_s)
+
         drives_s = min(drives_s, leg.at_most_s)
         x, y = position
         u, v = leg.velocity

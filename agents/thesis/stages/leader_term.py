@@ -1,6 +1,6 @@
 """One leader's term in a team that drives in stages: order all to hold, plan from the standstill, release stages.
 
-Each repetition of the order has the latest places of the spares, and all stages of the motion that are due
+Each repetition of the order has the latest positions of the spares, and all stages of the motion that are due
 (:mod:`agents.thesis.stages.dispatcher`). While the peers negotiate another tree, the robots judge the motion to it. The
 leader releases nothing of that motion before the tree is in force, and plans nothing else until then.
 """
@@ -42,7 +42,7 @@ AGAIN_S: Final = 0.2
 
 
 class LeaderTerm(TermOfOffice):
-    """The term of a leader that releases the stages of certified motions. It takes the arguments of its base."""
+    """The term of a leader that releases the stages of certified motions. Arguments as for its base class."""
 
     def __init__(
         self,
@@ -72,6 +72,7 @@ class LeaderTerm(TermOfOffice):
             now_s=now_s,
             complete_by_s=complete_by_s,
         )
+
         team = self._team
         robots = [*self._team.robots]
         robot = self._team.envelope
@@ -79,6 +80,7 @@ class LeaderTerm(TermOfOffice):
         lost = LostRobots(robots, earlier, robot.clear_radius_m, robot.braking_s, now_s)
         self._dispatcher = Dispatcher(team.base, team.base_position, lost, self.term.epoch, robot.braking_s)
         self._roll = RollCall(robots, self._allegiance.name, self._reports, self._body, self._dispatcher)
+
         self._order = structs.replace(self._order, motion=None)
         self._proposed: tuple[int, int] | None = None
         """Plan and revision of the motion that leads to the pending plan."""
@@ -91,16 +93,16 @@ class LeaderTerm(TermOfOffice):
 
     @property
     def next_s(self) -> float:
-        """When the term needs attention next."""
+        """The next time at which the term is due."""
         return min(self._timer.next_s, self._order_at_s, self._setbacks.next_s)
 
     @property
     def aside(self) -> Mapping[str, Point]:
-        """Robots that take no part in the plan as they do not get on, and where they stand."""
+        """The positions of the robots that take no part in the plan because they make no progress."""
         return self._dispatcher.aside
 
     def lead(self, now_s: float) -> None:
-        """Take in what is new, and give the order that is due."""
+        """Process the news, and give the order that is due."""
         self._obey_operators()
         self._follow(now_s)
         self._settle(now_s)
@@ -109,14 +111,14 @@ class LeaderTerm(TermOfOffice):
             self._give_order(now_s)
 
     def _obey_operators(self) -> None:
-        """If operators want something else now, everybody holds, and is planned for from there."""
+        """If the operators' instructions have changed, hold all robots and plan from where they stand."""
         if self._desk.standing != self._instructions:
             self._instructions = self._desk.standing
             self._dispatcher.excuse(self._desk.excused, everybody=HOLD in self._instructions)
             self._urgent = True
 
     def _follow(self, now_s: float) -> None:
-        """Check who takes part, and where the person goes."""
+        """Check which robots take part, and where the person goes."""
         changed, given_up = self._roll.hold(self._order.authority, now_s)
         for robot in given_up:
             self._log("warning", f"{robot} does not answer: the team continues without it")
@@ -137,17 +139,18 @@ class LeaderTerm(TermOfOffice):
         awaited = self._dispatcher.awaited and now_s >= self._timer.rests_until_s
         self._urgent = self._urgent or self._dispatcher.forgotten or awaited
         self._dispatcher.forgotten = self._dispatcher.awaited = False
-        # The motion that is being planned begins at the end of what is released now.
+        # The motion that is being planned begins at the end of the stages that are released now.
         if not self._planning and self._is_known():
             self._dispatcher.release(now_s, self._timer.slow_s)
         if self._dispatcher.news:
             self._order_at_s = min(self._order_at_s, max(now_s, self._ordered_s + PACE_S))
 
     def _is_known(self) -> bool:
-        """Whether no majority could elect another leader without knowing the motion.
+        """Whether every majority that could elect another leader knows the motion.
 
-        One of its robots is in every majority, and all of them have accepted what is released. Or a majority has voted
-        since it was ordered. So a leader that is cut off, and does not know it yet, begins nothing new.
+        That holds if every majority contains one of the motion's robots, all of which have accepted the released
+        stages. It also holds if a majority has voted since the motion was ordered. So a leader that is cut off, and
+        does not know it yet, begins nothing new.
         """
         roster = self._team.voters
         others = {*roster.voters} - ({self.term.leader, *self._roll.states} - self._dispatcher.newcomers)
@@ -165,7 +168,7 @@ class LeaderTerm(TermOfOffice):
         return request
 
     def draft(self, now_s: float, *, busy: bool) -> PlanRequest | None:
-        """The request to prepare an auction with, as :meth:`ask` would give it. The team drives on meanwhile."""
+        """Return the request for an auction's lot, as :meth:`ask` would give it. The team drives on meanwhile."""
         self._urgent = self._setbacks.due(now_s) or self._urgent
         due = (self._timer.begins_period(now_s) and self._has_changed(now_s)) or self._urgent
         return self._request(now_s) if due and not busy else None
@@ -175,7 +178,7 @@ class LeaderTerm(TermOfOffice):
         return self._stands or self._timer.has_changed(self._requests.tracker.glance(now_s), now_s, driving=driving)
 
     def ask_now(self, now_s: float) -> PlanRequest | None:
-        """The request to plan after the auction, with the positions of now."""
+        """Return the request to plan after the auction, with the present positions."""
         request = self._request(now_s)
         self._planning = self._planning or request is not None
         return request
@@ -187,10 +190,12 @@ class LeaderTerm(TermOfOffice):
         expected = self._find_targets(self._roll.missing, now_s) if self._pending is None else ()
         if not expected:
             return None
+
         onset = self._dispatcher.onset(now_s)
         self._urgent = onset is None
         if onset is None:
             return None
+
         self._timer.note_request(self._requests.tracker.glance(now_s), now_s)
         return replace(
             self._requests.make(expected, onset, self._nodes.routers, now_s),
@@ -221,12 +226,12 @@ class LeaderTerm(TermOfOffice):
         self._heed(now_s)
 
     def _go(self, result: PlanResult, now_s: float) -> bool:
-        """Order the motion of a result; whether the motion under way now belongs to the same plan."""
+        """Order the motion of a result. Return whether the motion under way now belongs to the same plan."""
         planned = result.motion
         if planned is None:
             return True
         if self._dispatcher.take(planned, now_s):
-            # Such motions are revised within a second, so nobody has to see to them.
+            # Short moves are revised within a second, so they need no operator's attention.
             level: Literal["info", "warning"] = "info" if result.short_moves else "warning"
             self._complain(level, "the planned motion is a compromise: ", planned.reason)
         motion = self._dispatcher.motion
@@ -249,7 +254,7 @@ class LeaderTerm(TermOfOffice):
         return self._setbacks.may_try(result.plan.edges, now_s) and self._tree.may_propose(now_s, urgent=urgent)
 
     def _settle(self, now_s: float) -> None:
-        """Decide on the pending plan if its tree is in force; withdraw the tree if it has no future."""
+        """Decide on the pending plan if its tree is in force. Withdraw the tree if it can no longer come into force."""
         pending = self._pending
         if pending is None:
             return

@@ -1,11 +1,13 @@
-"""Where robots may be that the leader does not hear. Nobody is sent there.
+"""Tracks where the robots may be that the leader does not hear. No other robot is sent there.
 
-A robot that is lost may still drive as far as was released, until its lease has ended. Before that, its way is not
-shortened. After that it stands, and where others stand it is not: these places are cut out, and pieces of the way
-remain. If none does, it touches somebody, and is where it has most room.
+A lost robot may still drive to the end of the released stages, until its lease has ended. Until then, its path is not
+shortened. After that the robot stands, and it cannot be where other robots stand. So those positions are cut out, and
+pieces of the path remain. If no piece remains, the robot touches another one, and is assumed to be where it has most
+room.
 
-When nobody has led it for long, it goes back the way that it came (:mod:`agents.thesis.stages.retreat`), but never to
-where it may meet a robot that it does not hear. So its way back is kept clear, too, up to where somebody stands on it.
+A robot that has had no leader for long goes back along its past path (:mod:`agents.thesis.stages.retreat`), but never
+to where it may meet a robot that it does not hear. So its path back is kept clear too, up to the first robot that
+stands on it.
 """
 
 from __future__ import annotations
@@ -28,33 +30,34 @@ from protocol.election import LEASE_S
 from protocol.messages import Point, State
 
 PASSABLE: Final = 0.99
-"""Nearer than this share of a disc diameter to somebody who stands, a certified way does not pass."""
+"""A certified path does not pass nearer to a standing robot than this share of a disc diameter."""
 
 TOUCHING: Final = 0.5
-"""Nearer than this share of :data:`APART`, two bodies cannot be, not even if one has been pushed to the other."""
+"""Two bodies cannot be nearer than this share of :data:`APART`, even if one has been pushed against the other."""
 
 NOBODY: Final[Floats] = np.empty((0, 2))
-"""No places."""
+"""An empty array of positions."""
 
 _QUARTER: Final = 64
-"""Number of sides of a quarter of such a polygon: it lies within the circle by less than 0.01 % of its radius."""
+"""Number of sides for a quarter of a circle. The polygon then lies within the circle by less than 0.01 % of its
+radius."""
 
 
 @dataclass(frozen=True, slots=True)
 class LostWay:
-    """Where a lost robot may be, by what was heard of it."""
+    """The paths on which a lost robot may be, according to its reports."""
 
     ahead: Floats
-    """From where it was last, as far as it may have driven on, (m, 2) float, metres."""
+    """The path from the robot's last position to the farthest that it may have reached, (m, 2) float, metres."""
     behind: Floats
-    """Where it came by before that, the latest place first, (n, 2)."""
+    """The robot's past path, the latest position first, (n, 2)."""
 
     def among(self, others: Floats, diameter_m: float) -> Floats:
-        """All of it, from behind on, except what lies behind somebody who stands in its way back.
+        """Return the whole path from its rear end on. The path back ends at the first robot that stands on it.
 
         Args:
-            others: where the others stand, (k, 2).
-            diameter_m: of the robots' discs.
+            others: the positions of the other robots, (k, 2).
+            diameter_m: the diameter of the robots' discs.
 
         Complexity: O(n k).
         """
@@ -63,24 +66,24 @@ class LostWay:
 
 
 class Earlier(Protocol):
-    """What was heard of robots, as :class:`agents.thesis.stages.earlier_plans.EarlierPlans` has it."""
+    """The known paths of robots, as :class:`agents.thesis.stages.earlier_plans.EarlierPlans` gives them."""
 
     def way(self, robot: str) -> LostWay:
-        """Where a robot may be that has followed no plan of this leader."""
+        """Return where a robot may be that has followed no plan of this leader."""
 
     def behind(self, robot: str) -> Floats:
-        """Where it came by, the latest place first, (n, 2) float, metres."""
+        """Return a robot's past path, the latest position first, (n, 2) float, metres."""
 
 
 class LostRobots:
     """Tells where each robot may be that the leader does not hear.
 
     Args:
-        robots: the roster's; all are lost until they are heard.
-        earlier: says where a robot may be that has followed no plan of this leader, and where any robot came by.
+        robots: the robots of the roster. All are lost until they are heard.
+        earlier: gives the paths of robots that have followed no plan of this leader, and the past path of any robot.
         robot_radius_m: radius of the robots' discs.
         braking_s: longest time that a robot needs to stand after its lease.
-        now_s: when the leader's term begins, and the leases of the leader before have ended.
+        now_s: the time at which the leader's term begins, and the previous leader's leases have ended.
     """
 
     def __init__(
@@ -97,16 +100,16 @@ class LostRobots:
         self._ways = {robot: earlier.way(robot) for robot in robots}
         """Robots that were lost since the last plan began, or before the first."""
         self._pieces = {robot: [way.among(NOBODY, 0.0)] for robot, way in self._ways.items()}
-        """Lost robot → the pieces of its way on which it may be."""
+        """Lost robot → the pieces of its path on which it may be."""
         self._names = frozenset(self._pieces)
         self._open = set(self._pieces)
         """Robots that have followed no plan of this leader. Until a plan begins, more may become known of them."""
         self._stands_s = dict.fromkeys(self._pieces, now_s + braking_s)
-        """When robots will surely stand, unless they go back."""
+        """The time at which each robot will surely stand, unless it goes back."""
 
     @property
     def places(self) -> dict[str, Floats]:
-        """Lost robot → places where it may be, (m, 2) float, metres. Each further piece has a name of its own."""
+        """Lost robot → positions where it may be, (m, 2) float, metres. Each further piece has its own name."""
         places: dict[str, Floats] = {}
         for robot, pieces in self._pieces.items():
             for number, piece in enumerate(pieces):
@@ -118,24 +121,24 @@ class LostRobots:
         return places
 
     def find(self, robot: str) -> None:
-        """A robot is heard."""
+        """Note that a robot is heard, and so is no longer lost."""
         del self._pieces[robot]
         self._open.discard(robot)
         self._ways.pop(robot, None)
         self._stands_s.pop(robot, None)
 
     def may_be_at(self, robot: str, place: Point) -> bool:
-        """Whether a lost robot may be at a place, so that others keep clear of it there."""
+        """Whether a lost robot may be at a position, so that the other robots keep clear of it there."""
         return any(distance(piece, place) <= ASTRAY_M for piece in self._pieces[robot])
 
     def lose(self, robot: str, state: State, plan: MovementAuthority | None, now_s: float) -> None:
-        """A robot is not heard any more.
+        """Note that a robot is no longer heard.
 
         Args:
-            robot: its name.
-            state: its last report.
-            plan: the plan of this leader that it followed; None: none.
-            now_s: the present time. The leader has heard nothing of it since, or orders it nothing more.
+            robot: the robot's name.
+            state: the robot's last report.
+            plan: the plan of this leader that the robot followed; None if it followed none.
+            now_s: the present time. From then on the leader hears nothing from the robot, or orders it nothing more.
         """
         if plan is None:
             self._open.add(robot)
@@ -147,17 +150,18 @@ class LostRobots:
             ahead = [place, *(other for other in plan.way(robot) if other != place)]
             way = LostWay(np.array(ahead), self._earlier.behind(robot))
             self._stands_s[robot] = now_s + LEASE_S + self._braking_s
-        self._ways[robot], self._pieces[robot] = way, [way.among(NOBODY, 0.0)]
+        self._ways[robot] = way
+        self._pieces[robot] = [way.among(NOBODY, 0.0)]
 
     def settle(self, standing: Iterable[Point], now_s: float) -> bool:
-        """Narrow down where they may be, now that all others stand.
+        """Narrow down where the lost robots may be, now that all others stand.
 
         Args:
-            standing: where the others stand.
+            standing: the positions of the other robots.
             now_s: the present time.
 
         Returns:
-            Whether that is done. Otherwise somebody stands where a lost robot may still drive: ask again soon.
+            Whether that is done. Otherwise a robot stands where a lost robot may still drive: call again soon.
         """
         self._ways |= {robot: self._earlier.way(robot) for robot in self._open}
         others = np.array([*standing]).reshape(-1, 2)
@@ -165,6 +169,7 @@ class LostRobots:
         for robot, way in self._ways.items():
             if now_s < self._stands_s.get(robot, -math.inf) and distance(way.ahead, others) < apart_m:
                 return False
+
         self._pieces |= {robot: [way.among(others, self._diameter_m)] for robot, way in self._ways.items()}
         for robot, pieces in self._pieces.items():
             if any(distance(piece, others) < apart_m for piece in pieces):
@@ -173,13 +178,13 @@ class LostRobots:
         return True
 
     def begin(self) -> None:
-        """A plan begins: from now on it keeps clear of these places."""
+        """Note that a plan begins. It keeps clear of the present positions of the lost robots."""
         self._open.clear()
         self._ways.clear()
 
 
 def _before(way: Floats, others: Floats, apart_m: float) -> Floats:
-    """The beginning of a way (m, 2), up to where it comes nearer than ``apart_m`` to one of others (k, 2)."""
+    """The beginning of a path (m, 2), up to where it comes nearer than ``apart_m`` to one of ``others`` (k, 2)."""
     for number, (place, after) in enumerate(pairwise(way)):
         step = after - place
         off = place - others
@@ -196,13 +201,13 @@ def _before(way: Floats, others: Floats, apart_m: float) -> Floats:
 
 
 def _touching(places: Floats, others: Floats, least_m: float) -> list[Floats]:
-    """The place among some (m, 2) that is farthest from all others (n, 2), unless that is too near, too."""
+    """The position among (m, 2) that is farthest from all others (n, 2), unless it is nearer than ``least_m``."""
     gaps_m = np.hypot(*(places[:, None] - others).transpose(2, 0, 1)).min(axis=1)
     return [places[np.argmax(gaps_m)][None]] if gaps_m.max() >= least_m else []
 
 
 def _cut(way: Floats, others: Floats, apart_m: float) -> list[Floats]:
-    """The pieces of a way (m, 2) that are at least ``apart_m`` from all others (n, 2)."""
+    """The pieces of a path (m, 2) that are at least ``apart_m`` from all others (n, 2)."""
     points = np.unique(way, axis=0)
     line = shapely.Point(points[0]) if len(points) == 1 else shapely.LineString(way)
     left = line.difference(shapely.union_all(shapely.buffer(shapely.points(others), apart_m, quad_segs=_QUARTER)))

@@ -1,23 +1,24 @@
 """The motion planner: how the team gets from where it is to its deployment.
 
-The person waits for nobody. Of an announced way the planner uses only the next moments (``foresight_s``), and lets the
-person be anywhere on that piece at any time. To an independent person no line of sight is promised. The person has no
-disc here: robots keep clear of them by themselves (:mod:`agents.thesis.stages.right_of_way`). Lost robots stand
-somewhere on the way that was last released to them, and all others keep clear of it.
+The person waits for nobody. The planner uses only the next moments of an announced path (``foresight_s``), and lets the
+person be anywhere on that piece at any time. No line of sight is promised to an independent person. The person has no
+disc here: robots keep clear of them by themselves (:mod:`agents.thesis.stages.right_of_way`). A lost robot stands
+somewhere on the path that was last released to it, and all others keep clear of that path.
 
 A motion can keep lines of sight, also over routers. The demands, from strict to lax:
 
-1. the whole team and the next moments of an announced way are one network,
+1. the whole team and the next moments of an announced path are one network,
 2. base station and robots are one network,
 3. base station and the last relays, of this deployment and of the one before, are connected, over any other robots,
 4. none: the discs only keep apart.
 
-Where radio ends at walls, the latter two are a last resort for a team that is one network: who hears nobody stands, and
-comes back late.
+Where radio ends at walls, the last two demands are a last resort for a team that is one network. A robot that hears
+nobody stands still, and comes back late.
 
 A stricter demand may take longer, and the person does not wait. So each motion gets a rollout, like the proposals of
 :mod:`agents.thesis.deployments.deployment_planner`. The planner takes the first motion on which the chain to the
-person holds about as long as if everybody could drive at once; if there is none, the one on which it holds longest.
+person holds about as long as if all robots could drive at once. If there is none, it takes the motion on which the
+chain holds longest.
 """
 
 from __future__ import annotations
@@ -58,14 +59,14 @@ if TYPE_CHECKING:
 
 
 ARRIVED_M: Final = 1e-6
-"""Distance to a goal within which a robot stands there: its steps add up with rounding."""
+"""Distance from a goal within which a robot has arrived. It allows for the rounding errors of its steps."""
 
 
 class Candidate(NamedTuple):
-    """A motion among those to choose from."""
+    """One of the motions among which the planner chooses."""
 
     worth_s: float
-    """Expected seconds of a chain, less the price of dropped demands and of goals not reached."""
+    """Expected seconds of contact, less the cost of dropped demands and of goals that are not reached."""
     laxity: int
     """Number of stricter demands."""
     option: Option
@@ -73,15 +74,15 @@ class Candidate(NamedTuple):
 
 
 class MotionPlanner:
-    """Plans motions. Every answer is a function of its arguments alone.
+    """Plans motions. Every result is a function of the method's arguments alone.
 
     Args:
-        mission: roster, radius and speeds.
+        mission: gives the roster, the radius and the speeds.
         environment: the map that lines of sight are planned in.
-        placements: places where robots can stop to let others pass, with shortest paths.
+        placements: positions where robots can stop to let others pass, with shortest paths.
         judge: the certificate by which the robots will judge the motion.
-        map_revision: of the map, which each motion names.
-        fleet: the kinds of the robots, for those who ask. Each robot is planned as the largest and the slowest.
+        map_revision: the revision of the map, which each motion names.
+        fleet: the kinds of the robots, kept for callers. Each robot is planned as the largest and the slowest.
     """
 
     def __init__(
@@ -110,11 +111,11 @@ class MotionPlanner:
         self.agent = self._team.first_person.name
 
     def clear(self, onset: Onset, lost: Mapping[str, Floats]) -> tuple[Onset, dict[str, Point]]:
-        """The onset with all robots clear of each other and of walls, and those that have no room for that."""
+        """Return the start state with all robots clear of each other and of walls, and the robots without room."""
         return clear_onset(self._team, self.geodesics, self._judge, onset, lost)
 
     def find_late(self, onset: Onset) -> dict[str, int]:
-        """Robots that have more released stages to drive than others, and how many."""
+        """Return the robots that have more released stages to drive than usual, each with its excess of stages."""
         usual = MOTION.backlog
         late = {name: math.ceil(own_s / self._stage_s - usual) for name, own_s in onset.backlog_s.items()}
         return {name: stages for name, stages in late.items() if stages > 0}
@@ -135,22 +136,22 @@ class MotionPlanner:
         """A motion to the goals of one of the options.
 
         Args:
-            onset: where and when it begins.
+            onset: the start state of the motion.
             options: goals to choose from; the first is preferred.
-            agent: whereabouts of the person at the onset; None will do in haste, unless they announce their way.
-            lost: lost robot → places where it may be, (m, 2) float, metres.
-            routers: relays that are no robots; None: those of the link model.
-            links: the link model; None: that of the mission.
+            agent: the person's whereabouts at the start. With ``hasty``, None suffices unless they announce their path.
+            lost: lost robot → positions where it may be, (m, 2) float, metres.
+            routers: the positions of the routers; None uses the link model's.
+            links: the link model; None uses the mission's.
             searches: whether the robots look for the person. Then they need not see each other, where radio passes
                 walls.
-            hasty: whether the goals are near, and all that counts is to be there soon. Takes one option.
+            hasty: whether the goals are near, and all that counts is to be there soon. It takes one option.
             must_arrive: has no effect, since robots with batteries steer themselves.
 
         Returns:
-            The best motion found; at worst everybody stays at the onset.
+            The best motion found; at worst every member stays at its start.
 
         Raises:
-            ValueError: not even staying is certified, since somebody is where it cannot be.
+            ValueError: not even staying is certified, because a member is where it cannot be.
 
         Complexity: one schedule for each demand tried.
         """
@@ -159,6 +160,7 @@ class MotionPlanner:
             links = replace(links, routers=tuple(routers.items()))
         parted_s = MOTION.parted_s if self._may_lose_each_other(onset, links) else 0.0
         apart = searches and parted_s == 0.0
+
         prospect: Haste | Prospect
         if hasty or agent is None:
             prospect = Haste([onset.places[self.base], *options[0].goals.values()], self._robot.speed_m_s)
@@ -170,19 +172,22 @@ class MotionPlanner:
                 np.reshape([*links.working_routers.values()], (-1, 2)),
                 routers_see=self._team.all_announce,
             )
+
         ways = [self._geodesics_of(onset, option) for option in options]
         driven_s = np.maximum(prospect.times_s - self._lag_s, 0.0)
-        hoped_s = max(
+        ideal_s = max(
             prospect.worth(np.stack([walk(own, driven_s * self._speed_m_s) for own in among.values()], 1))
             for among in ways
         )
+
         # Detours around robots that are in the way take long to find, and to drive.
         conflicts = [self._count_conflicts(among) for among in ways]
         options = [options[index] for index in np.argsort(conflicts, kind="stable")]
+
         members = len(onset.places)  # lost robots and the person come last in a schedule
         candidates: list[Candidate] = []
         strictest = 3 if apart else 0 if agent is not None and agent.announced else 1
-        # The laxest demand comes second: it says how much dropping demands can win at all.
+        # The laxest demand comes second, because it bounds what can be gained by dropping demands.
         for laxity in (3,) if apart else dict.fromkeys((strictest, 3, 1, 2)):
             for option in options:
                 joined = self._demand(onset, option, laxity)
@@ -192,13 +197,14 @@ class MotionPlanner:
                 worth_s = holds_s - MOTION.laxity_s * (laxity - strictest) - MOTION.stranded_s * (not found.arrives)
                 worth_s -= parted_s * (laxity > 1)
                 candidates.append(Candidate(worth_s, laxity, option, found))
-                if laxity == strictest and found.way == "direct" and holds_s >= hoped_s - MOTION.slower_s:
+                if laxity == strictest and found.way == "direct" and holds_s >= ideal_s - MOTION.slower_s:
                     break
             best = max(candidates, key=lambda candidate: candidate.worth_s)
-            if best.found.arrives and (best.laxity < laxity or best.worth_s >= hoped_s - MOTION.slower_s):
+            if best.found.arrives and (best.laxity < laxity or best.worth_s >= ideal_s - MOTION.slower_s):
                 break
-        less = best.laxity > max(1, strictest) or not best.found.arrives
-        reason = candidates[0].found.reason if less else ""
+
+        is_compromise = best.laxity > max(1, strictest) or not best.found.arrives
+        reason = candidates[0].found.reason if is_compromise else ""
         planned = self._certify(onset, best, lost, reason)
         barred = (one.found.between for one in candidates if one.laxity == 3 and not one.found.arrives)
         return planned if planned.arrives else replace(planned, barred=next(barred, None))
@@ -218,9 +224,11 @@ class MotionPlanner:
         standing = _standing_alone(lost, 2.0 * radius_m)
         starts = {self.base: onset.places[self.base], **{name: onset.places[name] for name in option.goals}, **standing}
         goals = {name: _goal(option, name, place) for name, place in starts.items()}
+
         unscheduled = {name: np.array([place]) for name, place in links.working_routers.items()}
         if agent is not None and self.agent in joined:
             unscheduled[self.agent] = head(agent.ways[0], MOTION.foresight_s * self._team.person_speed_m_s)
+
         return plan_motion(
             links,
             list(starts.values()),
@@ -260,7 +268,7 @@ class MotionPlanner:
         return paths
 
     def _count_conflicts(self, ways: Mapping[str, Floats]) -> int:
-        """Number of ordered pairs of robots that conflict on these ways: one stands in the way, or they must pass."""
+        """The number of ordered pairs of robots that conflict on these paths: one blocks the other, or they pass."""
         own = [way for name, way in ways.items() if name != self.base]
         apart_m = 2.0 * self._robot.clear_radius_m
         starts, goals = (
@@ -270,7 +278,7 @@ class MotionPlanner:
         return int(np.count_nonzero(conflicts)) - len(own)
 
     def _certify(self, onset: Onset, best: Candidate, lost: Mapping[str, Floats], reason: str) -> PlannedMotion:
-        """The motion as an order, certified for the strictest demand that the kept stages before it meet, too."""
+        """Return the motion as an order, certified for the strictest demand that the kept stages also meet."""
         option = best.option
         found = best.found
         schedule = shorten(found.schedule, self._stage_s, MOTION.growth)
@@ -280,13 +288,15 @@ class MotionPlanner:
         planned = (way for way in new.ways if way.member not in lost)
         new = structs.replace(new, ways=(*planned, *standing), map_revision=self._map_revision)
         continued = onset.continued(new)
+
         joined = frozenset(found.connection)
         kept = frozenset[str]() if onset.kept is None else joined_members(onset.kept)
         demands = dict.fromkeys((joined, joined - {self.agent}, joined & kept, frozenset[str]()))
-        motions = [_ask(continued, demand) for demand in demands]
-        # A robot that is late skips stages, and so catches up. Else all would be as slow as the slowest, for good.
+        motions = [_with_connection(continued, demand) for demand in demands]
+        # A late robot skips stages, and so catches up. Otherwise all would stay as slow as the slowest.
         if late := {name: skips for name, skips in self.find_late(onset).items() if name in option.goals}:
-            motions.insert(0, _ask(onset.continued(put_off(new, late)), joined))
+            motions.insert(0, _with_connection(onset.continued(put_off(new, late)), joined))
+
         for motion in motions:
             fault = self._judge(motion)
             if not fault:
@@ -295,7 +305,7 @@ class MotionPlanner:
 
 
 def _standing_alone(lost: Mapping[str, Floats], apart_m: float) -> dict[str, Point]:
-    """The lost robots with one possible place, clear of each other: discs like any others, which need no clearance."""
+    """The lost robots with one possible position, clear of each other. They are plain discs, without clearance."""
     places = {name: _point(where[0]) for name, where in lost.items() if len(where) == 1}
     return {
         name: place
@@ -305,7 +315,7 @@ def _standing_alone(lost: Mapping[str, Floats], apart_m: float) -> dict[str, Poi
 
 
 def _standing_somewhere(name: str, way: Floats, radius_m: float, stages: int) -> MemberWay:
-    """A lost robot that stands somewhere on a way, for a motion with this number of stage marks."""
+    """A lost robot that stands somewhere on a path, for a motion with this number of stage marks."""
     waypoints = tuple((float(x), float(y)) for x, y in way)
     return MemberWay(
         member=name,
@@ -317,7 +327,7 @@ def _standing_somewhere(name: str, way: Floats, radius_m: float, stages: int) ->
     )
 
 
-def _ask(motion: OrderedMotion, joined: frozenset[str]) -> OrderedMotion:
+def _with_connection(motion: OrderedMotion, joined: frozenset[str]) -> OrderedMotion:
     """The motion, ordered to keep these members in one network."""
     if joined.issuperset(way.member for way in motion.ways):
         return structs.replace(motion, connection="team", joined=())
@@ -327,7 +337,7 @@ def _ask(motion: OrderedMotion, joined: frozenset[str]) -> OrderedMotion:
 
 
 def _goal(option: Option, name: str, place: Point) -> Point:
-    """Goal of a member at a place; the place itself for one that has no goal or has arrived."""
+    """The goal of a member at a position; that position itself if the member has no goal or has arrived."""
     x, y = option.goals.get(name, place)
     return place if math.hypot(x - place[0], y - place[1]) < ARRIVED_M else (x, y)
 
@@ -337,7 +347,7 @@ def _point(place: Floats) -> Point:
 
 
 def _places(schedule: Schedule, times_s: Floats, lag_s: float) -> Floats:
-    """Where the members are at some times (n,) if each stage lasts longer by ``lag_s``: (n, k, 2) float, metres."""
+    """The members' positions (n, k, 2), metres, at some times (n,), if each stage lasts longer by ``lag_s``."""
     rows = [row for row, name in enumerate(schedule.members) if name not in schedule.unscheduled]
     if schedule.stages is None or lag_s == 0.0:
         return schedule.positions(times_s)

@@ -2,13 +2,13 @@
 
 As with a railway's movement authority, robots stop at the end of the released stages, whatever happens to the leader.
 
-- A motion is in stages; nobody begins stage n + 2 before all have finished stage n (:mod:`planning.motion_plan`).
+- A motion is in stages; no robot begins stage n + 2 before all have finished stage n (:mod:`planning.motion_plan`).
   Stages keep their numbers for as long as the plan lasts.
-- Released stages never change. A *revision* keeps them and replaces the stages behind them; it is planned from the
-  places where the released stages end. So robots that have not heard of it are merely late.
-- Released are the stages that begin soon after that of the slowest robot, and a few more for a robot that would have to
-  stand meanwhile. One that turns holds up nobody at once, and a new plan can still begin soon. One that waits for the
-  person for long holds up nobody who can leave it behind.
+- Released stages never change. A *revision* keeps them and replaces the later stages. It is planned from the positions
+  where the released stages end. So robots that have not heard of it are merely late.
+- The leader releases the stages that begin soon after the slowest robot's stage, and a few more for a robot that would
+  have to stand meanwhile. So a robot that turns holds up nobody at once, and a new plan can still begin soon. A robot
+  that waits long for the person does not hold up the robots that can leave it behind.
 - The leader releases new stages of a revision only after every robot has accepted it. So a refusal does no harm: all
   follow the revision that they accepted before, and stand where its released stages end.
 
@@ -32,19 +32,19 @@ from agents.team.motion_message import end_stage, piece
 from protocol.messages import MemberWay, OrderedMotion, Point, Progress
 
 HORIZON_S: Final = 0.3
-"""Release covers stages that begin up to this long after the stage of the slowest robot. Robots that need time to stand
-need that much more, since who does not know early how far it may go slows down."""
+"""A release covers the stages that begin up to this time after the slowest robot's stage. The braking time is added to
+it, because a robot slows down unless it knows early how far it may go."""
 
 LEEWAY_S: Final = 1.5
-"""How much earlier a stage is released if a robot needs it: about what a two-wheeled body loses when it turns round.
-With more, new plans come late."""
+"""Time by which a stage is released earlier if a robot needs it: about the time that a two-wheeled body loses when it
+turns round. With more, new plans come late."""
 
 PATIENCE_S: Final = 4.0
-"""From this lateness of the slowest robot on, the others are released as far as they can leave it behind. A new plan
-begins that much later, and as a rule it helps sooner. Measured on office and maze, with two-wheeled bodies."""
+"""Lateness of the slowest robot from which the others are released as far as they can leave it behind. A new plan then
+begins that much later, and usually a new plan helps sooner. Measured on office and maze, with two-wheeled bodies."""
 
 READY: Final = 0.8
-"""Share of the horizon that each robot should be able to drive. It has less for moments, as reports take some time."""
+"""Share of the horizon that each robot should be able to drive. At moments it has less, because reports take time."""
 
 
 class MovementAuthority:
@@ -92,7 +92,7 @@ class MovementAuthority:
         return tuple(robot for robot, revision in self._accepted.items() if revision < self.motion.revision)
 
     def hear(self, robot: str, progress: Progress) -> bool:
-        """Note a robot's report; returns whether it is news. Ignores late, duplicated and foreign reports."""
+        """Note a robot's report, and return whether it is news. Late, duplicated and foreign reports are ignored."""
         if robot not in self._finished or (progress.epoch, progress.plan) != (self.epoch, self.motion.plan):
             return False
         before = self._accepted[robot], self._finished[robot]
@@ -103,12 +103,13 @@ class MovementAuthority:
     def release(self, horizon_s: float, gone_s: float = 0.0) -> bool:
         """Release the stages that begin within ``horizon_s`` after the slowest robot's stage, at full speed.
 
-        If a robot has less to drive, those follow that it needs, as far as they begin within :data:`LEEWAY_S` more, or
-        within the time by which the slowest robot is later than :data:`PATIENCE_S`, if that is longer.
+        If a robot then has too little to drive, the further stages that it needs are released too. They must begin
+        within :data:`LEEWAY_S` more, or within the slowest robot's lateness beyond :data:`PATIENCE_S` if that is
+        longer.
 
         Args:
-            horizon_s: see above.
-            gone_s: how long ago the slowest robot's stage began.
+            horizon_s: the horizon of the release.
+            gone_s: the time since the slowest robot's stage began.
 
         Returns:
             Whether this releases more stages than before.
@@ -125,6 +126,7 @@ class MovementAuthority:
                 soon = later
         if soon < later:
             soon = max(soon, min(later, self._needed(READY * horizon_s)))
+
         released = min(soon, self._settled if self.undecided else end_stage(self.motion) - 1)
         if released <= self.released:
             return False
@@ -158,7 +160,7 @@ class MovementAuthority:
         return max((end_s for _, end_s in islice(self._clock(), stages)), default=0.0)
 
     def onset(self) -> Onset:
-        """Where a revision begins, provided that nothing more is released until then."""
+        """Return the start state of a revision, provided that nothing more is released until then."""
         end = self.released + 1 - self.motion.first_stage
         first = self.finished
         places = {way.member: way.waypoints[way.stages[end]] for way in self.motion.ways if way.scheduled}
@@ -170,7 +172,7 @@ class MovementAuthority:
         return Onset(self.motion.plan, self.motion.revision + 1, first, places, kept, backlog_s)
 
     def revise(self, motion: OrderedMotion, robots: Collection[str] = ()) -> None:
-        """Replace the stages behind the released ones.
+        """Replace the stages after the released ones.
 
         Args:
             motion: comes from :meth:`Onset.continued`, with nothing released since.
@@ -201,14 +203,14 @@ class MovementAuthority:
         )
 
     def way(self, robot: str) -> tuple[Point, ...]:
-        """Where a robot may be that has fallen silent: its stage and all later released ones."""
+        """Return the path on which a silent robot may be: its present stage and all later released ones."""
         way = next(way for way in self.motion.ways if way.member == robot)
         end = self.released + 1 - self.motion.first_stage
         first = min(max(self._finished[robot] - self.motion.first_stage, 0), end)
         return way.waypoints[way.stages[first] : way.stages[end] + 1]
 
     def _clock(self) -> Iterator[tuple[float, float]]:
-        """Begin and end of each stage at full speed, in seconds since the slowest robot's stage began.
+        """Yield the start and end of each stage at full speed, in seconds since the slowest robot's stage began.
 
         A stage begins when the first member that moves in it starts.
         """
@@ -217,11 +219,12 @@ class MovementAuthority:
         takes_s = list(self._takes_s.values())
         ready_s = [0.0] * len(takes_s)
         ended_s = before_s = 0.0
-        """When the last stage ends, and the one before it."""
+        """The end of the last stage, and the end of the stage before it."""
+
         for stage in range(first, end):
             begins_s = moves_s = math.inf
             ends_s = 0.0
-            for member, own in enumerate(takes_s):  # at every report: comparing takes a quarter of the time of `min`
+            for member, own in enumerate(takes_s):  # runs at every report, and `if` is four times as fast as `min`
                 time_s = ready_s[member]
                 if time_s < before_s:
                     time_s = before_s
@@ -242,31 +245,33 @@ class MovementAuthority:
 def way_from(
     epoch: int, motion: OrderedMotion, robot: str, ahead: Sequence[Point], progress: Progress | None
 ) -> tuple[Point, ...]:
-    """The way ahead of a robot, by its last report and by a motion that it may have accepted since.
+    """Return the path ahead of a robot, from its last report and a motion that it may have accepted since.
 
-    Released stages never change. So its way in an earlier revision leads into that of a later one.
+    Released stages never change. So the robot's path in an earlier revision leads into its path in a later one.
 
     Args:
         epoch: epoch of the motion.
         motion: the last motion ordered.
         robot: name of the robot.
-        ahead: the way ahead of it, as it said, from its position on.
-        progress: its progress, as it said then.
+        ahead: the path ahead in the robot's last report, from its position on.
+        progress: the progress in that report.
     """
     way = next((way for way in motion.ways if way.member == robot and way.scheduled), None)
     known = (-1, -1, -1) if progress is None else (progress.epoch, progress.plan, progress.revision)
     if way is None or known >= (epoch, motion.plan, motion.revision):
         return tuple(ahead)
+
     if progress is None or known[:2] != (epoch, motion.plan):
-        # It may have been told to hold, there or farther on, and have begun this motion then. One that follows
-        # none stands, and begins none from elsewhere.
+        # The robot may have been told to hold, there or farther on, and then have begun this motion. A robot that
+        # follows no motion stands, and begins none from another position.
         for number, (a, b) in enumerate(pairwise((ahead[0], *ahead))):
             if distance_off(a, b, way.waypoints[0]) <= ASTRAY_M:
                 return (*ahead[:number], *way.waypoints)
         return tuple(ahead) if progress is None or motion.first_stage == 0 else way.waypoints
+
     stage = min(max(progress.finished - motion.first_stage, 0), len(way.stages) - 1)
     later = way.waypoints[way.stages[stage] :]
-    if progress.finished < motion.first_stage and later[0] in ahead:  # the first place in common may be on its way back
+    if progress.finished < motion.first_stage and later[0] in ahead:  # the first shared waypoint may be on the return
         return (*ahead[: ahead.index(later[0])], *later)
     shared = next((number for number, place in enumerate(ahead) if place in later), len(ahead))
     return (*ahead[:shared], *later[later.index(ahead[shared]) if shared < len(ahead) else 0 :])
@@ -279,7 +284,7 @@ def _durations(way: MemberWay) -> list[float]:
 
 
 def _cut(motion: OrderedMotion, first: int, last: int) -> OrderedMotion:
-    """The stages from one number to another. Unscheduled members keep their whole way."""
+    """Return the motion's stages from ``first`` to ``last``. Unscheduled members keep their whole paths."""
     begin = first - motion.first_stage
     end = last + 1 - motion.first_stage
     ways = []

@@ -1,24 +1,24 @@
-"""Retreat: robots that nobody leads drive back the way that they have come, towards where they were last heard.
+"""Retreat: robots without a leader drive back along their past paths, towards where they were last heard.
 
 The certificate of a motion holds wherever its members are within two successive stages (:mod:`planning.motion_plan`),
-whichever way they drive. So a motion can be undone, by the mirrored rule of progress:
+in whichever direction they drive. So a motion can be undone, by the mirrored rule of progress:
 
-    nobody goes back into stage n before all have gone back through stage n + 2.
+    no robot goes back into stage n before all have gone back through stage n + 2.
 
-The robot that has come farthest goes first, and no relay leaves before those beyond it have passed.
+The robot that has come farthest goes first, and no relay leaves before the robots beyond it have passed.
 
-Two things must be certain, and both need word from the others:
+Two things must be certain, and both need messages from the other robots:
 
-- Nobody still goes forward, relying on progress that another robot is about to undo. So each robot *turns* first: it
-  announces its retreat, and from then on goes forward no more in this plan. Nobody moves back before all that it hears
-  have announced it.
-- Everybody is where the rule supposes. A robot that is silent, or follows another plan, may be elsewhere. Past such a
-  one the others go back only where they keep clear of every place where it may be
-  (:mod:`agents.thesis.stages.unheard_members`). So whoever is cut off from the team comes back, alone or with others.
+- No robot still goes forward, relying on progress that another robot is about to undo. So each robot *turns* first: it
+  announces its retreat, and from then on goes forward no more in this plan. No robot moves back before all robots that
+  it hears have announced their retreat.
+- Every robot is where the rule supposes. A robot that is silent, or follows another plan, may be elsewhere. The others
+  go back past such a robot only where they keep clear of every position that it may have
+  (:mod:`agents.thesis.stages.unheard_members`). So robots that are cut off from the team come back, alone or together.
 
 A lost message only makes robots stand. A late message is safe too: its sender has gone back farther since.
 
-Robots need not notice at the same time that nobody leads, and no clocks are compared: only stages count. The way back
+Robots need not notice at the same time that nobody leads, and no clocks are compared: only stages count. The path back
 is not certified again for the link to the person, nor against robots that were lost before the plan began and have
 moved since.
 """
@@ -40,32 +40,32 @@ from protocol.messages import Point, Progress
 
 @dataclass(frozen=True)
 class Terms:
-    """What a robot has to know to go back."""
+    """The facts about the other members that a robot needs to go back."""
 
     still: Collection[str]
-    """Members of its motions that never move."""
+    """The members of the robot's motions that never move."""
     silence_s: float
-    """A robot that is silent for longer is not heard."""
+    """Time of silence after which a robot counts as unheard."""
     behind: Callable[[str], Sequence[Point]] = lambda _member: ()
-    """Returns the way that another member has come, as it said last, the latest place first."""
+    """Returns another member's past path from its last report, the latest position first."""
 
 
 class Retreat:
-    """One robot's way back in one plan.
+    """One robot's retreat in one plan.
 
     Args:
         plan: epoch and number of the plan.
         others: all members of the motion except this robot and those that never move.
-        unheard: tells where those may be that are not heard.
+        unheard: tells where the unheard members may be.
         stage: the robot is at the beginning of this stage, or in the stage before.
-        joined: the first stage in which it took part. Before, it stood where that begins.
-        pieces: its ways through the stages before that one, the latest first. Each leads from where the robot is, or
-            from the stage's end, to the stage's beginning.
-        position: where the robot is now.
+        joined: the first stage in which the robot took part. Before that, it stood where that stage begins.
+        pieces: the robot's paths through the stages before ``stage``, the latest first. Each leads from the robot's
+            position, or from the stage's end, to the stage's beginning.
+        position: the robot's present position.
         speed_m_s: speed of the retreat.
-        silence_s: a robot that is silent for longer is not heard.
+        silence_s: time of silence after which a robot counts as unheard.
         now_s: the present time.
-        tolerance: how exact the body is.
+        tolerance: the body's accuracy.
     """
 
     def __init__(
@@ -95,18 +95,18 @@ class Retreat:
         self._silence_s = silence_s
         self._tolerance = tolerance
         self._heard_s = dict.fromkeys(sorted(others), now_s)
-        """Member → when it was heard last; -inf if it has left the plan for good."""
+        """Member → the time at which it was last heard; -inf if it has left the plan for good."""
         self._turned: dict[str, int] = {}
         """Member that has turned → the stage that it has announced."""
 
     @property
     def stage(self) -> int:
-        """What the robot announces: it is not beyond the beginning of this stage, and never will be again."""
+        """The stage that the robot announces. It is not beyond the beginning of this stage, and never will be again."""
         return max(self._stage, 0)
 
     @property
     def ahead(self) -> tuple[Point, ...]:
-        """Waypoints of the way back, as far as remembered."""
+        """The waypoints of the path back, as far as they are remembered."""
         return waypoints(self._pieces)
 
     @property
@@ -127,11 +127,11 @@ class Retreat:
                 self._turned[member] = min(self._turned.get(member, progress.retreat), progress.retreat)
 
     def missing(self, now_s: float) -> tuple[str, ...]:
-        """Members that it does not hear, or that have left the plan."""
+        """Return the members that the robot does not hear, or that have left the plan."""
         return tuple(name for name in self._heard_s if not self._hears(name, now_s))
 
     def describe(self, now_s: float) -> str:
-        """What it does, in a few words."""
+        """Return a few words on what the robot does."""
         missing = self.missing(now_s)
         company = [name for name in self._heard_s if name not in missing]
         if awaited := [name for name in company if name not in self._turned]:
@@ -163,7 +163,7 @@ class Retreat:
         return STANDING
 
     def _may_go_on(self, now_s: float) -> bool:
-        """Whether it may go back through the next stage."""
+        """Whether the robot may go back through the next stage."""
         if self._stage <= 0 and not self._unheard.others_leave_room(self._stage, (self._from, *self._pieces[0])):
             return False
         return all(self._lets_pass(name, now_s) for name in self._heard_s)

@@ -1,6 +1,6 @@
 """The person has the right of way before a robot that drives in stages.
 
-The rule is that of robots that steer themselves: a robot always stands before the person can touch its front
+The rule is the same as for robots that steer themselves: a robot always stands before the person can touch its front
 (:mod:`agents.scene.hazards`). But this robot has to keep to its certified path. So it only slows down or waits, and
 never makes way.
 """
@@ -28,10 +28,10 @@ class RightOfWay:
     """Slows one robot down for one person.
 
     Args:
-        body: of this robot.
-        rates: of its commands.
-        floor: has the corners round which the person may come.
-        hazards: finds from where the person may come.
+        body: this robot's body.
+        rates: gives the rate of the robot's commands.
+        floor: gives the corners round which the person may come.
+        hazards: finds the directions from which the person may come.
     """
 
     def __init__(self, body: SteeredBody, rates: Rates, floor: SteeredFloor, hazards: HazardFinder) -> None:
@@ -40,24 +40,25 @@ class RightOfWay:
         self._body = body
         self._unhindered = replace(self._body, lasts_s=patience_s(rates.control_hz))
         """The body while the person is far away: it then obeys each command for longer."""
-        self._told: list[tuple[float, float]] = []
-        """The speeds that the body may still have some of, each with the time until which it was told."""
+        self._commanded: list[tuple[float, float]] = []
+        """The commanded speeds that the body may not have lost yet, each with the time until which it was commanded."""
         self._speed_m_s = 0.0
         self.waits = False
         """Whether the person has just kept the robot from moving."""
 
     def grant(self, leg: Leg, position: Point, now_s: float) -> Leg:
-        """The leg, or a short and slower part of it, or standing. To be asked at every step.
+        """Return the leg, or a short and slower part of it, or ``STANDING``. Call this at every step.
 
         Args:
-            leg: what the robot would do.
-            position: its pose; metres, map frame.
+            leg: the leg that the robot wants to drive.
+            position: the robot's pose; metres, map frame.
             now_s: the present time.
         """
         body = self._body
         before_m_s = self._fastest_m_s(now_s)
         granted = leg
         hazards = self._hazards.find(Vicinity(self._floor, position), self._unhindered, now_s).hazards
+
         if leg != STANDING and hazards:
             wished_m_s = math.hypot(*leg.velocity)
             step = slowed(leg, position, 1.0, body.lasts_s)
@@ -69,6 +70,7 @@ class RightOfWay:
             permits = [yield_to(hazard, StoppingTracks(speeds, *found)) for hazard in hazards]
             permitted = speeds[np.all([speeds > 0.0, *permits], axis=0)].tolist()
             granted = slowed(leg, position, permitted[0] / wished_m_s, body.lasts_s) if permitted else STANDING
+
         self._speed_m_s = math.hypot(*granted.velocity)
         self.waits = granted == STANDING != leg
         return granted
@@ -76,9 +78,11 @@ class RightOfWay:
     def _fastest_m_s(self, now_s: float) -> float:
         """The greatest speed that the body can have now. It obeys late, and then loses speed at a steady rate."""
         late_s = self._body.late_s
-        gain_m_s2 = self._body.dynamics.brake_m_s2
-        if gain_m_s2 == math.inf:
+        brake_m_s2 = self._body.dynamics.brake_m_s2
+        if brake_m_s2 == math.inf:
             return 0.0
-        told = (*self._told, (self._speed_m_s, now_s))
-        self._told = [(m_s, until_s) for m_s, until_s in told if now_s < until_s + late_s + m_s / gain_m_s2]
-        return max((m_s - gain_m_s2 * max(now_s - until_s - late_s, 0.0) for m_s, until_s in self._told), default=0.0)
+        commanded = (*self._commanded, (self._speed_m_s, now_s))
+        self._commanded = [(m_s, until_s) for m_s, until_s in commanded if now_s < until_s + late_s + m_s / brake_m_s2]
+        return max(
+            (m_s - brake_m_s2 * max(now_s - until_s - late_s, 0.0) for m_s, until_s in self._commanded), default=0.0
+        )

@@ -1,17 +1,19 @@
-"""A robot that drives in stages: follows its way in the team's motion, reports, and stands when nobody leads.
+"""A robot that drives in stages: it follows its path in the team's motion, reports, and stands when nobody leads.
+
+The robot has these modes:
 
 ==========  ====================================================================
 waiting     has received no order yet
-moving      on its way, in a stage that it may be in
-yielding    stands on its way until others are farther, or more is released
-arrived     stands where its way ends
-holding     stands as ordered, or obeys nobody any more, or cannot follow its orders
-retreating  drives back the way that it has come
+moving      drives along its path, in a stage that it may be in
+yielding    stands on its path until others are farther, or more is released
+arrived     stands where its path ends
+holding     stands as ordered, or has no leader any more, or cannot follow its orders
+retreating  drives back along its past path
 ==========  ====================================================================
 
-Standing is safe everywhere. So after any fault a robot stands, or finishes the motion that it has accepted before. Only
-when nobody has led for long do robots go back (:mod:`agents.thesis.stages.retreat`), towards places where they may hear
-more of the team.
+Standing is safe everywhere. So after any fault a robot stands, or finishes the motion that it has accepted before.
+Robots go back (:mod:`agents.thesis.stages.retreat`) only when nobody has led for long, towards positions where they may
+hear more of the team.
 """
 
 from __future__ import annotations
@@ -50,7 +52,7 @@ CERTIFICATE: Final = "certificate"
 
 
 LONG_S: Final = 2.0
-"""A robot that yields for longer logs whom it waits for."""
+"""A robot that yields for longer than this logs whom it waits for."""
 
 SILENCE_S: Final = 1.0
 """A robot that has been silent for longer than this counts as missing for a retreat."""
@@ -63,31 +65,31 @@ class Others(Protocol):
     """Reports of other robots."""
 
     def last_state(self, robot: str) -> State | None:
-        """The robot's last report, even if it is absent now; None: it has not been heard."""
+        """Return the robot's last report, even if it is absent now; None if it has not been heard."""
 
     def behind(self, robot: str) -> tuple[Point, ...]:
-        """The way that it came, the latest place first, as it said last."""
+        """Return the robot's past path from its last report, the latest position first."""
 
 
 class Robot:
-    """The part of a robot's mind that obeys the leader's deployments while its orders are in force.
+    """The component of a robot's role that obeys the leader's deployments while the orders are in force.
 
     The robot accepts a motion after judging it. Until then, or if it refuses the motion, it goes on with the one
-    accepted before. When it obeys nobody it stands at once and keeps the accepted motion, which the same leader may
+    accepted before. Without a leader it stands at once and keeps the accepted motion, which the same leader may
     continue. Another leader's motion begins afresh.
 
     Args:
-        mission: rates and speeds.
-        name: of this robot.
-        judge: finds what is wrong with a motion (:func:`agents.thesis.stages.certificate_judge.certificate_judge`).
-        precedences: says who has to wait for whom in it.
+        mission: gives the rates and speeds.
+        name: this robot's name.
+        judge: finds the fault of a motion (:func:`agents.thesis.stages.certificate_judge.certificate_judge`).
+        precedences: says which members wait for which others in a motion.
         allegiance: knows until when orders are in force.
         orders: the leader's orders; the leader may be this robot.
-        others: their reported places.
-        right_of_way: of the person.
+        others: the reports of the other robots.
+        right_of_way: slows the robot down for the person.
         now_s: the present time.
-        scan_guard: has to be None, as robots with scanners steer themselves.
-        door_pace: likewise.
+        scan_guard: has to be None, because robots with scanners steer themselves.
+        door_pace: has to be None, for the same reason.
         pass_on: returns the last reports of silent peers.
     """
 
@@ -114,10 +116,12 @@ class Robot:
         team = briefing.team
         rates = briefing.rates
         own = briefing.team.robots[name]
+
         self.state: State | None = None
-        """Its present state, as last reported or ready to be."""
+        """The robot's present state, as last reported or ready to be reported."""
         self.person_at: Point | None = None
-        """Always None: it has no scanner that could show the person."""
+        """Always None: this robot has no scanner that could show the person."""
+
         self._name = name
         self._judge = judge
         self._right_of_way = right_of_way
@@ -126,6 +130,7 @@ class Robot:
         self._others = others
         self._map_revision: MapRevision = (0, 0)
         self._starts = {robot: team.starts[robot] for robot in team.robots if robot != name}
+
         tolerance = BodyTolerance.of(own)
         start = team.starts[name]
         self._follower = StageFollower(name, own.speed_m_s, tolerance, start, precedences)
@@ -134,38 +139,41 @@ class Robot:
         self._apart_m = 2.0 * own.clear_radius_m
         # A robot that drives reports at each control period, and one report may be missing.
         self._unheard_m = own.speed_m_s * (self._patience_s + 2.0 / rates.control_hz) + own.braking_m
-        """How far a teammate can have got since its last report."""
+        """Greatest distance that a teammate can have driven since its last report."""
         self._inertia = Inertia(own.braking_s, tolerance)
+
         self._retreat_after_s = rates.retreat_after_s
         silence_s = max(SILENCE_S, SILENT_STATES / rates.control_hz)
         self._retreat_terms = Terms((team.base,), silence_s, others.behind)
-        self._does = ""
-        """What it did in its retreat when that was logged last."""
+        self._retreat_text = ""
+        """The last logged description of the retreat."""
+
         self._report = SelfReport(rates, "robot", own.radius_m, now_s)
         self._wake_s = now_s
         self._mode: Mode = "waiting"
         self._obeys = False
-        """Whether it had orders to follow at its last wake-up."""
+        """Whether the robot had orders to follow at its last wake-up."""
         self._orders: DeploymentOrder | None = None
-        """The latest orders at its last wake-up, in force or not."""
+        """The latest orders at the last wake-up, in force or not."""
         self._followed: Term | None = None
-        """The term followed at its last wake-up."""
+        """The term that was followed at the last wake-up."""
+
         self._judging: tuple[int, OrderedMotion] | None = None
         """Epoch and motion that the running job judges."""
         self._judged: tuple[int, OrderedMotion, str] | None = None
-        """Epoch and motion judged last, and what is wrong with it."""
+        """The epoch and the motion that were judged last, and the motion's fault."""
         self._refusing = ""
         self._refused: tuple[int, int, int] | None = None
         """Epoch, plan and revision of the last refusal in the log."""
         self._yields_since_s = now_s
-        self._said: object = None
+        self._urgent_fields: object = None
         """The part of the last report whose change is reported at once."""
         self._leg: Leg = STANDING
         self._effects: list[Effect] = []
 
     @property
     def next_s(self) -> float:
-        """When something is due; at once if the orders say anything new, or the leader has changed."""
+        """The time at which the robot is due; at once if the orders say anything new, or the leader has changed."""
         followed = self._allegiance.followed
         if followed is not self._followed and followed != self._followed:
             return AT_ONCE_S
@@ -188,7 +196,7 @@ class Robot:
         match event:
             case Woken(position, lost):
                 if now_s >= self.next_s - EARLY_S:
-                    return self._stay(now_s, position) if lost else self._live(now_s, position)
+                    return self._stay(now_s, position) if lost else self._advance(now_s, position)
             case Heard(_, envelope) if isinstance(envelope.body, State):
                 progress = envelope.body.progress
                 if self._follower.retreat is not None:
@@ -212,21 +220,22 @@ class Robot:
 
     def _take_verdict(self, done: JobDone) -> None:
         if self._judging is not None:
-            wrong = f"the motion could not be certified: {done.failure}" if done.failure else str(done.result)
-            self._judged = (*self._judging, wrong)
+            fault = f"the motion could not be certified: {done.failure}" if done.failure else str(done.result)
+            self._judged = (*self._judging, fault)
             self._judging = None
 
-    def _live(self, now_s: float, position: Point) -> list[Effect]:
+    def _advance(self, now_s: float, position: Point) -> list[Effect]:
         self._orders = self._standing.latest
         self._followed = self._allegiance.followed
         place = self._follower.locate(position)
         obeys = self._obeys = self._obey(now_s, position, place)
         obeyed_s = self._allegiance.obeyed_until_s - now_s
+
         settles = STANDING
         if obeys:
             back = self._way_back
             self._leg = (back if back.leads(self._follower.progress) else self._follower).steer(position)
-            # The body stands when the orders end, even if this mind hangs after sending this command.
+            # The body stands when the orders end, even if this role hangs after sending this command.
             drives_s = min(self._patience_s, max(0.0, obeyed_s))
         else:
             lost = -obeyed_s >= self._retreat_after_s and self._inertia.stands(now_s)
@@ -236,15 +245,18 @@ class Robot:
             if self._follower.progress is None and obeyed_s > 0.0:
                 settles = self._follower.settle(position)
                 drives_s = min(drives_s, obeyed_s)
+
         self._leg = self._right_of_way.grant(self._leg, position, now_s)
         self._settle_mode(obeys, place, now_s)
         if settles != STANDING:
             self._leg = self._right_of_way.grant(settles, position, now_s)
         place = self._follower.locate(position)
+
         drive, drives_s = self._inertia.command(
             self._leg, position, drives_s, now_s, self._follower.upcoming if self._mode == "yielding" else None
         )
         self._effects.append(drive)
+
         self.state = State(
             position=place,
             velocity=self._leg.velocity,
@@ -258,12 +270,14 @@ class Robot:
             map_revision=self._map_revision,
             passed_on=self._pass_on(now_s),
         )
+
         epoch = None if self._orders is None else self._orders.authority.epoch
         news = (self.state.progress, self.state.refusing, self.state.mode == "holding", epoch)
         self._effects += self._report.due(
-            now_s, self.state, urgent=news != self._said, calm=self._standing.is_calm(now_s)
+            now_s, self.state, urgent=news != self._urgent_fields, calm=self._standing.is_calm(now_s)
         )
-        self._said = news
+        self._urgent_fields = news
+
         self._wake_s = self._report.next_s
         if drives_s > 0.0:
             self._wake_s = min(self._wake_s, now_s + drives_s)
@@ -272,17 +286,18 @@ class Robot:
         return effects
 
     def _stay(self, now_s: float, position: Point) -> list[Effect]:
-        """Stand, as nobody knows where the body is, and say so. What it follows stays as it is."""
+        """Stand and report that the body's position is unknown. The robot keeps its plan."""
         self._orders = self._standing.latest
         self._followed = self._allegiance.followed
         self._obeys = False
         self._leg = STANDING
         self._mode = "holding"
         self.state = None
+
         stand, _ = self._inertia.command(STANDING, position, self._patience_s, now_s)
         obeying = None if self._orders is None else self._orders.authority
         progress = self._follower.progress
-        said = State(
+        state = State(
             position=position,
             velocity=(0.0, 0.0),
             mode="holding",
@@ -291,19 +306,20 @@ class Robot:
             lost=True,
             map_revision=self._map_revision,
         )
-        urgent = self._said != "lost"
-        self._said = "lost"
-        effects = [stand, *self._report.due(now_s, said, urgent=urgent)]
+
+        urgent = self._urgent_fields != "lost"
+        self._urgent_fields = "lost"
+        effects = [stand, *self._report.due(now_s, state, urgent=urgent)]
         self._wake_s = self._report.next_s
         return effects
 
     def _obey(self, now_s: float, position: Point, place: Point) -> bool:
-        """Adopt the orders as far as possible; return whether there is a plan of theirs to follow.
+        """Adopt the orders as far as possible. Return whether they contain a plan to follow.
 
         Args:
             now_s: the present time.
             position: the body's pose.
-            place: the place on its way that it claims.
+            place: the position on its path that the robot claims.
         """
         orders = self._standing.in_force(now_s)
         if orders is None:
@@ -322,29 +338,29 @@ class Robot:
         return progress is not None and progress.epoch == orders.authority.epoch
 
     def _find_back(self, epoch: int, motion: OrderedMotion, position: Point, now_s: float) -> None:
-        """Say that the body has left its way, and look for a way back."""
+        """Report that the body has left its path, and look for a path back."""
         self._effects += self._follower.ask_back(self._way_back, position, now_s)
         off = f"{self._name} is {self._follower.astray_m(position):.2f} m off its path"
-        wrong = self._way_back.objection
-        self._refuse(epoch, motion, f"{off}, and cannot drive back: {wrong}" if wrong else off)
+        fault = self._way_back.objection
+        self._refuse(epoch, motion, f"{off}, and cannot drive back: {fault}" if fault else off)
 
     def _go_back(self, now_s: float, position: Point, place: Point) -> Leg:
         """The leg to drive after a long time without a leader."""
         if self._follower.retreat is None:
-            self._does = ""
+            self._retreat_text = ""
             self._follower.turn_back(place, now_s, self._retreat_terms)
         retreat = self._follower.retreat
         if retreat is None:
             return STANDING
         leg = retreat.steer(position, now_s)
-        does = retreat.describe(now_s)
-        if does != self._does:
-            self._does = does
-            self._log("warning", f"no leader for {self._retreat_after_s:g} s: {does}")
+        text = retreat.describe(now_s)
+        if text != self._retreat_text:
+            self._retreat_text = text
+            self._log("warning", f"no leader for {self._retreat_after_s:g} s: {text}")
         return leg
 
     def _halt(self, why: str, now_s: float) -> Literal[False]:
-        """Stand, and forget the motion; but not before the body stands, as it brakes along its way."""
+        """Stand, and forget the motion once the body stands. Until then the body brakes along its path."""
         if self._inertia.stands(now_s):
             if self._follower.progress is not None:
                 self._log("info", why)
@@ -357,6 +373,7 @@ class Robot:
         if self._follower.has(epoch, motion):
             self._follower.release(motion)
             return
+
         objection = (
             self._follower.object_to(epoch, motion, place)
             or self._object_to_forgotten(motion)
@@ -371,7 +388,7 @@ class Robot:
             self._effects.append(Compute(CERTIFICATE, self._judge, (asked,)))
 
     def _object_to_forgotten(self, motion: OrderedMotion) -> str:
-        """Why another robot blocks its way, judged by reports that nobody has passed on before the leader planned.
+        """Return why another robot blocks the path, by reports that nobody had passed on when the leader planned.
 
         This robot then stands until another peer leads or the lost one comes back.
         """
@@ -382,8 +399,8 @@ class Robot:
         """Follow a certified motion that still belongs to the ordered plan, even before a later revision."""
         if self._judged is None:
             return
-        judged_epoch, judged, wrong = self._judged
-        if wrong or (judged_epoch, judged.plan) != (epoch, motion.plan) or self._follower.has(epoch, judged):
+        judged_epoch, judged, fault = self._judged
+        if fault or (judged_epoch, judged.plan) != (epoch, motion.plan) or self._follower.has(epoch, judged):
             return
         if self._follower.object_to(epoch, judged, place):
             return
@@ -394,11 +411,11 @@ class Robot:
             self._log("info", f"accepted plan {judged.plan} with the goal {goal}")
 
     def _verdict(self, epoch: int, motion: OrderedMotion) -> str:
-        """What is wrong with a motion; empty if nothing is, or it has not been judged yet."""
+        """Return the fault of a motion; empty if it has none, or has not been judged yet."""
         if self._judged is None:
             return ""
-        judged_epoch, judged, wrong = self._judged
-        return wrong if _key(judged_epoch, judged) == _key(epoch, motion) else ""
+        judged_epoch, judged, fault = self._judged
+        return fault if _key(judged_epoch, judged) == _key(epoch, motion) else ""
 
     def _refuse(self, epoch: int, motion: OrderedMotion, why: str) -> None:
         """Report the reason to the leader, and log it once."""
@@ -419,6 +436,7 @@ class Robot:
             self._mode = "arrived"  # even if others have stages left
         else:
             self._mode = "yielding"
+
         if self._mode != "yielding":
             self._yields_since_s = math.inf
         elif before != "yielding":

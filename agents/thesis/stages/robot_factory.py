@@ -16,10 +16,10 @@ from agents.thesis.stages.robot import Robot
 
 
 class StagedRobots:
-    """Builds the robots of one team. Those of one process share the verdicts on motions.
+    """Builds the robots of one team. The robots of one process share the verdicts on motions.
 
     Args:
-        roadmap: of the team's map.
+        roadmap: the roadmap of the team's map.
     """
 
     def __init__(self, roadmap: Roadmap) -> None:
@@ -36,20 +36,20 @@ class StagedRobots:
         hazards: HazardFinder,
         now_s: float,
     ) -> Robot:
-        """The robot whose allegiance this is. It gives way to the person of these hazards, on this floor."""
+        """Build the robot of this allegiance. It gives way to the person of these hazards on this floor."""
         name = allegiance.name
         team = briefing.team
         rates = briefing.rates
         gives_way = RightOfWay(SteeredBody.of(team.robots[name], team.door_radii, rates), rates, floor, hazards)
         return Robot(
             briefing,
-            name,
-            self.judge,
-            self._precedences,
-            allegiance,
-            orders,
-            reports,
-            gives_way,
-            now_s,
+            name=name,
+            judge=self.judge,
+            precedences=self._precedences,
+            allegiance=allegiance,
+            orders=orders,
+            others=reports,
+            right_of_way=gives_way,
+            now_s=now_s,
             pass_on=reports.pass_on,
         )

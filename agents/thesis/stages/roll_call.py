@@ -1,7 +1,7 @@
-"""Which robots take part: those that are present, have reported where they are, and answer the leader.
+"""Decides which robots take part: those that are present, have reported their positions, and answer the leader.
 
-A robot that speaks but does not hear the leader would keep everybody waiting. So a robot that does not answer an order
-to hold is left out until it has answered.
+A robot that publishes but does not hear the leader would keep everybody waiting. So a robot that does not answer an
+order to hold is left out until it has answered.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ class RollCall:
         name: name of the leader.
         reports: the latest reports of the others.
         body: the leader's own body, if it is a robot.
-        dispatcher: hears of every change.
+        dispatcher: is told of every change.
     """
 
     def __init__(
@@ -37,7 +37,8 @@ class RollCall:
         self._body = body
         self._dispatcher = dispatcher
         self._deaf: dict[str, Authority] = {}
-        """Robots left out since they do not answer, and the authority of the order at that time."""
+        """The robots that are left out because they do not answer, each with the authority of the order at that
+        time."""
 
     @property
     def missing(self) -> tuple[str, ...]:

@@ -1,4 +1,4 @@
-"""Setbacks: a tree that was given up rests for a while, longer each time.
+"""Exponential backoff for trees: a tree that was given up rests for a while, longer each time.
 
 A peer that refuses a tree mostly refuses it again a moment later. But the planner does not know why, and wants the same
 tree again. A leader that proposed it at once would do nothing else.
@@ -15,10 +15,10 @@ from protocol.messages import NamedEdge
 from protocol.tree.topologies import links_of
 
 REST_S: Final = 0.1
-"""Rest after the first time that a tree is given up. It doubles each further time …"""
+"""Rest after the first time that a tree is given up. It doubles each further time."""
 
 LONGEST_S: Final = 2.0
-"""… up to this, since the obstacle may be gone."""
+"""Longest rest of a tree. It is limited because the obstacle may be gone."""
 
 FORGOTTEN_S: Final = 10.0
 """Time after the end of its rest after which a tree starts again with the first rest."""
@@ -46,7 +46,7 @@ class Setbacks:
 
     @property
     def next_s(self) -> float:
-        """When the next rest ends."""
+        """The time at which the next rest ends."""
         if not self._setbacks:
             return float("inf")
         return min((setback.until_s for setback in self._setbacks.values() if not setback.over), default=float("inf"))

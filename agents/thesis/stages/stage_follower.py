@@ -1,8 +1,8 @@
-"""Drives one robot's way in the team's motion, stage by stage.
+"""Drives one robot's path in the team's motion, stage by stage.
 
-It begins a stage if it has to wait for nobody (:mod:`agents.thesis.stages.team_progress`), and if the leader has
+The robot begins a stage if it has to wait for nobody (:mod:`agents.thesis.stages.team_progress`), and if the leader has
 *released* the stage. Released stages never change. So robots that follow different revisions of a plan are still on
-ways that all revisions share.
+paths that all revisions share.
 """
 
 from __future__ import annotations
@@ -29,11 +29,11 @@ class StageFollower:
     to stand.
 
     Args:
-        name: of this robot.
-        speed_m_s: its greatest speed; a motion may demand less.
-        tolerance: how exact its body is.
-        start: where it stands before its first plan; None: where its pose is then.
-        precedences: allow it to leave others behind; None: it waits for all.
+        name: this robot's name.
+        speed_m_s: the robot's greatest speed; a motion may demand less.
+        tolerance: the accuracy of the robot's body.
+        start: the robot's position before its first plan; None uses its pose at that time.
+        precedences: allow the robot to leave others behind; with None it waits for all.
     """
 
     def __init__(
@@ -48,26 +48,31 @@ class StageFollower:
         self._speed_m_s = speed_m_s
         self._tolerance = tolerance
         self._place = self._settling = start
-        """The place that it claimed last; the one to settle at before it drives on, None if it has settled."""
+        """The position that the robot claimed last, and the position at which it has to settle before it drives on. The
+        second is None once it has settled."""
+
         self._plan = (-1, -1)
         """Epoch and number of the latest plan accepted."""
         self._motion: OrderedMotion | None = None
         self._ways: dict[str, MemberWay] = {}
         self._team = TeamProgress(name, precedences)
         self._halted = False
+
         self._finished = 0
         self._passed = 0
         """Waypoints passed in the present stage, without the one at which it begins."""
         self._released = -1
         self._allowed = -1
         """The last stage of this plan that a body with inertia has been allowed to begin."""
+
         self._travelled = TravelledWay()
         self._joined = 0
-        """The first stage in which it took part in this plan. It stood where that begins in all stages before."""
+        """The first stage of this plan in which the robot took part. In all earlier stages it stood where that one
+        begins."""
         self._left: tuple[OrderedMotion | None, Retreat | None] = (None, None)
-        """The motion and the retreat that it was told to forget last."""
+        """The motion and the retreat that the robot was last told to forget."""
         self.retreat: Retreat | None = None
-        """Its retreat, from when it turns until it forgets the plan."""
+        """The robot's retreat, from when it turns until it forgets the plan."""
 
     @property
     def progress(self) -> Progress | None:
@@ -80,19 +85,19 @@ class StageFollower:
 
     @property
     def arrived(self) -> bool:
-        """Whether it has finished all stages that it knows."""
+        """Whether the robot has finished all stages that it knows."""
         return self._motion is not None and self.retreat is None and self._finished == end_stage(self._motion)
 
     @property
     def target(self) -> Point | None:
-        """Where its way ends; None without a plan."""
+        """The end of the robot's path; None without a plan."""
         if self._motion is None:
             return None
         ahead = self._ways[self._name].waypoints if self.retreat is None else self.retreat.ahead
         return ahead[-1] if ahead else None
 
     def remaining(self, position: Point) -> tuple[Point, ...]:
-        """The rest of its way, from ``position`` on; empty at the end."""
+        """Return the rest of the robot's path, from ``position`` on; empty at the end."""
         if self._motion is None:
             return ()
         if self.retreat is not None:
@@ -102,11 +107,11 @@ class StageFollower:
         return (position, *ahead) if ahead else ()
 
     def is_in(self, epoch: int, motion: OrderedMotion) -> bool:
-        """Whether it goes forward in the plan that a motion belongs to."""
+        """Whether the robot goes forward in the plan that a motion belongs to."""
         return self._motion is not None and self.retreat is None and (epoch, motion.plan) == self._plan
 
     def has(self, epoch: int, motion: OrderedMotion) -> bool:
-        """Whether it follows this revision already; repetitions of the message count as the same."""
+        """Whether the robot follows this revision already. Repetitions of the message count as the same."""
         return self.is_in(epoch, motion) and self._motion is not None and motion.revision == self._motion.revision
 
     def halt(self) -> None:
@@ -122,10 +127,10 @@ class StageFollower:
         """Do nothing: no leader takes released stages back, so the robot drives them when it can."""
 
     def locate(self, position: Point) -> Point:
-        """The place that the robot claims: the nearest to its pose on the piece of its way that it may be on.
+        """Return the position that the robot claims: the nearest to its pose on the present piece of its path.
 
-        A robot without a plan keeps the place where it came to a stand. One that has left its way is where its pose is,
-        and so is an exact one.
+        A robot without a plan keeps the position at which it stopped. A robot that has left its path claims its pose,
+        and so does an exact robot.
         """
         if self._tolerance.exact:
             return position
@@ -139,10 +144,10 @@ class StageFollower:
         return place
 
     def settle(self, position: Point) -> Leg:
-        """The leg to where it claims to stand, until it has been there once.
+        """Return the leg to the position that the robot claims, until it has been there once.
 
-        It came to a stand in its tube, so this leads through nothing but its tube. Afterwards its body is within the
-        margin of that place, and the next plan can begin there.
+        The robot stopped in its tube, so this leg stays within the tube. Afterwards the body is within the margin of
+        that position, and the next plan can begin there.
         """
         if self._tolerance.exact or self._settling is None:
             return STANDING
@@ -152,14 +157,14 @@ class StageFollower:
         return straight_to(self._settling, position, self._speed_m_s)
 
     def behind(self, position: Point) -> tuple[Point, ...]:
-        """The way that it would go back if nobody led it, the latest place first. O(n) for n waypoints."""
+        """Return the path along which the robot would retreat, the latest position first. O(n) for n waypoints."""
         motion, retreat = self._left if self._motion is None else (self._motion, self.retreat)
         if retreat is not None:
             return retreat.ahead
         return () if motion is None else waypoints(self._travelled.pieces(position, self._begun(motion)))
 
     def _begun(self, motion: OrderedMotion) -> tuple[Point, ...]:
-        """The waypoints that it has passed in the stage under way, with the one at which that begins."""
+        """The waypoints that the robot has passed in the present stage, including the stage's first."""
         way = self._ways[self._name]
         stage = self._finished - motion.first_stage
         return piece(way, stage)[: self._passed + 1] if stage < len(way.stages) - 1 else ()
@@ -167,17 +172,18 @@ class StageFollower:
     def turn_back(self, position: Point, now_s: float, terms: Terms) -> None:
         """Go forward no more in this plan, or the last; :attr:`retreat` leads back.
 
-        Without effect if it has had no plan or is off its way.
+        This has no effect if the robot has had no plan, or is off its path.
 
         Args:
-            position: the place that the robot claims.
+            position: the position that the robot claims.
             now_s: the present time.
-            terms: what it knows of the others.
+            terms: the robot's knowledge of the other members.
         """
         if self._motion is None:
             self._motion, self.retreat = self._left
         if self._motion is None or self.retreat is not None or self.is_astray(position):
             return
+
         begun = self._begun(self._motion)
         begun = begun if len(begun) > 1 or (begun and math.dist(position, begun[0]) >= PASSED_M) else ()
         motion = self._motion
@@ -200,14 +206,15 @@ class StageFollower:
         return any(way.member == self._name and way.scheduled for way in motion.ways)
 
     def object_to(self, epoch: int, motion: OrderedMotion, position: Point) -> str:
-        """Why it cannot accept a motion that schedules it, with the place that it claims; empty if it can.
+        """Return why the robot, at the position that it claims, cannot accept a motion that schedules it; or empty.
 
-        Complexity: O(k m) for k ways of m waypoints.
+        Complexity: O(k m) for k paths of m waypoints.
         """
         try:
             check(motion)
         except InvalidMotion as problem:
             return str(problem)
+
         way = next(way for way in motion.ways if way.member == self._name)
         if self._motion is None or (epoch, motion.plan) != self._plan:
             if objection := self._object_to_plan(epoch, motion):
@@ -223,6 +230,7 @@ class StageFollower:
                 off_m = _distance_off(way, stage, self._passed, position)
             else:
                 off_m = math.dist(position, way.waypoints[way.stages[stage]])
+
         return (
             f"the motion puts {self._name} {off_m:.2f} m from its actual position"
             if off_m > self._tolerance.astray_m
@@ -253,7 +261,7 @@ class StageFollower:
         self.release(motion)
 
     def release(self, motion: OrderedMotion) -> None:
-        """Learn from a repetition of the present motion how far it may go."""
+        """Learn from a repetition of the present motion how far the robot may go."""
         assert self._motion is not None
         self._released = max(self._released, min(motion.released, end_stage(self._motion) - 1))
         self._team.learn(motion.first_stage)
@@ -264,21 +272,23 @@ class StageFollower:
 
     @property
     def may_go_on(self) -> bool:
-        """Whether it may begin its next stage now. O(k) for k members."""
+        """Whether the robot may begin its next stage now. O(k) for k members."""
         return self._motion is not None and self.retreat is None and self._may_begin(self._finished)
 
     def steer(self, position: Point) -> Leg:
-        """The leg to drive from here, within the stages that it may begin. O(k) per stage."""
+        """Return the leg to drive from here, within the stages that the robot may begin. O(k) per stage."""
         if self.retreat is not None:
             return STANDING
         if (leg := self.settle(position)) != STANDING:
             return leg
+
         if self._tolerance.look_m:
             self._pass(position)
             place, *then = self._ahead() or [position]
             if place == position or self.is_astray(position):
                 return STANDING
             return straight_to(place, position, min(self._speed_m_s, self._ways[self._name].speed_m_s), *then)
+
         while self._motion is not None and not self.arrived and self._may_begin(self._finished):
             way = self._ways[self._name]
             stage = self._finished - self._motion.first_stage
@@ -297,12 +307,12 @@ class StageFollower:
 
     @property
     def upcoming(self) -> Point | None:
-        """Its next waypoint, whether or not it may go there now."""
+        """The robot's next waypoint, whether or not it may go there now."""
         ahead = self.remaining((0.0, 0.0))
         return ahead[1] if ahead else None
 
     def _ahead(self) -> list[Point]:
-        """Waypoints from the next one on, in stages that it may begin, as far as a body with inertia looks."""
+        """The next waypoints, in the stages that the robot may begin, as far as a body with inertia looks ahead."""
         ahead: list[Point] = []
         if self._motion is None or self.retreat is not None:
             return ahead
@@ -320,13 +330,13 @@ class StageFollower:
     def _pass(self, position: Point) -> None:
         """Count the waypoints that a body with inertia has passed, and finish the stages that end there."""
         ahead = self._ahead()
-        many = passed(self._present()[0], ahead, position, self._tolerance.arrival_m) if ahead else 0
+        passed_count = passed(self._present()[0], ahead, position, self._tolerance.arrival_m) if ahead else 0
         while self._motion is not None and not self.arrived and self._may_begin(self._finished):
             whole = piece(self._ways[self._name], self._finished - self._motion.first_stage)
             if self._passed < len(whole) - 1:
-                if many == 0:
+                if passed_count == 0:
                     return
-                many -= 1
+                passed_count -= 1
                 self._passed += 1
             else:
                 self._travelled.finish(whole)
@@ -334,17 +344,17 @@ class StageFollower:
                 self._passed = 0
 
     def astray_m(self, position: Point) -> float:
-        """Distance of ``position`` from the present piece of its way; 0 without a plan."""
+        """Return the distance of ``position`` from the present piece of the robot's path; 0 without a plan."""
         if self._motion is None:
             return 0.0
         return _distance_off(self._ways[self._name], self._finished - self._motion.first_stage, self._passed, position)
 
     def is_astray(self, position: Point) -> bool:
-        """Whether a body with this pose has certainly left its way."""
+        """Whether a body with this pose has certainly left its path."""
         return self.astray_m(position) > self._tolerance.astray_m
 
     def ask_back(self, way_back: WayBack, position: Point, now_s: float) -> Iterable[Compute]:
-        """Have the way back judged from a place beside its way to the nearest place on it."""
+        """Request a verdict on the path back, from a position beside the robot's path to the nearest position on it."""
         progress = self.progress
         if self._motion is None or progress is None or self.retreat is not None:
             return ()
@@ -352,7 +362,7 @@ class StageFollower:
         return way_back.ask(self._motion, progress, position, place, self._team.finished(), now_s)
 
     def _present(self) -> tuple[Point, Point]:
-        """Ends of the straight piece that it is on; the same place twice if it may not go on."""
+        """The ends of the straight piece that the robot is on; the same position twice if it may not go on."""
         assert self._motion is not None
         if self.retreat is not None:
             return self.retreat.present
@@ -372,8 +382,8 @@ class StageFollower:
     def _may_begin(self, stage: int) -> bool:
         if stage > self._released:
             return False
-        # A body with inertia may be too fast to stand before a stage that it was allowed. That stage stays safe, as
-        # it is for a robot that has not heard the revision since.
+        # A body with inertia may be too fast to stop before a stage that it was allowed to begin. That stage stays
+        # safe, as it is for a robot that has not heard the later revision.
         if self._tolerance.look_m and stage == self._allowed + 1 and self._team.may_begin(stage):
             self._allowed = stage
         return stage <= self._allowed or self._team.may_begin(stage)
@@ -396,6 +406,7 @@ class StageFollower:
             return f"revision {motion.revision} arrived after revision {before.revision}"
         if end_stage(motion) <= self._released:
             return f"the revision ends before stage {self._released}, which is already released"
+
         ways = {way.member: way for way in motion.ways if way.scheduled}
         known = {way.member: way for way in before.ways if way.scheduled}
         if not ways.keys() >= known.keys():
@@ -409,7 +420,7 @@ class StageFollower:
 
 
 def _distance_off(way: MemberWay, stage: int, passed: int, position: Point) -> float:
-    """Distance of a place from the segment to the next waypoint. ``stage`` counts from the first stage contained."""
+    """The distance of a position from the segment to the next waypoint. ``stage`` counts from the motion's first."""
     if stage == len(way.stages) - 1:
         return math.dist(position, way.waypoints[-1])
     place, *ahead = piece(way, stage)[passed:]

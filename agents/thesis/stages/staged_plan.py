@@ -19,7 +19,7 @@ from protocol.messages import Plan, Point
 
 
 def plan_motion(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Adds the certified motion to the goals. That motion keeps the links, so no other pass is needed."""
+    """Add the certified motion to the goals. That motion keeps the links, so no other pass is needed."""
     assert isinstance(planner, StagedPlanner)
     if draft.posts is None:
         return draft
@@ -62,11 +62,13 @@ def _plan_stages(
     held_up = short_moves and motions.find_late(request.onset)
     if not (robots or sent) or ({**_goals(plan), **sent} == request.heading and not held_up):
         return PlanResult(with_sent_robots(plan, sent), None)
+
     searches = plan.why is not None and plan.why.searches
     plans = [plan]
     if not short_moves and (plan.edges or not searches):
         going = {name: robots[name] for name, goal in _goals(plan).items() if goal != robots[name]}
         plans += [exchange_goals(plan, motions.geodesics, some, request.previous) for some in (going, robots)]
+
     # Short moves need the target's whereabouts only to keep the link to an announced path.
     agent = situation.whereabouts if not short_moves or request.target.announced_path else None
     links = _links_of(plan, request, base)
@@ -82,7 +84,7 @@ def _plan_stages(
     try:
         result = attempt(dict.fromkeys(plans))
         barred = None if result.motion is None else result.motion.barred
-        # A robot that stays and bars another's only path would do so in every plan. So it goes instead.
+        # A robot that stays and blocks another's only path would do so in every plan. So the two exchange their goals.
         if short_moves and barred and robots.keys() >= set(barred):
             instead = attempt([rename_robots(plan, dict([barred, barred[::-1]]))])
             return instead if instead.motion is not None and instead.motion.arrives else result

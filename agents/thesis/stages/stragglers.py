@@ -1,14 +1,16 @@
-"""Robots that do not get on as released: stuck, or several times slower than they should be.
+"""Detects robots that do not progress as released: they are stuck, or several times slower than they should be.
 
-A robot says where it is and how fast it drives. One that waits for others says that it stands, and is none of these. If
-a robot says that it drives, and hardly gets on, its body does not do what its mind wants. All others would wait for it
-for ever, by the rule of stages. So the leader sets it aside: it holds, the others are planned around it, and it is
-tried again after a rest, which gets longer each time that it fails.
+A robot reports its position and its speed. A robot that waits for others reports speed zero, so it is never taken for
+stuck. If a robot reports that it drives but hardly advances, its body does not follow its commands. By the rule of
+stages, all others would wait for it for ever. So the leader sets it aside: it holds, and the others are planned around
+it. It is tried again after a rest, which gets longer each time that it fails.
 
-Only the time between two reports of driving counts against a robot, but all that it achieves counts for it. A robot
-reports the end of a stage as soon as it is within its tracking error of it, so a slow robot reports most of its advance
-as it stops. A robot that obeys late drives after it has reported a stop. A robot on wheels turns before it drives,
-and a late one overshoots and turns back. So a robot whose heading changes is judged only in the long run.
+Only the time between two reports of driving counts against a robot, but all its progress counts for it. There are two
+reasons. A robot reports the end of a stage as soon as it is within its tracking error of that end, so a slow robot
+reports most of its advance as it stops. And a robot that obeys late drives after it has reported a stop.
+
+A robot on wheels turns before it drives, and a late one overshoots and turns back. So a robot whose heading changes is
+judged only in the long run.
 """
 
 from __future__ import annotations
@@ -21,55 +23,55 @@ from typing import Final, NamedTuple
 from protocol.messages import Point, State
 
 WINDOW_S: Final = 2.0
-"""A robot is judged by its last driving of this duration."""
+"""Duration of the most recent driving by which a robot is judged."""
 
-LEAST: Final = 0.2
-"""Least share of the commanded distance that it must get on by in that time."""
+LEAST_SHARE: Final = 0.2
+"""Least share of the commanded distance that a robot must advance within ``WINDOW_S``."""
 
-STEADILY: Final = 0.3
-"""Least share of the commanded distance in the long run. A slower robot holds up the team more than it helps. Sound
-robots on wheels keep a half."""
+LONG_RUN_SHARE: Final = 0.3
+"""Least share of the commanded distance that a robot must advance in the long run. A slower robot holds up the team
+more than it helps. Sound robots on wheels achieve a half."""
 
 BRAKINGS: Final = 8.0
 """Number of braking times by which the long run exceeds ``WINDOW_S``, so that stopping and going even out."""
 
 TURNS_S: Final = 0.5
-"""Time for each radian that a body may need to turn to a new direction before it drives. That is forgiven once until
-the robot gets on: the direction to a place nearby changes with every error of the pose."""
+"""Time for each radian that a body may need to turn to a new direction before it drives. This time is forgiven only
+once until the robot advances, because the direction to a nearby position changes with every error of the pose."""
 
 TURNED_S: Final = 1.0
 """Time of driving that is credited for each radian by which a robot's heading has turned towards its path. A robot that
-turns more slowly than :data:`STEADILY` of that rate is too slow. Swinging and spinning add up to nothing."""
+turns more slowly than :data:`LONG_RUN_SHARE` of that rate is too slow. Swinging and spinning add up to nothing."""
 
 BENDS_RAD: Final = 0.5
-"""Smaller changes of direction are driven as bends."""
+"""Greatest change of direction that is driven as a bend, without turning first."""
 
 STILL_M_S: Final = 1e-6
-"""A robot slower than this stands."""
+"""Speed below which a robot counts as standing."""
 
 REMEMBERED: Final = 500
-"""Most reports remembered of each robot, however many it sends."""
+"""Greatest number of reports that are kept of each robot."""
 
-SILENT_S: Final = 1.0
-"""What a robot did between two reports that are farther apart is not known."""
+LONGEST_GAP_S: Final = 1.0
+"""Two reports that are farther apart than this say nothing about the driving between them."""
 
 REST_S: Final = 5.0
-"""Rest after the first time that a robot is set aside. It doubles each further time …"""
+"""Rest after the first time that a robot is set aside. It doubles each further time."""
 
 LONGEST_REST_S: Final = 60.0
-"""… up to this, as all have to stand before a robot can be tried again."""
+"""Longest rest of a robot. It is long because all robots have to stand before one can be tried again."""
 
 
 class _Piece(NamedTuple):
-    """What a robot did between two reports of driving, and since the piece before; all in seconds."""
+    """The time between two reports of driving, and the robot's progress since the previous piece; all in seconds."""
 
     took_s: float = 0.0
     advanced_s: float = 0.0
-    """The time that its advance takes at the commanded speed."""
+    """The time that the robot's advance takes at the commanded speed."""
     turned_s: float = 0.0
-    """What its turning towards its path is worth."""
+    """The time that is credited for the robot's turning towards its path."""
     heading_rad: float | None = None
-    """At the end."""
+    """The robot's heading at the end of the piece."""
 
 
 @dataclass(slots=True)
@@ -77,23 +79,23 @@ class _Driving:
     """The recent driving of one robot."""
 
     velocity: Point
-    """The last one that was not zero."""
+    """The last reported velocity that was not zero."""
     pieces: deque[_Piece] = field(default_factory=lambda: deque(maxlen=REMEMBERED))
     advanced_s: float = 0.0
+    """The credit for advancing since the last piece."""
     turned_s: float = 0.0
-    """What it has achieved since the last piece."""
+    """The credit for turning since the last piece."""
     stood_s: float = 0.0
-    """For how long it has reported that it stands."""
+    """The time for which the robot has reported that it stands."""
 
     def credit(self, before: State, state: State, forgiven_s: float) -> None:
-        """Note what the robot has achieved between two reports, in the direction of ``velocity``.
+        """Credit the robot's progress between two reports, in the direction of ``velocity``.
 
-        A time that is forgiven for turning does not count against it, so an advance counts only beyond that time.
+        Time that is forgiven for turning does not count against the robot, so an advance counts only beyond that time.
         """
         u, v = self.velocity
         speed_m_s = math.hypot(*self.velocity)
-        dx = state.position[0] - before.position[0]
-        dy = state.position[1] - before.position[1]
+        dx, dy = state.position[0] - before.position[0], state.position[1] - before.position[1]
         advanced_s = (dx * (u / speed_m_s) + dy * (v / speed_m_s)) / speed_m_s
         self.advanced_s += max(advanced_s - forgiven_s, 0.0) if forgiven_s else advanced_s
         if before.heading_rad is not None and state.heading_rad is not None:
@@ -101,7 +103,7 @@ class _Driving:
             self.turned_s += TURNED_S * (was - now)
 
     def end_piece(self, took_s: float, heading_rad: float | None) -> None:
-        """Count a time of driving against what it has achieved."""
+        """Close a piece: count a time of driving against the credits."""
         self.pieces.append(_Piece(took_s, self.advanced_s, self.turned_s, heading_rad))
         self.advanced_s = self.turned_s = 0.0
 
@@ -109,15 +111,15 @@ class _Driving:
         """The sums of the three times over the fewest latest pieces that took ``least_s``, or over all."""
         took_s = advanced_s = turned_s = 0.0
         for piece in reversed(self.pieces):
-            took_s = took_s + piece[0]
-            advanced_s = advanced_s + piece[1]
-            turned_s = turned_s + piece[2]
+            took_s = took_s + piece.took_s
+            advanced_s = advanced_s + piece.advanced_s
+            turned_s = turned_s + piece.turned_s
             if took_s >= least_s:
                 break
         return took_s, advanced_s, turned_s
 
     def has_turned(self, within_s: float) -> bool:
-        """Whether its heading has changed by more than a bend in its last driving of this duration."""
+        """Whether the robot's heading has changed by more than a bend in its last driving of this duration."""
         now_rad = self.pieces[-1].heading_rad
         for took_s, _, _, heading_rad in reversed(self.pieces):
             if within_s <= 0.0 or now_rad is None or heading_rad is None:
@@ -137,33 +139,34 @@ class Stragglers:
 
     def __init__(self, braking_s: float = 0.0) -> None:
         self._window_s = WINDOW_S + braking_s
-        self._least = LEAST / (1.0 + 2.0 * braking_s)
+        self._least = LEAST_SHARE / (1.0 + 2.0 * braking_s)
         self._long_s = WINDOW_S + BRAKINGS * braking_s
         self._braking_s = braking_s
         self._driven: dict[str, _Driving] = {}
         self._turns: dict[str, tuple[float, float]] = {}
-        """The direction in which each robot drives, and the time for which it may still be turning there; negative if
-        none is forgiven until it gets on."""
+        """The direction in which each robot drives, and the time for which it may still be turning there. That time is
+        negative if no turn is forgiven until the robot advances."""
         self._rests: dict[str, tuple[int, float]] = {}
-        """How often in a row a robot has been set aside, and until when."""
+        """The number of consecutive times that each robot has been set aside, and the end of its rest."""
 
     def watch(self, robot: str, before: State, state: State, passed_s: float) -> str:
         """Judge a robot by two successive reports.
 
         Args:
-            robot: its name.
+            robot: the robot's name.
             before: the earlier report.
-            state: the later one.
-            passed_s: time between them.
+            state: the later report.
+            passed_s: the time between the reports.
 
         Returns:
-            What is wrong, if it does not get on; else nothing.
+            A sentence on the fault if the robot makes too little progress; otherwise empty.
 
         Complexity: O(n) for n reports in the window.
         """
         drives = [one.velocity for one in (before, state) if math.hypot(*one.velocity) >= STILL_M_S]
-        if passed_s > SILENT_S or not (drives or robot in self._driven):
+        if passed_s > LONGEST_GAP_S or not (drives or robot in self._driven):
             return ""
+
         driven = self._driven.get(robot) or self._driven.setdefault(robot, _Driving(drives[0]))
         if drives:
             driven.velocity = drives[0]
@@ -172,22 +175,25 @@ class Stragglers:
             driven.stood_s += passed_s
         else:
             return ""
+
         u, v = driven.velocity
         turns = len(drives) == 2 and self._may_turn(robot, math.atan2(v, u), passed_s)
         driven.credit(before, state, passed_s if turns else 0.0)
         if turns or len(drives) < 2:
             return ""
+
         driven.end_piece(passed_s, state.heading_rad)
-        for judged_s, least in ((self._window_s, self._least), (self._long_s, STEADILY)):
+        for judged_s, least in ((self._window_s, self._least), (self._long_s, LONG_RUN_SHARE)):
             took_s, advanced_s, turned_s = driven.latest(judged_s)
             if took_s < judged_s:
                 return ""
             if advanced_s + max(turned_s, 0.0) >= least * took_s:
                 self._turns[robot] = self._turns[robot][0], 0.0
-            elif least == STEADILY or not driven.has_turned(judged_s):
+            elif least == LONG_RUN_SHARE or not driven.has_turned(judged_s):
                 speed_m_s = math.hypot(u, v)
                 metres = f"{max(advanced_s, 0.0) * speed_m_s:.2f} m instead of {took_s * speed_m_s:.2f} m"
                 return f"{robot} is stuck or very slow: it advanced {metres} in {took_s:.1f} s"
+
         self._rests.pop(robot, None)
         return ""
 
@@ -208,7 +214,7 @@ class Stragglers:
         self._driven.pop(robot, None)
 
     def __contains__(self, robot: str) -> bool:
-        """Whether a robot was set aside and has not got on since."""
+        """Whether a robot was set aside and has made no progress since."""
         return robot in self._rests
 
     def rests(self, robot: str, now_s: float) -> bool:
@@ -216,7 +222,7 @@ class Stragglers:
         return robot in self._rests and now_s < self._rests[robot][1]
 
     def forget(self, robot: str) -> None:
-        """Judge a robot afresh: it is another one, or somebody has moved it."""
+        """Judge a robot afresh, because it has restarted or somebody has moved it."""
         self._driven.pop(robot, None)
         self._turns.pop(robot, None)
         self._rests.pop(robot, None)

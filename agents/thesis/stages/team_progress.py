@@ -1,12 +1,12 @@
-"""How far all robots are in a plan, and whom one of them has to wait for.
+"""The progress of all robots in a plan, and the members that one robot has to wait for.
 
-The rule (:mod:`planning.motion_plan`): nobody begins stage n + 2 before all have finished stage n. Each robot keeps the
-rule by itself, from the progress that it hears of the others. A lost message only makes robots wait.
+The rule (:mod:`planning.motion_plan`): no robot begins stage n + 2 before all have finished stage n. Each robot keeps
+the rule by itself, from the progress that the others report. A lost message only makes robots wait.
 
-There are two exceptions, so that nobody waits in vain:
+There are two exceptions, so that no robot waits in vain:
 
 - A member that does not move in a stage has finished it: it already is where the stage ends.
-- Whoever is sure that it keeps clear of those behind, and that the network holds meanwhile, leaves them behind
+- A robot may leave others behind if it surely keeps clear of them, and the network holds meanwhile
   (:mod:`planning.certificate.precedence`).
 """
 
@@ -21,22 +21,23 @@ from planning.certificate import Precedence
 from protocol.messages import MemberWay, OrderedMotion, Progress
 
 Precedences: TypeAlias = Callable[[OrderedMotion], Precedence]
-"""Returns who has to wait for whom in a certified motion (:mod:`agents.thesis.stages.certificate_judge`)."""
+"""Returns which members wait for which others in a certified motion (:mod:`agents.thesis.stages.certificate_judge`)."""
 
 
 class TeamProgress:
-    """What one robot knows of the others' progress. It only grows within a plan.
+    """One robot's knowledge of the others' progress. Within a plan, that knowledge only grows.
 
     Args:
-        name: of this robot.
-        precedences: allow it to leave others behind; None: it waits for all.
+        name: this robot's name.
+        precedences: allow the robot to leave others behind; with None it waits for all.
     """
 
     def __init__(self, name: str, precedences: Precedences | None = None) -> None:
         self._name = name
         self._precedences = precedences
         self._precedence: Precedence | None = None
-        """Of the present motion; None until it is needed, as a robot that waits for nobody never asks."""
+        """The precedence of the present motion; None until it is needed. A robot that waits for nobody never needs
+        it."""
         self._motion: OrderedMotion | None = None
         self._plan = (-1, -1)
         """Epoch and number of the present plan."""
@@ -46,11 +47,12 @@ class TeamProgress:
         self._all_finished = 0
         """Number of stages that all have finished, according to the leader."""
         self._heard: dict[str, Progress] = {}
-        """What each other robot said last, in whatever plan."""
+        """The last reported progress of each other robot, in any plan."""
         self._finished: dict[str, int] = {}
-        """Number of stages of this plan that each has finished. That stays true when it leaves the plan."""
+        """Number of stages of this plan that each robot has finished. It stays valid when that robot leaves the
+        plan."""
         self._may_begin: dict[int, bool] = {}
-        """Answers since anything was new: a robot asks many times a second, and for several stages ahead."""
+        """Cached answers since the last news. A robot asks many times a second, and for several stages ahead."""
 
     def begin(self, plan: tuple[int, int]) -> None:
         """Begin a plan, given as epoch and number. :meth:`follow` comes next."""
@@ -69,7 +71,7 @@ class TeamProgress:
             self._note(member, progress)
 
     def learn(self, finished: int) -> None:
-        """Take the leader's word for how many stages all have finished."""
+        """Note the number of stages that all have finished, according to the leader."""
         if finished > self._all_finished:
             self._all_finished = finished
             self._may_begin.clear()
@@ -93,11 +95,11 @@ class TeamProgress:
         return {name: max(self._all_finished, self._finished.get(name, 0)) for name in self._ways}
 
     def waits_for(self, stage: int) -> tuple[str, ...]:
-        """Members that must get on before this robot begins a stage. O(k) for k members if none is far behind."""
+        """Return the members that must advance before this robot begins a stage. O(k) if none of k is far behind."""
         return tuple(name for name in self._ways if self._keeps_back(name, stage))
 
     def may_begin(self, stage: int) -> bool:
-        """Whether it has to wait for nobody."""
+        """Whether this robot can begin a stage without waiting for another member."""
         known = self._may_begin.get(stage)
         if known is None:
             known = True
@@ -116,10 +118,12 @@ class TeamProgress:
         finished = max(self._all_finished, self._finished.get(name, 0))
         if finished > stage - 2:  # as nearly always
             return False
+
         moves = (n - first for n in range(finished, stage - 1) if way.stages[n - first] < way.stages[n - first + 1])
         since = next(moves, None)
         if since is None or self._precedences is None or self._motion is None:
             return since is not None
+
         if self._precedence is None:
             self._precedence = self._precedences(structs.replace(self._motion, released=first - 1))
         begins = stage - first

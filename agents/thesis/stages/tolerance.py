@@ -1,15 +1,15 @@
-"""How exactly a robot knows its place and keeps to its way, and what follows for everybody.
+"""The accuracy with which a robot knows its position and keeps to its path, and the distances that follow from it.
 
-A robot knows its *pose*, which may be wrong by the pose error. It claims the nearest *place on its way*, and steers by
-its pose. Its body is then within the *margin* of its way: the sum of pose error and tracking error. So all others plan
-for a tube of this radius about every way, and nobody needs to know where in its tube a body is.
+A robot knows its *pose*, which may be wrong by the pose error. It claims the nearest position on its path, and steers
+by its pose. Its body is then within the margin of its path: the sum of pose error and tracking error. So all others
+plan for a *tube* of this radius about every path, and nobody needs to know where in its tube a body is.
 
-The steering keeps a body in its tube. The tube of a straight piece is convex, and a body in it that drives straight to
-a point of the piece ends within the pose error of that point. A waypoint counts as reached within the tracking error.
-So the body is then in the tube of the next piece, too.
+The steering keeps a body in its tube. The tube of a straight piece is convex. A body in it that drives straight to a
+point of the piece ends within the pose error of that point. A waypoint counts as reached within the tracking error. So
+the body is then in the tube of the next piece, too.
 
-A pose may jump by twice the pose error while the body stands. So only a pose that is farther from the way than that,
-besides the tracking error, proves that the body has left its tube.
+A pose may jump by twice the pose error while the body stands. So a pose proves that the body has left its tube only if
+it is farther from the path than twice the pose error plus the tracking error.
 """
 
 from __future__ import annotations
@@ -27,9 +27,9 @@ class BodyTolerance:
     pose_error_m: float = 0.0
     """Greatest distance between a body and its pose."""
     tracking_error_m: float = 0.0
-    """Greatest distance between a way and a body that knows its place."""
+    """Greatest distance between a path and a body that knows its position."""
     braking_m: float = 0.0
-    """How far a body gets at most before it stands."""
+    """Greatest distance that a body needs to stop."""
 
     @classmethod
     def of(cls, robot: RobotTraits) -> BodyTolerance:
@@ -43,19 +43,19 @@ class BodyTolerance:
 
     @property
     def look_m(self) -> float:
-        """How far ahead a body with inertia needs to know its way; 0: to the next waypoint."""
+        """Length of the path ahead that a body with inertia needs to know; 0 means only up to the next waypoint."""
         return 2.0 * self.braking_m
 
     @property
     def arrival_m(self) -> float:
-        """Distance of a pose from a waypoint within which that counts as reached."""
+        """Distance of a pose from a waypoint within which the waypoint counts as reached."""
         return max(PASSED_M, self.tracking_error_m)
 
     @property
     def astray_m(self) -> float:
-        """Distance of a pose from the way beyond which the body has certainly left its tube."""
+        """Distance of a pose from the path beyond which the body has certainly left its tube."""
         return max(ASTRAY_M, self.tracking_error_m + 2.0 * self.pose_error_m)
 
 
 EXACT = BodyTolerance()
-"""Of bodies that are where they say, on their way."""
+"""The tolerance of a body that is exactly where it reports, on its path."""

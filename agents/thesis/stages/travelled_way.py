@@ -1,7 +1,7 @@
-"""The way that a robot has come, also in earlier plans: there it may go back (:mod:`agents.thesis.stages.retreat`).
+"""A robot's past path, also from earlier plans, along which it may retreat (:mod:`agents.thesis.stages.retreat`).
 
-It is in pieces, one for each finished stage of the present plan, the latest first. Then each waypoint of earlier plans
-is a piece of its own.
+The path is in pieces, one for each finished stage of the present plan, the latest first. After those, each waypoint of
+earlier plans is a piece of its own.
 """
 
 from __future__ import annotations
@@ -15,10 +15,10 @@ from typing import Final, TypeAlias
 from protocol.messages import Point
 
 MEMORY: Final = 200
-"""Number of finished stages whose way a robot remembers."""
+"""Number of finished stages whose paths a robot remembers."""
 
 FARTHEST_M: Final = 30.0
-"""It goes back no farther than this, since the others keep all of that way clear. Chosen."""
+"""Greatest length of a retreat. It is limited because the other robots keep all of that path clear. Chosen."""
 
 Pieces: TypeAlias = list[tuple[Point, ...]]
 
@@ -28,27 +28,27 @@ class TravelledWay:
 
     def __init__(self) -> None:
         self._stages: deque[tuple[Point, ...]] = deque(maxlen=MEMORY)
-        """Its way through each finished stage of this plan, reversed."""
+        """The robot's path through each finished stage of this plan, reversed."""
         self._before: tuple[Point, ...] = ()
         """Waypoints of earlier plans."""
 
     def finish(self, piece: Sequence[Point]) -> None:
-        """A stage is finished; its way was this."""
+        """Note the path of a finished stage."""
         if len(self._stages) == MEMORY:
             self._before = ()
         self._stages.appendleft(tuple(piece[::-1]))
 
     def begin(self, back: tuple[Point, ...]) -> None:
-        """A plan begins, and from there the way back is this."""
+        """Note that a plan begins, with this path back from its start."""
         self._stages.clear()
         self._before = back
 
     def pieces(self, position: Point, begun: Sequence[Point]) -> Pieces:
-        """The way back from a position, as far as a robot goes. O(n) for n waypoints.
+        """Return the path back from a position, as far as a robot retreats. O(n) for n waypoints.
 
         Args:
-            position: where it is.
-            begun: waypoints that it has passed in the stage under way; none if it has begun none.
+            position: the robot's position.
+            begun: the waypoints that the robot has passed in the present stage; empty if it has begun no stage.
         """
         whole: Pieces = [tuple(begun[::-1])] if begun else []
         whole += [*self._stages, *((place,) for place in self._before)]
@@ -63,5 +63,5 @@ class TravelledWay:
 
 
 def waypoints(pieces: Iterable[Iterable[Point]]) -> tuple[Point, ...]:
-    """The pieces as one way."""
+    """Join the pieces into one path."""
     return tuple(place for place, _ in groupby(place for piece in pieces for place in piece))

@@ -1,11 +1,11 @@
-"""Where members of a plan may be that a robot does not hear while it goes back (:mod:`agents.thesis.stages.retreat`).
+"""Finds where the members may be that a retreating robot does not hear (:mod:`agents.thesis.stages.retreat`).
 
-They may be anywhere between where they were last known to be and the end of the motion: a leader releases the more, the
-longer somebody holds up the others. Who has turned may be anywhere on its way back. Who has not been heard to turn may
-have done so since, too, and may not hear this robot either. So that they do not meet there, it is settled who gives
-way: the one whose name comes later keeps clear of all the way back of the other.
+An unheard member may be anywhere between its last known position and the end of the motion, because a leader releases
+more stages the longer a robot holds up the others. A member that has turned may be anywhere on its path back. A member
+that was not heard to turn may have turned since, and may not hear this robot either. A fixed rule keeps the two from
+meeting: the robot whose name sorts later keeps clear of the other's whole path back.
 
-Once a leader leads them again, it keeps them clear of this robot (:mod:`agents.thesis.stages.lost_robots`).
+Once a leader leads those members again, it keeps them clear of this robot (:mod:`agents.thesis.stages.lost_robots`).
 """
 
 from __future__ import annotations
@@ -19,18 +19,18 @@ from agents.team.motion_message import end_stage
 from protocol.messages import MemberWay, OrderedMotion, Point
 
 APART: Final = 1.01
-"""How far robots that do not hear each other are to be apart, at least, in disc diameters. Without the excess over 1
-the other one could not leave: planners take polygons for circles."""
+"""Least distance between robots that do not hear each other, in disc diameters. Without the excess over 1 the other
+robot could not leave, because planners approximate circles by polygons."""
 
 
 class UnheardMembers:
     """Tells a retreating robot where the teammates may be that it does not hear.
 
     Args:
-        name: of the robot that goes back.
-        motion: which it follows. Its leader releases nothing of a later one that this robot has not accepted.
-        finished: member → stages that it has finished, as far as is known.
-        behind: member → the way that it came, as it said last, the latest place first.
+        name: the name of the retreating robot.
+        motion: the motion that it follows. The leader releases no later motion that this robot has not accepted.
+        finished: member → the number of stages that it is known to have finished.
+        behind: member → its past path from its last report, the latest position first.
     """
 
     def __init__(
@@ -51,12 +51,12 @@ class UnheardMembers:
         """Whether the robot can drive back through a stage wherever a member is that it does not hear.
 
         Args:
-            member: the other one.
+            member: the unheard member.
             stage: number of the stage, below 0 in earlier plans.
-            piece: the robot's way through it, from where it is.
+            piece: the robot's path through that stage, from its position on.
             turned: the stage that the member has announced if it was heard to turn back.
 
-        Complexity: O(m n) for ways of m and n waypoints at the first call for a stage, then O(1).
+        Complexity: O(m n) for paths of m and n waypoints at the first call for a stage, then O(1).
         """
         key = member, stage, turned
         if key not in self._answers:
@@ -64,7 +64,7 @@ class UnheardMembers:
         return self._answers[key]
 
     def others_leave_room(self, stage: int, piece: Sequence[Point]) -> bool:
-        """The same for all who took no part in the motion. In its stages it keeps clear of them."""
+        """Like :meth:`leave_room`, for all unscheduled members. The motion's own stages already keep clear of them."""
         key = "", stage, None
         if key not in self._answers:
             others = (way for way in self._motion.ways if not way.scheduled)
@@ -76,7 +76,7 @@ class UnheardMembers:
         return bool(_line(piece).distance(_line(places)) >= apart_m)
 
     def _places(self, member: str, turned: int | None) -> tuple[Point, ...]:
-        """The way on which a member may be."""
+        """The path on which a member may be."""
         way = self._ways[member]
         first = self._motion.first_stage
         end = end_stage(self._motion)

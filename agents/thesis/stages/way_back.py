@@ -1,9 +1,9 @@
-"""Leads a robot that has left its way back to it, if that is certified.
+"""Leads a robot that has left its path back to it, if that move is certified.
 
-Somebody may push a robot aside, or carry it off. Its plan's certificate then says nothing about where it is. So it
-leaves its progress as it was, asks its judge about the straight line back to its way, and takes that. Meanwhile the
-others go on as far as its progress allows. The judge lets each be anywhere from the stage that it is known to have
-reached to where it has to wait for this robot.
+Somebody may push a robot aside, or carry it off. Its plan's certificate then says nothing about where it is. So the
+robot leaves its progress as it was, asks its judge about the straight line back to its path, and drives along that
+line. Meanwhile the others go on as far as its progress allows. The judge lets each of them be anywhere between the
+stage that it is known to have reached and the position where it has to wait for this robot.
 
 Without a certificate the robot holds, and asks again a moment later.
 """
@@ -23,23 +23,23 @@ from agents.thesis.stages.tolerance import BodyTolerance
 from protocol.messages import MemberWay, OrderedMotion, Point, Progress
 
 WAY_BACK: Final = "way back"
-"""Name of the job that judges the way back."""
+"""Name of the job that judges the path back."""
 
 AGAIN_S: Final = 0.5
 """Time after a refusal until the judge is asked again: by then others may have made room."""
 
 TOUCH_M: Final = 1e-3
-"""Discs that overlap by more surely touch, however the certificate rounds."""
+"""Discs that overlap by more than this surely touch, however the certificate rounds."""
 
 
 class WayBack:
     """Leads a robot back to its path if the certificate allows that.
 
     Args:
-        name: of this robot.
-        judge: finds what is wrong with a motion.
-        speed_m_s: of the robot.
-        tolerance: how exact its body is.
+        name: this robot's name.
+        judge: finds the fault of a motion.
+        speed_m_s: the robot's speed.
+        tolerance: the accuracy of the robot's body.
     """
 
     def __init__(self, name: str, judge: Judge, speed_m_s: float, tolerance: BodyTolerance) -> None:
@@ -48,19 +48,19 @@ class WayBack:
         self._speed_m_s = speed_m_s
         self._tolerance = tolerance
         self._progress: Progress | None = None
-        """Its progress when it asked."""
+        """The robot's progress at the last request."""
         self._motion: OrderedMotion | None = None
-        """The way back that was asked about last."""
+        """The motion back to the path in the last request."""
         self.objection: str | None = None
-        """What is wrong with that; None while it is judged, empty if nothing is."""
+        """The fault of that motion; None while it is being judged, and empty if it has no fault."""
         self._asked_s = -math.inf
 
     def leads(self, progress: Progress | None) -> bool:
-        """Whether the robot is on a certified way back to the piece of its way where its progress has it."""
+        """Whether the robot is on a certified path back to the piece of its path that belongs to its progress."""
         return self._motion is not None and self.objection == "" and progress == self._progress
 
     def steer(self, position: Point) -> Leg:
-        """The leg back. The robot stands once it is there, or if it has left the way back, too."""
+        """Return the leg back. The robot stands once it has arrived, or if it has also left the path back."""
         assert self._motion is not None
         start, place = next(way for way in self._motion.ways if way.member == self._name).waypoints
         is_back = math.dist(position, place) <= self._tolerance.arrival_m
@@ -78,7 +78,7 @@ class WayBack:
         finished: Mapping[str, int],
         now_s: float,
     ) -> Iterable[Compute]:
-        """Have the way from its position to a place of its way judged, unless that was done just now."""
+        """Request a verdict on the line from ``position`` to ``place`` on the path, unless that was just done."""
         if self.leads(progress) or (progress == self._progress and now_s < self._asked_s + AGAIN_S):
             return
         self._progress = progress
@@ -95,14 +95,14 @@ class WayBack:
 def straight_back(
     motion: OrderedMotion, finished: Mapping[str, int], name: str, position: Point, place: Point
 ) -> OrderedMotion:
-    """A robot's way back, in one stage, while all others are anywhere that its progress allows.
+    """Return a robot's motion back to its path, in one stage. The others may be anywhere that its progress allows.
 
     Args:
         motion: the robot's plan.
         finished: number of stages that each member has finished at least.
-        name: of the robot.
-        position: where it is.
-        place: where it is going.
+        name: the robot's name.
+        position: the robot's position.
+        place: the robot's goal on its path.
     """
     ways = []
     radius_m = next(way.radius_m for way in motion.ways if way.member == name)
@@ -114,6 +114,7 @@ def straight_back(
             waypoints = _reach(way, first, stage, place, radius_m)
         else:
             waypoints = way.waypoints
+
         ways.append(
             MemberWay(
                 member=way.member,
@@ -124,15 +125,16 @@ def straight_back(
                 scheduled=way.member == name,
             )
         )
+
     return OrderedMotion(
         plan=motion.plan, revision=motion.revision, first_stage=0, released=-1, ways=tuple(ways), connection="none"
     )
 
 
 def _reach(way: MemberWay, first: int, stage: int, place: Point, radius_m: float) -> tuple[Point, ...]:
-    """Where a member can be, from some stage on, while a robot is in a stage at a place.
+    """Return the path on which a member can be from stage ``first`` on, while a robot is in ``stage`` at ``place``.
 
-    It may leave that robot behind, but begins no later stage that would touch it.
+    The member may leave that robot behind, but begins no later stage in which it would touch the robot.
     """
     end = len(way.stages) - 1
     apart_m = way.radius_m + radius_m - TOUCH_M
