@@ -52,8 +52,9 @@ def _grow(distances: Floats, predecessors: Nodes, terminals: Ints, start: int) -
     in_tree = np.zeros(number, dtype=np.bool_)
     in_tree[terminals[start]] = True
     away = distances[:, terminals[start]].copy()  # from each terminal to the tree
-    nearest = np.full(len(terminals), terminals[start])  # where it would be joined
-    away[start] = np.inf  # it is joined
+    nearest = np.full(len(terminals), terminals[start])  # the node at which each terminal would be joined
+    away[start] = np.inf  # the start is already joined
+
     cost = 0.0
     size = 0
     for _ in range(len(terminals) - 1):
@@ -61,6 +62,7 @@ def _grow(distances: Floats, predecessors: Nodes, terminals: Ints, start: int) -
         cost += away[joining]
         v = nearest[joining]
         away[joining] = np.inf
+
         while v != terminals[joining]:
             u = v
             v = predecessors[joining, v]

@@ -33,7 +33,7 @@ from planning.trees.deployment import TooFewRobots, identify_robots
 from planning.trees.ordered_chain import search_in_order
 
 MOST_IN_SUBSETS: Final = 12
-"""Most robots whose subsets are all searched; each further robot can double the time."""
+"""Greatest number of robots for which all subsets are searched. Each further robot can double the time."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +46,7 @@ class Chain:
     """The cell of each of these robots."""
     cost: float
     lower_bound: float
-    """No chain of these robots costs less. Equals ``cost`` if the chain is proven optimal."""
+    """A lower bound on the cost of any chain of these robots. It equals ``cost`` if the chain is proven optimal."""
 
 
 def cheapest_chain(W: Floats, move: Floats, from_base: Floats, to_agent: Floats, relay_cost: float) -> Chain | None:
@@ -71,16 +71,17 @@ def cheapest_chain(W: Floats, move: Floats, from_base: Floats, to_agent: Floats,
     """
     if len(move) == 0:
         return None
+
     W = np.ascontiguousarray(W)
     costs = np.ascontiguousarray(move) + relay_cost
     least = costs.min(axis=0)
-    onward = _look_onward(W, to_agent, least, len(costs))
+    onward = _cost_to_go(W, to_agent, least, len(costs))
     bounds = from_base + least + onward[-1]
     lower_bound = float(bounds.min())
     if np.isinf(lower_bound):
         return None
 
-    def manned(cells: list[int]) -> Chain | None:
+    def assign_robots(cells: list[int]) -> Chain | None:
         """The chain in these cells, with the cheapest assignment of robots."""
         try:
             robots = identify_robots(costs[:, cells])
@@ -90,17 +91,19 @@ def cheapest_chain(W: Floats, move: Floats, from_base: Floats, to_agent: Floats,
         cost = float(links + costs[robots, cells].sum())
         return Chain(tuple(robots.tolist()), tuple(cells), cost, min(lower_bound, cost))
 
-    known = manned(_follow(W, least, onward, int(bounds.argmin())))
+    known = assign_robots(_follow(W, least, onward, int(bounds.argmin())))
     candidates = np.arange(len(costs))
     if known is None or len(costs) > MOST_IN_SUBSETS:
         ordered = search_in_order(W, costs, from_base, to_agent)
         if ordered is not None:
-            known = min(filter(None, (known, manned(ordered[1]))), key=lambda chain: chain.cost)
+            known = min(filter(None, (known, assign_robots(ordered[1]))), key=lambda chain: chain.cost)
+
     if len(costs) > MOST_IN_SUBSETS and known is not None:
-        outward = _look_onward(W, from_base, least, len(costs))[-1]
+        outward = _cost_to_go(W, from_base, least, len(costs))[-1]
         candidates = np.flatnonzero((outward + costs + onward[-1] < known.cost).any(axis=1))
     if len(candidates) > MOST_IN_SUBSETS:
         return known
+
     best = np.inf if known is None else known.cost
     robots, places, cost = _search(W, costs[candidates], from_base, to_agent, onward, best)
     if len(robots) > 0:
@@ -121,10 +124,11 @@ def chain_between(move: Floats, W: Floats, ends: tuple[int, int]) -> Chain | Non
         The chain, including both ends; None if they cannot be joined. Optimal as in :func:`cheapest_chain`.
     """
     first, last = ends
-    from_first, first_cells = _see(move[first], W)
-    to_last, last_cells = _see(move[last], W)
+    from_first, first_cells = _cost_in_sight(move[first], W)
+    to_last, last_cells = _cost_in_sight(move[last], W)
     others = np.delete(np.arange(len(move)), ends)
     relayed = cheapest_chain(W, move[others], from_first, to_last, 0.0)
+
     met = from_first + move[last]
     cell = int(met.argmin())
     direct = float(met[cell])
@@ -138,7 +142,7 @@ def chain_between(move: Floats, W: Floats, ends: tuple[int, int]) -> Chain | Non
     return Chain(robots, cells, relayed.cost, min(direct, relayed.lower_bound))
 
 
-def _see(move: Floats, W: Floats) -> tuple[Floats, Ints]:
+def _cost_in_sight(move: Floats, W: Floats) -> tuple[Floats, Ints]:
     """For each cell, the least cost for an end to stand in its sight, (N,), and the end's place, (N,)."""
     places = np.flatnonzero(np.isfinite(move))
     if len(places) == 0:
@@ -149,7 +153,7 @@ def _see(move: Floats, W: Floats) -> tuple[Floats, Ints]:
 
 
 @kernel
-def _look_onward(W: Floats, to_end: Floats, least: Floats, relays: int) -> Floats:
+def _cost_to_go(W: Floats, to_end: Floats, least: Floats, relays: int) -> Floats:
     """Row r: least cost from each cell on to an end, through at most r more relays: (rounds, N).
 
     Stops when the rows no longer change, or at row ``relays - 1``.
@@ -201,6 +205,7 @@ def _search(
     seen = from_base.copy()
     best_set = 0
     best_cell = -1
+
     for S in range(sets):
         if S > 0:
             size[S] = size[S >> 1] + (S & 1)
@@ -220,6 +225,7 @@ def _search(
                     _improve(seen, W[v], F[S, v])
             if not promising:
                 continue
+
         for j in range(robots):
             larger = S | 1 << j
             if larger == S:
@@ -230,6 +236,7 @@ def _search(
             for w in range(number):
                 cost = seen[w] + costs[j, w]
                 F[larger, w] = cost if cost < F[larger, w] else F[larger, w]
+
     chosen = np.empty(size[best_set], dtype=np.int64)
     cells = np.empty(size[best_set], dtype=np.int64)
     S = best_set

@@ -3,7 +3,7 @@
 Thesis §3.3. V are the members, E ⊆ V × V their relations (lines of sight), m maps members to cells, or to placements of
 another kind. A deployment is mutually visible if (V, E) is connected and every edge joins cells that see each other.
 With one agent and one base station, the shortest path between their cells is the best deployment (§3.3.2): the cells in
-between are the relays' places.
+between are the relays' positions.
 """
 
 from __future__ import annotations
@@ -25,10 +25,10 @@ if TYPE_CHECKING:
     from planning.trees.tree import Tree
 
 NO_CHAIN = -1
-"""Count of relays where no number of relays makes a chain."""
+"""The count of relays that means that no chain is possible."""
 
 IDLE: Final = -1
-"""Cell of a robot that is not needed: it stays where it is and has no relations."""
+"""The cell of a robot that is not needed. Such a robot stays where it is and has no relations."""
 
 
 class NoChain(ValueError):
@@ -92,22 +92,23 @@ class Deployment:
             if IDLE in (self.cells[row[a]], self.cells[row[b]]):
                 raise InvalidDeployment(f"edge {a!r}-{b!r} joins a robot that idles: give it a cell")
             seen.add(frozenset((a, b)))
+
         placed = [i for i, cell in enumerate(self.cells) if cell != IDLE]
         ends = np.array([(row[a], row[b]) for a, b in self.edges], dtype=np.int64).reshape(-1, 2)
         graph = coo_array((np.ones(len(ends)), ends.T), shape=(len(self.nodes), len(self.nodes)))
-        _, part = connected_components(graph, directed=False)
+        _, component = connected_components(graph, directed=False)
         for i in placed:
-            if part[i] != part[placed[0]]:
+            if component[i] != component[placed[0]]:
                 raise InvalidDeployment(
                     f"nodes {self.nodes[placed[0]]!r} and {self.nodes[i]!r} are not connected: join them by edges"
                 )
 
     @classmethod
     def from_tree(cls, tree: Tree, terminals: Mapping[str, int]) -> Deployment:
-        """The deployment of a Steiner tree: every node that is no terminal becomes a relay.
+        """Return the deployment of a Steiner tree: every node that is not a terminal becomes a relay.
 
         Args:
-            tree: with distinct placements, as `steiner_tree` returns it without ``vertices``.
+            tree: a tree with distinct placements, as `steiner_tree` returns it without ``vertices``.
             terminals: names and placements of the terminals; terminals in the same placement are joined to the first of
                 them.
 
@@ -124,12 +125,14 @@ class Deployment:
                 raise InvalidDeployment(f"terminal {name!r} is in placement {cell}, which is not in the tree")
             if at.setdefault(cell, name) != name:
                 edges.append((at[cell], name))
+
         others = [int(cell) for cell in tree.nodes if int(cell) not in at]
         if len(set(tree.nodes.tolist())) != len(tree.nodes):
             raise InvalidDeployment("several nodes of the tree share a placement, so its edges are ambiguous")
         relays = {cell: f"relay{count}" for count, cell in enumerate(others, start=1)}
         at |= relays
         edges += [(at[int(u)], at[int(v)]) for u, v in tree.edges]
+
         return cls(
             (*terminals, *relays.values()),
             tuple(edges),

@@ -6,7 +6,7 @@ sequence is
 
     C = C_p + μ C_v = Σ C_p(D_i, D_{i+1}) + μ Σ C_v(D_i)                                       (eq. 39–41)
 
-Base stations and agents keep their names. The planner does not move them, so their ways do not count. (Eq. 38 counts
+Base stations and agents keep their names. The planner does not move them, so their paths do not count. (Eq. 38 counts
 and exchanges all nodes alike, while algorithm 4 gives terminals no physical cost.)
 """
 
@@ -68,7 +68,7 @@ def physical_cost(before: Deployment, after: Deployment, W_p: Floats) -> float:
     """
     _check_members(before, after)
     try:
-        return identify_deployment(after, _stand(before), W_p)[1]
+        return identify_deployment(after, _robot_cells(before), W_p)[1]
     except TooFewRobots:
         return float("inf")
 
@@ -77,7 +77,7 @@ def identify_deployment(after: Deployment, standing: Mapping[str, int], W_p: Flo
     """Assign the team's robots to the next deployment at the least total cost (thesis eq. 38).
 
     Args:
-        after: the names of its robots do not matter, nor how many of them idle.
+        after: the next deployment. The names of its robots do not matter, nor how many of them idle.
         standing: present cell of each robot of the team.
         W_p: as for :func:`physical_cost`.
 
@@ -93,6 +93,7 @@ def identify_deployment(after: Deployment, standing: Mapping[str, int], W_p: Flo
     team = list(standing)
     costs = W_p[np.ix_(list(standing.values()), [after.cell_of(node) for node in places])]
     chosen = identify_robots(costs)
+
     names = {node: node for node in after.nodes if node not in after.robots}
     names |= {node: team[robot] for node, robot in zip(places, chosen, strict=True)}
     idle = [robot for robot in team if robot not in names.values()]
@@ -111,8 +112,8 @@ def identify_sequence(deployments: Sequence[Deployment], W: Floats, W_p: Floats,
     If no robot ever idles, no other assignment makes the sequence cheaper. An idle robot stays at its last place.
 
     Args:
-        deployments: of the same base stations and agents. The first defines the names of the robots, all of which have
-            a cell; the names in the others do not matter.
+        deployments: deployments of the same base stations and agents. The first defines the names of the robots, all
+            of which have a cell; the names in the others do not matter.
         W: (N, N) float, virtual weights.
         W_p: as for :func:`physical_cost`.
         mu: μ, at least 0.
@@ -131,7 +132,8 @@ def identify_sequence(deployments: Sequence[Deployment], W: Floats, W_p: Floats,
         raise InvalidDeployment("a sequence has at least one deployment; none was given")
     for before, after in pairwise(deployments):
         _check_members(before, after)
-    standing = _stand(deployments[0])
+
+    standing = _robot_cells(deployments[0])
     identified = [deployments[0]]
     moved = []
     for deployment in deployments[1:]:
@@ -139,11 +141,12 @@ def identify_sequence(deployments: Sequence[Deployment], W: Floats, W_p: Floats,
         standing |= {robot: named.cell_of(robot) for robot in named.robots if named.cell_of(robot) != IDLE}
         identified.append(named)
         moved.append(cost)
+
     virtual = tuple(deployment.virtual_cost(W) for deployment in identified)
     return DeploymentSequence(tuple(identified), virtual, tuple(moved), mu)
 
 
-def _stand(deployment: Deployment) -> dict[str, int]:
+def _robot_cells(deployment: Deployment) -> dict[str, int]:
     """The cell of each robot."""
     standing = {robot: deployment.cell_of(robot) for robot in deployment.robots}
     for robot, cell in standing.items():

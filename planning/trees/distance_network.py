@@ -28,11 +28,11 @@ class DistanceNetwork:
     terminals: Ints
     """(t,) int: placements, all different."""
     distances: Floats
-    """(t, N) float: from terminal i to placement v."""
+    """(t, N) float: the distance from terminal i to placement v."""
     predecessors: Nodes
     """(t, N) int32: the placement before v on that path, or :data:`planning.trees.shortest_paths.NO_PREDECESSOR`."""
     step: float
-    """The Δ for these weights."""
+    """The step Δ of Δ-stepping for these weights."""
 
     def path(self, terminal: int, placement: int) -> list[tuple[int, int]]:
         """Edges of the shortest path from the terminal with this index to a placement, last edge first."""
@@ -59,9 +59,11 @@ def distance_network(W: Floats, terminals: Ints) -> DistanceNetwork:
     distances = np.full(shape, np.inf)
     predecessors = np.full(shape, NO_PREDECESSOR, dtype=np.int32)
     distances[np.arange(len(terminals)), terminals] = 0.0
+
     links = np.delete(W[terminals[0]], terminals[0])
     links = links[links < np.inf]
     step = float(links.mean()) / 2.0 if len(links) else 0.0
+
     unlimited = np.full(len(W), np.inf)
     for i, terminal in enumerate(terminals):
         lower(W, distances[i], predecessors[i], unlimited, step)
@@ -79,8 +81,8 @@ def lower(W: Floats, costs: Floats, predecessors: Nodes, limits: Floats, step: f
 
     Args:
         W: (N, N) float.
-        costs: (N,) float, inf where unknown; changed.
-        predecessors: (N,) int32: the placement from which a lowered cost came; changed.
+        costs: (N,) float, inf where unknown; changed in place.
+        predecessors: (N,) int32: the placement from which a lowered cost came; changed in place.
         limits: (N,) float: costs above this are useless and not propagated.
         step: costs that differ by no more than this are propagated together.
     """

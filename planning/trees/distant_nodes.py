@@ -4,9 +4,9 @@ Counting robots together (`planning.trees.redeployment_bound`) gives a poor boun
 for all of its kind is everywhere at no cost. This bound names only a few nodes S, and allows any number of the others.
 The part of a redeployment that joins S is a tree whose leaves are in S. Of the other nodes in it,
 
-- those with two neighbours are relays on a way between two nodes; they form links of more than one hop,
+- those with two neighbours are relays on a path between two nodes; they form links of more than one hop,
 
-      W*(u, v) = min over ways u, w1, …, wn, v of μ W[u, w1] + c(w1) + … + c(wn) + μ W[wn, v]
+      W*(u, v) = min over paths u, w1, …, wn, v of μ W[u, w1] + c(w1) + … + c(wn) + μ W[wn, v]
 
 - those with more neighbours are its branching points, of which there are at most |S| − 2.
 
@@ -28,41 +28,44 @@ from planning.trees.redeployment_bound import ROUNDING
 from planning.trees.shortest_paths import all_pairs
 from planning.trees.subset_programme import solve_subsets
 
-DEAR = 10.0
-"""Cost of places that none of the others can reach, as a multiple of the greatest finite cost. Any finite number gives
-a valid bound; a small one keeps rounding low."""
+UNREACHABLE_FACTOR = 10.0
+"""Cost of the placements that none of the other nodes can reach, as a multiple of the greatest finite cost. Any finite
+number gives a valid bound; a small one keeps rounding errors low."""
 
 
 def bound_by_distant(links: SparseLinks, move: Floats, ends: list[int], number: int) -> float:
     """A lower bound for all trees; inf if it proves that there is none.
 
     Args:
-        links: of N placements.
+        links: the links among N placements.
         move: (k, N) float, not negative: cost for node i to go to placement v; inf if it cannot.
         ends: needed nodes, the first of them the root; all nodes if none may idle.
-        number: |S| − 1: needed nodes to choose besides the root, if there are enough.
+        number: |S| − 1: the number of needed nodes to choose besides the root, if there are enough.
 
     Complexity: O(N³ + k N² + k² N), and O(3^|S| |S|² N + 2^|S| |S| N²) for the programme.
     """
-    always = np.where(np.isin(np.arange(len(move)), ends), move.min(axis=1), 0.0)
-    if np.isinf(always).any():
+    fixed_costs = np.where(np.isin(np.arange(len(move)), ends), move.min(axis=1), 0.0)
+    if np.isinf(fixed_costs).any():
         return np.inf
-    beyond = move - always[:, None]
-    chosen = _choose(_join_by_ways(links, beyond.min(axis=0)), beyond, ends, number)
-    costs = beyond[chosen[1:]]
+    excess = move - fixed_costs[:, None]
+
+    chosen = _choose(_join_by_paths(links, excess.min(axis=0)), excess, ends, number)
+    costs = excess[chosen[1:]]
     numbers = [1] * (len(chosen) - 1)
     needed = [True] * (len(chosen) - 1)
-    others = np.delete(beyond, chosen, axis=0)
+
+    others = np.delete(excess, chosen, axis=0)
     if len(others):
-        links = _join_by_ways(links, others.min(axis=0))
+        links = _join_by_paths(links, others.min(axis=0))
         if len(chosen) > 2:
             costs = np.concatenate((costs, others.min(axis=0, keepdims=True)))
             numbers = [*numbers, len(chosen) - 2]
             needed = [*needed, False]
-    cost = solve_subsets(links, beyond[chosen[0]], costs, numbers, needed).cost
+
+    cost = solve_subsets(links, excess[chosen[0]], costs, numbers, needed).cost
     if np.isinf(cost):
         return np.inf
-    return float(always.sum() + cost - ROUNDING * (always.sum() + cost + _greatest(links, beyond)))
+    return float(fixed_costs.sum() + cost - ROUNDING * (fixed_costs.sum() + cost + _greatest(links, excess)))
 
 
 def _choose(links: SparseLinks, move: Floats, ends: list[int], number: int) -> list[int]:
@@ -78,16 +81,16 @@ def _choose(links: SparseLinks, move: Floats, ends: list[int], number: int) -> l
     return [ends[place] for place in chosen]
 
 
-def _join_by_ways(links: SparseLinks, cost: Floats) -> SparseLinks:
-    """W*, for relays of the given ``cost`` (N,)."""
+def _join_by_paths(links: SparseLinks, cost: Floats) -> SparseLinks:
+    """Return W*, the weights of links over relays that have the given ``cost`` (N,)."""
     W = np.full((links.number, links.number), np.inf)
     rows = np.repeat(np.arange(links.number), np.diff(links.starts))
     W[rows, links.neighbours] = links.weights
     np.fill_diagonal(W, 0.0)
-    half = 0.5 * np.where(np.isfinite(cost), cost, DEAR * _greatest(links, cost))
+    half = 0.5 * np.where(np.isfinite(cost), cost, UNREACHABLE_FACTOR * _greatest(links, cost))
     halves = half[:, None] + half
-    ways, _ = all_pairs(W + halves)
-    return scaled_links(np.minimum(W, np.maximum(ways - halves, 0.0)), 1.0)
+    distances, _ = all_pairs(W + halves)
+    return scaled_links(np.minimum(W, np.maximum(distances - halves, 0.0)), 1.0)
 
 
 def _greatest(links: SparseLinks, costs: Floats) -> float:

@@ -26,7 +26,7 @@ from planning.trees.shortest_paths import NO_PREDECESSOR
 from planning.trees.tree import InvalidRequest, Tree, joining_tree
 
 LARGEST_TABLE = 2**26
-"""Most labels (12 bytes each, 0.8 GB): enough for 17 terminals among 1000 placements."""
+"""Greatest number of labels (12 bytes each, 0.8 GB): enough for 17 terminals among 1000 placements."""
 
 ROUNDING = 1e-9
 """Possible difference between sums of the same weights in different orders, as a share of the known tree's cost."""
@@ -37,7 +37,7 @@ def exact_tree(W: Floats, network: DistanceNetwork) -> Tree:
 
     Args:
         W: (N, N) float, checked.
-        network: of these weights.
+        network: the distance network of these weights.
 
     Raises:
         InvalidRequest: too many terminals for an exact answer.
@@ -54,10 +54,12 @@ def exact_tree(W: Floats, network: DistanceNetwork) -> Tree:
             f"{len(network.terminals)} terminals among {len(W)} placements are too many for an exact Steiner tree: "
             "take fewer, or an approximation by method='takahashi-matsuyama'"
         )
+
     costs = np.full((sets, len(W)), np.inf)
     predecessors = np.full((sets, len(W)), NO_PREDECESSOR, dtype=np.int32)
     singles = 1 << np.arange(len(network.terminals) - 1)
     costs[singles], predecessors[singles] = network.distances[1:], network.predecessors[1:]
+
     between = np.ascontiguousarray(network.distances[:, network.terminals])
     most = known.cost * (1.0 + ROUNDING)
     _solve(W, network.distances, _walks(between), most, network.step, costs, predecessors)

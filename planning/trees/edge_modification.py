@@ -55,7 +55,7 @@ def best_modification(links: SparseLinks, move: Floats, tree: Ints, ends: list[i
     """The cheapest tree among the given one and all that differ from it in one edge.
 
     Args:
-        links: of N placements.
+        links: the links among N placements.
         move: (k, N) float, not negative: cost for node i to go to placement v; inf if it cannot.
         tree: (k − 1, 2) int: pairs of nodes.
         ends: needed nodes; all nodes if none may idle.
@@ -82,10 +82,12 @@ def find_exchanges(
     messages = _Messages(links, move, tree, ends)
     cost = float(messages.rooted(ends[0]).min())
     exchanges = []
+
     parted = messages.cuts(cuts)
     smaller = [min(sides, key=lambda side: len(side.nodes)) for sides in parted]
     rows = [side.rooted for side in smaller]
     hung = np.split(min_plus(links, np.concatenate(rows)), np.cumsum([len(row) for row in rows])[:-1]) if rows else []
+
     for (first, second), near, hanging in zip(parted, smaller, hung, strict=True):
         far = second if near is first else first
         totals = (far.rooted[:, None] + hanging).min(axis=2)

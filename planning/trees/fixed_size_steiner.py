@@ -21,7 +21,7 @@ from planning.trees.subset_programme import ROOT, solve_subsets, states_of
 from planning.trees.tree import InvalidRequest, NoTree, Tree, without_repetition
 
 LARGEST_TABLE = 2**26
-"""Most entries of a table (0.5 GB); there are three tables."""
+"""Greatest number of entries in a table (0.5 GB). There are three tables."""
 
 
 def fixed_size_tree(W: Floats, terminals: Ints, vertices: int, standing: Bools) -> Tree:
@@ -37,16 +37,18 @@ def fixed_size_tree(W: Floats, terminals: Ints, vertices: int, standing: Bools) 
         InvalidRequest: more terminals than vertices, or too many nodes for an exact tree.
         NoTree: a terminal cannot be reached, or only with more vertices.
 
-    Complexity: that of a tree of free size; if that has too many nodes, also O(3^t r² N + 2^t r N²) time and O(2^t r N)
-    memory for r = vertices − t robots.
+    Complexity: the same as for a tree of free size. If that tree has too many nodes, also O(3^t r² N + 2^t r N²) time
+    and O(2^t r N) memory for r = vertices − t robots.
     """
     if vertices < len(terminals):
         raise InvalidRequest(f"a tree of {vertices} nodes cannot hold {len(terminals)} terminals: ask for more")
+
     distinct = without_repetition(terminals)
     free = exact_tree(W, distance_network(W, distinct))
     coinciding = list(terminals)
     for v in distinct:
         coinciding.remove(v)
+
     shared = free.nodes[standing[free.nodes]]
     spare = vertices - len(free.nodes) - len(coinciding)
     if spare == 0 or (spare > 0 and len(shared)):
@@ -54,6 +56,7 @@ def fixed_size_tree(W: Floats, terminals: Ints, vertices: int, standing: Bools) 
         doubled = np.concatenate((np.array(coinciding, dtype=np.int64), idle))
         nodes = np.concatenate((terminals, free.nodes[len(distinct) :], idle))
         return Tree(free.cost, np.concatenate((free.edges, np.column_stack((doubled, doubled)))), nodes)
+
     tree = _counted_tree(W, terminals, vertices - len(terminals), standing)
     if tree is None:
         links = np.where(np.isfinite(W), 1.0, np.inf)
@@ -68,7 +71,7 @@ def fixed_size_tree(W: Floats, terminals: Ints, vertices: int, standing: Bools) 
 
 
 def _counted_tree(W: Floats, terminals: Ints, robots: int, standing: Bools) -> Tree | None:
-    """The tree from the programme; None: there is none.
+    """Return the tree from the subset programme; None if there is none.
 
     The first terminal is the root, the robots are the last kind.
     """
@@ -78,12 +81,14 @@ def _counted_tree(W: Floats, terminals: Ints, robots: int, standing: Bools) -> T
             f"{len(terminals)} terminals, {robots} robots and {len(W)} placements are too many for an exact tree of "
             "fixed size: take fewer"
         )
+
     costs = np.full((len(terminals), len(W)), np.inf)
     costs[np.arange(len(terminals)), terminals] = 0.0
     kinds = np.concatenate((costs[1:], np.where(standing, 0.0, np.inf)[None]))
     programme = solve_subsets(scaled_links(W, 1.0), costs[0], kinds, numbers, [True] * len(kinds))
     if np.isinf(programme.cost):
         return None
+
     placed = programme.tree()
     cells = np.array(placed.cells)
     parents = np.array(placed.parents)

@@ -14,8 +14,8 @@ inner loop over j has no branches, only additions, comparisons and selections, s
 *Paths.* ``via[i, j]`` is the last k that shortened d[i, j]; the path from i to j consists of the paths from i to k and
 from k to j. If all edges are longer than the rounding of d, distances fall along a path, so the recursion ends.
 
-Times of alternatives on 681 cells, as multiples of this one's: Dijkstra's algorithm from every source 5.3; the same
-blocks without using symmetry 3; blocks of 64 nodes 1.2; computing the minima first and their k afterwards 1.2.
+On 681 cells, alternatives take these multiples of this algorithm's time: Dijkstra's algorithm from every source 5.3;
+the same blocks without using symmetry 3; blocks of 64 nodes 1.2; computing the minima first and their k afterwards 1.2.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ BLOCK: Final = 32
 """Nodes per block: 32 rows of some hundred floats stay in the second-level cache."""
 
 NONE: Final = -1
-"""No intermediate node: the path is the edge itself, or there is no path."""
+"""The value for no intermediate node: the path is the edge itself, or there is no path."""
 
 
 @kernel
@@ -42,6 +42,7 @@ def find_distances(W: Floats) -> tuple[Floats, Int32s]:
     via = np.full((n, n), NONE, np.int32)
     for i in range(n):
         distances[i, i] = 0.0
+
     for start in range(0, n, BLOCK):
         end = min(n, start + BLOCK)
         rows, rows_via = _read_rows(distances, via, start, end)
@@ -55,6 +56,7 @@ def find_distances(W: Floats) -> tuple[Floats, Int32s]:
                 distances[i, start:end], via[i, start:end] = columns[i], columns_via[i]
             if not start <= i < end:
                 _relax(distances[i], via[i], 0, i + 1, columns[i], rows, start)
+
     for i in range(n):
         for j in range(i):
             distances[j, i], via[j, i] = distances[i, j], via[i, j]
@@ -126,6 +128,7 @@ def _relax(distances: Floats, via: Int32s, low: int, high: int, offsets: Floats,
         row_1 = rows[k + 1]
         row_2 = rows[k + 2]
         row_3 = rows[k + 3]
+
         for j in range(low, high):
             least = distances[j]
             through = via[j]
@@ -144,6 +147,7 @@ def _relax(distances: Floats, via: Int32s, low: int, high: int, offsets: Floats,
             distances[j] = least
             via[j] = through
         k += 4
+
     while k < len(rows):
         for j in range(low, high):
             if offsets[k] + rows[k, j] < distances[j]:

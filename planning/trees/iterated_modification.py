@@ -1,10 +1,11 @@
 """Redeployment for too many robots for an exact search: a local optimum by exchanging edges, and a lower bound.
 
 A tree is a local optimum if no exchange of a single edge makes it cheaper, and its robots are assigned to its
-placements at the least cost (thesis §3.4, optimal identification; §3.6 takes one step of the former and none of the
-latter). The start of a search matters more than its steps. Good starts are the trees of the relaxation in
-`planning.trees.redeployment_bound`: they have the right shape, but use some robots twice, so their nodes are assigned
-to robots anew. Each step of the prices gives such a start; the present tree is another. Everything is deterministic.
+placements at the least cost (thesis §3.4, optimal identification). Thesis §3.6 makes one exchange and no reassignment.
+
+The start of a search matters more than its steps. Good starts are the trees of the relaxation in
+`planning.trees.redeployment_bound`. They have the right shape but use some robots twice, so their nodes are assigned to
+robots anew. Each step of the prices gives such a start; the present tree is another. Everything is deterministic.
 
 The work is bounded by the number of links visited, not by seconds (:data:`EFFORT`), so that the result is the same on
 every machine. With more than about 20 nodes, not every search finishes within this bound.
@@ -27,17 +28,18 @@ from planning.trees.redeployment_bound import Counted, PriceAscent, count_nodes,
 from planning.trees.subset_programme import ROOT, PlacedTree
 
 STEPS: Final = 6
-"""Steps of the prices. The first few gain most; after that, more states in the relaxation help more than more steps."""
+"""Number of subgradient steps of the prices. The first few gain most. After that, more states in the relaxation help
+more than more steps."""
 
 DISTANT: Final = 8
-"""Nodes, besides the root, in the bound by distant nodes."""
+"""Number of nodes, besides the root, in the bound by distant nodes."""
 
 EFFORT: Final = 2_000_000_000
-"""Links that all local searches together may visit, and the relaxations as many again: a second or two each. A round of
-a search visits all links 3 k² times, a relaxation once for each of its states."""
+"""Number of link visits that all local searches together may make. The relaxations may make as many again. Each takes a
+second or two. A round of a search visits all links 3 k² times, and a relaxation once for each of its states."""
 
 OVERHEAD: Final = 50
-"""The remaining work for one placement, expressed in links."""
+"""The remaining work for one placement, expressed as a number of link visits."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -46,7 +48,7 @@ class FoundRedeployment:
 
     cost: float
     lower_bound: float
-    """inf: there is provably no redeployment."""
+    """A lower bound on the cost of any redeployment; inf if there is provably none."""
     edges: Ints
     """(m, 2) int: pairs of nodes."""
     cells: Ints
@@ -59,11 +61,12 @@ def search_with_bound(
     """A locally optimal redeployment, and a lower bound for all.
 
     Args:
-        links: of N placements.
+        links: the links among N placements.
         move: (k, N) float, not negative: cost for node i to go to placement v; inf if it cannot.
         ends: needed nodes; all nodes if none may idle.
-        tree: (k − 1, 2) int: pairs of nodes: an additional start; None: none.
-        most_states: of the relaxed subset programme; more states give a better bound and take proportionally longer.
+        tree: (k − 1, 2) int: pairs of nodes, as an additional start; or None.
+        most_states: greatest number of states of the relaxed subset programme. More states give a better bound and
+            take proportionally longer.
 
     Complexity: O(N³) and 2 :data:`EFFORT` operations, but at least two rounds of a search, O(k² N²) each, and one
         relaxed programme, about O(most_states N²).
@@ -73,9 +76,11 @@ def search_with_bound(
     best = FoundRedeployment(np.inf, 0.0, np.empty((0, 2), dtype=np.int64), np.full(len(move), -1, dtype=np.int64))
     work = len(links.weights) + OVERHEAD * links.number
     rounds = max(2, EFFORT // (3 * len(move) ** 2 * work))
+
     if tree is not None:
         best, left = improve(links, move, ends, tree, rounds // 2)
         rounds -= rounds // 2 - left
+
     bound = bound_by_distant(links, move, ends, DISTANT)
     for _ in range(min(STEPS, max(1, EFFORT // (most_states * work)))):
         relaxation = relax(links, move, counted, ascent.prices)
@@ -143,7 +148,7 @@ def _joins(edges: Ints, added: tuple[int, int], nodes: int) -> bool:
 
 
 def _identified(move: Floats, ends: list[int], cells: Ints) -> Ints:
-    """The robot that takes the part of each node, (k,) int: the cheapest assignment of robots to placements."""
+    """The robot that takes the role of each node, (k,) int: the cheapest assignment of robots to placements."""
     parts = np.arange(len(move))
     needed = np.isin(parts, ends)
     for members in (np.flatnonzero(needed), np.flatnonzero(~needed)):

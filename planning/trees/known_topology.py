@@ -38,7 +38,7 @@ def place_nodes(links: SparseLinks, move: Floats, tree: Ints, ends: list[int]) -
     """The cheapest placements for a topology.
 
     Args:
-        links: of N placements.
+        links: the links among N placements.
         move: (k, N) float, not negative: cost for node i to go to placement v; inf if it cannot.
         tree: (m, 2) int: pairs of nodes. The tree is the component that contains the first end.
         ends: nodes that must stay; branches without any of them are dropped. Give all nodes to drop none.
@@ -78,6 +78,7 @@ class _Hanging:
             for i in generations[-1]:
                 self.parents.update((j, i) for j in neighbours[i] if j != self.parents[i])
             generations.append([j for i in generations[-1] for j in neighbours[i] if j != self.parents[i]])
+
         kept = set(ends)
         for generation in reversed(generations):
             kept |= {self.parents[i] for i in generation if i in kept}

@@ -1,7 +1,7 @@
 """Min-plus products with the weights of the links: the cost of attaching a tree by one edge.
 
 Every search for a redeployment repeats one computation. Let c(u) be the cost of a tree whose root is in placement u.
-What does it cost to attach this tree to a node in placement v?
+The cost of attaching this tree to a node in placement v is
 
     (W ⊗ c)(v) = min over u of c(u) + μ W[u, v]
 
@@ -23,10 +23,10 @@ from planning.kernel import borrowing, kernel
 PlaceIndices = NDArray[np.uint32]
 
 STRIDE: Final = 4
-"""Links processed at once; rows are padded to a multiple of this with links of weight inf."""
+"""Number of links that are processed at once. Rows are padded to a multiple of this with links of weight inf."""
 
 LANES: Final = 32
-"""Products computed at once; more would not fit into the cache."""
+"""Number of products that are computed at once. More would not fit into the cache."""
 
 FEW: Final = 6
 """Fewer products than this are faster one by one."""
@@ -70,7 +70,7 @@ def min_plus(links: SparseLinks, costs: Floats) -> Floats:
     """The products of some cost vectors with the links.
 
     Args:
-        links: of N placements.
+        links: the links among N placements.
         costs: (n, N) float, C-contiguous: c of each tree, inf if its root cannot be there.
 
     Returns:
@@ -99,6 +99,7 @@ def _compress(W: Floats, mu: float) -> tuple[Ints, PlaceIndices, Floats]:
         for u in range(number):
             finite += (W[v, u] < np.inf) & (u != v)
         starts[v + 1] = starts[v] + (finite + STRIDE - 1) // STRIDE * STRIDE
+
     neighbours = np.empty(starts[number], dtype=np.uint32)
     weights = np.empty(starts[number])
     for v in range(number):
@@ -116,7 +117,7 @@ def _compress(W: Floats, mu: float) -> tuple[Ints, PlaceIndices, Floats]:
 @borrowing
 @kernel
 def _one_by_one(starts: Ints, neighbours: PlaceIndices, weights: Floats, costs: Floats, products: Floats) -> None:
-    """Four independent minima at a time, so that none waits for the previous one."""
+    """Compute the products one by one, with four independent minima so that none waits for the previous one."""
     for n in range(len(costs)):
         cost = costs[n]
         for v in range(len(starts) - 1):
@@ -141,12 +142,13 @@ def _one_by_one(starts: Ints, neighbours: PlaceIndices, weights: Floats, costs: 
 
 @kernel
 def _side_by_side(starts: Ints, neighbours: PlaceIndices, weights: Floats, costs: Floats, products: Floats) -> None:
-    """The same with transposed costs and products (N, n), so that each weight is read once for n products."""
+    """Compute n products at once, from and into transposed arrays (N, n), so that each weight is read once."""
     for v in range(len(starts) - 1):
         to = neighbours[starts[v] : starts[v + 1]]
         weight = weights[starts[v] : starts[v + 1]]
         least = products[v]
         least[:] = np.inf
+
         for stride in range(len(to) // STRIDE):
             e = stride * STRIDE
             w = weight[e]
@@ -157,6 +159,7 @@ def _side_by_side(starts: Ints, neighbours: PlaceIndices, weights: Floats, costs
             d = costs[to[e + 1]]
             f = costs[to[e + 2]]
             g = costs[to[e + 3]]
+
             for lane in range(len(least)):
                 first = c[lane] + w
                 other = d[lane] + x

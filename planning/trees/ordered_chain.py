@@ -55,6 +55,7 @@ def _search(W: Floats, costs: Floats, from_base: Floats, to_agent: Floats) -> tu
     robots, number = costs.shape
     robots_before = np.empty((robots, number), dtype=np.int32)
     places_before = np.empty((robots, number), dtype=np.int32)
+
     # For each place, the least cost of a chain of the robots so far that sees it, and how that chain ends.
     seen = from_base.copy()
     seen_robot = np.full(number, _BASE, dtype=np.int32)
@@ -63,6 +64,7 @@ def _search(W: Floats, costs: Floats, from_base: Floats, to_agent: Floats) -> tu
     best_robot = _NOBODY
     best_place = _NOBODY
     reached = np.empty(number)
+
     for i in range(robots):
         for v in range(number):
             reached[v] = seen[v] + costs[i, v]
@@ -74,6 +76,7 @@ def _search(W: Floats, costs: Floats, from_base: Floats, to_agent: Floats) -> tu
                 best_place = v
         if i == robots - 1:
             break
+
         for u in range(number):
             # Weights are not negative, so a chain that costs as much as a complete one cannot improve on it.
             if reached[u] >= best:

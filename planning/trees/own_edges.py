@@ -30,9 +30,9 @@ class OwnExchange:
     cells: Ints
     """(k,) int: the placement of each node; -1 for nodes that idle."""
     removed: Edge | None
-    """The own edge that is removed; None: the present tree is the cheapest."""
+    """The own edge that is removed; None if the present tree is the cheapest."""
     added: Edge | None
-    """The edge that replaces it."""
+    """The edge that replaces the removed one."""
 
 
 def exchange_own(move: Floats, W: Floats, tree: Ints, ends: list[int], own: Collection[Edge]) -> OwnExchange:

@@ -1,8 +1,8 @@
 """The chain that some robots can make soonest between two sets of stops.
 
-Each robot may take one stop, and the chain costs the sum of what they pay. With squared driving times as the costs,
-the chain shifts by one post where that is quicker than the long drive of one spare. The search is exact for a given
-order of the robots along the chain, so the caller tries some likely orders.
+Each robot may take one stop, and the cost of the chain is the sum of the robots' costs. With squared driving times as
+the costs, the chain shifts by one post where that is quicker than the long drive of one spare. The search is exact for
+a given order of the robots along the chain, so the caller tries some likely orders.
 """
 
 from __future__ import annotations
@@ -31,9 +31,9 @@ def quickest_chain(
     Args:
         linked: (n, n), symmetric: which stops are linked.
         begins: (n,): the stops that are linked with the beginning.
-        ends: (n,): what it costs if the chain ends at each stop; inf where it must not.
-        costs: (k, n): what each robot pays for each stop; inf where it cannot go.
-        orders: of the robots along the chain. Any of them may be left out.
+        ends: (n,): the cost of ending the chain at each stop; inf where it must not end.
+        costs: (k, n): each robot's cost for each stop; inf where it cannot go.
+        orders: the orders of the robots along the chain that are tried. Any robot may be left out.
 
     Complexity: O(k n²) for each order.
     """
@@ -44,7 +44,7 @@ def quickest_chain(
 def _follow_order(linked: Bools, begins: Bools, ends: Floats, costs: Floats, order: Sequence[int]) -> QuickChain | None:
     stops = np.arange(len(linked))
     least = np.full(len(linked), np.inf)
-    """The cheapest chain so far that ends at each stop."""
+    """The cost of the cheapest chain so far that ends at each stop."""
     steps = []
     for robot in order:
         cheapest = np.argsort(least, kind="stable")
@@ -53,9 +53,11 @@ def _follow_order(linked: Bools, begins: Bools, ends: Floats, costs: Floats, ord
         takes = reaching + costs[robot] < least
         least = np.where(takes, reaching + costs[robot], least)
         steps.append((robot, takes, np.where(begins, -1, before)))
+
     stop = int((least + ends).argmin())
     if (cost := float(least[stop] + ends[stop])) == np.inf:
         return None
+
     posts = []
     for robot, takes, before in reversed(steps):
         if stop >= 0 and takes[stop]:

@@ -1,4 +1,4 @@
-"""Redeployment: new places and links for a team at the least cost (thesis §3.5–3.6, eq. 42).
+"""Redeployment: new positions and links for a team at the least cost (thesis §3.5–3.6, eq. 42).
 
 The *minimal movement Steiner tree* joins all members. Each member has a cost of moving, each link costs μ times its
 weight:
@@ -40,23 +40,26 @@ from planning.trees.tree import checked_weights
 Search: TypeAlias = Literal["exact", "one-edge", "fixed", "chain"]
 
 EXACT_STATES: Final = 2**13
-"""Most states of the subset programme for an exact search: 14 nodes, or more if some have the same costs."""
+"""Greatest number of states of the subset programme for an exact search: 14 nodes, or more if some have the same
+costs."""
 
 RELAXED_STATES: Final = 2**11
-"""Most states of its relaxation in other cases."""
+"""Greatest number of states of the relaxed subset programme, which is used when an exact search is too large."""
 
 BOUND_STATES: Final = 2**5
-"""Most states for the lower bound of the other searches: it distinguishes 6 nodes; of more, it counts some together."""
+"""Greatest number of states for the lower bound of the other searches. It distinguishes 6 nodes; with more nodes, it
+counts some together."""
 
-MANY: Final = 9
-"""From this number of nodes on, the lower bound also uses distant nodes, as counting many nodes together bounds
-little."""
+DISTANT_BOUND_FROM: Final = 9
+"""Number of nodes from which the lower bound also uses distant nodes, because counting many nodes together gives a weak
+bound."""
 
 BOUND_DISTANT: Final = 4
-"""Nodes, besides the root, of that bound."""
+"""Number of nodes, besides the root, in the bound by distant nodes."""
 
 MOST_JOINED: Final = 1000
-"""Most placements for that bound: with more, it would take longer than the search, O(N³)."""
+"""Greatest number of placements for the bound by distant nodes. With more, its O(N³) would take longer than the
+search."""
 
 
 FIRST_TWO: Final = (0, 1)
@@ -142,17 +145,20 @@ def redeploy(
         raise InvalidRedeployment(f"there is no search {search!r}: use one of {', '.join(get_args(Search))}")
     staying = _checked_ends(ends, number, search) if idle or search == "chain" else list(range(number))
     topology = None if tree is None or search == "chain" else _checked_tree(tree, number, staying)
+
     links = scaled_links(weights, float(mu))
     if search == "chain":
         return _chain(links, costs, weights, float(mu), staying)
     if search == "exact":
         return _exact(links, costs, weights, float(mu), staying, topology)
+
     if topology is None:
         raise InvalidRedeployment(f"a {search} search starts from a topology: give tree, or search='exact'")
     if search == "one-edge":
         _, topology = best_modification(links, costs, topology, staying)
+
     bound = bound_below(links, costs, staying, BOUND_STATES)
-    if number >= MANY and len(weights) <= MOST_JOINED:
+    if number >= DISTANT_BOUND_FROM and len(weights) <= MOST_JOINED:
         bound = max(bound, bound_by_distant(links, costs, staying, BOUND_DISTANT))
     placed = place_nodes(links, costs, topology, staying)
     return _result(costs, weights, float(mu), placed, bound)
@@ -168,6 +174,7 @@ def _exact(links: SparseLinks, move: Floats, W: Floats, mu: float, ends: list[in
     relaxation = relax(links, move, counted, np.zeros(len(move)))
     if np.isinf(relaxation.bound):
         return _result(move, W, mu, None, np.inf)
+
     names = name_nodes(move, counted, relaxation.tree)
     cells = np.full(len(move), -1, dtype=np.int64)
     cells[names] = relaxation.tree.cells
@@ -248,9 +255,11 @@ def _checked_tree(tree: ArrayLike, number: int, staying: list[int]) -> Ints:
     outside = edges[(edges < 0) | (edges >= number)]
     if len(outside):
         raise InvalidRedeployment(f"tree names node {outside[0]}, but nodes are 0 to {number - 1}")
+
     missing = sorted({*range(number)} - {*staying} - {*edges.ravel().tolist()})
     edges = np.concatenate((edges, np.array([(staying[0], i) for i in missing], dtype=np.int64).reshape(-1, 2)))
     _check_edges(edges)
+
     neighbours = neighbours_of(edges, number)
     reached = [staying[0]]
     for i in reached:

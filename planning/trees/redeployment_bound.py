@@ -41,7 +41,7 @@ AGREEMENT: Final = 1e-9
 """Greatest relative difference between a bound and an equal cost that are summed in different orders."""
 
 PATIENCE: Final = 3
-"""Steps without a better bound after which the step length is halved."""
+"""Number of steps without a better bound after which the step length is halved."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -63,9 +63,9 @@ class CountedTree:
     """The cheapest counted tree at given prices."""
 
     bound: float
-    """No tree of the named nodes costs less; inf if there is none."""
+    """A lower bound on the cost of any tree of the named nodes; inf if there is no tree."""
     tree: PlacedTree
-    """Its nodes are those of a `Counted`; empty if there is no tree."""
+    """The tree, whose nodes are those of a `Counted`; empty if there is no tree."""
     used: list[int]
     """For each node of the tree, the cheapest named node there."""
 
@@ -74,20 +74,22 @@ def count_nodes(move: Floats, ends: list[int], most_states: int) -> Counted:
     """Group nodes into kinds until the programme has at most ``most_states`` states, or no two kinds can be merged.
 
     Args:
-        move: (k, N) float: what it costs node i to go to placement v.
+        move: (k, N) float: cost for node i to go to placement v.
         ends: needed nodes, the first of them the root; they never share a kind with the others.
-        most_states: of the subset programme.
+        most_states: greatest number of states of the subset programme.
 
     Complexity: O(k² N + k³).
     """
     root = ends[0]
     kinds = [[i] for i in range(len(move)) if i != root]
     needed = [kind[0] in ends for kind in kinds]
+
     finite = np.isfinite(move)
     costs = np.delete(np.where(finite, move, 1.0 + move[finite].max(initial=0.0)), root, axis=0)
     apart = np.abs(costs[:, None] - costs[None]).mean(axis=2)
     apart[np.not_equal.outer(needed, needed)] = np.inf
     np.fill_diagonal(apart, np.inf)
+
     exact = True
     while len(kinds) > 1:
         first, second = divmod(int(np.argmin(apart)), len(kinds))
@@ -107,12 +109,12 @@ def relax(links: SparseLinks, move: Floats, counted: Counted, prices: Floats) ->
     """The cheapest counted tree at these prices.
 
     Args:
-        links: of N placements.
+        links: the links among N placements.
         move: (k, N) float, not negative.
-        counted: its k nodes.
+        counted: the k nodes, grouped by kind.
         prices: (k,) float: λ; not positive for nodes that may idle.
 
-    Complexity: that of `planning.trees.subset_programme.solve_subsets`.
+    Complexity: the same as for `planning.trees.subset_programme.solve_subsets`.
     """
     reduced = move - prices[:, None]
     programme = _solve(links, reduced, counted)
@@ -130,11 +132,11 @@ def bound_below(links: SparseLinks, move: Floats, ends: list[int], most_states: 
     """A lower bound for all trees, with all prices 0; inf if there is no tree.
 
     Args:
-        links: of N placements.
+        links: the links among N placements.
         move: (k, N) float, not negative.
         ends: nodes that are needed.
-        most_states: of the programme; if they suffice to distinguish all nodes, the bound is the optimum up to
-            rounding.
+        most_states: greatest number of states of the programme. If they suffice to distinguish all nodes, the bound is
+            the optimum up to rounding.
     """
     programme = _solve(links, move, count_nodes(move, ends, most_states))
     return _lowered(programme.cost, np.zeros(len(move)))
@@ -153,7 +155,7 @@ def _lowered(cost: float, prices: Floats) -> float:
 
 
 def without_rounding(bound: float, cost: float) -> float:
-    """The bound, or the cost of a tree if rounding alone makes that lower.
+    """Return the bound, or the cost of a tree if that is lower only because of rounding.
 
     A greater difference contradicts the bound.
     """
@@ -164,8 +166,8 @@ def name_nodes(move: Floats, counted: Counted, tree: PlacedTree) -> list[int]:
     """Assign a distinct named node to each node of a counted tree, at the least cost of moving (thesis eq. 38).
 
     Args:
-        move: (k, N) float: what it costs node i to go to placement v.
-        counted: its k nodes.
+        move: (k, N) float: cost for node i to go to placement v.
+        counted: the k nodes, grouped by kind.
         tree: a tree of these nodes.
 
     Returns:
@@ -203,7 +205,7 @@ class PriceAscent:
         """Update the prices.
 
         Args:
-            relaxation: at the present prices.
+            relaxation: the cheapest counted tree at the present prices.
             known: cost of the best known tree; inf if there is none.
 
         Returns:
@@ -218,11 +220,12 @@ class PriceAscent:
         if self._waited >= PATIENCE:
             self._length = 0.5 * self._length
             self._waited = 0
+
         goal = known if np.isfinite(known) else 1.0 + 1.1 * relaxation.bound
-        wanting = 1.0 - np.bincount(relaxation.used, minlength=len(self.prices))
-        wanting[self._idling] = np.minimum(wanting[self._idling], -self.prices[self._idling])
-        if not wanting.any() or goal - relaxation.bound <= 2.0 * ROUNDING * goal:
+        subgradient = 1.0 - np.bincount(relaxation.used, minlength=len(self.prices))
+        subgradient[self._idling] = np.minimum(subgradient[self._idling], -self.prices[self._idling])
+        if not subgradient.any() or goal - relaxation.bound <= 2.0 * ROUNDING * goal:
             return False
-        self.prices = self.prices + self._length * (goal - relaxation.bound) / (wanting @ wanting) * wanting
+        self.prices = self.prices + self._length * (goal - relaxation.bound) / (subgradient @ subgradient) * subgradient
         self.prices[self._idling] = np.minimum(self.prices[self._idling], 0.0)
         return True

@@ -1,12 +1,12 @@
-"""The fewest relays for a line-of-sight connection: between any two places of a map, and between given terminals.
+"""The fewest relays for a line-of-sight connection: between any two positions on a map, and between given terminals.
 
 Robots between the ends of a chain are *relays*. A chain of h links has h − 1 relays. So the number that suffices for
-any two placements of a graph is its diameter less one. What this means for *all* places on the map depends on the
+any two placements of a graph is its diameter less one. What this means for *all* positions on the map depends on the
 placements:
 
-- Cells: every place lies in a cell and sees what the cell sees. So the number holds for any two places that robots can
-  reach, if links must join mutually visible cells. With exact lines of sight, fewer relays may suffice.
-- Points: the number holds for any two placements. Two other places need at most two more relays, one at a placement
+- Cells: every position lies in a cell and sees what the cell sees. So the number holds for any two positions that
+  robots can reach, if links must join mutually visible cells. With exact lines of sight, fewer relays may suffice.
+- Points: the number holds for any two placements. Two other positions need at most two more relays, one at a placement
   that each of them sees; often one or none.
 """
 
@@ -63,12 +63,13 @@ def most_relays(visible: Bools) -> MostRelays:
         visible: (N, N) bool, symmetric, True on the diagonal, N ≥ 1.
 
     Raises:
-        InvalidRequest: ``visible`` is no such matrix.
+        InvalidRequest: ``visible`` is not such a matrix.
 
     Complexity: O(N² / 64) words for each search; N searches at worst, a few dozen on floor plans.
     """
     if not (isinstance(visible, np.ndarray) and visible.dtype == np.bool_ and visible.ndim == 2 and len(visible) > 0):
         raise InvalidRequest("visibility is an (N, N) array of bool: for edge weights W give numpy.isfinite(W)")
+
     n = len(visible)
     rows = _pack(visible)
     lower = np.zeros(n, np.int64)
@@ -78,16 +79,19 @@ def most_relays(visible: Bools) -> MostRelays:
     parts = 0
     met = np.zeros(n, np.bool_)
     from_far = True
+
     while True:
         unsure = upper > greatest
         if not unsure.any():
             return MostRelays(max(greatest - 1, 0), ends, parts)
+
         source = int(np.argmax(upper) if from_far else np.argmin(np.where(unsure, lower, n)))
         from_far = not from_far
         hops = _count_hops(rows, n, np.array([source]))
         reached = hops >= 0
         parts += not met[source]
         met |= reached
+
         eccentricity = int(hops.max())
         if eccentricity > greatest:
             greatest = eccentricity
@@ -117,8 +121,8 @@ def join_terminals(W: Floats, links: Floats, direct: Floats) -> Floats:
 
     Args:
         W: (N, N) float: weights of the links between placements, inf if there is none, 0 on the diagonal.
-        links: (t, N) float: of the links between terminals and placements, inf if there is none.
-        direct: (t, t) float, symmetric: of the links between terminals, inf if there is none.
+        links: (t, N) float: weights of the links between terminals and placements, inf if there is none.
+        direct: (t, t) float, symmetric: weights of the links between terminals, inf if there is none.
 
     Returns:
         (N + t, N + t) float as W; terminal i is node N + i.

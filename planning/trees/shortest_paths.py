@@ -20,7 +20,7 @@ NO_PREDECESSOR: Final = -1
 
 
 BLOCK = 64
-"""Edges tested at once."""
+"""Number of edges that are tested at once."""
 
 SHORTEST_EDGE: Final = 1e-9
 """Shortest edge, as a share of the longest distance, that is safe from rounding. With shorter ones, predecessors could
@@ -75,7 +75,7 @@ def from_source(W: Floats, source: int, relays: Bools | None = None) -> tuple[Fl
         distances: (N,) float and predecessors: (N,) int32, like rows of :func:`all_pairs`.
 
     Raises:
-        ValueError: W as in :func:`all_pairs`, or the source is no node.
+        ValueError: W as in :func:`all_pairs`, or the source is not a node.
     """
     W = _checked(W)
     if not 0 <= source < len(W):
@@ -135,16 +135,19 @@ def _settle(W: Floats, source: int, relays: Bools, distances: Floats, predecesso
     predecessors[:] = NO_PREDECESSOR
     heap = np.empty(number, dtype=np.int32)
     places = np.full(number, -1, dtype=np.int32)
+
     distances[source] = 0.0
     heap[0] = source
     places[source] = 0
     size = 1
+
     while size > 0:
         node = heap[0]
         size -= 1
         _sink(heap, places, distances, heap[size], size)
         if not relays[node] and node != source:
             continue
+
         distance = distances[node]
         weights = W[node]
         for start in range(0, number, BLOCK):

@@ -58,7 +58,7 @@ def steiner_tree(
 
     Raises:
         InvalidWeights: W is not a symmetric matrix of weights.
-        InvalidRequest: a terminal is no placement, there are more terminals than vertices or too many for an exact
+        InvalidRequest: a terminal is not a placement, there are more terminals than vertices or too many for an exact
             tree, or another argument has a wrong shape or value.
         NoTree: a terminal cannot be reached, or only with more vertices.
     """
@@ -66,6 +66,7 @@ def steiner_tree(
     given = checked_terminals(terminals, len(weights))
     if method not in METHODS:
         raise InvalidRequest(f"unknown method {method!r}: use one of {', '.join(METHODS)}")
+
     standing = np.ones(len(weights), dtype=np.bool_)
     if placements is not None:
         standing = np.asarray(placements)
@@ -74,6 +75,7 @@ def steiner_tree(
         inside = standing.copy()
         inside[given] = True
         weights = np.where(inside[:, None] & inside, weights, np.inf)
+
     if vertices is None:
         return METHODS[method](weights, distance_network(weights, without_repetition(given)))
     if method != "exact":

@@ -20,7 +20,7 @@ Some nodes may be optional: then the optimum is the least over all counts that c
 not negative, no leaf of an optimum is optional, so only branches with a needed node are considered.
 
 A Steiner tree may branch anywhere at no cost but that of its edges. Here a branching point is a member of the team: it
-is in the tree once, and pays for its own way.
+is in the tree once, and has its own cost of moving.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ from planning.kernel import borrowing, kernel
 from planning.trees.min_plus import SparseLinks, min_plus
 
 ROOT: Final = -1
-"""Kind of the root, and its parent."""
+"""The marker for the kind of the root, and for the root's parent."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -120,7 +120,7 @@ def solve_subsets(
     """Solve the programme.
 
     Args:
-        links: of N placements.
+        links: the links among N placements.
         root_costs: (N,) float: C of the root, which is always needed.
         costs: (c, N) float: C of each kind except the root; inf if it cannot go there. Not negative for optional kinds.
         numbers: number of nodes of each kind.
@@ -153,7 +153,15 @@ def solve_subsets(
     totals = (root_costs + hanging[complete]).min(axis=1)
     best = int(np.argmin(totals))
     return SubsetProgramme(
-        float(totals[best]), links, root_costs, costs, counts, strides, hanging, branches, int(complete[best])
+        cost=float(totals[best]),
+        links=links,
+        root_costs=root_costs,
+        costs=costs,
+        counts=counts,
+        strides=strides,
+        hanging=hanging,
+        branches=branches,
+        best=int(complete[best]),
     )
 
 
@@ -185,7 +193,7 @@ def _hang(
     branches: Floats,
     finite_branches: Bools,
 ) -> None:
-    """F of some states from h of these and smaller ones: the minimum over the branch that holds the lowest kind."""
+    """Compute F of some states from h of these and smaller ones: the minimum over the branch with the lowest kind."""
     kinds = len(strides)
     taken = np.empty(kinds, dtype=np.int64)
     for state in states:
@@ -194,6 +202,7 @@ def _hang(
         lowest = 0
         while held[lowest] == 0:
             lowest += 1
+
         # Enumerate all parts of the state that hold the lowest kind, like the digits of a number.
         taken[:] = 0
         taken[lowest] = 1
@@ -206,6 +215,7 @@ def _hang(
                 for v in range(len(least)):
                     total = branch[v] + others[v]
                     least[v] = total if total < least[v] else least[v]
+
             kind = kinds - 1
             while kind >= 0 and taken[kind] == held[kind]:
                 smallest = 1 if kind == lowest else 0
@@ -216,4 +226,5 @@ def _hang(
                 break
             taken[kind] += 1
             part += strides[kind]
+
         finite_hanging[state] = least.min() < np.inf

@@ -1,6 +1,6 @@
 """Trees in a graph of placements, and the checks of weights and terminals that all searches share.
 
-A *placement* is a place where a member of the team can be: a cell, or a point with its field of view. Placements are
+A *placement* is a location where a member of the team can be: a cell, or a point with its field of view. Placements are
 the indices of W, the (N, N) weights of the direct links between them. *Terminals* are the placements that a tree must
 join: those of the agents and of the base station (thesis §3.3.3).
 """
@@ -18,15 +18,15 @@ from planning.arrays import Floats, Ints
 from planning.kernel import borrowing, kernel
 
 ROUNDING: Final = 1e-12
-"""Greatest relative difference between the weights of a link's two directions; summing in different orders causes
-it."""
+"""Greatest relative difference between the weights of a link's two directions. It comes from summing in different
+orders."""
 
 TILE = 16
 """Size of the blocks that are compared with their mirror image, so that both stay in the cache."""
 
 
 class InvalidWeights(ValueError):
-    """The weights are no symmetric, non-negative matrix; the text names the entry."""
+    """The weights are not a symmetric, non-negative matrix; the text names the entry."""
 
 
 class InvalidRequest(ValueError):
@@ -64,7 +64,7 @@ def checked_weights(W: ArrayLike) -> Floats:
         smaller.
 
     Raises:
-        InvalidWeights: it is not.
+        InvalidWeights: W is not such a matrix.
 
     Complexity: O(N²).
     """
@@ -75,11 +75,13 @@ def checked_weights(W: ArrayLike) -> Floats:
         raise InvalidWeights(f"edge weights form a matrix of numbers; this is {type(W).__name__}") from None
     if weights.ndim != 2 or weights.shape[0] != weights.shape[1]:
         raise InvalidWeights(f"edge weights form a square matrix, not one of shape {weights.shape}")
+
     if not _faults(weights):
         return weights
     faults = ~((weights >= 0) & (weights <= weights.T * (1.0 + ROUNDING)) & (weights * (1.0 + ROUNDING) >= weights.T))
     if not faults.any():
         return np.ascontiguousarray(np.minimum(weights, weights.T))
+
     row, column = np.argwhere(faults)[0]
     weight = weights[row, column]
     mirrored = weights[column, row]
@@ -101,7 +103,7 @@ def checked_terminals(terminals: ArrayLike, number: int) -> Ints:
         number: number of placements.
 
     Raises:
-        InvalidRequest: there are no terminals, or one is no placement.
+        InvalidRequest: there are no terminals, or one is not a placement.
     """
     try:
         given = np.asarray(terminals)
@@ -143,6 +145,7 @@ def joining_tree(W: Floats, edges: Iterable[tuple[int, int]], terminals: Ints) -
             kept.append((u, v))
             one |= other
             component.update(dict.fromkeys(other, one))
+
     while True:
         joined = np.array(kept, dtype=np.int64).reshape(-1, 2)
         degrees = np.bincount(joined.ravel(), minlength=len(W))
@@ -150,6 +153,7 @@ def joining_tree(W: Floats, edges: Iterable[tuple[int, int]], terminals: Ints) -
         kept = [(u, v) for u, v in kept if degrees[u] > 1 and degrees[v] > 1]
         if len(kept) == len(joined):
             break
+
     others = sorted({v for edge in kept for v in edge}.difference(terminals.tolist()))
     nodes = np.concatenate((terminals, np.array(others, dtype=np.int64)))
     return Tree(float(W[joined[:, 0], joined[:, 1]].sum()), joined, nodes)
