@@ -1,4 +1,4 @@
-"""Which of the operators' orders stand? A ledger that needs no leader, and how voters keep theirs equal.
+"""The ledger of the operators' orders, which needs no leader, and the exchange that keeps the voters' ledgers equal.
 
-These are pure cores: they know no bus, clock, thread or file. docs/design/election.md has the rules.
+These modules are pure: they use no bus, clock, thread or file. docs/design/election.md has the rules.
 """

@@ -1,4 +1,4 @@
-"""Turns a new order into entries of a ledger: it names the standing orders that the new one ends."""
+"""Turns a new order into entries of a ledger. The entries name the standing orders that the new order ends."""
 
 from __future__ import annotations
 
@@ -16,15 +16,15 @@ LAST_MS: Final = 2**53 - 1
 
 
 class Arrival(NamedTuple):
-    """What a voter notes when it first receives an order. It may judge the order seconds later."""
+    """A voter's notes from when it first receives an order. The voter may judge the order seconds later."""
 
     known: frozenset[str]
     """The ids of the orders that the voter had received before."""
     sent_ms: int | None
-    """When the operator says to have sent the order, milliseconds since 1970; None if that is unknown."""
+    """The time at which the operator claims to have sent the order, milliseconds since 1970; None if unknown."""
 
     def may_precede(self, entry: LedgerEntry) -> bool:
-        """Whether the order arrived before that of an entry, or was sent before it."""
+        """Whether this order arrived before an entry's order, or was sent before it."""
         return entry.order.correlation not in self.known or (self.sent_ms is not None and self.sent_ms < entry.given_ms)
 
 
@@ -32,9 +32,9 @@ def enter(ledger: Ledger, order: OperatorOrder, given_ms: int, reopened: Iterabl
     """The entries of a new order, at least one.
 
     Args:
-        ledger: what the voter that takes the order knows.
-        order: is well-formed.
-        given_ms: when it was given, milliseconds since 1970.
+        ledger: the ledger of the voter that takes the order.
+        order: a well-formed order.
+        given_ms: the time at which the order was given, milliseconds since 1970.
         reopened: for ``open``: the ids of the ``close`` orders whose areas it touches.
     """
     subjects = subjects_of(order)
@@ -52,23 +52,25 @@ def enter(ledger: Ledger, order: OperatorOrder, given_ms: int, reopened: Iterabl
 
 
 def admit(ledger: Ledger, entries: Sequence[LedgerEntry], arrival: Arrival) -> list[LedgerEntry] | str:
-    """The entries of an operator's order as the ledger may take them; or why the order is refused.
+    """Return the entries of an operator's order as the ledger may take them, or the reason for a refusal.
 
     An order must not end a later one. It is refused if the operators' clocks, or the sequence of arrival, say that it
     would. An urgent order is never refused: it leaves the later orders standing.
 
     Args:
-        ledger: what the voter that takes the order knows.
-        entries: from :func:`enter`.
-        arrival: of the order at that voter.
+        ledger: the ledger of the voter that takes the order.
+        entries: the result of :func:`enter`.
+        arrival: the order's arrival at that voter.
     """
     order = entries[0].order
     given_ms = entries[0].given_ms
     ended = [one for entry in entries for one in ledger.about(entry.subject) if one.order.correlation in entry.ends]
     later = [one.order for one in ended if not order.ends and arrival.may_precede(one)]
+
     if is_urgent(order):
         spared = {one.correlation for one in later if stops_robots(one)}
         return [structs.replace(one, ends=tuple(name for name in one.ends if name not in spared)) for one in entries]
+
     before_ms = [*(one.given_ms for one in ended), *(ledger.forgotten_ms(entry.subject) for entry in entries)]
     if (late_ms := min(max(before_ms) + 1, LAST_MS) - given_ms) > 0:
         return (
@@ -90,7 +92,7 @@ def with_instruction(ledger: Ledger, instruction: Instruction, correlation: str,
 
 
 def _ended(ledger: Ledger, order: OperatorOrder) -> list[tuple[str, list[LedgerEntry]]]:
-    """The entries that an order ends which names none, by subject."""
+    """Return, by subject, the entries that are ended by an order without explicit ``ends``."""
     found = {subject: ledger.live(subject) for subject in subjects_of(order)}
     if order.what == "go_on" and order.agent is not None:
         found["meet"] = [one for one in found["meet"] if one.order.agent == order.agent]

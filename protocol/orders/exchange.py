@@ -1,4 +1,4 @@
-"""Decides what a voter says about its ledger, so that all voters that hear each other come to have the same.
+"""Decides what a voter publishes about its ledger, so that all voters that hear each other get equal ledgers.
 
 1. A voter publishes the digest of its ledger after each change, and then every two seconds. It is silent while it has
    no entries, so a mission without orders costs no bandwidth.
@@ -21,8 +21,10 @@ from protocol.orders.ledger import NAME_DIGITS, Ledger, mark_of
 from protocol.orders.subjects import AREAS
 
 CALM_S: Final = 2.0
+"""Time between two digests while all present voters agree."""
+
 UNSETTLED_S: Final = 0.5
-"""Time between two digests while all voters that are present agree, and otherwise."""
+"""Time between two digests while a present voter has not confirmed the same digest."""
 
 GAP_S: Final = 0.05
 """Least time between two reports of a voter, and the time that it waits before it answers another digest."""
@@ -35,8 +37,8 @@ class Exchange:
     """One voter's side of the exchange. Times are seconds on its own clock.
 
     Args:
-        name: of this voter.
-        turn: its place on the roster, from 0.
+        name: this voter's name.
+        turn: this voter's index in the roster, from 0.
     """
 
     def __init__(self, name: str, turn: int) -> None:
@@ -50,9 +52,10 @@ class Exchange:
         self._digests: dict[str, str] = {}
         """Voter → its latest digest, if it had that ledger on disk and in force."""
         self._answered: dict[str, tuple[object, float]] = {}
-        """Voter → the last disagreement that was answered, and when. One that lasts is answered only now and then."""
+        """Voter → the last disagreement that was answered, and the time of the answer. A lasting disagreement is
+        answered only now and then."""
         self._unknown: set[str] = set()
-        """Digests since the last report, of ledgers that may have entries which this voter lacks."""
+        """The digests, received since the last report, of ledgers that may have entries which this voter lacks."""
         self._wanted: set[str] = set()
         """The names of the entries to send."""
 
@@ -61,14 +64,16 @@ class Exchange:
         self._wanted |= {mark_of(entry)[:NAME_DIGITS] for entry in entries}
 
     def hear(self, voter: str, report: LedgerReport, ledger: Ledger, now_s: float) -> None:
-        """Take a voter's report. ``ledger`` has its entries already."""
+        """Receive a voter's report. ``ledger`` must already contain the report's entries."""
         self._digests[voter] = report.digest if report.stored and report.mapped else ""
         self._is_awaited = self._is_awaited or self._name in report.awaits
         self._wanted -= {mark[:NAME_DIGITS] for mark in map(mark_of, report.entries) if mark in ledger.marks}
+
         disagreement = report.digest, report.marks is None, ledger.digest
         before, answered_s = self._answered.get(voter, (None, -math.inf))
         if report.digest == ledger.digest or (disagreement == before and now_s < answered_s + UNSETTLED_S - GAP_S):
             return
+
         self._answered[voter] = disagreement, now_s
         if report.marks is None or not ledger.marks.keys() >= {*report.marks}:
             self._unknown.add(report.digest)
@@ -79,28 +84,31 @@ class Exchange:
     def report(
         self, ledger: Ledger, present: Collection[str], now_s: float, *, stored: bool, mapped: bool
     ) -> LedgerReport | None:
-        """What to publish now, if anything.
+        """Return the report to publish now, if any.
 
         Args:
-            ledger: this voter's.
-            present: the other voters that it hears.
+            ledger: this voter's ledger.
+            present: the other voters that this voter hears.
             now_s: the present time.
             stored: whether the ledger is on disk.
-            mapped: whether its closed areas are in force.
+            mapped: whether the ledger's closed areas are in force.
         """
         if now_s < self._said_s + GAP_S:
             return None
         self._unknown.discard(ledger.digest)
         if now_s >= self._answers_s and not (self._unknown or self._wanted):
             self._answers_s = math.inf
+
         awaits = tuple(voter for voter in present if self._digests.get(voter) != ledger.digest)
         repeats = bool(ledger.entries) and now_s >= self._said_s + (UNSETTLED_S if awaits else CALM_S)
         is_news = stored and (ledger.digest, stored, mapped) != self._said  # a report after the write also confirms
         if not (repeats or is_news or self._is_awaited or now_s >= self._answers_s):
             return None
+
         wanted = [entry for mark, entry in ledger.marks.items() if mark[:NAME_DIGITS] in self._wanted][::-1]
         wanted.sort(key=lambda entry: (entry.subject != "hold", entry.subject == AREAS))
         marks = tuple(ledger.marks) if self._unknown else None
+
         self._unknown = set()
         self._wanted = set()
         self._is_awaited = False
@@ -108,6 +116,7 @@ class Exchange:
         self._said = (ledger.digest, stored, mapped)
         self._said_s = now_s
         self._answers_s = now_s + GAP_S if self._wanted else math.inf
+
         return LedgerReport(
             digest=ledger.digest,
             stored=stored,
@@ -119,5 +128,5 @@ class Exchange:
 
     @property
     def next_s(self) -> float:
-        """When an answer is due. For the repetitions, ask for a :meth:`report` several times a second."""
+        """The time at which an answer is due. For the repetitions, call :meth:`report` several times a second."""
         return max(self._answers_s, self._said_s + GAP_S)

@@ -7,15 +7,16 @@ An order has one entry for each subject that it touches (:mod:`protocol.orders.s
 3. A full ledger forgets its oldest entries, but not an order that stops robots, or a mayday, while that stands. If such
    an order returns after the entry that ended it is forgotten, it stands again: it looks like an order that nobody has
    ended. Forgetting brings no other order back, because the entry that ends it is kept for longer.
-4. Parts of a team that did not hear each other can leave several entries of one subject standing. Then an order that
-   stops a robot counts before the others, and otherwise the latest one. A person who calls for help has not left.
-5. A ``go_on`` that names nothing takes back one order. If one part has ended a hold with it, and another a meeting,
-   only the later of the two has ended. The other entry of the ``go_on`` is marked ``done`` for good, and ends nothing.
+4. Partitions of a team can leave several entries of one subject standing. Then an order that stops a robot takes
+   precedence, and otherwise the latest one does. A person who calls for help has not left.
+5. A ``go_on`` that names nothing takes back one order. If one partition has ended a hold with it, and another a
+   meeting, only the later of the two has ended. The other entry of the ``go_on`` is marked ``done`` for good, and ends
+   nothing.
 
-Merging is commutative and idempotent, and associative but for the orders that stand again. Voters that keep merging
-each other's entries come to equal ledgers. This is a multi-value register for each subject, with observed removal:
-M. Shapiro, N. Preguiça, C. Baquero and M. Zawirski, "A comprehensive study of convergent and commutative replicated
-data types", INRIA RR-7506 (2011).
+Merging is commutative and idempotent. It is associative except for the orders that stand again. Voters that keep
+merging each other's entries come to equal ledgers. This is a multi-value register for each subject, with observed
+removal: M. Shapiro, N. Preguiça, C. Baquero and M. Zawirski, "A comprehensive study of convergent and commutative
+replicated data types", INRIA RR-7506 (2011).
 """
 
 from __future__ import annotations
@@ -33,15 +34,18 @@ from protocol.messages import Instruction, LedgerEntry, OperatorOrder
 from protocol.orders.subjects import AREAS, stops_robots, subject_of
 
 KEPT: Final = 16
+"""Number of entries that are kept of each subject."""
+
 KEPT_AREAS: Final = 1024
-"""Entries that are kept of each subject, and of :data:`~protocol.orders.subjects.AREAS`."""
+"""Number of entries that are kept of the subject :data:`~protocol.orders.subjects.AREAS`."""
 
 KEPT_RECENT: Final = 256
-"""Number of the latest entries that are kept whatever their subjects are. Those of areas do not count."""
+"""Number of the latest entries that are kept whatever their subjects are. Entries about areas do not count."""
 
 KEPT_STANDING: Final = 32
-"""Most stops or maydays of one subject that are kept because they stand. Several stand only if none knew the others,
-and one is enough to hold a robot. With this bound, the marks of the fullest ledger fit one message."""
+"""Greatest number of stops or maydays of one subject that are kept because they stand. Several stand only if each was
+given without knowledge of the others, and one is enough to hold a robot. With this bound, the marks of the fullest
+ledger fit one message."""
 
 NAME_DIGITS: Final = 10
 """Number of digits at the beginning of a mark that are the same in all versions of an entry."""
@@ -52,7 +56,7 @@ class Standing(NamedTuple):
 
     instruction: Instruction
     entry: LedgerEntry
-    """The entry that it comes from."""
+    """The entry that the instruction comes from."""
 
 
 class Ledger:
@@ -65,7 +69,7 @@ class Ledger:
             joined[key] = _join(joined.get(key, entry), entry)
         self._subjects = _keep(_spend_once([joined[key] for key in sorted(joined)]))
         self.entries = tuple(sorted((entry for kept in self._subjects.values() for entry in kept), key=_key))
-        """The oldest first."""
+        """The entries, the oldest first."""
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, Ledger) and self.entries == other.entries
@@ -90,7 +94,7 @@ class Ledger:
 
     @property
     def latest_ms(self) -> int:
-        """When the latest order was given; 0 if there is none."""
+        """The time at which the latest order was given; 0 if there is none."""
         return self.entries[-1].given_ms if self.entries else 0
 
     def about(self, subject: str) -> tuple[LedgerEntry, ...]:
@@ -111,14 +115,14 @@ class Ledger:
         return _live(self.about(subject))
 
     def forgotten_ms(self, subject: str) -> int:
-        """An entry of this subject has to be later than this time to be kept for certain."""
+        """Return the time after which an entry of this subject is certain to be kept."""
         kept = self.about(subject)
         room = _room(subject)
         return kept[-room].given_ms if len(kept) >= room else -1
 
     @cached_property
     def standing(self) -> tuple[Standing, ...]:
-        """What stands, the oldest first, without the closed areas and the :attr:`locations`."""
+        """The standing instructions, the oldest first, without the closed areas and the :attr:`locations`."""
         chosen = [one for one in self._chosen if one.order.what != "locate"]
         calling = {one.order.agent for one in chosen if one.order.what == "mayday"}
         chosen = [one for one in chosen if not (one.order.what == "leave" and one.order.agent in calling)]
@@ -150,12 +154,12 @@ def mark_of(entry: LedgerEntry) -> str:
 
 
 def _key(entry: LedgerEntry) -> tuple[int, str, bytes]:
-    """What all versions of an entry have in common. It sorts entries by time."""
+    """The key that all versions of an entry have in common. It sorts entries by time."""
     return entry.given_ms, entry.subject, msgspec.json.encode(entry.order)
 
 
 def _join(one: LedgerEntry, other: LedgerEntry) -> LedgerEntry:
-    """Two versions of an entry as one. Any proof will do, but all voters have to choose the same."""
+    """Join two versions of an entry. Any proof will do, but all voters have to choose the same one."""
     proofs = [proof for proof in (one.proof, other.proof) if proof is not None]
     return structs.replace(
         one,
@@ -167,7 +171,7 @@ def _join(one: LedgerEntry, other: LedgerEntry) -> LedgerEntry:
 
 
 def _spend_once(entries: list[LedgerEntry]) -> list[LedgerEntry]:
-    """The entries with the marks of rule 5. They come and stay in the order of time."""
+    """Return the entries with ``done`` set as rule 5 demands. Input and output are sorted by time."""
     rows_of: dict[bytes, list[int]] = {}
     for row, entry in enumerate(entries):
         if entry.order.what == "go_on" and entry.order.agent is None and not entry.order.ends and _ends(entry):
@@ -189,7 +193,7 @@ def _ends(entry: LedgerEntry) -> tuple[str, ...]:
 
 
 def _keep(entries: Sequence[LedgerEntry]) -> dict[str, tuple[LedgerEntry, ...]]:
-    """The entries that a ledger does not forget, by subject. They come and stay in the order of time."""
+    """Return the entries that a ledger does not forget, by subject. Input and output are sorted by time."""
     subjects: dict[str, list[LedgerEntry]] = {}
     for entry in entries:
         subjects.setdefault(entry.subject, []).append(entry)
@@ -203,7 +207,7 @@ def _keep(entries: Sequence[LedgerEntry]) -> dict[str, tuple[LedgerEntry, ...]]:
 
 
 def _live(entries: Sequence[LedgerEntry]) -> list[LedgerEntry]:
-    """Those of a subject's entries that stand. They come and stay in the order of time."""
+    """Return the standing entries among one subject's entries. Input and output are sorted by time."""
     ended_ms = {ended: one.given_ms for one in entries for ended in _ends(one)}
     own = (one for one in entries if subject_of(one.order) == one.subject and not (one.done and one.subject == "meet"))
     return [one for one in own if one.given_ms >= ended_ms.get(one.order.correlation, 0)]

@@ -16,7 +16,8 @@ from protocol.messages import LedgerEntry, MalformedMessage, OperatorOrder, Orde
 from protocol.orders.entering import LAST_MS
 
 Witness: TypeAlias = Callable[[str, bytes, bytes], float | None]
-"""Given key, payload and seal: when the message was signed, in seconds since 1970; None if it is not authentic."""
+"""Given key, payload and seal, returns the time of signing in seconds since 1970; None if the message is not
+authentic."""
 
 ANOTHER_RUN: Final = "the order is for another run of this team: use the mission.json of the present run"
 BEFORE_THE_RUN: Final = "the order was signed before this run began: set the operator's clock, and try again"
@@ -27,10 +28,10 @@ class Notary:
     """Judges the orders of one run.
 
     Args:
-        team: its name.
-        run: names the run.
-        began_s: when the run began, seconds since 1970.
-        witness: checks signatures; None: the team has no keys.
+        team: the team's name.
+        run: the run's name.
+        began_s: the time at which the run began, seconds since 1970.
+        witness: checks signatures; None if the team has no keys.
         layers: the names by which an order may give the layers of a building.
         ahead_s: how far an operator's clock may be ahead in a team without keys. A later order is dated back.
     """
@@ -57,12 +58,12 @@ class Notary:
         return self._witness is not None
 
     def date(self, order: OperatorOrder, sent_at_s: float, proof: OrderProof | None, now_s: float) -> int | str:
-        """When an order was given, in milliseconds since 1970; or why the order does not count.
+        """Return the time at which an order was given, in milliseconds since 1970, or the reason why it is invalid.
 
         Args:
-            order: an operator's.
-            sent_at_s: from its envelope, seconds since 1970.
-            proof: its signature; None if it has none.
+            order: an operator's order.
+            sent_at_s: the time in the order's envelope, seconds since 1970.
+            proof: the order's signature; None if it has none.
             now_s: the present mission time.
         """
         if order.run not in (None, self._run):
@@ -70,6 +71,7 @@ class Notary:
         if self._witness is None:
             said_s = sent_at_s if order.given_s is None else order.given_s
             return _milliseconds(min(said_s, self.began_s + now_s + self._ahead_s))
+
         if proof is None or _order_in(proof, self._layers) != order:
             return UNSIGNED
         key = Address(self._team, proof.operator, "order", operator=True).key
@@ -80,10 +82,10 @@ class Notary:
         return _milliseconds(min(signed_s, math.inf if order.given_s is None else order.given_s))
 
     def sent_ms(self, order: OperatorOrder, sent_at_s: float) -> int | None:
-        """When the operator says to have sent an order, in milliseconds since 1970.
+        """Return the time at which the operator claims to have sent an order, in milliseconds since 1970.
 
-        Without ``given_s``, that is ``sent_at_s`` of the envelope. None if that time lies well before the run: such a
-        program has no clock, or does not fill in the field.
+        Without ``given_s``, that is ``sent_at_s`` of the envelope. The result is None if that time lies well before the
+        run: the sending program then has no clock, or does not fill in the field.
         """
         if order.given_s is not None:
             return _milliseconds(order.given_s)
@@ -98,13 +100,14 @@ class Notary:
             return order.run in (None, self._run)
         if entry.given_ms > 1e3 * (self.began_s + now_s + FRESH_S):
             return False
-        if entry.proof is None:  # the team gives these two by itself
+        if entry.proof is None:  # the team gives these two orders without an operator
             return order.what in ("mayday", "leave") and order.agent is not None and order.robot is None
         return self.date(order, 0.0, entry.proof, now_s) == entry.given_ms
 
 
 NO_RUN: Final = Notary("", "", 0.0)
-"""For a voter that is composed outside any mission: it has no keys, and takes the orders that name no run."""
+"""The notary of a voter that is composed outside any mission. It has no keys, and accepts the orders that name no
+run."""
 
 
 def _order_in(proof: OrderProof, layers: Sequence[str] | None) -> object:

@@ -1,4 +1,4 @@
-"""What an order is about. Orders about one subject replace each other, and orders about different ones add up."""
+"""The subjects of orders. Orders about one subject replace each other, and orders about different subjects add up."""
 
 from __future__ import annotations
 

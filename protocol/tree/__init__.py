@@ -1,4 +1,4 @@
-"""How does the team's tree change without losing a link that it needs?
+"""The protocol by which the team's tree changes without losing a link that the team needs.
 
-:mod:`protocol.tree.negotiation` is the leader's side, :mod:`protocol.tree.held_tree` that of every peer.
+:mod:`protocol.tree.negotiation` is the leader's side, and :mod:`protocol.tree.held_tree` is every peer's side.
 """

@@ -1,4 +1,4 @@
-"""What one peer knows of the team's tree: the links that it keeps, the open proposal, and its answer to that."""
+"""One peer's knowledge of the team's tree: the links that it keeps, the open proposal, and its answer."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ class HeldTree:
     lead.
 
     Args:
-        name: of this peer.
+        name: this peer's name.
     """
 
     def __init__(self, name: str) -> None:
         self.committed: MemberTree | None = None
-        """The last tree in force that it knows of."""
+        """The last tree in force that this peer knows of."""
         self.proposal: TreeProposal | None = None
         """The open proposal, as far as this peer knows."""
         self.latest: Topology | None = None
@@ -34,7 +34,7 @@ class HeldTree:
     def take(self, word: Topology) -> str:
         """Learn which tree is in force and which is proposed.
 
-        Returns what is wrong with the message; empty: nothing.
+        Returns the fault of the message; empty if it has none.
         """
         self.latest = word
         self._confirmation = None
@@ -43,6 +43,7 @@ class HeldTree:
         for stated in (tree, proposal.tree if proposal is not None else None):
             if stated is not None and stated != self.committed and (fault := find_fault(stated)):
                 return f"tree {stated.number[1]} of epoch {stated.number[0]} is invalid: {fault}"
+
         if tree is not None and (self.committed is None or tree.number > self.committed.number):
             self.committed = tree
         if proposal is None or self.proposal is None or proposal.tree.number != self.proposal.tree.number:
@@ -72,7 +73,7 @@ class HeldTree:
 
     @property
     def confirmation(self) -> Confirmation:
-        """The standing answer."""
+        """The peer's present answer to the leader."""
         if self._confirmation is None:
             self._confirmation = Confirmation(
                 proposal=None if self.proposal is None else self.proposal.tree.number,

@@ -10,7 +10,7 @@ Trees are ordered by epoch and number. A new leader takes over the highest tree 
 predecessor's open proposal. It relies only on confirmations that it has heard itself: every link of an epoch's first
 tree counts as new. So it does no harm if nobody remembers a tree that was in force.
 
-After a change the tree rests for a while, unless it no longer serves, or somebody who was to confirm is gone.
+After a change the tree rests for a while, unless it no longer serves, or a peer that had to confirm is gone.
 """
 
 from __future__ import annotations
@@ -43,14 +43,14 @@ ROUNDS: Final = 8
 """Greatest number of times that a proposal is sent."""
 
 COLLECTING_S: Final = 0.5
-"""A new leader waits at most this long for the trees that the others know."""
+"""Longest time for which a new leader waits for the trees that the other peers know."""
 
 REST_S: Final = 1.0
 """Least time between two changes, unless the tree no longer serves."""
 
 
 class InvalidProposal(ValueError):
-    """The proposal is no tree, nobody can confirm a link of it, or no proposal is allowed now."""
+    """The proposal is not a tree, no peer can confirm one of its links, or no proposal is allowed now."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,12 +59,12 @@ class Elected:
 
     epoch: int
     present: frozenset[str]
-    """Peers that can be asked."""
+    """The peers that can be asked."""
 
 
 @dataclass(frozen=True, slots=True)
 class Deposed:
-    """The peer leads no more."""
+    """The peer no longer leads."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,7 +74,7 @@ class Propose:
     members: tuple[str, ...]
     edges: tuple[NamedEdge, ...]
     since: Mapping[frozenset[str], Milestone]
-    """Link → stage from which on its ends will see each other; links that are missing here hold now."""
+    """Link → the stage from which its ends will see each other. Links that are missing here hold now."""
     method: TreeMethod
     reason: str
     absent: frozenset[str] = frozenset()
@@ -86,7 +86,7 @@ class Withdraw:
     """Give the open proposal up, if there is one."""
 
     gone: tuple[str, ...] = ()
-    """The base station, if it was to answer and is gone; empty: the motion to the proposed tree has ended."""
+    """The base station, if it had to answer and is gone; empty if the motion to the proposed tree has ended."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,9 +118,9 @@ class Settled:
     """The tree that was in force when the proposal was made."""
     duration_s: float
     absent: frozenset[str]
-    """Ends of its links that were not asked, as they were absent."""
+    """The ends of the proposal's links that were not asked, because they were absent."""
     given_up: GivenUp | None = None
-    """Why the proposal was given up; None: its tree is in force."""
+    """The reason why the proposal was given up; None if its tree is in force."""
 
     @property
     def committed(self) -> bool:
@@ -151,7 +151,8 @@ class Negotiation:
     """The leader's part in changing the tree. Times are seconds on its own clock.
 
     Args:
-        voices: peers that can confirm: base station and robots. Only the other end of a link to anybody else is asked.
+        voices: the peers that can confirm: base station and robots. For a link to any other member, only the end that
+            can confirm is asked.
     """
 
     def __init__(self, voices: Collection[str]) -> None:
@@ -165,7 +166,7 @@ class Negotiation:
         self._asked: frozenset[str] = frozenset()
         self._heard: dict[str, _Heard] = {}
         self._until_s = math.inf
-        """When collecting ends."""
+        """The time at which collecting ends."""
         self._rests_until_s = -math.inf
         self._says_at_s = math.inf
         self._effects: list[NegotiationEffect] = []
@@ -189,8 +190,8 @@ class Negotiation:
         """Whether a change may be proposed now.
 
         Args:
-            now_s: the time.
-            urgent: the tree in force no longer serves.
+            now_s: the present time.
+            urgent: whether the tree in force no longer serves.
         """
         return self.phase is Phase.KEEPING and (urgent or now_s >= self._rests_until_s)
 
@@ -202,13 +203,14 @@ class Negotiation:
         return tuple(dict.fromkeys(end for end in ends if self._verdicts_missing(end)))
 
     def handle(self, event: NegotiationEvent, now_s: float) -> list[NegotiationEffect]:
-        """Effects of one event; the last says when to send the next :class:`~protocol.core.Tick`.
+        """Return the effects of one event. The last effect says when to send the next :class:`~protocol.core.Tick`.
 
         Raises:
-            InvalidProposal: the proposal is no tree, or :meth:`may_propose` forbids it whatever the urgency.
+            InvalidProposal: the proposal is not a tree, or :meth:`may_propose` forbids it whatever the urgency.
         """
         if self._open is not None and now_s >= self._open.opened_s + ROUNDS * ROUND_S:
             self._give_up(GivenUp(NegotiationOccurrence.ROUNDS_ENDED, self.unconfirmed()), now_s)
+
         match event:
             case Elected():
                 self._begin(event, now_s)
@@ -223,6 +225,7 @@ class Negotiation:
                 self._hear(peer, incarnation, word, now_s)
             case PeerSaid() | Tick():
                 pass
+
         if self.phase is Phase.COLLECTING and (now_s >= self._until_s or self._all_have_said()):
             self._settle_predecessor()
             self._occur(NegotiationOccurrence.COLLECTED)
@@ -230,6 +233,7 @@ class Negotiation:
             if self._open is not None:
                 self._open.proposal = structs.replace(self._open.proposal, round=self._open.proposal.round + 1)
             self._say(now_s)
+
         self._effects.append(TickAt(self._next_s()))
         effects = self._effects
         self._effects = []
@@ -264,29 +268,36 @@ class Negotiation:
                 self._drop(GivenUp(NegotiationOccurrence.LEASE_ENDED), now_s)
             self._occur(NegotiationOccurrence.LEASE_ENDED)
 
-    def _propose(self, wish: Propose, now_s: float) -> None:
+    def _propose(self, request: Propose, now_s: float) -> None:
         if not self.may_propose(now_s, urgent=True):
             raise InvalidProposal(f"nothing can be proposed while the negotiation is {self.phase.value}")
+
         tree = MemberTree(
-            number=(self._epoch, self._sequence), members=wish.members, edges=wish.edges, reason=wish.reason[:500]
+            number=(self._epoch, self._sequence),
+            members=request.members,
+            edges=request.edges,
+            reason=request.reason[:500],
         )
         if fault := find_fault(tree):
             raise InvalidProposal(f"the proposed links are not a tree: {fault}")
+
         before = self.committed
         kept = before.edges if before is not None and self._confirmed_here(before) else ()
         links = without(tree.edges, kept)
         for edge in links:
-            if not (self._voices | wish.absent).intersection(edge):
+            if not (self._voices | request.absent).intersection(edge):
                 raise InvalidProposal(f"no peer can confirm the link {in_words([edge])}")
+
         proposal = TreeProposal(
             tree=tree,
-            links=tuple(NewLink(ends=edge, since=wish.since.get(frozenset(edge))) for edge in links),
+            links=tuple(NewLink(ends=edge, since=request.since.get(frozenset(edge))) for edge in links),
             released=() if before is None else without(before.edges, tree.edges),
-            method=wish.method,
+            method=request.method,
             round=0,
         )
+
         self._sequence += 1
-        self._open = _Open(proposal, now_s, wish.absent)
+        self._open = _Open(proposal, now_s, request.absent)
         self._occur(NegotiationOccurrence.PROPOSED)
         self._say(now_s)
         self._commit_if_confirmed(now_s)
@@ -300,6 +311,7 @@ class Negotiation:
         self._heard[peer] = _Heard(incarnation, word)
         if word.committed is not None:
             self._take_over(word.committed)
+
         if self._open is None or word.proposal != self._open.proposal.tree.number:
             return
         refusals = [view for view in word.views if view.verdict == "refuses"]
@@ -331,7 +343,8 @@ class Negotiation:
     def _give_up(self, why: GivenUp, now_s: float) -> None:
         self._drop(why, now_s)
         self._occur(why.occurrence)
-        if not (why.occurrence is NegotiationOccurrence.WITHDRAWN and why.peers):  # one is gone, so another tree is due
+        # If a peer is gone, another tree is due at once.
+        if not (why.occurrence is NegotiationOccurrence.WITHDRAWN and why.peers):
             self._rests_until_s = now_s + REST_S
         self._say(now_s)
 
@@ -346,7 +359,7 @@ class Negotiation:
         self._effects.append(SayTopology(self.committed, self.proposal))
 
     def _verdicts_missing(self, end: str) -> bool:
-        """Whether this peer has yet to confirm some of its new links."""
+        """Whether the peer ``end`` has yet to confirm some of its new links."""
         assert self._open is not None
         if end not in self._voices or end in self._open.absent:
             return False

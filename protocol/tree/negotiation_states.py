@@ -24,7 +24,7 @@ class Phase(Enum):
 
 
 class NegotiationOccurrence(Enum):
-    """What happens in a negotiation; the value is the label in the diagram."""
+    """An event in a negotiation. The value is its label in the diagram."""
 
     ELECTED = "elected leader"
     COLLECTED = "all reachable peers replied, or timeout"

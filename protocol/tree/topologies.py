@@ -13,12 +13,12 @@ Links: TypeAlias = frozenset[frozenset[str]]
 
 
 def links_of(edges: Iterable[NamedEdge]) -> Links:
-    """Edges without regard to the order of their ends."""
+    """Return the edges as a set, without regard to the order of their ends."""
     return frozenset(frozenset(edge) for edge in edges)
 
 
 def find_fault(tree: MemberTree) -> str:
-    """Why this is no tree that joins exactly its members; empty if it is one. O(n²)."""
+    """Return why this is not a tree that joins exactly its members; empty if it is one. O(n²)."""
     for member, count in Counter(tree.members).items():
         if count > 1:
             return f"{member} is listed {count} times as a member"
@@ -28,6 +28,7 @@ def find_fault(tree: MemberTree) -> str:
         for end in (one, other):
             if end not in tree.members:
                 return f"{end} has a link, but is not a member"
+
     reached = [tree.members[0]]
     for member in reached:
         for edge in tree.edges:
@@ -35,6 +36,7 @@ def find_fault(tree: MemberTree) -> str:
                 other = edge[0] if edge[1] == member else edge[1]
                 if other not in reached:
                     reached.append(other)
+
     if missing := [member for member in tree.members if member not in reached]:
         return f"{missing[0]} is not connected to {tree.members[0]}"
     if len(tree.edges) >= len(tree.members):
@@ -49,5 +51,5 @@ def without(edges: Iterable[NamedEdge], others: Iterable[NamedEdge]) -> tuple[Na
 
 
 def in_words(edges: Iterable[NamedEdge]) -> str:
-    """A list of links for people."""
+    """Return the links as a readable list."""
     return ", ".join(f"{one}\N{EN DASH}{other}" for one, other in edges) or "none"
