@@ -1,10 +1,10 @@
 """The steps that a simulated person's phone counts. Its errors are those of real phones, and not the filter's model.
 
 The errors are fitted to surveyors' walks with a phone in the hand
-(location-competition/indoor-location-competition-20).
-For legs of 5 m or more, the median error is 5 to 7 % in length, 5 to 12° in turns, and 6 to 11° in the direction by the
-compass. The 95th percentiles are 20 to 32 %, 26 to 30°, and 20 to 31°. These figures include the errors of the
-surveyors' marks. The rates of missed steps, false steps and turns in the hand are chosen, not measured.
+(location-competition/indoor-location-competition-20). For legs of 5 m or more, the median error is 5 to 7 % in length,
+5 to 12° in turns, and 6 to 11° in the direction by the compass. The 95th percentiles are 20 to 32 %, 26 to 30°, and 20
+to 31°. These figures include the errors of the surveyors' marks. The rates of missed steps, false steps and turns in
+the hand are chosen, not measured.
 """
 
 from __future__ import annotations

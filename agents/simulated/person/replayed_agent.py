@@ -1,8 +1,7 @@
 """A person who walks a recorded track: at each moment they are where the recording was, or on their way there.
 
 The person never leaves the track. If their process was late, they catch up at their greatest speed. If they heed
-advice,
-the rest of the track is delayed by the time that this costs.
+advice, the rest of the track is delayed by the time that this costs.
 """
 
 from __future__ import annotations
