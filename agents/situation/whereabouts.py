@@ -236,10 +236,10 @@ def _tell_likely(likely: Sequence[LikelyRoom], storeys: Sequence[str] = ()) -> s
     """The likely rooms in words. The chance of the first is rounded down to 5 %, and left out if it is certain."""
     first, *others = _worth_naming(likely)
     has_names = any(one.name and not one.is_flight for one in likely)
-    unnamed = "an unnamed area" if has_names else ""
+    nameless = "an unnamed area" if has_names else ""
 
     def name(one: LikelyRoom) -> str:
-        return f"the {one.name}" if one.is_flight else one.name or unnamed
+        return f"the {one.name}" if one.is_flight else one.name or nameless
 
     text = ", ".join(filter(None, (_name_storey(first.storey), first.name or name(first))))
     text = text if text == first.name and not first.is_flight else _capital(text)  # a room keeps its spelling
