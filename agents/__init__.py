@@ -1,3 +1,3 @@
-"""The peers of a mission (base station, robots, person): their roles, and the shells that run these."""
+"""The peers of a mission (base station, robots, person): their roles, and the shells that run the roles."""
 
 import maps.former_names

@@ -1,4 +1,4 @@
-"""Tells the author of a policy or an estimator where it went wrong."""
+"""Tells the author of a policy or an estimator where that code has failed."""
 
 from __future__ import annotations
 
@@ -7,22 +7,23 @@ import traceback
 
 
 class FailedPolicy(ValueError):
-    """A policy raised an exception, which is the cause of this one. The text names policy, file and line."""
+    """A policy raised an exception, which is this error's cause. The text names the policy, the file and the line."""
 
 
 class PolicyEnded(FailedPolicy):
-    """A policy has called ``sys.exit``, has not returned in time, or has taken its process with it."""
+    """A policy has called ``sys.exit``, has not returned in time, or has crashed its process."""
 
 
 def name_policy(policy: type) -> str:
-    """A policy as scenarios name it."""
+    """Return the name of a policy class in the form that scenarios use, ``module:Class``."""
     return f"{policy.__module__}:{policy.__qualname__}"
 
 
 def locate(plug_in: type, problem: BaseException) -> str:
-    """The file of a user's class, and its last line on the way to an exception: deeper ones are not its author's.
+    """Return the file of a user's class, and the last line of that file in an exception's traceback.
 
-    A class that inherits what failed gets the file of its parent.
+    Deeper frames are skipped, because the user did not write them. If the class inherits the method that failed, the
+    file of its parent class is returned.
     """
     frames = traceback.extract_tb(problem.__traceback__)
     modules = [one.__module__ for one in plug_in.__mro__]

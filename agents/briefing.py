@@ -1,7 +1,7 @@
 """What every peer is told before a mission, as small values. A component takes only the values that it needs.
 
-:func:`agents.mission.brief` makes them from a mission. It leaves out what only a simulation knows: how the persons
-behave, how wheels slip, and how wrong the simulated radios truly are. Positions are metres in the map frame.
+:func:`agents.mission.brief` makes these values from a mission. It leaves out what only a simulation knows: how the
+persons behave, how wheels slip, and the true errors of the simulated radios. Positions are metres in the map frame.
 """
 
 from __future__ import annotations
@@ -27,10 +27,10 @@ if TYPE_CHECKING:
     from agents.radio import Radio
 
 POSE_AGE_S: Final = 0.25
-"""The peer of a robot agent passes on no older pose."""
+"""Greatest age of a pose that the peer of a robot agent still publishes."""
 
 MATCHED_M: Final = 0.1
-"""Greatest error of a pose across the walls nearby, when a scan has been laid onto them."""
+"""Greatest error of a pose, perpendicular to nearby walls, after a scan has been matched to those walls."""
 
 LEAST_PACE: Final = 0.5
 """Robots with less than this share of a person's speed cannot follow a person who does not wait."""
@@ -42,11 +42,13 @@ Tag: TypeAlias = Literal["helmet", "body"]
 """Where a person wears the ranging tag."""
 
 SHORTEST_M: Final = 0.35
-"""The most that a range to a worn tag is too short. None of 18,611 published ranges out of sight is shorter."""
+"""Greatest length by which a range to a worn tag is too short. All 18,611 published ranges out of sight keep this
+bound."""
 
 LONGER_M: Final[Mapping[Tag, float]] = {"helmet": 0.7, "body": 1.65}
-"""By how much more than that a range in sight may be too long. Of the published ranges in sight, 99.9 % keep the
-first bound, and more than 99 % of those through the body keep the second (:mod:`agents.simulated.building_ranges`)."""
+"""Length by which a range in sight may be too long, in addition to ``SHORTEST_M``. Of the published ranges in sight,
+99.9 % keep the helmet's bound. More than 99 % of the ranges through the body keep the body's bound
+(:mod:`agents.simulated.building_ranges`)."""
 
 
 class RobotTraits(msgspec.Struct, frozen=True, kw_only=True):
@@ -57,41 +59,41 @@ class RobotTraits(msgspec.Struct, frozen=True, kw_only=True):
     pose_error_m: float = 0.0
     """Greatest distance between the robot's true position and its pose."""
     pose_noise_m: float = 0.0
-    """The standard deviation on each axis of the part of that error which is new in each pose."""
+    """Standard deviation, on each axis, of the part of the pose error that is independent from pose to pose."""
     tracking_error_m: float = 0.0
     """Greatest distance between the robot's pose and a path that it follows."""
     braking_s: float = 0.0
-    """Longest time for which the robot drives on after a command to stand."""
+    """Longest time for which the robot drives on after a command to stop."""
     braking_m: float = 0.0
-    """Greatest distance that it covers in that time."""
+    """Greatest distance that the robot covers after a command to stop."""
     fixed_margin_m: float | None = None
-    """The robot's :attr:`margin_m`; None: the sum of both errors."""
+    """The robot's :attr:`margin_m`; None: the sum of the pose error and the tracking error."""
     door_margin_m: float | None = None
     """The margin towards the jambs of a narrow door; None: the robot needs its whole margin there too."""
     scanner: bool = False
     ranges: bool = True
     """Whether the robot has a ranging radio."""
     range_bound_m: float = 0.2
-    """Greatest error of its ranges."""
+    """Greatest error of the robot's ranges."""
     battery_s: float | None = None
-    """How long it drives on a full charge; None: the scenario does not say."""
+    """Driving time on a full charge; None if the scenario does not give it."""
     charge_s: float = CHARGE_S
     climb_m_s: float | None = None
-    """Its pace on stairs, as seen from above; None if it takes none."""
+    """The robot's horizontal speed on stairs; None if it cannot take stairs."""
     has_driver: bool = False
-    """Whether a user's driver moves it, and not a built-in body."""
+    """Whether a user's driver moves the robot. Otherwise it has a built-in body."""
     reverses: bool = True
-    """Whether it may drive backwards, if it has wheels."""
+    """Whether the robot may drive backwards, if it has wheels."""
     wheel_limits: WheelLimits = BUILT_IN_LIMITS
-    """What the scenario states of the wheels. A driver's own limits go before these."""
+    """The wheels' limits according to the scenario. A driver's own limits take precedence."""
     scanner_limits: ScannerLimits | None = None
-    """What the scenario states of the scanner; None if it states nothing."""
+    """The scanner's limits according to the scenario; None if it gives none."""
     footprint: Footprint = ()
-    """Its outline within ``radius_m``; empty if it is steered as a disc."""
+    """The robot's outline within ``radius_m``; empty if the robot is steered as a disc."""
 
     @property
     def box(self) -> Box:
-        """The rectangle around its footprint."""
+        """The bounding rectangle of the robot's footprint."""
         return Box.around(self.footprint, self.radius_m)
 
     @property
@@ -133,9 +135,10 @@ class Person:
     """If the robots are too few, the team keeps the persons with the higher numbers."""
     enters_s: float = 0.0
     leaves_s: float | None = None
-    """Mission times at which the person comes in, and sets off to leave."""
+    """Mission times at which the person comes in (``enters_s``), and starts to leave (``leaves_s``)."""
     tag_height_m: float | None = None
-    """Of the tag that the built-in radio ranges, while the person stands. None: that radio measures along the floor."""
+    """Height of the tag that the built-in radio ranges, while the person stands. None: that radio measures horizontal
+    distances."""
     has_steps: bool = False
     """Whether the person's device counts their steps. The team then tracks them even without a ranging kit."""
     north_rad: float | None = None
@@ -147,7 +150,7 @@ class Person:
 
     @property
     def called(self) -> str:
-        """What a text calls this agent if it is known to be about it: "the person", or the robot."""
+        """The agent's name in a text that is known to be about this agent: "the person", or the robot's name."""
         return Naming.of({self.name: self}).about(self.name)
 
 
@@ -170,20 +173,20 @@ class Team:
     robots: Mapping[str, RobotTraits]
     persons: Mapping[str, Person]
     starts: Mapping[str, Point]
-    """Name → start of all of them, in the order of the roster."""
+    """Name → start position of each member, in the order of the roster."""
     peers: tuple[str, ...]
-    """The names of those that are processes. A real person without a device is none."""
+    """The names of the members that run a process. A real person without a device has no process."""
     voters: Roster
     envelope: RobotTraits
-    """Bounds that hold for every robot: the greatest size, speed, errors and braking. It has what any robot has."""
+    """Bounds that hold for every robot: the greatest size, speed, errors and braking, and any robot's equipment."""
     nodes_per_robot: int = 0
-    """How many small routers each robot carries, which it can leave behind."""
+    """Number of small routers that each robot carries and can drop."""
     routers: Mapping[str, RouterTraits] = field(default_factory=dict)
     """The routers that are peers. :attr:`agents.radio.Radio.routers` also has those that do not run Sightline."""
 
     @property
     def base_position(self) -> Point:
-        """Where the base station stands."""
+        """The position of the base station."""
         return self.starts[self.base]
 
     def traits_of(self, voter: str) -> RobotTraits:
@@ -211,7 +214,7 @@ class Team:
 
     @cached_property
     def door_radii(self) -> DoorRadii:
-        """How near to walls the robots' paths may lead."""
+        """The least distances between walls and the robots' paths."""
         robots = self.robots.values() or [self.envelope]
         return DoorRadii.of((one.box, one.margin_m, one.door_margin_m) for one in robots)
 
@@ -222,7 +225,7 @@ class Team:
 
     @cached_property
     def naming(self) -> Naming:
-        """What sentences call the agents."""
+        """The words for the agents in texts for users."""
         return Naming.of(self.persons)
 
     @cached_property
@@ -242,7 +245,7 @@ class Team:
 
     @cached_property
     def all_announce(self) -> bool:
-        """Whether every person announces, so that a chain may end at a router, which ranges nobody."""
+        """Whether every person announces. A chain may then end at a router, although a router measures no ranges."""
         return all(one.announces for one in self.persons.values())
 
 
@@ -254,7 +257,7 @@ class Rates:
     """Rate of the control loops, of the recording's tracks, and of the messages ``state`` and ``intent``."""
     heartbeat_hz: float
     planning_period_s: float
-    """Longest time between two checks by the leader whether the deployment still serves."""
+    """Longest time between two checks by the leader that the deployment still keeps contact."""
     retreat_after_s: float
     """Time without a leader after which robots drive back along their paths."""
 
@@ -271,32 +274,35 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     clock_bound_s: float = 0.05
     """Greatest difference between the clocks of any two peers."""
     through_walls: bool = False
-    """Whether the radio answers through walls, so that an answer proves no sight. The team also finds this out."""
+    """Whether the radio answers through walls, so that a range does not prove a line of sight. The team can also detect
+    this by itself."""
     needs_sight: bool = False
-    """Whether walls are known to stop it. Else the team allows for ranges through them until it has found that out."""
+    """Whether walls are known to stop the radio. Otherwise the team allows for ranges through walls until it has
+    learned that there are none."""
     outliers: float = 0.05
     """Share of ranges that may be wrong by any amount before the team doubts ``bound_m``."""
     bias_m: dict[str, float] = {}
-    """Known length by which ranges read too long: by the ranging peer, and by the ranged person. The two add up."""
+    """Name of a ranging peer or a ranged person → known length by which its ranges read too long. The biases of both
+    ends add up."""
     scale: dict[str, float] = {}
-    """By peer: measured metres per true metre, if known."""
+    """Name of a peer → measured metres per true metre, if known."""
     tag: Tag | None = None
     """Where the persons wear their tags. Ranges then have one-sided errors (:mod:`agents.sensing.one_sided_set`).
     None: ``bound_m`` holds on both sides."""
     at_tag: bool = False
     """Whether the tags measure the ranges, and the persons' peers pass them on (:mod:`agents.sensing.tag_side`)."""
     radios_at_once: int | None = None
-    """How many radios such a tag ranges at a time; None: all."""
+    """Number of radios that a measuring tag ranges at a time; None: all."""
     rise_m: float = 0.0
     """The greatest difference between the heights of a radio and of a tag above their floors, in any posture."""
 
     @property
     def longer_m(self) -> float:
-        """By how much more than ``bound_m`` a range in sight may be too long."""
+        """Length by which a range in sight may be too long, in addition to ``bound_m``."""
         return 0.0 if self.tag is None else LONGER_M[self.tag]
 
     def corrected(self, peer: str, range_m: float, bound_m: float, more_bias_m: float = 0.0) -> tuple[float, float]:
-        """A peer's range and its bound without the known bias and scale. ``more_bias_m`` is that of the other end."""
+        """Return a peer's range and bound without known bias and scale. ``more_bias_m`` is the other end's bias."""
         bias_m = self.bias_m.get(peer, 0.0) + more_bias_m
         scale = self.scale.get(peer, 1.0)
         if (bias_m, scale) == (0.0, 1.0):
@@ -323,7 +329,7 @@ class PlanningChoices:
 
 @dataclass(frozen=True, kw_only=True)
 class Briefing:
-    """All these values. Only factories, the leader and the planning tables need them together."""
+    """All values of a briefing. Only factories, the leader and the planning tables need them together."""
 
     team: Team
     rates: Rates
@@ -334,10 +340,10 @@ class Briefing:
     """The channels for users' data besides the built-in ones."""
     seed: int
     estimator: EstimatorChoice | None = None
-    """None: the built-in track."""
+    """The estimator that locates the persons; None: the built-in track."""
 
     @cached_property
     def drives_in_parts(self) -> bool:
-        """Whether a part of the team drives on without a majority, because scanners keep its robots from the others."""
+        """Whether a partition drives on without a majority, because scanners keep its robots clear of the others."""
         has_scanners = all(one.scanner for one in self.team.robots.values()) and bool(self.team.robots)
         return has_scanners and self.planning.motion == "steering" and not self.planning.needs_majority

@@ -1,9 +1,9 @@
 """Shows to another process which call of a user's policy or estimator is under way.
 
-Compiled code can end its process, or keep the interpreter's lock, so that no thread of that process can report it. So
+Compiled code can end its process or hold the interpreter lock, and then no thread of that process can report it. So
 the process posts each call in a file, its *board*. The first byte of that file is a pulse, which stops while the lock
-is kept. The process that has started this one reads the board (:class:`CallWatch`), and may *give up* the plug-in for
-all processes that have their boards in the same folder.
+is held. The parent process reads the board (:class:`CallWatch`). It may *give up* the plug-in, which disables the
+plug-in in all processes that have their boards in the same folder.
 """
 
 from __future__ import annotations
@@ -23,19 +23,20 @@ from typing import Final
 import msgspec
 
 CALLS: Final = "calls"
-"""The folder of the boards in that of a live run."""
+"""The subfolder of a live run that holds the boards."""
 
 PULSE_S: Final = 0.2
 """The time between two changes of the pulse."""
 
 FROZEN_S: Final = 5.0
-"""A process whose pulse has stood for this long is reported."""
+"""Time without a change of the pulse after which a process is reported as frozen."""
 
 _DUMP: Final = signal.SIGRTMAX - 2
-"""Makes a process write the stacks of its threads to its standard error. That needs no lock."""
+"""The signal that makes a process write its threads' stacks to its standard error. It works without the interpreter
+lock."""
 
 _DUMP_S: Final = 0.1
-"""The time that a process gets for that, because it may be killed next."""
+"""Time that a process gets to write its stacks, because it may be killed next."""
 
 _GIVEN_UP: Final = ".given_up.json"
 _STANDARD_ERROR: Final = 2
@@ -45,9 +46,9 @@ class Call(msgspec.Struct, frozen=True):
     """A call that is under way."""
 
     who: str
-    """Such as ``the policy escort:Escort``."""
+    """The plug-in that is called, such as ``the policy escort:Escort``."""
     number: int
-    """The number of earlier calls of that plug-in in this process."""
+    """The number of earlier calls of this plug-in in this process."""
     patience_s: float | None
     """The time that the call may take; None if there is no limit."""
     longest_s: float
@@ -55,11 +56,11 @@ class Call(msgspec.Struct, frozen=True):
 
 
 class GivenUp(Exception):
-    """A plug-in must not be called any more. The text is a sentence that names it, and says why."""
+    """A plug-in must not be called any more. The text is a sentence that names the plug-in and the reason."""
 
 
 class _Board:
-    """The writing end. A process without a user's policy or estimator never opens it."""
+    """The writing end of a board. A process without a user's policy or estimator never opens it."""
 
     def __init__(self, file: Path) -> None:
         self.file = file
@@ -99,7 +100,7 @@ def calling(who: str, patience_s: float) -> Iterator[None]:
     """Post a call for the block, if this process has a board. Only one call may be under way at a time.
 
     Raises:
-        GivenUp: before the block.
+        GivenUp: the plug-in has been given up. The block does not run.
     """
     if (board := _board) is None:
         yield
@@ -128,12 +129,12 @@ def give_up(who: str, why: str) -> None:
 
 
 class CallWatch:
-    """The reading end of a board. Looks are counted, and not seconds, because the watcher may be suspended.
+    """The reading end of a board. It counts polls instead of reading a clock, because the watcher may be suspended.
 
     Attributes:
-        call: the call that was under way at the last look.
-        lasted_s: for how long that call has been seen.
-        frozen_s: for how long the pulse has stood still in that call.
+        call: the call that was under way at the last poll.
+        lasted_s: time for which this call has been seen.
+        frozen_s: time for which the pulse has not changed during this call.
     """
 
     def __init__(self, file: Path) -> None:
@@ -144,7 +145,7 @@ class CallWatch:
         self.frozen_s = 0.0
 
     def look(self, passed_s: float = 0.0) -> Call | None:
-        """Read the board, ``passed_s`` seconds after the last look. Return the call that is under way."""
+        """Read the board, ``passed_s`` seconds after the last poll. Return the call that is under way."""
         try:
             content = self._file.read_bytes()
             call = msgspec.json.decode(content[1:].partition(b"\n")[0], type=Call | None)
@@ -160,7 +161,7 @@ class CallWatch:
         return self.call
 
     def clear(self) -> None:
-        """Empty the board of a process that has ended, for the next one."""
+        """Empty the board of a process that has ended, so that the next process can use it."""
         self._file.unlink(missing_ok=True)
         self.look()
 
@@ -180,7 +181,7 @@ def dump_stacks(pid: int) -> None:
 
 
 def describe_end(status: int) -> str:
-    """How a process has ended, as a verb phrase. A negative status is the number of a signal."""
+    """Return how a process has ended, as a verb phrase. A negative status is the number of a signal."""
     if status >= 0:
         return f"ended with status {status}"
     names = {number.value: number.name for number in signal.Signals}
@@ -197,7 +198,7 @@ def _pulse(descriptor: int, closed: threading.Event) -> None:
 
 
 def _read_given_up(folder: Path) -> dict[str, tuple[int, str]]:
-    """Plug-in → the number of the first call that is refused, and why."""
+    """Return plug-in → the number of its first refused call, and the reason."""
     try:
         return msgspec.json.decode((folder / _GIVEN_UP).read_bytes(), type=dict[str, tuple[int, str]])
     except OSError:

@@ -2,7 +2,7 @@
 
 Implement :class:`Driver` for a robot of your own, and name it in a scenario (docs/reference/drivers.md).
 :class:`RobotDriver` is how a peer sees any body: the built-in :class:`DiscDriver`, or yours behind
-:class:`agents.hardware.checked_driver.CheckedDriver`, which believes nothing unchecked.
+:class:`agents.hardware.checked_driver.CheckedDriver`, which validates every result.
 """
 
 from __future__ import annotations
@@ -25,14 +25,14 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 CLEARANCE_M: Final = 1e-3
-"""Bodies may come nearer to walls than their paths do by this, so that rounding never stops them."""
+"""Distance by which a body may come nearer to walls than its path does, so that rounding never stops it."""
 
 Passes: TypeAlias = Callable[[Point, Point, float], bool]
-"""Says whether no thing stops a body between two positions (metres, map frame) at a mission time."""
+"""Says whether the segment between two positions (metres, map frame) is free of obstacles at a mission time."""
 
 
 def patience_s(control_hz: float) -> float:
-    """How long a body obeys a command that its mind, running at this rate, does not renew."""
+    """Return how long a body obeys a command that is not renewed, if its control loop runs at this rate."""
     return max(0.5, 3.0 / control_hz)
 
 
@@ -85,7 +85,7 @@ class Scan:
     """One sweep of a laser scanner, at the height at which obstacles stop the robot."""
 
     pose: Pose
-    """Where the scanner was at the first ray, with its heading."""
+    """The scanner's pose at the first ray, with its heading."""
     first_rad: float
     """The direction of the first ray, counter-clockwise from the scanner's heading."""
     step_rad: float
@@ -101,12 +101,12 @@ class Scan:
     """Whether the scanner cannot tell a failed ray from one with nothing in range. Infinity and 0 then both mean that
     no echo came, which does not prove free floor. NaN still marks a ray that is known to be useless."""
     least_m: float | None = None
-    """The scanner's least range: nearer obstacles give no echo. None: with ``hides_failures``, it is that of the
+    """The scanner's least range: nearer obstacles give no echo. None: with ``hides_failures``, it is the range of the
     nearest echo so far, and at most 1 m."""
     reach_m: float | None = None
     """The scanner's greatest range. A ray that reads this range has no echo. None: as the scenario states."""
     centre_at: tuple[float, float] = (0.0, 0.0)
-    """Where the robot's centre is: metres ahead of the scanner, and to its left."""
+    """The position of the robot's centre: metres ahead of the scanner, and to its left."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -192,7 +192,7 @@ class Driver(Protocol):
         return None
 
     def set_storey(self, name: str, stairs_to: str) -> None:
-        """Tells the driver the robot's storey: at the start, and whenever the robot enters or leaves stairs.
+        """Tell the driver the robot's storey: at the start, and whenever the robot enters or leaves stairs.
 
         Args:
             name: the robot's storey; on stairs, the storey at their foot.
@@ -250,7 +250,7 @@ class AgentDriver(Protocol):
         return ()
 
     def advise(self, advice: Advice) -> None:
-        """Tells the driver the advice that is in force, before each call of :meth:`pose`."""
+        """Tell the driver the advice that is in force, before each call of :meth:`pose`."""
 
 
 class RobotDriver(Protocol):
@@ -260,43 +260,43 @@ class RobotDriver(Protocol):
         """Move a simulated body until mission time ``now_s``. Hardware moves by itself and does nothing here."""
 
     def pose(self) -> Point:
-        """Where the body is: metres, map frame."""
+        """Return the body's position; metres, map frame."""
 
     def ranges(self) -> Sequence[Ranged]:
-        """Ranges that its radio has measured in line of sight since the last call.
+        """Return the ranges that the body's radio has measured in line of sight since the last call.
 
         Return no more than the mission's ``ranging.rate_hz`` allows; other peers reject the excess as implausible.
         """
 
     def drive(self, velocity: Point, for_s: float) -> None:
-        """Move at ``velocity`` (m/s, map frame) for at most ``for_s``, then stand, even if the mind hangs."""
+        """Move at ``velocity`` (m/s, map frame) for at most ``for_s``, then stop, even if the peer's role hangs."""
 
 
 @runtime_checkable
 class WayDriver(RobotDriver, Protocol):
-    """A body that cannot turn or stop at once, so it needs to know its way. It is never told to :meth:`drive`."""
+    """A body that cannot turn or stop at once, so it needs to know its path. It is never told to :meth:`drive`."""
 
     def follow(self, way: Sequence[Point], speed_m_s: float, for_s: float) -> None:
-        """Follow a way for at most ``for_s``, then brake along it. Without a way, brake along the one before.
+        """Follow a path for at most ``for_s``, then brake along it. With an empty path, brake along the previous one.
 
         Args:
-            way: the path's next waypoints, metres, map frame. It must be able to stand at the last one.
-            speed_m_s: its greatest speed.
-            for_s: time until it brakes, even if the mind hangs.
+            way: the path's next waypoints, metres, map frame. The body must be able to stop at the last one.
+            speed_m_s: the speed limit.
+            for_s: time until the body brakes, even if the peer's role hangs.
         """
 
 
 @runtime_checkable
 class VelocityDriver(Protocol):
-    """A body on wheels that can be told its velocities."""
+    """A body on wheels that takes velocity commands."""
 
     @property
     def wheel_limits(self) -> WheelLimits | None:
-        """What the body can do; None while it takes no velocities."""
+        """The limits of the body's wheels; None while it takes no velocity commands."""
 
     @property
     def heading_rad(self) -> float | None:
-        """Counter-clockwise from the x axis."""
+        """The body's heading, counter-clockwise from the x axis."""
 
     def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
         """Drive at a speed along the heading and turn at a rate for at most ``for_s``, then brake straight on."""
@@ -304,32 +304,32 @@ class VelocityDriver(Protocol):
 
 @runtime_checkable
 class FallibleDriver(WayDriver, Protocol):
-    """A body whose driver may fail, since somebody else has written it."""
+    """A body whose driver may fail, because a user has written it."""
 
     lost: bool
-    """Whether nobody knows where the body is now; :meth:`pose` then says where it was last."""
+    """Whether the body's position is unknown at present. :meth:`pose` then returns the last known position."""
     heading_rad: float | None
     """The heading of the last pose."""
 
     def mishaps(self) -> Sequence[Mishap | LogLine]:
-        """What has gone wrong, and what is over, since the last call."""
+        """Return the faults that have begun or ended since the last call."""
 
 
 @runtime_checkable
 class MeasuringDriver(Protocol):
-    """A body that may tell the quality of its radio's links, and its charge."""
+    """A body that may report the quality of its radio's links, and its charge."""
 
     @property
     def battery(self) -> Battery | None:
-        """The last valid reading of :meth:`Driver.battery`; None if that is long ago."""
+        """The last valid reading of :meth:`Driver.battery`; None if that reading is too old."""
 
     @property
     def link_qualities(self) -> Mapping[str, float]:
-        """The last valid answer of :meth:`Driver.link_qualities`."""
+        """The last valid result of :meth:`Driver.link_qualities`."""
 
     @property
     def signal_strengths(self) -> Mapping[str, float]:
-        """The last valid answer of :meth:`Driver.signal_strengths`."""
+        """The last valid result of :meth:`Driver.signal_strengths`."""
 
 
 @runtime_checkable
@@ -338,7 +338,7 @@ class SensingDriver(Protocol):
 
     @property
     def is_blocked(self) -> bool:
-        """Whether something has just kept it from going on."""
+        """Whether something has just stopped the body."""
 
     def scan(self) -> Scanned | None:
         """The newest scan; None if there is none since the last call."""
@@ -346,16 +346,16 @@ class SensingDriver(Protocol):
 
 @runtime_checkable
 class BumpingDriver(Protocol):
-    """A body that may feel what its scanner does not show."""
+    """A body that may detect, by touch, obstacles that its scanner does not show."""
 
     @property
     def has_bumped(self) -> bool:
-        """The last answer of :meth:`Driver.bumped`."""
+        """The last result of :meth:`Driver.bumped`."""
 
 
 @runtime_checkable
 class TurningBody(Protocol):
-    """A body that may turn on the spot while it is lost."""
+    """A body that may turn on the spot while it is not localised."""
 
     def may_turn(self, for_s: float) -> None:
         """Stand, or turn on the spot for at most ``for_s`` if that may improve the pose."""
@@ -377,21 +377,21 @@ class RidingBody(Protocol):
     """A simulated body that a lift can carry."""
 
     def ride(self, to: Point) -> None:
-        """Be at the same place of a lift on another storey; metres."""
+        """Move to ``to``, the same position in the lift on another storey; metres."""
 
 
 class DiscDriver:
     """A disc without inertia that turns on the spot and never leaves its environment.
 
     Args:
-        position: where it starts; metres, map frame.
+        position: the start position; metres, map frame.
         speed_limit_m_s: a faster command is scaled down to this speed.
         free: where the centre of the disc may be, which is the map inflated by its radius; None: anywhere.
-        localisation: tells its mind where it is; None: exactly.
-        slip: greatest share of a command's way that is lost, 0 to 1.
-        seed: decides on the slip.
-        scanner: None if it has none.
-        passes: None if there are no things.
+        localisation: gives the pose that the peer sees; None: the pose is exact.
+        slip: greatest share of a commanded distance that is lost, 0 to 1.
+        seed: seeds the random slip.
+        scanner: the disc's laser scanner; None if it has none.
+        passes: tests a step against obstacles; None if there are no obstacles.
     """
 
     def __init__(
@@ -409,12 +409,12 @@ class DiscDriver:
         self._scanner = scanner
         self._passes = passes
         self.is_blocked = False
-        """Whether a wall or a thing has stopped its last step."""
+        """Whether a wall or an obstacle has stopped the disc's last step."""
         self._localisation = localisation
         self._slip = slip
-        self._chance = Random(seed)
+        self._random = Random(seed)
         self.pace = 1.0
-        """The share of the commanded speed that it really drives; 0 for a body that is stuck."""
+        """The share of the commanded speed at which the disc really drives; 0 for a body that is stuck."""
         self._position = position
         self._speed_limit_m_s = speed_limit_m_s
         self._free = free
@@ -428,19 +428,20 @@ class DiscDriver:
         self._position = step_end(self._free, self._passes, self._position, wanted, now_s)
         if now_s > self._now_s:
             self.is_blocked = wanted != self._position
-        self._position, self._now_s = settled(self._free, self._position), max(now_s, self._now_s)
+        self._position = settled(self._free, self._position)
+        self._now_s = max(now_s, self._now_s)
 
     def place_at(self, time_s: float) -> Point:
-        """Predict its place at a time, now or later, under the present command. Changes nothing."""
+        """Predict the true position at a time, now or later, under the present command. The state does not change."""
         wanted = self._wanted_at(time_s)
         return settled(self._free, step_end(self._free, self._passes, self._position, wanted, time_s))
 
     def ride(self, to: Point) -> None:
-        """Be at the same place of a lift on another storey; metres."""
+        """Move to ``to``, the same position in the lift on another storey; metres."""
         self._position = to
 
     def _wanted_at(self, time_s: float) -> Point:
-        """Where the present command leads by a time if no wall is in the way."""
+        """Return the position that the present command reaches by a time if no wall is in the way."""
         moves_s = self.pace * (min(time_s, self._drives_until_s) - self._now_s)
         if moves_s <= 0.0 or self._velocity == (0.0, 0.0):
             return self._position
@@ -449,40 +450,40 @@ class DiscDriver:
         return x + u * moves_s, y + v * moves_s
 
     def pose(self) -> Point:
-        """Where it takes its centre to be, at the time of the last :meth:`advance`."""
+        """Return the estimated position of the disc's centre, at the time of the last :meth:`advance`."""
         if self._localisation is None:
             return self._position
         return self._localisation.pose(self._position, self._now_s)
 
     @property
     def place(self) -> Point:
-        """Where its centre truly was then."""
+        """The true position of the disc's centre, at the time of the last :meth:`advance`."""
         return self._position
 
     def ranges(self) -> Sequence[Ranged]:
-        """Nothing: the person's process plays the built-in radio, over the bus (:mod:`agents.sensing.ranging`)."""
+        """Return no ranges. The person's process simulates the built-in radio (:mod:`agents.sensing.ranging`)."""
         return ()
 
     def scan(self) -> Scanned | None:
-        """As :meth:`SensingDriver.scan`."""
+        """Return the newest scan; None without a scanner, or if there is no scan since the last call."""
         return None if self._scanner is None else self._scanner.scan(self._position, self.pose, self._now_s)
 
     def drive(self, velocity: Point, for_s: float) -> None:
         """Replace the command, from the time of the last :meth:`advance` on."""
         speed = math.hypot(*velocity)
         scale = min(1.0, self._speed_limit_m_s / speed) if speed > 0.0 else 0.0
-        scale *= 1.0 - self._slip * self._chance.random() if self._slip else 1.0
+        scale *= 1.0 - self._slip * self._random.random() if self._slip else 1.0
         self._velocity = (velocity[0] * scale, velocity[1] * scale)
         self._drives_until_s = self._now_s + for_s
 
 
 def settled(free: Environment | None, place: Point) -> Point:
-    """A place that a body has just reached; on the next level of a building if it has crossed a gate."""
+    """Return a position that a body has just reached, moved to a building's next level if it has crossed a gate."""
     return place if free is None else free.space.settle(place)
 
 
 def step_end(free: Environment | None, passes: Passes | None, start: Point, end: Point, time_s: float) -> Point:
-    """Where a step from ``start`` towards ``end`` ends at a mission time: there, or at the first wall or thing."""
+    """Return where a step from ``start`` ends at a mission time: at ``end``, or at the first wall or obstacle."""
     if end == start:
         return end
     if free is not None and not free.line_of_sight(start, end):
@@ -498,8 +499,7 @@ def last_visible(free: Environment, start: Point, end: Point) -> Point:
 
 
 def _farthest(is_reached: Callable[[Point], bool], start: Point, end: Point) -> Point:
-    near = 0.0
-    far = 1.0
+    near, far = 0.0, 1.0
     for _ in range(32):
         middle = 0.5 * (near + far)
         if is_reached(_between(start, end, middle)):

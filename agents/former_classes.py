@@ -38,7 +38,7 @@ __all__ = [
 
 
 class BaseStation(base_station.BaseStation):
-    """A base station that is told of each new map."""
+    """A base station that gets each new map through :meth:`use_map`."""
 
     def __init__(
         self,
@@ -49,18 +49,25 @@ class BaseStation(base_station.BaseStation):
         now_s: float,
     ) -> None:
         self.use_map(LinkModel.of(environment), (0, 0))
-        told = brief(mission)
+        briefing = brief(mission)
         super().__init__(
-            told.team, told.rates, told.radio, lambda: self._map[0], lambda: self._map[1], orders, collection, now_s
+            briefing.team,
+            briefing.rates,
+            briefing.radio,
+            lambda: self._map[0],
+            lambda: self._map[1],
+            orders,
+            collection,
+            now_s,
         )
 
     def use_map(self, links: LinkModel, revision: MapRevision) -> None:
-        """Go by another revision of the map."""
+        """Use another revision of the map from now on."""
         self._map = links, revision
 
 
 class SharedEstimate(shared_estimate.SharedEstimate):
-    """The estimate of a mission's first person, which is told of each new map."""
+    """The estimate of a mission's first person. It gets each new map through :meth:`use_walls`."""
 
     def __init__(
         self,
@@ -86,7 +93,7 @@ class SharedEstimate(shared_estimate.SharedEstimate):
         )
 
     def use_walls(self, sight: AgentSight) -> None:
-        """Read the ranges from the time of these walls on with them."""
+        """Interpret ranges with these walls, from the time at which the walls became valid."""
         self._told = sight
         self._look_at_walls()
 
@@ -134,13 +141,13 @@ class Surroundings(surroundings.Surroundings):
         body: OwnBody | None,
         estimate: AgentEstimate | Mapping[str, AgentEstimate] | None,
     ) -> None:
-        told = brief(mission)
+        briefing = brief(mission)
         self.environment = LinkModel.of(environment)
-        self.agent = told.team.first_person.name
+        self.agent = briefing.team.first_person.name
         estimates = estimate if isinstance(estimate, Mapping) else {} if estimate is None else {self.agent: estimate}
         super().__init__(
-            told.team,
-            told.radio,
+            briefing.team,
+            briefing.radio,
             lambda: self.environment,
             name,
             orders,
@@ -151,12 +158,12 @@ class Surroundings(surroundings.Surroundings):
         )
 
     def may_be(self, now_s: float, person: str = "") -> Sequence[Point] | None:
-        """Where a person may be; the first one, if none is named."""
+        """Return the positions at which a person may be. An empty name means the first person."""
         return super().may_be(now_s, person or self.agent)
 
 
 class TeamTree(topology.TeamTree):
-    """A team's tree that is told of each new map."""
+    """A team's tree that gets each new map through :meth:`use_map`."""
 
     def __init__(
         self,
@@ -177,7 +184,7 @@ class TeamTree(topology.TeamTree):
 
 
 class Leadership(leadership.Leadership):
-    """Leads robots that drive in stages, with one planner for good."""
+    """Leads robots that drive in stages, with one planner that is never replaced."""
 
     def __init__(
         self,

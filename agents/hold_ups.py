@@ -1,6 +1,7 @@
-"""The words for all that can hold up a robot. Logs, reports and the console's page take them from here.
+"""The words for each cause that can hold up a robot. Logs, reports and the console's page take them from here.
 
-They stand apart from the rules (:mod:`planning.guard.limits`), so that the judges of missions need no guard.
+They are kept apart from the rules (:mod:`planning.guard.limits`), so that the code that judges missions need not import
+the guard.
 """
 
 from __future__ import annotations
@@ -16,24 +17,24 @@ class HoldUp(NamedTuple):
     """The words after "waits" or "slows down"."""
 
     one: str
-    """In a sentence about one robot that names nobody."""
+    """The words in a sentence about one robot, if it does not name whom the robot waits for."""
     many: str = ""
-    """In the sums of a whole mission; empty: the same."""
+    """The words in the totals of a whole mission; empty: the same as ``one``."""
     after_name: str = ""
-    """Follows the name of the person or teammate that the robot waits for."""
+    """The words after the name of the person or teammate that the robot waits for."""
     has_place: bool = True
-    """Whether the sentence goes on with the door or the room."""
+    """Whether the sentence also names the door or the room."""
     joined_by: str = "for"
-    """Stands between the verb and the words."""
+    """The preposition between the verb and the words."""
     makes_rest: bool = False
     """Whether the cause takes a robot's goal away. No other cause holds up a robot that rests."""
 
 
 @cache
 def name_hold_ups(naming: Naming) -> Mapping[str, HoldUp]:
-    """Each cause → its words, in a mission with some agents."""
+    """Return cause → its words, with the agents named as ``naming`` says."""
     return {
-        # One for each limit of the guard, by the name of its function.
+        # One entry for each limit of the guard, by the name of the limit's function.
         "lease": HoldUp("a leader", has_place=False, makes_rest=True),
         "operator": HoldUp("a task", has_place=False, makes_rest=True),
         "odometry": HoldUp("its odometry to show its motion", "odometry", has_place=False),

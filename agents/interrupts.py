@@ -1,6 +1,6 @@
 """Ends a call of a user's code that takes too long, by an exception in the thread that runs it.
 
-The exception arrives only while that thread runs Python, or if it is the main thread and waits. To end compiled code,
+The exception arrives only while that thread runs Python code, or while the main thread waits. To end compiled code,
 another process has to kill this one (:mod:`agents.call_board`).
 """
 
@@ -14,8 +14,8 @@ from contextlib import contextmanager
 from typing import Final
 
 LOOK_S: Final = 0.2
-"""The time between two looks at a call, and between two attempts to end it. One attempt is not enough, because a
-library may replace the exception with an error that the user's code catches."""
+"""Time between two checks of a call, and between two attempts to end it. One attempt is not enough, because a library
+may replace the exception with an error that the user's code catches."""
 
 _GIVE_UP: Final = signal.SIGRTMAX - 1
 
@@ -37,8 +37,8 @@ def interrupt(thread: threading.Thread) -> None:
 def time_limit(limit_s: float, tell: Callable[[float], None]) -> Iterator[None]:
     """Raise :class:`Overdue` in the block once it has lasted ``limit_s`` seconds.
 
-    Looks are counted, and not seconds, because the process may be suspended. At each look, another thread calls
-    ``tell`` with the seconds so far.
+    The time is counted in checks and not read from a clock, because the process may be suspended. At each check,
+    another thread calls ``tell`` with the seconds so far.
     """
     caller = threading.current_thread()
     is_main = caller is threading.main_thread()
@@ -53,12 +53,13 @@ def time_limit(limit_s: float, tell: Callable[[float], None]) -> Iterator[None]:
                 continue
             if is_main:
                 _is_overdue.set()
-                signal.pthread_kill(caller.ident or 0, _GIVE_UP)  # a true signal also ends a wait for a socket or lock
+                signal.pthread_kill(caller.ident or 0, _GIVE_UP)  # a real signal also ends a wait for a socket or lock
             else:
                 interrupt(caller)
 
     if is_main:
-        signal.signal(_GIVE_UP, _give_up)  # it stays, because a late signal without a handler would end the process
+        # The handler is never removed, because a late signal without a handler would end the process.
+        signal.signal(_GIVE_UP, _give_up)
     watcher = threading.Thread(target=watch, name="time limit", daemon=True)
     watcher.start()
     try:

@@ -1,11 +1,12 @@
-"""A peer's mind, composed of parts with one concern each: whom it obeys, what its body does, how it leads.
+"""A role that is composed of components with one concern each, such as obeying a leader, driving, or leading.
 
-Every part receives every event and answers with effects; of messages it receives only the kinds that it hears. Parts
-take their turns in a fixed order and need not know each other. A part that needs another's knowledge receives that
-other part when the mind is composed (:mod:`agents.peer.composition`), and comes after it in the order.
+The role is a :class:`Mind`, and each component is a :class:`Part`. Every component receives every event and returns
+effects, but it receives only the kinds of messages that it subscribes to. Components run in a fixed order and need not
+know each other. A component that needs another's state gets that other component from the factory
+(:mod:`agents.peer.composition`), and comes after it in the order.
 
-A part requests wake-ups through its :attr:`~Part.next_s`. A part that finds work during another event sets this to a
-time in the past, which wakes it immediately.
+A component requests wake-ups through its :attr:`~Part.next_s`. A component that finds work during another event sets
+this to a time in the past, and is then woken immediately.
 """
 
 from __future__ import annotations
@@ -19,28 +20,28 @@ from protocol.messages import Point
 
 
 class Part(Protocol):
-    """One concern of a peer's mind. Pure, as a :class:`~agents.role.Role` is."""
+    """One component of a peer's role. It does no input or output, like a :class:`~agents.role.Role`."""
 
     @property
     def hears(self) -> frozenset[str]:
-        """Kinds of messages that it receives."""
+        """The kinds of messages that the component receives."""
 
     @property
     def next_s(self) -> float:
-        """Mission time of its next wake-up; infinite: none wanted. It may be woken at other times too."""
+        """Mission time of the component's next wake-up; infinite for none. It may be woken at other times too."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Effects of one event, without a :class:`~agents.role.WakeAt`.
+        """Return the effects of one event, without a :class:`~agents.role.WakeAt`.
 
         The first event is a :class:`~agents.role.Woken`.
         """
 
 
 class Mind:
-    """A role that consists of parts.
+    """A role that consists of components.
 
     Args:
-        parts: in the order in which they receive events.
+        parts: the components, in the order in which they receive events.
     """
 
     def __init__(self, parts: Sequence[Part]) -> None:
@@ -48,16 +49,16 @@ class Mind:
         self.hears = frozenset[str]().union(*(part.hears for part in parts))
         self._hearers = {kind: tuple(part for part in parts if kind in part.hears) for kind in self.hears}
         self._wakers = tuple(part for part in parts if getattr(type(part), "next_s", None) != math.inf)
-        """The parts that may want wake-ups, as most do."""
+        """The components that may request wake-ups. Most components do."""
 
     def start(self, now_s: float, position: Point) -> Iterable[Effect]:
-        """Wake all parts for the first time."""
+        """Wake all components for the first time."""
         return self.handle(Woken(position), now_s)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Effects of all parts, and the earliest wake-up that any of them wants.
+        """Yield the effects of all components, and the earliest wake-up that any of them requests.
 
-        A part that fails does not stop the others: its exception is raised after all have had their turn.
+        A component that fails does not stop the others. Its exception is raised after all of them have run.
         """
         failure: Exception | None = None
         failed: tuple[Part, ...] = ()
@@ -67,9 +68,11 @@ class Mind:
                 if effects:
                     yield from effects
             except Exception as problem:
-                failure, failed = problem, (*failed, part)
+                failure = problem
+                failed = (*failed, part)
+
         wake_s = now_s + RETRY_S if failed else math.inf
-        for part in self._wakers:  # only now, because a part may have given work to an earlier one
+        for part in self._wakers:  # only now, because a component may have given work to an earlier one
             next_s = math.inf if failed and part in failed else part.next_s
             if next_s < wake_s:
                 wake_s = next_s
@@ -77,6 +80,6 @@ class Mind:
         if failure is not None:
             raise failure
 
-    def _takers(self, event: Event) -> Iterable[Part]:  # noqa: ARG002 - a live peer's mind tells events apart
-        """The parts that get an event which is no message."""
+    def _takers(self, event: Event) -> Iterable[Part]:  # noqa: ARG002 - a live peer's subclass uses the event
+        """Return the components that receive an event which is not a message."""
         return self.parts

@@ -57,9 +57,9 @@ class Scripted(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
 
     goals: tuple[Point, ...]
     pause_s: float = 2.0
-    """Rest at each goal before the next."""
+    """Time for which the person rests at each goal."""
     start_after_s: float = 3.0
-    """Mission time at which the first goal is taken."""
+    """Mission time at which the person sets off to the first goal."""
 
 
 class Wandering(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="wander"):
@@ -103,7 +103,8 @@ class Replay(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """The person walks a recorded track, and takes no goals."""
 
     track: tuple[tuple[float, float, float], ...]
-    """Mission time, x, y; evenly in between. Free of walls, and no faster than the person."""
+    """Rows of mission time, x and y, with constant velocity in between. The track crosses no wall, and keeps the
+    person's speed limit."""
 
 
 Behaviour: TypeAlias = Scripted | Wandering | Touring | Evading | Accompanying | OnDemand | Replay
@@ -124,7 +125,7 @@ class Remark(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
 
 
 class PersonTraits(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """One person of a crew. The fields without a meaning here are those of :class:`Mission`."""
+    """One person of a crew. Fields without a docstring have the same meaning as in :class:`Mission`."""
 
     behaviour: Behaviour
     radius_m: float
@@ -146,12 +147,13 @@ class PersonTraits(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     earlier ones."""
     enters_s: float = 0.0
     leaves_s: float | None = None
-    """Mission times at which the person comes in, and sets off to leave (:mod:`agents.tracking.attendance`)."""
+    """Mission times at which the person comes in (``enters_s``), and starts to leave (``leaves_s``). See
+    :mod:`agents.tracking.attendance`."""
     is_robot: bool = False
     """Whether the agent is a robot that reports its own pose. It then ``announces``. A real one has a ``device``, and
     :attr:`Mission.drivers` has the driver that reads it."""
     pose_error_m: float = 0.0
-    """Greatest error of the position that such a robot reports."""
+    """Greatest error of the position that a robot agent reports."""
     tells_route: bool = True
     """Whether a simulated agent that announces its position adds its goal and path."""
 
@@ -177,14 +179,14 @@ class GeographicAnchor(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown
 
 
 class SimulatedFaults(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """What the built-in radio does besides its noise, whatever the team is told."""
+    """The errors of the built-in ranging radio besides its noise. They do not depend on what the team is told."""
 
     bias_m: dict[str, float] = {}
     """Length by which ranges read too long: for a peer, its own ranges; for a person, all ranges to that person."""
     scale: dict[str, float] = {}
-    """By peer: measured metres per true metre."""
+    """Name of a peer → measured metres per true metre."""
     through_walls: bool = False
-    """Whether it answers through walls."""
+    """Whether the radio answers through walls."""
     wall_m: float = 0.0
     """Length by which ranges through walls read longer."""
     outliers: float = 0.0
@@ -193,7 +195,7 @@ class SimulatedFaults(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_
     model: Literal["uniform", "building"] = "uniform"
     """``building``: :mod:`agents.simulated.building_ranges` replaces the noise, the walls and the outliers."""
     unplugged_s: dict[str, tuple[float, float]] = {}
-    """Peer → from when until when the cable of its stand-in kit is out."""
+    """Peer → the mission times between which the cable of its stand-in kit is unplugged."""
 
 
 class RangingModel(Ranging, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -205,11 +207,11 @@ class RangingModel(Ranging, frozen=True, kw_only=True, forbid_unknown_fields=Tru
 
 
 SCANNED_M: Final = 0.16
-"""Least margin of robots with scanners: the outlines that they scan are not exact."""
+"""Least margin of a robot with a scanner, because scanned outlines are not exact."""
 
 
 def margin_of(pose_error_m: float, tracking_error_m: float, *, scanner: bool, pose_noise_m: float = 0.0) -> float:
-    """How far a robot's body may be from its way, metres.
+    """Return how far a robot's body may be from its path, in metres.
 
     A scanner corrects the drift and the jumps of its pose where walls are near, but not the noise between two scans.
     """
@@ -219,7 +221,7 @@ def margin_of(pose_error_m: float, tracking_error_m: float, *, scanner: bool, po
 
 
 class RobotBuild(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """One robot. The fields without a meaning here are those of :class:`Mission`."""
+    """The properties of one robot. Fields without a docstring have the same meaning as in :class:`Mission`."""
 
     robot_radius_m: float
     robot_speed_m_s: float
@@ -234,12 +236,12 @@ class RobotBuild(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
     scanner: bool = False
     ranges: bool = True
     climb_m_s: float | None = None
-    """The pace on stairs, as seen from above; None for robots that take none."""
+    """The horizontal speed on stairs; None for a robot that cannot take stairs."""
     battery_s: float | None = None
     charge_s: float = CHARGE_S
     charge: float = 1.0
     ranging_errors_m: tuple[float, float] | None = None
-    """``bound_m`` and ``noise_m`` of its ranging radio; None: those of :attr:`Mission.ranging`."""
+    """``bound_m`` and ``noise_m`` of the robot's ranging radio; None: as in :attr:`Mission.ranging`."""
     door_margin_m: float | None = None
     reverses: bool = True
     wheel_limits: WheelLimits = BUILT_IN_LIMITS
@@ -248,12 +250,12 @@ class RobotBuild(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
 
     @property
     def margin_m(self) -> float:
-        """How far its body may be from its path."""
+        """How far the robot's body may be from its path."""
         return margin_of(self.pose_error_m, self.tracking_error_m, scanner=self.scanner, pose_noise_m=self.pose_noise_m)
 
     @property
     def clear_radius_m(self) -> float:
-        """Its radius and its margin."""
+        """The sum of the robot's radius and its margin."""
         return self.robot_radius_m + self.margin_m
 
 
@@ -266,8 +268,8 @@ _GREATEST: Final = (
 FIRST_RULES: Final = 1
 SECOND_RULES: Final = 2
 RULES: Final = 3
-"""The editions of the rules by which a review judges a mission. The second adds deadlocks, passers-by, and
-contacts with the walls of a plan that is true. By the third, a moving robot that hits anything fails the mission."""
+"""The editions of the rules by which a review judges a mission. The second adds deadlocks, passers-by, and contacts
+with walls if the floor plan is correct. By the third, a moving robot that hits anything fails the mission."""
 
 
 class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -287,7 +289,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Rate of the control loops, of the recording's tracks and of ``state`` and ``intent``."""
     heartbeat_hz: float
     planning_period_s: float
-    """Longest time between two checks by the leader whether the deployment still serves."""
+    """Longest time between two checks by the leader that the deployment still keeps contact."""
     decomposition: Literal["inflection", "aspect"]
     duration_s: float | None
     """Mission time at which the launcher ends the run; None: it runs until stopped."""
@@ -299,15 +301,14 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     spacing_m: float | None = None
     """Spacing of the grid of points; None: one that suits the map."""
     weights: Literal["normalised", "radio"] = "normalised"
-    """What links cost: as they are in :mod:`planning.placements.placement_graph`, or in
-    :mod:`planning.placements.radio_weights`."""
+    """The cost model of links: :mod:`planning.placements.placement_graph` for ``normalised``, and
+    :mod:`planning.placements.radio_weights` for ``radio``."""
     redundancy: int = 1
-    """2: spares make a second chain to the person, which shares no relay with the chain."""
+    """Number of chains. With 2, spares make a second chain to the person, which shares no relay with the first."""
     search: Literal["chain", "exact", "one-edge", "fixed"] = "chain"
     """How the leader finds chains (:mod:`agents.thesis.deployments.proposals`)."""
     policy: PolicyChoice | None = None
-    """The policy that decides where everybody stands; None: a built-in policy
-    (:func:`agents.policies.loading.policy_of`)."""
+    """The policy that positions the robots; None: a built-in policy (:func:`agents.policies.loading.policy_of`)."""
     estimator: EstimatorChoice | None = None
     """The estimator that locates the persons for planners and advice; None: the built-in track."""
     motion: Literal["steering", "stages"] = "stages"
@@ -315,8 +316,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     a certified motion, as in the thesis. Stored missions without this field drove in stages. A mission that needs more
     than the stages offer runs by steering all the same (:meth:`as_run`)."""
     retreat_after_s: float = 10.0
-    """Time without a leader after which robots go back the way that they have come
-    (:mod:`agents.thesis.stages.retreat`)."""
+    """Time without a leader after which robots drive back along their paths (:mod:`agents.thesis.stages.retreat`)."""
     leave_chain_to_find: bool = True
     """Whether robots leave the chain to look for a person who has been lost for long
     (:mod:`agents.policies.search_party`)."""
@@ -336,26 +336,26 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     planning_delay_s: float = 0.02
     """In simulation: modelled duration of a planning job."""
     pose_error_m: float = 0.0
-    """Greatest distance between where a robot or the base station is and where it takes itself to be."""
+    """Greatest distance between the true and the estimated position of a robot or the base station."""
     pose_noise_m: float = 0.0
     """Standard deviation of the built-in robots' poses on each axis (:mod:`agents.hardware.localisation`)."""
     pose_jump_m: float = 0.0
-    """Length of the jumps by which their localisation corrects itself."""
+    """Length of the jumps by which the built-in robots' localisation corrects itself."""
     tracking_error_m: float = 0.0
-    """Greatest distance between a robot's way and a body that knows its place
+    """Greatest distance between a robot's path and its body, if its pose is exact
     (:mod:`agents.thesis.stages.tolerance`)."""
     nodes: int = 0
-    """How many small routers each robot carries, which it can leave behind (:mod:`agents.leading.node_drops`)."""
+    """Number of small routers that each robot carries and can drop (:mod:`agents.leading.node_drops`)."""
     body: Literal["disc", "differential"] = "disc"
     """Kind of the built-in robots: :class:`agents.driver.DiscDriver`, or :mod:`agents.hardware.differential`."""
     slip: float = 0.0
-    """Greatest share of their way that the built-in robots' wheels lose."""
+    """Greatest share of a commanded distance that the built-in robots lose to wheel slip."""
     scanner: bool = False
     """Whether robots have laser scanners. Built-in ones get :mod:`agents.hardware.simulated_scanner`."""
     braking_s: float = 0.0
-    """Longest time that a robot drives on, along its way, when it is to stand; 0: none."""
+    """Longest time for which a robot drives on along its path after a command to stop; 0: it stops at once."""
     braking_m: float = 0.0
-    """How far it gets at most meanwhile."""
+    """Greatest distance that a robot covers after a command to stop."""
     agent_simulated: bool = True
     """Whether a process plays the person. Otherwise the person is real: only the radios of drivers range them, and
     nobody knows their true position."""
@@ -372,7 +372,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     talks: bool = False
     """Whether the simulated person sends voice to the base station all the time; only in a simulation."""
     tag_height_m: float | None = None
-    """As :attr:`agents.briefing.Person.tag_height_m`."""
+    """Height of the person's tag, as in :attr:`agents.briefing.Person.tag_height_m`."""
     north_deg: float | None = None
     """The direction of north, counter-clockwise from the map's x axis; None: unknown."""
     anchor: GeographicAnchor | None = None
@@ -386,33 +386,34 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     keys: str = ""
     """Folder of the keys that protect the team (docs/reference/keys.md); empty: nobody is authenticated."""
     meeting: str = ""
-    """Endpoint at which the launcher of the run hears those of other hosts; empty: all peers run on one machine."""
+    """Endpoint at which the run's launcher listens for the launchers of other hosts; empty: all peers run on one
+    machine."""
     network_kind: Literal["auto", "ad-hoc", "routed"] = "auto"
-    """Of the network between several hosts (:data:`protocol.relaying.relaying_bus.NetworkKind`)."""
+    """The kind of network between several hosts (:data:`protocol.relaying.relaying_bus.NetworkKind`)."""
     crew: dict[str, PersonTraits] = {}
     """Name → traits of each person, if the scenario names its persons. The fields above that describe the person then
-    hold for all of them (:meth:`with_crew`), and :attr:`person_traits` has those of each."""
+    hold for the whole crew (:meth:`with_crew`), and :attr:`person_traits` has each person's own values."""
     ranges: bool = True
     """Whether robots have ranging radios. The base station always has one."""
     reverses: bool = True
     """Whether robots on wheels may drive backwards."""
     wheel_limits: WheelLimits = BUILT_IN_LIMITS
-    """What the scenario states of the wheels. A driver's own limits go before these."""
+    """The wheels' limits according to the scenario. A driver's own limits take precedence."""
     scanner_limits: ScannerLimits | None = None
-    """What the scenario states of the scanner; None if it states nothing."""
+    """The scanner's limits according to the scenario; None if it gives none."""
     footprint: Footprint = ()
     """The robots' outline within ``robot_radius_m``; empty for discs, and if the robots differ."""
     climb_m_s: float | None = None
-    """The pace on stairs, as seen from above; None for robots that take none."""
+    """The horizontal speed on stairs; None for robots that cannot take stairs."""
     battery_s: float | None = None
-    """How long a simulated robot drives on a full charge; None: for ever."""
+    """Driving time of a simulated robot on a full charge; None: unlimited."""
     charge_s: float = CHARGE_S
-    """How long its empty battery takes to charge."""
+    """Time that an empty battery takes to charge."""
     charge: float = 1.0
-    """Share of a full charge that it has at the start."""
+    """A simulated robot's state of charge at the start, from 0 to 1."""
     fleet: dict[str, RobotBuild] = {}
-    """Name → build of each robot, if the robots differ. The fields above that describe a robot then hold for all of
-    them (:meth:`with_fleet`), and :meth:`build_of` gives those of one."""
+    """Name → build of each robot, if the robots differ. The fields above that describe a robot then hold for the whole
+    fleet (:meth:`with_fleet`), and :meth:`build_of` gives each robot's own values."""
     fleet_margin_m: float | None = None
     """The greatest margin in a mixed fleet."""
     door_margin_m: float | None = None
@@ -423,11 +424,12 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     carriers: dict[str, str] = {}
     """Router on the roster → the person or robot that carries it at the start. Any other router stays at its start."""
     rules: int = RULES
-    """The edition of the rules that its robots were built to keep. A file without this field has the first."""
+    """The edition of the rules that the mission's robots were built to keep. A file without this field has the
+    first."""
     agent_is_robot: bool = False
     agent_pose_error_m: float = 0.0
     agent_tells_route: bool = True
-    """Of the one agent of a mission without a crew, as in :class:`PersonTraits`."""
+    """The last three fields describe the one agent of a mission without a crew, as in :class:`PersonTraits`."""
 
     def entry(self, name: str) -> RosterEntry:
         """Roster entry of a peer. Raises KeyError if there is none."""
@@ -438,19 +440,20 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     @property
     def beyond_stages(self) -> str:
-        """What the mission has that robots which drive in stages cannot do; empty if it has nothing of that kind."""
+        """A feature of the mission that driving in stages does not support; empty if there is none."""
         has = {
             "a crew": self.crew,
             "robots that differ": self.fleet,
             "scanners": self.scanner,
             "batteries": self.battery_s is not None,
             "planners that are switched off": self.without,
-            "drivers of robots": any(robot.name in self.drivers for robot in self.robots),  # may bring either unasked
+            # A driver may have a scanner or a battery that the scenario does not mention.
+            "drivers of robots": any(robot.name in self.drivers for robot in self.robots),
         }
         return next((what for what, value in has.items() if value), "")
 
     def with_plug_ins(self, change: Callable[[Any], Any]) -> Mission:
-        """The mission in which ``change`` has replaced the choice of each driver and sensor, policy and estimator."""
+        """Return a copy in which ``change`` has replaced the choice of each driver, sensor, policy and estimator."""
         return msgspec.structs.replace(
             self,
             drivers={peer: change(choice) for peer, choice in self.drivers.items()},
@@ -460,12 +463,12 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         )
 
     def as_run(self) -> Mission:
-        """The mission as a team runs it: by today's rules, and by steering if stages cannot do what it needs."""
+        """Return the mission as a team runs it: by the newest rules, and by steering if stages do not support it."""
         return msgspec.structs.replace(self, rules=RULES, motion="steering" if self.beyond_stages else self.motion)
 
     @property
     def recording_id(self) -> str:
-        """Joins the recordings of all processes of a run, whatever its folder is called on their machines."""
+        """The identifier that joins the recordings of all processes of a run, whatever its folder is called."""
         return f"{self.team}-{self.epoch_unix_s:.6f}"
 
     @property
@@ -487,7 +490,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     @property
     def door_radii(self) -> DoorRadii:
-        """How near to walls the paths of the team's robots may lead."""
+        """The least distances between walls and the paths of the team's robots."""
         return brief(self).team.door_radii
 
     def build_of(self, name: str) -> RobotBuild:
@@ -500,7 +503,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         return self.build_of(name).ranging_errors_m or (self.ranging.bound_m, self.ranging.noise_m)
 
     def with_fleet(self, fleet: dict[str, RobotBuild]) -> Mission:
-        """The same mission for these robots, which are on its roster.
+        """Return the same mission for these robots, which must be on its roster.
 
         The fields that describe a robot get the greatest size, speed, errors and braking, and the least battery. The
         robots have wheels, scanners or ranging radios if any has.
@@ -536,13 +539,13 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     @property
     def bodies(self) -> tuple[str, ...]:
-        """Names of all that has a place: those on the roster, and the nodes that robots carry."""
+        """The names of everything that has a position: the roster's members, and the nodes that robots carry."""
         nodes = (f"{robot.name}_node{number}" for robot in self.robots for number in range(1, self.nodes + 1))
         return (*(entry.name for entry in self.roster), *nodes)
 
     @property
     def processes(self) -> tuple[RosterEntry, ...]:
-        """The peers that are processes: all, but for a real person without a device."""
+        """The roster's members that run a process: all except a real person without a device."""
         peerless = {name for name, one in self.person_traits.items() if not (one.simulated or one.device)}
         return tuple(entry for entry in self.roster if entry.name not in peerless)
 
@@ -558,7 +561,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     @property
     def endpoints(self) -> list[str]:
-        """Where they listen."""
+        """The endpoints at which the processes listen."""
         return [entry.endpoint for entry in self.processes]
 
     @property
@@ -569,7 +572,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             RosterFault: the roster is invalid.
         """
         voters = (self.base_station.name, *(robot.name for robot in self.robots))
-        # Robots that steer themselves cannot retreat far, so two halves that lose contact must not both stand.
+        # Robots that steer themselves cannot retreat far. So if the team splits into halves, they must not both stop.
         breaks_ties = self.motion == "steering" and self.is_relayed
         return Roster(voters, tuple(person.name for person in self.persons), breaks_ties, tuple(self.router_traits))
 
@@ -590,7 +593,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     @property
     def naming(self) -> Naming:
-        """What sentences call the agents."""
+        """The words for the agents in texts for users."""
         return Naming.of(self.person_traits)
 
     @property
@@ -619,7 +622,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         }
 
     def with_crew(self, crew: dict[str, PersonTraits]) -> Mission:
-        """The same mission for these persons, who are on its roster.
+        """Return the same mission for these persons, who must be on its roster.
 
         The fields that describe the person get the greatest speed and radius. ``announces`` holds if it does for all
         persons, and ``agent_simulated``, ``agent_device`` and ``heeds`` hold if they do for any.
@@ -651,13 +654,14 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
 
 def brief(mission: Mission | Briefing) -> Briefing:
-    """What the peers are told of a mission. A briefing is returned as it is.
+    """Return the briefing that the peers get for a mission. A briefing is returned as it is.
 
     Raises:
         RosterFault: the roster is invalid.
     """
     if isinstance(mission, Briefing):
         return mission
+
     robots = {robot.name: _traits_of(mission, robot.name) for robot in mission.robots}
     has_driver = any(one.has_driver for one in robots.values())
     team = Team(
@@ -673,6 +677,7 @@ def brief(mission: Mission | Briefing) -> Briefing:
         nodes_per_robot=mission.nodes,
         routers=mission.router_traits,
     )
+
     radio = Radio(
         model=mission.radio,
         routers=mission.routers,
@@ -680,6 +685,7 @@ def brief(mission: Mission | Briefing) -> Briefing:
         weighs_links=mission.weights == "radio",
         margin_m=mission.margin_m,
     )
+
     return Briefing(
         team=team,
         rates=Rates(**_take(mission, Rates.__dataclass_fields__)),
@@ -730,7 +736,7 @@ def _person_of(mission: Mission, entry: RosterEntry) -> Person:
 
 
 class _StoredRules(msgspec.Struct, frozen=True):
-    """The edition of the rules in a mission's file. :class:`Mission` itself has today's as its default."""
+    """The edition of the rules in a mission's file. The default of :class:`Mission` is the newest edition instead."""
 
     rules: int = FIRST_RULES
 
@@ -749,13 +755,13 @@ def read_mission(file: Path) -> Mission:
 
 
 def write_mission(file: Path, mission: Mission) -> None:
-    """Write a mission as it runs, so that its folder can be moved with those of drivers and keys. Raises OSError."""
+    """Write a mission as it runs, with relative paths to the folders of drivers and keys. Raises OSError."""
     near = _refer_to_folders(mission.as_run(), lambda folder: os.path.relpath(folder, file.parent.resolve()))
     file.write_bytes(msgspec.json.format(msgspec.json.encode(near), indent=1))
 
 
 def _refer_to_folders(mission: Mission, refer: Callable[[str], str]) -> Mission:
-    """The same mission with other names for the folders of its drivers, sensors, policy and keys."""
+    """Return the mission with ``refer`` applied to the folders of its drivers, sensors, policy and keys."""
     replace = msgspec.structs.replace
     mission = mission.with_plug_ins(lambda one: replace(one, folder=refer(one.folder)) if one.folder else one)
     return replace(mission, keys=refer(mission.keys) if mission.keys else "")

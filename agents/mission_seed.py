@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import Final
 
 _WORD: Final = 2**32
-"""Numpy takes a greater seed only in words of this size."""
+"""Numpy takes a seed of this size or more only as a sequence of 32-bit words."""
 
 
 @dataclass(frozen=True, eq=False)

@@ -1,6 +1,7 @@
-"""What sentences call the tracked agents of a mission, who are persons or robots.
+"""The words for a mission's tracked agents, who are persons or robots, in texts for users.
 
-A sentence takes these words where it is made. Nothing edits a finished sentence, so users' text stays as it is.
+Code inserts these words when it builds a sentence. Nothing edits a finished sentence, so users' own text stays as it
+is.
 """
 
 from __future__ import annotations
@@ -12,7 +13,7 @@ from typing import Final, Protocol
 from protocol.keys import AGENT
 
 PERSON: Final = "the person"
-"""What sentences call the peer ``agent`` if it is a person."""
+"""The words for the peer ``agent`` if it is a person."""
 
 
 class _Agent(Protocol):
@@ -30,7 +31,7 @@ class Naming:
 
     @classmethod
     def of(cls, agents: Mapping[str, _Agent]) -> Naming:
-        """The words for some agents, given by their names."""
+        """Return the naming for these agents, which are given by name."""
         robots = tuple(name for name, agent in agents.items() if agent.is_robot)
         return cls(robots, len(robots) < len(agents))
 
@@ -46,7 +47,7 @@ class Naming:
 
     @property
     def the(self) -> str:
-        """The agent, for a sentence that does not know which: "the person", "the agent", or the only robot's name."""
+        """The words for an unspecified agent: "the person", "the agent", or the name of a single robot agent."""
         return self.call(AGENT if self.has_persons or self.robots[1:] else self.robots[0])
 
     @property
@@ -55,13 +56,13 @@ class Naming:
         return "walked" if not self.robots else "moved" if self.has_persons else "drove"
 
     def call(self, peer: str, article: str = "the") -> str:
-        """A peer's name, or the noun after the article for the agent of a scenario's ``[agent]``, which has none."""
+        """Return a peer's name. The agent of a scenario's ``[agent]`` has none, so it gets the article and the noun."""
         return f"{article} {self.noun}".lstrip() if peer == AGENT else peer
 
     def about(self, agent: str) -> str:
-        """An agent in a text that is known to be about it, such as its advice: "the person", or the robot."""
+        """Return the words for an agent in a text about it, such as its advice: "the person", or the robot's name."""
         return self.call(agent) if agent in self.robots else PERSON
 
 
 PERSONS: Final = Naming()
-"""For a mission whose agents are all persons."""
+"""The naming for a mission whose agents are all persons."""

@@ -26,13 +26,13 @@ EXTRAS: Final[Mapping[str, str]] = {
     "cyclonedds": "pip install 'cyclonedds>=11.0.1'" if _HAS_DDS_WHEEL else _NO_DDS_WHEEL,
     "pytak": "pip install 'pytak>=7.6'",
 }
-"""Modules that only some need, and the command that installs them."""
+"""Optional module → the command that installs it."""
 
 IMPORT_SEED: Final = 0
-"""Seeds the global generators while the module of a policy or an estimator is imported."""
+"""The seed of the global generators while the module of a policy or an estimator is imported."""
 
 LOADED: Final[dict[str, Callable[[], object]]] = {}
-"""Each module of a user's that this process has loaded → a call that loads it in another process.
+"""Each user's module that this process has loaded → a call that loads it in another process.
 
 A process with any such module must not fork. The module may have started threads, as PyTorch and JAX do, and a fork
 would wait for them for ever."""
@@ -45,28 +45,28 @@ def is_users(named: str) -> bool:
 
 
 class DriverChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Whose code moves a robot's body (:mod:`agents.hardware.loading`)."""
+    """The choice of the class that moves a robot's body (:mod:`agents.hardware.loading`)."""
 
     driver: str
     """``package.module:Class``, or the short name of a built-in driver."""
     options: dict[str, Any] = {}
     """Arguments of the class, besides the robot's name."""
     folder: str = ""
-    """Where modules are looked for after the Python path: the folder of the scenario. In a file it is relative to that
-    file's folder (:func:`agents.mission.read_mission`)."""
+    """The scenario's folder, which is searched for modules after the Python path. In a mission's file it is relative to
+    that file's folder (:func:`agents.mission.read_mission`)."""
     state: str = ""
-    """Stands for its files, of which other hosts have copies; empty if there are none."""
+    """A fingerprint of the driver's files, of which other hosts have copies; empty if it has no files."""
 
 
 class SensorChoice(DriverChoice, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Whose code reads one sensor of a peer (:mod:`agents.peer.sensor_loading`)."""
+    """The choice of the class that reads one sensor of a peer (:mod:`agents.peer.sensor_loading`)."""
 
     height_m: float | None = None
-    """Of a ranging radio's antenna above the floor; None for a sensor that measures no ranges."""
+    """Height of a ranging radio's antenna above the floor; None for a sensor that measures no ranges."""
     offset_m: float = 0.0
-    """By how much its ranges read too long. The offsets of both ends add up."""
+    """Length by which the sensor's ranges read too long. The offsets of both ends add up."""
     address: str = ""
-    """By which the sensors of other peers know this one; empty if the scenario gives none."""
+    """The address by which the sensors of other peers identify this one; empty if the scenario gives none."""
 
 
 FORESIGHT: Final = "foresight"
@@ -74,16 +74,16 @@ FORESIGHT: Final = "foresight"
 
 
 class PolicyChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """The policy that decides who stands where (:mod:`agents.policies`)."""
+    """The choice of the policy that positions the robots (:mod:`agents.policies`)."""
 
     policy: str
     """``package.module:Class``, or the short name of a built-in policy."""
     options: dict[str, Any] = {}
     """Arguments of the class, besides the site."""
     folder: str = ""
-    """As that of a :class:`DriverChoice`."""
+    """The folder that is searched for the policy's module, as in :class:`DriverChoice`."""
     state: str = ""
-    """As that of a :class:`DriverChoice`."""
+    """A fingerprint of the policy's files, as in :class:`DriverChoice`."""
 
     def __hash__(self) -> int:
         return hash(self.policy)
@@ -101,9 +101,9 @@ class EstimatorChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_
     options: dict[str, Any] = {}
     """Arguments of the class, besides the site."""
     folder: str = ""
-    """As that of a :class:`DriverChoice`."""
+    """The folder that is searched for the estimator's module, as in :class:`DriverChoice`."""
     state: str = ""
-    """As that of a :class:`DriverChoice`."""
+    """A fingerprint of the estimator's files, as in :class:`DriverChoice`."""
 
     def __hash__(self) -> int:
         return hash(self.estimator)
@@ -115,12 +115,12 @@ class UnfitPlugIn(ValueError):
 
 @dataclass(frozen=True)
 class Socket:
-    """What fits into one place of a scenario."""
+    """One kind of plug-in that a scenario can name, such as drivers or policies."""
 
     built_in: Mapping[str, str]
-    """Short names of those that come with Sightline, with their full ones."""
+    """Short name → full name of each class that comes with Sightline."""
     page: str
-    """Where it is written what such a class does, as the end of a sentence."""
+    """The end of a sentence that points to the manual's page on this kind of class."""
     usual: Sequence[str] = ()
     """Short names that need no class."""
 
@@ -129,9 +129,9 @@ class Socket:
 
         Args:
             named: ``package.module:Class``, or a short name.
-            folder: where modules are looked for after the Python path; empty: nowhere.
-            needed: methods that it must have.
-            import_seed: of the global generators while a user's module is imported; None: they are left alone.
+            folder: the folder that is searched for modules after the Python path; empty for none.
+            needed: the methods that the class must have.
+            import_seed: seeds the global generators while a user's module is imported; None: they are left alone.
 
         Raises:
             UnfitPlugIn: there is no such module or class, importing it fails, or it lacks a method.
@@ -163,7 +163,7 @@ class Socket:
     def load_method(self, kind: str, named: str, folder: str, needed: str) -> type[Any]:
         """Import the class of a policy or an estimator, which is built from a site.
 
-        What its module draws at random during the import, such as a network's weights, is the same in each process.
+        Random values that the module draws during the import, such as a network's weights, are equal in all processes.
 
         Args:
             kind: ``policy`` or ``estimator``.
@@ -218,11 +218,11 @@ def _import(place: str, folder: str) -> ModuleType:
     except (Exception, SystemExit) as problem:
         if isinstance(problem, ImportError) and (hiding := describe_hiding(problem.name or "", folder)):
             raise UnfitPlugIn(f"cannot be imported, as it {hiding}") from problem
-        raise UnfitPlugIn(f"cannot be imported ({_said(problem)}); fix {place}") from problem
+        raise UnfitPlugIn(f"cannot be imported ({_describe_exception(problem)}); fix {place}") from problem
 
 
 def _describe_missing_class(module: ModuleType, needed: Sequence[str]) -> str:
-    """The end of a sentence about a class that a module lacks. It never advises to edit an installed file."""
+    """Return the end of a sentence about a class that a module lacks. It never advises to edit an installed file."""
     place = module.__name__
     file = getattr(module, "__file__", None)
     if classes := [key for key, value in vars(module).items() if _has(value, needed) and value.__module__ == place]:
@@ -240,5 +240,5 @@ def _has(value: object, methods: Sequence[str]) -> bool:
     return isinstance(value, type) and all(callable(getattr(value, method, None)) for method in methods)
 
 
-def _said(problem: BaseException) -> str:
+def _describe_exception(problem: BaseException) -> str:
     return f"{type(problem).__name__}: {problem}"[:200]

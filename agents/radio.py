@@ -32,11 +32,11 @@ class Radio:
     weighs_links: bool
     """Whether plans weigh a link by the packets that it loses."""
     margin_m: float
-    """How far each end of a link may be from where it is planned."""
+    """Greatest distance between each end of a link and its planned position."""
 
     @property
     def ends_at_walls(self) -> bool:
-        """Whether a peer out of all others' sight may be unheard."""
+        """Whether walls can stop messages, so that a peer out of everybody's sight may not be heard."""
         return self.model.model != "ideal"
 
     @property
@@ -65,7 +65,7 @@ class Radio:
         return LinkModel(sight, self.planned_reach_m, tuple(self.routers.items()))
 
     def nominal_links(self, floor: Environment) -> LinkModel:
-        """The links that are expected to carry anything, on the map as drawn. Reports and estimates go by them."""
+        """Return the links that are expected to carry packets, on the map as drawn. Reports and estimates use them."""
         from planning.links.link_model import LinkModel
         from planning.links.radio_links import KEPT
         from planning.radio.reach import nominal_reach_m
@@ -83,5 +83,5 @@ class Radio:
         return LinkModel(floor, longest_m, tuple(self.routers.items()), radio=radio)
 
     def known_routers(self, order: DeploymentOrder | None) -> dict[str, Point]:
-        """The routers, and the nodes that robots have left behind as far as the last order says."""
+        """Return the positions of the placed routers, and of the dropped nodes that ``order`` lists."""
         return {**self.routers, **{node.name: node.position for node in (() if order is None else order.nodes)}}

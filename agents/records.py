@@ -4,7 +4,7 @@
 believed or decided at the time. Only the messages in ``Told`` and ``Stepped`` cross the wire.
 
 In a building, a position also holds its storey (:mod:`planning.space`). The recorder then fills in ``location`` and
-``locations``, which say where the position truly is. On a single floor they stay empty.
+``locations``, which give the storey and the position in the building's frame. On a single floor they stay empty.
 """
 
 from __future__ import annotations
@@ -52,11 +52,11 @@ class Track(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="
     target: Point | None = None
     path: tuple[Point, ...] = ()
     heading_rad: float | None = None
-    """Counter-clockwise from the x axis, if the body has wheels or its driver says it."""
+    """The heading, counter-clockwise from the x axis, if the body has wheels or its driver reports it."""
     driving: DrivingReport | None = None
     """The report of a robot that steers itself: its activity and intention, and the limit that binds."""
     location: Location | None = None
-    """Of ``position``."""
+    """The location of ``position`` in a building."""
 
 
 class Decision(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="decision"):
@@ -68,7 +68,7 @@ class Decision(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     topology_changed: bool
     """Whether the links differ from those of the decision before, and not only the robots at their ends."""
     locations: dict[str, Location] = {}
-    """Of each robot's goal."""
+    """Robot → the location of its goal in a building."""
 
 
 class Ordered(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="ordered"):
@@ -93,7 +93,7 @@ class Advance(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
 
 
 class TopologyChange(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="topology_change"):
-    """A proposal of another tree is settled: the tree is in force, or the leader has given it up."""
+    """A proposal of another tree is settled: the tree is in force, or the leader has abandoned it."""
 
     number: tuple[int, int]
     """Number of the tree: epoch of the leader, and count in that epoch."""
@@ -104,11 +104,11 @@ class TopologyChange(msgspec.Struct, frozen=True, kw_only=True, tag_field="recor
     members: tuple[str, ...]
     """Members that the proposed tree joins."""
     edges: tuple[NamedEdge, ...]
-    """Its links."""
+    """Links of the proposed tree."""
     new: tuple[NamedEdge, ...]
-    """Links of it that their ends had to confirm."""
+    """Links of the proposed tree that their ends had to confirm."""
     released: tuple[NamedEdge, ...]
-    """Links of the tree before that the proposed one does not have. They stay if it was given up."""
+    """Links of the previous tree that the proposed one does not have. They stay if the proposal was abandoned."""
     absent: tuple[str, ...]
     """Ends of new links that were absent and therefore not asked."""
     motion: tuple[int, int] | None
@@ -117,7 +117,7 @@ class TopologyChange(msgspec.Struct, frozen=True, kw_only=True, tag_field="recor
     rounds: int
     """How often the leader published the proposal."""
     duration_s: float
-    """Time from the first of them until it was settled."""
+    """Time from the first publication of the proposal until it was settled."""
     reason: str
     """Why the leader proposed the tree, or why it was given up."""
 
@@ -126,15 +126,15 @@ class TreeAnswer(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", 
     """A peer's answer about the team's tree, recorded before it is published, with every change."""
 
     proposal: tuple[int, int] | None
-    """Number of the proposal that it answers."""
+    """Number of the proposal that the peer answers."""
     confirmed: tuple[str, ...]
-    """Other ends of this peer's new links that it sees, or will see when the motion leads there."""
+    """The other ends of the peer's new links that it sees, or will see at the end of the motion."""
     kept: tuple[int, int] | None
-    """Number of the tree whose links it keeps."""
+    """Number of the tree whose links the peer keeps."""
 
 
 class Taken(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="taken"):
-    """A peer has taken an order with something new: another term, decision or motion."""
+    """A peer has accepted an order with something new: another term, decision or motion."""
 
     epoch: int
     leader: str
@@ -144,7 +144,7 @@ class Taken(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="
     motion: tuple[int, int] | None
     """Plan and revision; none: hold."""
     lease_s: float
-    """Rest of the leader's lease when it gave the order."""
+    """Remaining time of the leader's lease when it gave the order."""
     sent_at_s: float
     """Time of the order, in seconds since 1970 by the leader's clock."""
 
@@ -153,13 +153,13 @@ class Obeyed(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
     """The recording robot, which steers itself, obeys another task or another leader."""
 
     task: RobotTask | None = None
-    """None: it stands, because it has no task in force, has lost its pose, or an operator holds it."""
+    """The task. None: the robot stands, because it has no task in force, has lost its pose, or an operator holds it."""
     leader: str | None = None
     """The elected or acting leader that gave the task; None for a retreat, on which the robot decides by itself."""
 
 
 class Measured(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="measured"):
-    """What the recording peer measures of its links, whenever it reports that to the team."""
+    """The recording peer's measurements of its links, whenever it reports them to the team."""
 
     links: tuple[MeasuredLink, ...]
 
@@ -174,16 +174,16 @@ class Planned(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
     """A planning job has ended, with whatever result."""
 
     planning_s: float
-    """Its duration (modelled in simulation)."""
+    """Duration of the job (modelled in simulation)."""
     in_sight_s: float = 0.0
-    """How long after its motion begins the last relay, standing still, keeps seeing the person wherever they go; the
-    base station if there is no relay. At most a minute."""
+    """Time from the start of the plan's motion for which the last relay, standing still, keeps seeing the person
+    wherever they go. Without a relay, the base station counts. At most a minute."""
     costs: dict[str, dict[str, float]] = {}
     """Robot → name of each cost term → its cost of the chosen move; empty if the policy names no costs."""
 
 
 class Weighed(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="weighed"):
-    """What the motion costs that the recording robot wishes to make, at most twice a second."""
+    """The costs of the motion that the recording robot has chosen, at most twice a second."""
 
     costs: dict[str, float]
     """The name of each term of :mod:`agents.steering.terms` → its cost; empty while the robot has no task."""
@@ -193,18 +193,18 @@ class Echoes(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
     """A thinned scan of the recording robot's laser scanner, at most twice a second."""
 
     points: tuple[Point, ...]
-    """Where rays have ended, by the pose that the robot believes to have; metres, map frame."""
+    """The end points of the rays, by the robot's estimated pose; metres, map frame."""
 
 
 class Lateness(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="lateness"):
     """How late the recording peer's process woke for its work, in about the second before; not in virtual time."""
 
     late_s: tuple[float, ...]
-    """By how much each wake-up came after it was due."""
+    """The delay of each wake-up after its due time."""
 
 
 class JobFailure(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="job_failure"):
-    """A computation of the recording peer has raised an exception. That is a defect, whatever the peer makes of it."""
+    """A computation of the recording peer has raised an exception. That is a defect, even if the peer recovers."""
 
     job: str
     """Name of the computation (:class:`agents.role.Compute`)."""
@@ -216,11 +216,11 @@ class JobFailure(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", 
 
 
 class Connectivity(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="connectivity"):
-    """The links of the team, as the base station reckons from the latest reports, or as the referee finds."""
+    """The links of the team, as the base station infers them from the latest reports, or as the referee finds them."""
 
     links: tuple[tuple[Point, Point], ...]
     agent_visible: bool | None
-    """This field and the next two are None if the person runs no program, so that nobody knows."""
+    """This field and the next two are None if the person runs no program, because the values are then unknown."""
     chain_connected: bool | None
     team_connected: bool | None
     lambda2: float
@@ -236,56 +236,56 @@ class TermChange(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", 
     """The recording peer has begun or ended a term of its own, or obeys another term."""
 
     incarnation: int
-    """Incarnation of its process. A killed process records no end: its terms end with its last record."""
+    """Incarnation of the peer's process. A killed process records no end: its terms end with its last record."""
     standing: str
-    """Its state in the election (:class:`protocol.election.election_states.Standing`)."""
+    """The peer's state in the election (:class:`protocol.election.election_states.Standing`)."""
     leads: Term | None
-    """The term in which it leads itself."""
+    """The term in which the peer itself leads."""
     obeys: Term | None
-    """The term whose orders are in force for it; none: it holds."""
+    """The term whose orders are in force for the peer; None: the peer holds still."""
     led_until_s: float | None = None
-    """When its own term before ended. That is earlier than this record if the peer hung then."""
+    """The time at which the peer's previous own term ended. It is earlier than this record if the peer hung then."""
     obeyed_until_s: float | None = None
-    """When it ceased to obey the term before, likewise."""
+    """The time at which the peer ceased to obey the previous term. It too may be earlier than this record."""
 
 
 class Directed(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="directed"):
     """The recording voter has begun or ceased to act as a leader, or does something else about a gap in the chain."""
 
     acts: bool
-    """Whether it acts as the leader of a part that has no elected one."""
+    """Whether the voter is the acting leader of a partition."""
     gap: Gap | None = None
-    """None: it knows of none, or neither leads nor acts."""
+    """The gap; None if the voter knows of none, or is neither the elected nor an acting leader."""
     posts: dict[str, Point] = {}
-    """Each of the gap's closers in its own part → where it has sent that robot."""
+    """Each robot in the voter's partition that closes the gap → the post to which the voter has sent it."""
     locations: dict[str, Location] = {}
-    """Of ``posts``."""
+    """Robot → the location of its post in a building."""
 
 
 class Estimate(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="estimate"):
     """The recording peer's feasible set of the person, twice a second from the first range on."""
 
     center: Point
-    """Its middle; with a worn tag, the likeliest position in it."""
+    """The middle of the set; with a worn tag, the likeliest position in it."""
     area_m2: float
     age_s: float
-    """Age of the newest range in it."""
+    """Age of the newest range in the set."""
     rings: tuple[tuple[Point, ...], ...]
-    """Outlines of its parts and of their holes; the last point is not the first again."""
+    """Outlines of the set's components and of their holes. The first point is not repeated at the end."""
     made: int
     """Number of ranges that this process has measured."""
     heard: int
-    """Number of ranges of all processes that it has, or has stopped waiting for."""
+    """Number of ranges of all processes that this peer has received, or has stopped waiting for."""
     held: int
-    """Number of these that it keeps one by one."""
+    """Number of heard ranges that the peer keeps individually."""
     folded: int
-    """Number of these that it has merged into the set on which the others are applied."""
+    """Number of heard ranges that the peer has merged into the base set, to which the held ranges are applied."""
     late: int
-    """Number of ranges dropped since they arrived after ranges that follow them were merged."""
+    """Number of ranges that were dropped because they arrived after later ranges had been merged."""
     refused: int
-    """Number of ranges, digests and bases refused since no peer can have sent them."""
+    """Number of ranges, digests and bases that were refused because no peer can have sent them."""
     compared_s: float
-    """Mission time up to which ``fingerprint`` sums up its ranges."""
+    """Mission time up to which ``fingerprint`` covers the ranges."""
     fingerprint: int | None
     """Peers with equal fingerprints for the same time have equal sets; none if it cannot be computed any more."""
     agent: str = "agent"
@@ -293,14 +293,14 @@ class Estimate(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     storeys: tuple[str, ...] = ()
     """In a building, the names of the storeys on which the person may be; the first is that of ``center``."""
     location: Location | None = None
-    """Of ``center``."""
+    """The location of ``center`` in a building."""
 
 
 class Hearing(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="hearing"):
-    """Over whom the recording peer hears the others, with every change. Only where peers pass on what they hear."""
+    """The neighbours through which the recording peer hears the others, at each change. Only if peers relay."""
 
     last_hops: dict[str, str]
-    """Peer → the neighbour who brings its words; the peer itself if they come straight from it."""
+    """Peer → the neighbour that forwards its messages; the peer itself if they arrive directly."""
 
 
 class ChannelUse(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="channel_use"):
@@ -308,18 +308,19 @@ class ChannelUse(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", 
 
     frames: int = 0
     length_bytes: int = 0
-    """With the heads of zenoh, UDP and IP."""
+    """Size of the frames, including the headers of zenoh, UDP and IP."""
     airtime_s: float | None = None
-    """For how long the frames took the shared channel; None: that is not known."""
+    """Time for which the frames occupied the shared channel; None if it is unknown."""
     voice_sent: int = 0
     voice_arrived: int = 0
-    """Packets of simulated persons who talk, and those of them that reached the base station in time and in order."""
+    """Number of voice packets of simulated persons that reached the base station in time and in order, out of
+    ``voice_sent``."""
     is_full: bool = False
     """Whether a live peer pauses between its frames to a neighbour, because they queue in the radio."""
 
 
 class Told(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="told"):
-    """The recording peer has told operators how the mission stands, or has answered one."""
+    """The recording peer has reported the mission's state to operators, or has replied to an operator."""
 
     body: (
         ChainReport
@@ -334,7 +335,7 @@ class Told(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="t
 
 
 class Advised(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="advised"):
-    """The person's device gives another advice."""
+    """The advice on the person's device has changed."""
 
     what: Literal["go", "slow", "wait", "back"]
     text: str
@@ -343,14 +344,14 @@ class Advised(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
     source: str = ""
     """The rule that has decided."""
     reason: str = ""
-    """What that rule had found when it began to decide."""
+    """The finding of that rule when it began to decide."""
 
 
 class Heeded(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="heeded"):
     """The simulated person follows another advice, or sets off, or has arrived."""
 
     what: Literal["go", "slow", "wait", "back"] | None
-    """None: the person rests anyway."""
+    """The advice that the person follows; None if the person rests anyway."""
 
 
 class Hindered(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="hindered"):
@@ -361,7 +362,7 @@ class Hindered(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     position: Point
     """The person's position; metres, map frame."""
     location: Location | None = None
-    """Of ``position``."""
+    """The location of ``position`` in a building."""
 
 
 class Bump(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="bump"):
@@ -370,18 +371,18 @@ class Bump(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="b
     position: Point
     """The body's position; metres, map frame."""
     location: Location | None = None
-    """Of ``position``."""
+    """The location of ``position`` in a building."""
 
 
 class Aimed(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="aimed"):
     """The simulated person has another goal. A step aside, or a walk back, changes no goal."""
 
     goal: Point | None
-    """Metres, map frame. None: the person has reached their goal, or given it up."""
+    """The goal; metres, map frame. None: the person has reached their goal, or given it up."""
     position: Point
     """The person's position; metres, map frame."""
     location: Location | None = None
-    """Of ``position``."""
+    """The location of ``position`` in a building."""
 
 
 class Attended(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="attended"):
@@ -394,27 +395,27 @@ class Charge(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
     """The battery of the recording robot, once a second. A robot that does not know its charge records none."""
 
     charge: float
-    """0: empty; 1: full."""
+    """The state of charge, from 0 (empty) to 1 (full)."""
     endurance_s: float | None = None
     """How long the robot can drive with this charge; None: unknown."""
     charging: bool = False
 
 
 class Carried(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="carried"):
-    """A user's message that is no voice has reached the recording peer over the chain."""
+    """A user's message, other than voice, has reached the recording peer over the chain."""
 
     sender: str
     channel: str
     length_bytes: int
     text: str
-    """Its payload, if the channel is of the kind ``text``."""
+    """The message's payload, if the channel is of the kind ``text``."""
     links: int
-    """Over how many it has come."""
+    """Number of links that the message has crossed."""
     took_s: float
 
 
 class MaydaySent(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="mayday_sent"):
-    """The recording peer has taken a call for help to send it; the base station has taken an answer to one."""
+    """The recording peer has accepted a mayday for sending, or the base station has accepted an answer to one."""
 
     sender: str
     text: str
@@ -442,7 +443,7 @@ class Mishap(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
     kind: str
     """Kind of the fault, as in a timetable; ``crash`` if nobody ordered it."""
     who: tuple[str, ...]
-    """Peers whose process or links it concerns."""
+    """The peers whose processes or links the fault affects."""
     text: str
     """What happened, in a few words."""
     over: bool = False
@@ -450,9 +451,9 @@ class Mishap(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
     cut: tuple[tuple[str, str], ...] = ()
     """Pairs of peers between which nothing passes, one way or both, while the fault lasts."""
     role: str = ""
-    """``relay`` or ``escort`` if a fault begins that has found its robot by this role."""
+    """``relay`` or ``escort`` at the beginning of a fault that has selected its robot by this role."""
     is_planned: bool = False
-    """Whether a fault begins that the scenario's timetable has ordered."""
+    """Whether this record begins a fault of the scenario's timetable."""
     lost_share: float = 0.0
     """The share of the messages that the fault drops or corrupts at random."""
 

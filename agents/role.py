@@ -3,7 +3,7 @@
 A :class:`Role` uses no socket, clock, thread or file. :mod:`agents.peer.shell` feeds it events and carries out its
 effects, both live (:mod:`agents.runtime`) and in virtual time (``launcher.simulate.virtual_team``). So the same role
 objects run in both. A role is deterministic: equal events at equal times give equal effects. Most roles are composed of
-parts (:mod:`agents.mind`).
+components (:mod:`agents.mind`).
 """
 
 from __future__ import annotations
@@ -30,33 +30,34 @@ __all__ = [
 
 
 RETRY_S: Final = 0.2
-"""A role that failed during a wake-up, and so requested no further one, is woken again after this."""
+"""Delay after which a role is woken again if it failed during a wake-up, and so requested no further one."""
 
 
 class Woken(msgspec.Struct, frozen=True):
-    """The time requested with :class:`WakeAt` has come. ``position`` is the body's place according to the driver."""
+    """The time requested with :class:`WakeAt` has come. ``position`` is the body's position by its driver."""
 
     position: Point
     lost: bool = False
-    """Whether the driver does not know where the body is now. ``position`` is where it was last."""
+    """Whether the driver does not know where the body is now. ``position`` is then the last known position."""
     hears: tuple[str, ...] | None = None
-    """Whom the peer has heard straight within the last second; None: radio reaches everybody."""
+    """The peers that this one has heard directly within the last second; None: radio reaches everybody."""
     delivery: Mapping[str, float] | None = None
     """Neighbour whose link holds → the share of its messages that arrive; None: radio reaches everybody."""
     link_qualities: Mapping[str, float] | None = None
-    """What the driver says of its radio's links (:meth:`agents.driver.Driver.link_qualities`); None: nothing."""
+    """The link qualities that the driver reports (:meth:`agents.driver.Driver.link_qualities`); None without any."""
     blocked: bool = False
-    """Whether something keeps the body from going on, as a bumper would tell."""
+    """Whether something stops the body, as a bumper would report."""
     battery: Battery | None = None
-    """None: the body has none, or its driver does not say."""
+    """The battery's state; None if the body has none, or its driver does not report it."""
     heading_rad: float | None = None
-    """Counter-clockwise from the x axis; None: the driver does not say."""
+    """The heading, counter-clockwise from the x axis; None if the driver does not report it."""
     wheels: WheelLimits | None = None
-    """What the body can do if its driver takes velocities; None: it takes none."""
+    """The limits of the body's wheels; None if its driver takes no velocity commands."""
     signals_dbm: Mapping[str, float] | None = None
-    """What the driver says of its radio's signals (:meth:`agents.driver.Driver.signal_strengths`); None: nothing."""
+    """The signal strengths that the driver reports (:meth:`agents.driver.Driver.signal_strengths`), or None."""
     neighbours: Mapping[str, float] | None = None
-    """Peer → the delivery of its direct link by a sensor, or 0 without one. Of other peers the sensors know nothing."""
+    """Peer → the delivery ratio of the direct link according to a sensor, or 0 if there is no link. The sensors know
+    nothing of peers that are not listed."""
     bumped: bool = False
     """Whether the body has just met something that no scanner shows (:meth:`agents.driver.Driver.bumped`)."""
     dropped: tuple[tuple[str, Point], ...] = ()
@@ -73,7 +74,7 @@ class Heard(msgspec.Struct, frozen=True):
     ignored: tuple[str, ...] = ()
     """For an order: the names of its unknown fields."""
     dropped: str = ""
-    """For an order: why this message does not count, although its operator is to get a reply."""
+    """For an order: the reason why this message is dropped. Its operator still gets a reply."""
 
 
 class JobDone(msgspec.Struct, frozen=True):
@@ -96,34 +97,34 @@ Event: TypeAlias = Woken | Ranged | Scanned | Heard | Called | JobDone | Written
 
 
 class Publish(msgspec.Struct, frozen=True):
-    """Publish this; the shell adds envelope and key."""
+    """Publish a message. The shell adds the envelope and the key."""
 
     body: AnyBody
     repeats: bool = False
-    """Whether it tells the other peers nothing new. Then only programs that watch get it."""
+    """Whether the message tells the other peers nothing new. It then goes only to programs that watch the team."""
 
 
 class Drive(msgspec.Struct, frozen=True):
     """Move at this velocity, in metres per second, for a limited time. A later command replaces an earlier one.
 
-    The time counts from the :class:`Woken` that it answers, so that a leg ends exactly where intended.
+    The time counts from the :class:`Woken` that the command answers, so that a leg ends exactly where intended.
     """
 
     velocity: Point
     for_s: float = 0.5
-    """After this time the body stands by itself, even if the mind has failed."""
+    """Time after which the body stops by itself, even if the role has failed."""
     way: tuple[Point, ...] = ()
-    """For bodies that cannot turn or stop at once: waypoints ahead, as far as it may go. It must stand at the last."""
+    """For bodies that cannot turn or stop at once: the waypoints ahead. The body must stop at the last one."""
     may_turn: bool = False
-    """Whether a body that stands and is lost may turn on the spot meanwhile, to improve its pose."""
+    """Whether a standing body that is not localised may turn on the spot meanwhile, to improve its pose."""
     wheels: tuple[float, float] | None = None
-    """For a driver that takes velocities, in place of a way: speed along the heading (m/s) and turning rate (rad/s)."""
+    """For a driver that takes velocities, instead of ``way``: speed along the heading (m/s), turning rate (rad/s)."""
     rides_to: Point | None = None
-    """For a simulated person in a lift: the same place on the storey at which the ride ends now."""
+    """For a simulated person in a lift: the same position on the storey at which the ride ends now."""
 
 
 class DropNode(msgspec.Struct, frozen=True):
-    """Leave the node or the carried router of this name where the body is."""
+    """Drop the node or the carried router of this name at the body's position."""
 
     name: str
     position: Point | None = None
@@ -138,7 +139,7 @@ class SendData(msgspec.Struct, frozen=True):
 
 
 class Record(msgspec.Struct, frozen=True):
-    """Add this to the recording."""
+    """Add a record to the recording."""
 
     record: AnyRecord
 
@@ -165,13 +166,16 @@ Effect: TypeAlias = Publish | Drive | DropNode | SendData | Record | WakeAt | Co
 
 
 class Role(Protocol):
-    """A peer's mind. Times are seconds of mission time (``run_time``), which starts at the launcher's epoch."""
+    """A peer's logic. Times are seconds of mission time (``run_time``), which starts at the launcher's epoch."""
 
     hears: frozenset[str]
-    """Kinds of messages that it receives; the shell does not decode the others."""
+    """The kinds of messages that the role receives. The shell does not decode the others."""
 
     def start(self, now_s: float, position: Point) -> Iterable[Effect]:
-        """The first effects, which must contain a :class:`WakeAt`."""
+        """Return the first effects, which must contain a :class:`WakeAt`."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Effects of one event, carried out one by one as they come. No message of another peer may make it raise."""
+        """Return the effects of one event. The shell carries out each effect as it comes.
+
+        No message of another peer may make this method raise.
+        """

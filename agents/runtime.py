@@ -1,12 +1,12 @@
 """One peer as a process: ``python -m agents.runtime MISSION.json NAME``. Started by the launcher's supervisor.
 
-One thread runs the role (:mod:`agents.peer.peer_loop`), and a relay has its own. The main thread runs computations
-while these two rest (:mod:`agents.peer.worker`). Another waits for the signal to end, and then arms a watchdog that
-needs no Python lock. So even a process that hangs ends within two seconds. If the launcher dies, the kernel kills
-this process at once.
+One thread runs the role (:mod:`agents.peer.peer_loop`), and another relays messages. The main thread runs computations
+while these two are idle (:mod:`agents.peer.worker`). A further thread waits for the signal to end, and then arms a
+watchdog that needs no interpreter lock. So even a process that hangs ends within two seconds. If the launcher dies,
+the kernel kills this process at once.
 
-The module imports little before the peer is tied to its launcher. :func:`live` imports the rest, unless the launcher,
-of which this process is a fork, has imported it already.
+The module imports little before the peer is tied to its launcher. :func:`live` imports the rest, unless this process
+is a fork of a launcher that has imported it already.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ WOULD_JOIN_WRONGLY: Final = 2
 
 
 class AlreadyRun(Exception):
-    """An earlier process had the same incarnation; the text says what to do."""
+    """An earlier process had the same incarnation. The text says what to do."""
 
 
 class Ending:
@@ -130,11 +130,11 @@ def live(
     Args:
         mission: the mission, whose roster holds ``name``.
         folder: folder of the run. It holds the map; the recording goes to its subfolder ``recordings/``.
-        name: of the peer.
+        name: the peer's name.
         incarnation: number of earlier processes of this name.
         ending: tells when to end.
-        casting: the team's, if one exists already; else the map is read from the folder.
-        serve: has the main thread run the peer's worker.
+        casting: the team's factory, if one exists already. Otherwise the map is read from the folder.
+        serve: makes the main thread run the peer's worker.
     """
     from agents.call_board import CALLS, post_calls
     from agents.hardware.simulated_battery import SimulatedBattery
@@ -159,10 +159,11 @@ def live(
     from protocol.buses.link_faults import LINKS, RADIO_LINKS, LinkFilter, LinkTable
     from protocol.buses.zenoh_bus import ZenohBus
 
-    # Imported modules stay for ever. To search them for garbage would stop everything for a fifth of a second, and copy
-    # the memory that forks share.
+    # Imported modules are never freed. Scanning them for garbage would stop everything for a fifth of a second, and
+    # would copy the memory that forks share.
     gc.freeze()
     post_calls(folder / CALLS / name)
+
     clock = MissionClock(folder, mission.epoch_unix_s, mission.real_time_factor)
     now = clock.now_s
     identity = identity_of(mission, name, clock.unix_s)
@@ -172,6 +173,7 @@ def live(
     voter_file = VoterFile(folder, name)
     right_of_way = RightOfWay()
     load = LoadGauge()
+
     is_router = name in mission.router_traits
     role: Role
     driver: PeerBody
@@ -208,6 +210,7 @@ def live(
         role = SlicedMind(role.parts, now) if isinstance(role, Mind) else role
         if isinstance(driver, CheckedDriver):
             devices.callback(driver.close)
+
     file = folder / "recordings" / f"{name}.{incarnation}.rrd"
     recorder = open_recorder(file, mission, name, incarnation, casting)
     devices.enter_context(recording_user_logs(recorder, now))
@@ -339,7 +342,7 @@ def live(
 
 
 def _read_mission(file: Path, name: str, position: str | None) -> Mission:
-    """The mission of a file, with ``position``, if given, as the peer's start."""
+    """Read the mission from a file. If ``position`` is given, it replaces the peer's start."""
     from msgspec import structs
 
     from agents.mission import read_mission
@@ -353,10 +356,10 @@ def _read_mission(file: Path, name: str, position: str | None) -> Mission:
 
 
 def open_recorder(file: Path, mission: Mission, name: str, incarnation: int, casting: Casting | None) -> Recorder:
-    """The recorder of a peer. That of the base station also draws the map and sets the recording's layout.
+    """Open a peer's recorder. The base station's recorder also draws the map and sets the recording's layout.
 
     Drawing takes a third of a second. It runs in a separate thread, and only in the first process of the base station.
-    If no file can be written, the peer works without a recording, as the team needs it.
+    If no file can be written, the peer works without a recording, because the team needs the peer.
 
     Raises:
         AlreadyRun: an earlier process of this incarnation has left a recording.
@@ -368,6 +371,7 @@ def open_recorder(file: Path, mission: Mission, name: str, incarnation: int, cas
             f"{file} exists: an earlier process of {name} had this incarnation, and peers would confuse the two; "
             f"start {name} with a greater --incarnation than all before"
         )
+
     try:
         recorder = RerunRecorder(file, team=mission.team, recording_id=mission.recording_id, peer=name, indexed=False)
         if casting is None:
@@ -394,11 +398,11 @@ def open_recorder(file: Path, mission: Mission, name: str, incarnation: int, cas
 
 
 def main(arguments: Sequence[str] | None = None, casting: Casting | None = None) -> None:
-    """Entry of the process; does not return.
+    """Run one peer as this process. The function does not return.
 
     Args:
-        arguments: of the command line.
-        casting: the team's, which a fork inherits from its launcher.
+        arguments: the command line's arguments.
+        casting: the team's factory, which a fork inherits from its launcher.
     """
     parser = argparse.ArgumentParser(prog="python -m agents.runtime", description="One peer of a mission.")
     parser.add_argument("mission", type=Path, help="mission.json in the folder of a run")
@@ -407,12 +411,14 @@ def main(arguments: Sequence[str] | None = None, casting: Casting | None = None)
     parser.add_argument("--launcher", type=int, help="process id of the launcher, with which this peer exits")
     parser.add_argument("--position", metavar="X,Y", help="current position of the robot or person; default: its start")
     options = parser.parse_args(arguments)
+
     ending = Ending()
     if options.launcher is not None:
         tie_to(options.launcher)
     call_oneself(options.name)
-    # In one piece, as the process before it may still write to the same log.
+    # One write, because the previous process may still write to the same log.
     os.write(1, f"--- {options.name}, incarnation {options.incarnation}, process {os.getpid()}\n".encode())
+
     workers: SimpleQueue[Worker] = SimpleQueue()
     threading.Thread(target=_control, args=(options, ending, casting, workers.put), name="control").start()
     workers.get().serve()
@@ -439,7 +445,7 @@ def _control(
     finally:
         with suppress(OSError):  # the disk may be full
             sys.stderr.flush()
-        # All is closed. Do not wait for the worker and for the threads of zenoh: they might never end.
+        # Everything is closed. Do not wait for the worker or for zenoh's threads: they might never end.
         os._exit(status)
 
 

@@ -1,4 +1,4 @@
-"""How often, how far and how wide a robot's laser scanner sees."""
+"""The scan rate, range and field of view of a robot's laser scanner."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ class ScannerLimits:
     field_deg: float = 360.0
     """The field of view, which is centred on the robot's heading."""
     model: ScanModel = "ideal"
-    """Which flaws it has in a simulation (:mod:`agents.hardware.scanner_flaws`)."""
+    """The model whose flaws the scanner has in a simulation (:mod:`agents.hardware.scanner_flaws`)."""
 
     @property
     def sees_behind(self) -> bool:

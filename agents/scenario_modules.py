@@ -18,19 +18,22 @@ _added: set[str] = set()
 
 
 def look_beside(folder: str) -> None:
-    """Have imports look in a scenario's folder: after the Python path, but before the folders of other scenarios.
+    """Make imports search a scenario's folder: after the Python path, but before the folders of other scenarios.
 
     Python imports each name only once. So if this folder repeats the name of another scenario's module, that
     scenario's modules are forgotten, and imported anew when it is loaded again.
     """
     if folder not in sys.path:
         _added.add(folder)
-        sys.path.append(folder)  # last: no file there can hide a module of ours
+        sys.path.append(folder)  # last, so that no file there can hide a module of Sightline
+
     order = [place for place in sys.path if place in _added]
     if folder not in order[1:]:
         return
+
     order.remove(folder)
     sys.path[:] = [*(place for place in sys.path if place not in _added), folder, *order]
+
     others = set(map(Path, order)) - {Path(folder)}
     theirs = [(name, home) for name, home in imported_modules() if home in others]
     rivals = {home for name, home in theirs if _holds(folder, name)}
@@ -40,14 +43,14 @@ def look_beside(folder: str) -> None:
 
 
 def path_environment() -> dict[str, str]:
-    """The environment for a new Python process that is to import what this one does, apart from scenarios' modules."""
+    """Return the environment for a new Python process with the same import path, but without scenarios' folders."""
     return os.environ | {"PYTHONPATH": os.pathsep.join(place or "." for place in sys.path if place not in _added)}
 
 
 def describe_hiding(module: str, folder: str) -> str:
-    """The end of a sentence on a user's module that Python has passed over for another of its name; else empty.
+    """Return the end of a sentence on a user's module that another module of the same name hides; else empty.
 
-    The user's module lies in the scenario's folder, or in the present one.
+    The user's module lies in the scenario's folder, or in the working directory.
     """
     top = module.partition(".")[0]
     if (found := sys.modules.get(top)) is None:

@@ -1,7 +1,7 @@
 """The interface to a sensor: a ranging radio, a network card, a barometer or an IMU beside a peer's body.
 
 Implement :class:`Sensor` for a device of your own, and give it a line in a scenario (docs/reference/sensors.md).
-Sightline's own sensors have the same interface. A peer believes nothing unchecked
+Sightline's own sensors have the same interface. A peer validates every reading
 (:mod:`agents.hardware.checked_sensor`).
 """
 
@@ -43,7 +43,7 @@ class SensorTeam:
     at_tag: bool = False
     """Whether the person's tag measures the ranges, instead of the robots' radios."""
     rate_hz: float = 4.0
-    """How many ranges to each person the team uses in a second."""
+    """Number of ranges to each person that the team uses in a second."""
 
 
 class Sensor(Protocol):

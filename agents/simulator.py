@@ -1,7 +1,7 @@
-"""The seam by which somebody else's simulator is the world of a mission in virtual time (docs/reference/simulation.md).
+"""The interface to an external simulator, as the world of a mission in virtual time (docs/reference/simulation.md).
 
-The simulator moves the robots, and says what they touch and what their rays meet. Sightline plays the team, the robots'
-controllers, the errors of their sensors, and the people. Positions are metres in the map frame, and angles are
+The simulator moves the robots, and reports what they touch and what their rays hit. Sightline simulates the team, the
+robots' controllers, the errors of their sensors, and the people. Positions are metres in the map frame, and angles are
 counter-clockwise from its x axis.
 """
 
@@ -24,7 +24,7 @@ from protocol.messages import Point
 
 WALL: Final = "wall"
 THING: Final = "thing"
-"""What a robot can touch besides another robot."""
+"""``WALL`` and ``THING`` name what a robot can touch besides another robot."""
 
 SIMULATORS: Final = Socket(
     {"mujoco": "launcher.simulate.virtual_team.mujoco_simulator:MujocoSimulator"},
@@ -46,11 +46,11 @@ class SimulatedDisc:
 
 @dataclass(frozen=True)
 class SimulatorSetup:
-    """What a simulator is told before a mission."""
+    """The description of the world that a simulator gets before a mission."""
 
     seed: int
     floor: Environment
-    """The true floor of the scenario. A simulator with a building of its own may ignore it, and the things."""
+    """The true floor of the scenario. A simulator with a building of its own may ignore ``floor`` and ``things``."""
     things: tuple[Thing, ...]
     robots: Mapping[str, SimulatedDisc]
     people: Mapping[str, SimulatedDisc]
@@ -58,24 +58,24 @@ class SimulatorSetup:
 
 
 class Simulator(Protocol):
-    """What Sightline needs of a simulator. It is built for each mission as ``YourClass(setup, **options)``.
+    """The interface to a simulator. It is built for each mission as ``YourClass(setup, **options)``.
 
-    Subclass it, or have its methods. An exception, or an answer that cannot be, ends the mission with a sentence.
+    Subclass it, or write its methods. An exception or an impossible result ends the mission with an error message.
     """
 
     @abstractmethod
     def step(self, until_s: float, wheels: Mapping[str, tuple[float, float]], people: Mapping[str, Point]) -> None:
-        """Simulate until a mission time, 20 ms after that of the call before.
+        """Simulate until a mission time, which is 20 ms after the time of the previous call.
 
         Args:
-            until_s: the first call has 0.02.
-            wheels: for each robot, the speed along its heading (m/s) and the turning rate (rad/s) that it is to have.
-            people: where each of them is.
+            until_s: the mission time; 0.02 in the first call.
+            wheels: for each robot, the commanded speed along its heading (m/s) and turning rate (rad/s).
+            people: the position of each person and bystander.
         """
 
     @abstractmethod
     def pose(self, robot: str) -> Pose:
-        """Where the centre of a robot truly is, with its heading."""
+        """The true position of a robot's centre, with its heading."""
 
     @abstractmethod
     def scan(self, robot: str, first_rad: float, count: int, reach_m: float) -> ArrayLike:
@@ -104,10 +104,10 @@ class Touch:
 
 @dataclass(frozen=True, eq=False)
 class Testimony:
-    """The truth that a simulator has handed in besides the robots' positions. It grows while the mission runs."""
+    """The ground truth that a simulator has reported besides the robots' positions. It grows during the mission."""
 
     times_s: list[float] = field(default_factory=list)
     """Mission times, one in the middle of each control period."""
     sights: list[NDArray[np.bool_]] = field(default_factory=list)
-    """For each of these times (n, n) bool: which peers saw each other, in roster order."""
+    """For each time in ``times_s``, an (n, n) bool array of which peers saw each other, in roster order."""
     touches: list[Touch] = field(default_factory=list)

@@ -1,4 +1,4 @@
-"""The one place where a distance in space becomes a range along the floor."""
+"""Projects a 3D distance onto the floor. No other module does this conversion."""
 
 from __future__ import annotations
 
@@ -20,17 +20,18 @@ class LevelRange(NamedTuple):
 
 
 def horizontal(slant_m: float, bound_m: float, antenna_m: float, tag_m: float, longer_m: float = 0.0) -> LevelRange:
-    """The range to a tag that is anywhere between the floor and its stated height.
+    """Return the horizontal range to a tag that is anywhere between the floor and its stated height.
 
-    The range is that of a tag at its stated height, and its bound covers all other heights. Range and bound add up to
-    at least the distance in space, which bounds the distance to a person on another storey.
+    The range assumes the stated height, and its bound covers all other heights. Range and bound add up to at least
+    the 3D distance, which bounds the distance to a person on another storey.
 
     Args:
         slant_m: the measured distance between the two antennas.
-        bound_m: its greatest error.
+        bound_m: the greatest error of that distance.
         antenna_m: the height of the radio's antenna above the floor.
-        tag_m: that of the tag while its wearer stands.
-        longer_m: by how much more than ``bound_m`` the distance may be too long. Whoever uses the result subtracts it.
+        tag_m: the height of the tag while its wearer stands.
+        longer_m: length by which the distance may be too long, in addition to ``bound_m``. The user of the result
+            subtracts it.
     """
     rise_m = tag_m - antenna_m
     level_m = _along_floor_m(slant_m, rise_m)

@@ -1,7 +1,7 @@
 """Puts what users' policies, drivers and sensors pass to ``rerun.log`` into the recording, at the mission's time.
 
 Rerun has one default recording for a process, and one present time for each thread. So each thread that runs a user's
-code calls :func:`stamp_thread` before it. This module does not import rerun.
+code calls :func:`stamp_thread` first. This module does not import rerun.
 """
 
 from __future__ import annotations

@@ -23,18 +23,19 @@ from protocol.tree.negotiation_states import NegotiationOccurrence
 from protocol.tree.topologies import in_words as links_in_words
 
 LONGEST = 500
-"""Most characters of a text in a message."""
+"""Greatest number of characters of a text in a message."""
 
 AS_SPARE = "as a spare"
-"""How the reason of a task ends if the plan has no link over its robot."""
+"""The end of a task's reason if no link of the plan uses the task's robot."""
 
 
 def describe_plan(plan: Plan, rooms: Sequence[Room] = (), naming: Naming = PERSONS) -> str:
-    """Why a plan has this chain, or none. Of the rooms of the map, only their building is used."""
+    """Return why a plan has this chain, or no chain. ``rooms`` is used only to find the building."""
     why = plan.why
     relays = len(plan.relays)
     # Posts give every person their best route, however weak. So a plan without relays may still need some.
     manned = count_relays(relays) if relays else "no relay planned"
+
     if plan.branches:
         text = _describe_tree(plan)
     elif why is None:
@@ -54,6 +55,7 @@ def describe_plan(plan: Plan, rooms: Sequence[Room] = (), naming: Naming = PERSO
         text = f"{count_relays(plan.relays_needed)} needed and {missing} missing: the chain does not reach {naming.the}"
     else:
         text = _describe_miss(plan, why, rooms, naming)
+
     if plan.routers and plan.serves:
         text += f", via {' and '.join(router.name for router in plan.routers)}"
     if plan.second:
@@ -71,7 +73,7 @@ def is_on_its_way(plan: Plan) -> bool:
 
 
 def _describe_tree(plan: Plan) -> str:
-    """What a plan does for each person of a crew."""
+    """Return what a plan does for each person of a crew."""
     parts = []
     for branch in plan.branches:
         chain = plan.for_person(branch.agent)
@@ -88,7 +90,7 @@ def _describe_tree(plan: Plan) -> str:
 
 
 def _describe_miss(plan: Plan, why: ChainReason, rooms: Sequence[Room], naming: Naming) -> str:
-    """Why a plan that lacks no robots has no link to the person."""
+    """Return why a plan has no link to the person, although it has enough robots."""
     person = naming.the if why.agent is None else f"{naming.the} at {describe_point(why.agent, rooms)}"
     if why.off_map:
         return f"{person} is outside the map: all robots wait"
@@ -98,7 +100,7 @@ def _describe_miss(plan: Plan, why: ChainReason, rooms: Sequence[Room], naming: 
 
 
 def _describe_sight(why: ChainReason, rooms: Sequence[Room], naming: Naming) -> str:
-    """The places that the chain is for, and the share of them that its end sees."""
+    """Return the positions that the chain is planned for, and the share of them that its last relay sees."""
     seen = "" if why.seen == 1.0 else f" ({why.seen:.0%} in sight)"
     if why.agent is not None and why.estimate_m2 is None:
         here = describe_point(why.agent, rooms)
@@ -119,7 +121,7 @@ def _describe_sight(why: ChainReason, rooms: Sequence[Room], naming: Naming) -> 
 
 
 def _describe_search(why: ChainReason) -> str:
-    """How an auction found the chain."""
+    """Return how an auction found the chain; empty without an auction."""
     if why.bidder is None:
         return ""
     if why.added is None or why.removed is None:
@@ -128,7 +130,7 @@ def _describe_search(why: ChainReason) -> str:
 
 
 def describe_cost(order: DeploymentOrder) -> str:
-    """Cost and lower bound of a deployment, to follow its reason; empty without a chain."""
+    """Return the cost and the lower bound of a deployment, as a text after its reason; empty without a chain."""
     cost_m = order.total_cost_m
     bound_m = order.lower_bound_m
     if cost_m is None or bound_m is None:
@@ -139,7 +141,7 @@ def describe_cost(order: DeploymentOrder) -> str:
 
 
 def describe_left_out(robots: Mapping[str, Point], rooms: Sequence[Room] = ()) -> str:
-    """The robots that were left out of a plan, given their reported places; empty: none."""
+    """Return a text on the robots that a plan left out for their impossible positions; empty if there are none."""
     return "; ".join(
         f"{name} reports the position {describe_point(place, rooms)}, where no robot can be"
         for name, place in robots.items()
@@ -147,7 +149,7 @@ def describe_left_out(robots: Mapping[str, Point], rooms: Sequence[Room] = ()) -
 
 
 def describe_hemmed_in(robots: Mapping[str, Point]) -> str:
-    """The robots that were left out of a plan as they touch something, given their places; empty: none."""
+    """Return a text on the robots that a plan left out because they touch something; empty if there are none."""
     return "; ".join(
         f"{name} at {describe_place(place)} is too close to another robot or a wall to move, and holds"
         for name, place in robots.items()
@@ -155,7 +157,7 @@ def describe_hemmed_in(robots: Mapping[str, Point]) -> str:
 
 
 def describe_given_up(why: GivenUp) -> str:
-    """Why a proposal of another tree was given up."""
+    """Return why a proposal of another tree was abandoned."""
     match why.occurrence:
         case NegotiationOccurrence.REFUSED:
             text = f"{why.peers[0]} refuses the link with {why.peers[1]}: {why.text}"
@@ -173,19 +175,19 @@ def describe_given_up(why: GivenUp) -> str:
 
 
 def count_relays(number: int) -> str:
-    """A number of relays."""
+    """Return a number with its noun, such as ``1 relay`` or ``3 relays``."""
     return f"{number} relay{'' if number == 1 else 's'}"
 
 
 def list_robots(names: Sequence[str], most: int = 4) -> str:
-    """Some names in a sentence: ``robot1, robot2 and robot5``. Those that are too many are counted."""
+    """Return names as in a sentence: ``robot1, robot2 and robot5``. Beyond ``most`` names, the rest are counted."""
     named = [*names] if len(names) <= most else [*names[: most - 1], f"{len(names) - most + 1} more"]
     return " and ".join(filter(None, (", ".join(named[:-1]), *named[-1:])))
 
 
 def building_of(rooms: Sequence[Room]) -> Building | None:
     """The building that the rooms of a map belong to; None on a single floor."""
-    return getattr(rooms, "building", None)  # to import BuildingRooms would load the kernels of maps
+    return getattr(rooms, "building", None)  # importing BuildingRooms would load the kernels of maps
 
 
 def space_of(rooms: Sequence[Room]) -> Space:
@@ -223,24 +225,24 @@ def describe_position(point: Point | Floats, rooms: Sequence[Room]) -> str:
 
 
 def describe_area(area_m2: float) -> str:
-    """An area, to two digits."""
+    """Return an area with its unit, with at least two significant digits from 0.1 m² on."""
     return f"{area_m2:.2f} m²" if area_m2 < 1.0 else f"{area_m2:.1f} m²" if area_m2 < 100.0 else f"{area_m2:.0f} m²"
 
 
 def hold_up_of(driving: DrivingReport) -> str:
-    """What keeps a robot that steers itself from getting on; empty if nothing does.
+    """Return the cause that holds up a robot which steers itself; empty if there is none.
 
-    That is :func:`restraint_of`, unless the robot rests, and so wants to go nowhere.
+    The cause is :func:`restraint_of`, unless the robot rests and so has nowhere to go.
     """
     cause = restraint_of(driving)
     return cause if driving.activity != "resting" or (cause in HOLD_UPS and HOLD_UPS[cause].makes_rest) else ""
 
 
 def restraint_of(driving: DrivingReport) -> str:
-    """What restrains a robot, whether or not it wants to move; empty if nothing does.
+    """Return the cause that restrains a robot, whether or not it wants to move; empty if there is none.
 
-    That is the name of the limit that binds, or ``teammate`` for ground that another robot holds, or ``passer_by``, or
-    ``stuck``. It is ``choice`` if no limit binds, and the robot's cost terms make it stay although it has a way left.
+    The cause is the name of the limit that binds, ``teammate`` for another robot's reserved area, ``passer_by``, or
+    ``stuck``. It is ``choice`` if no limit binds, and the robot's cost terms make it stay before the end of its path.
     """
     if driving.activity == "stuck":
         return "stuck"
@@ -253,7 +255,7 @@ def restraint_of(driving: DrivingReport) -> str:
 
 
 def describe_straying(robot: str) -> str:
-    """That a robot's controller does not keep to its paths, with the remedy."""
+    """Return the warning that a robot's controller does not keep to its paths, with the remedy."""
     return (
         f"{robot} has left its path by more than tracking_error_m, and therefore drives more slowly; "
         "tune its controller, or raise tracking_error_m"
@@ -261,7 +263,7 @@ def describe_straying(robot: str) -> str:
 
 
 def describe_late_odometry(delay_s: float) -> str:
-    """That a robot's poses answer its commands late, with the remedy."""
+    """Return the warning that a robot's odometry responds late to its commands, with the remedy."""
     return (
         f"the odometry answers commands {delay_s:.1f} s late, which is more than latency_s, so the robot makes only "
         "short trial steps; remove the delay, or raise latency_s"
@@ -269,7 +271,7 @@ def describe_late_odometry(delay_s: float) -> str:
 
 
 def describe_braking(robot: str, brakes_m_s2: float | None = None) -> str:
-    """That a robot brakes worse than stated, and on what it counts now if that is given."""
+    """Return the warning that a robot brakes worse than stated, with the deceleration that it now assumes, if given."""
     text = f"{robot} brakes worse than its scenario says, and therefore drives more slowly"
     return text if brakes_m_s2 is None else f"{text}; it counts on {brakes_m_s2:.1f} m/s²"
 
@@ -280,26 +282,26 @@ def describe_escort(person: str, naming: Naming = PERSONS) -> str:
 
 
 def describe_reason(source: str, reason: str) -> str:
-    """Who has decided on a task or an advice, and why: "leash: keeps its own link"; empty if neither is known."""
+    """Return the source of a task or an advice, and its reason: "leash: keeps its own link". It may be empty."""
     return ": ".join(filter(None, (source, reason)))
 
 
 def is_standing(driving: DrivingReport) -> bool:
-    """Whether a robot stands or hardly gets on, and is not merely slower than it wishes."""
+    """Whether a robot stands or makes hardly any progress, as opposed to driving more slowly than it wishes."""
     return driving.activity != "driving"
 
 
 def describe_hold_up(
     robot: str, driving: DrivingReport, room: str = "", *, past: bool = False, naming: Naming = PERSONS
 ) -> str:
-    """Why a robot is not faster, such as "robot3 waits for robot5 in the door"; empty if nothing holds it up.
+    """Return why a robot is not faster, such as "robot3 waits for robot5 in the door"; empty without a cause.
 
     Args:
-        robot: its name; empty for the words without their subject.
-        driving: what it reports.
-        room: the name of the room in which it is, if that has one.
+        robot: the robot's name; empty for the words without their subject.
+        driving: the robot's report.
+        room: the name of the robot's room, if it has one.
         past: whether the words are in the past tense.
-        naming: of the mission's agents.
+        naming: the words for the mission's agents.
     """
     if not (cause := hold_up_of(driving)):
         return ""
