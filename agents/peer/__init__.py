@@ -1,4 +1,4 @@
-"""How is a peer put together, and how does it run as a process?
+"""The factories that compose a peer, and the code that runs a peer as a process.
 
 Start with :mod:`agents.peer.voter_factory`.
 """

@@ -1,4 +1,4 @@
-"""Tells the bumps of a moving body from a kick against one that stands, and counts each bump once."""
+"""Distinguishes the bumps of a moving body from a kick against a standing one, and counts each bump once."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from typing import Final
 from agents.role import Drive
 
 ROLLS_S: Final = 1.0
-"""Time for which a body counts as moving after its last command to move has ended. Each profile's robot stands by
-then."""
+"""Time for which a body counts as moving after its last command to move has ended. The robots of all profiles stop
+within this time."""
 
 APART_S: Final = 0.5
 """Time without a touch after which a bump is over: wheels that push against a wall slide and bounce."""
@@ -22,14 +22,14 @@ class BumpWatch:
         self._moves_until_s = self._bumped_s = -math.inf
 
     def tell(self, command: Drive, now_s: float) -> None:
-        """Take a command that the driver gets."""
+        """Note a command that the driver gets."""
         if command.may_turn or any(command.wheels or command.velocity):
             self._moves_until_s = now_s + command.for_s + ROLLS_S
         else:
             self._moves_until_s = min(self._moves_until_s, now_s + ROLLS_S)
 
     def touch(self, now_s: float) -> bool:
-        """Note that the body touches something. Returns whether a new bump begins with that."""
+        """Note that the body touches something. Return whether this touch begins a new bump."""
         if now_s > self._moves_until_s:
             return False
         before_s = self._bumped_s

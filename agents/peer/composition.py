@@ -1,8 +1,8 @@
 """Gives each peer its role and its body, the same live and in virtual time.
 
-This is the one place where belief and truth meet. Minds come from :mod:`agents.peer.voter_factory`, which knows only
-the briefing and the team's map. Simulated bodies, persons and radios come from :mod:`agents.simulated`, which knows the
-whole mission and the true floor.
+This is the only place where the team's knowledge and the ground truth meet. Roles come from
+:mod:`agents.peer.voter_factory`, which knows only the briefing and the team's map. Simulated bodies, persons and radios
+come from :mod:`agents.simulated`, which knows the whole mission and the true floor.
 """
 
 from __future__ import annotations
@@ -63,18 +63,18 @@ if TYPE_CHECKING:
     from agents.thesis.deployments.deployment_planner import DeploymentPlanner
 
 PeerBody: TypeAlias = DiscDriver | DifferentialDriver | CheckedDriver
-"""A built-in body, or one behind a driver of somebody else's."""
+"""A built-in body, or a body behind a user's driver."""
 
 
 class Casting:
-    """Composes the peers of one mission.
+    """The factory that composes the peers of one mission.
 
     Args:
         mission: the mission as all peers know it.
         environment: the team's map.
         planner: the deployment planner of the same team on the same map, if there is one already.
-        true_floor: the floor as it truly is; None: as the map has it.
-        scenery: the things and bystanders on that floor.
+        true_floor: the floor as it truly is; None: the team's map is correct.
+        scenery: the obstacles and bystanders on the true floor.
     """
 
     def __init__(
@@ -91,13 +91,13 @@ class Casting:
         self.scenery = scenery
         self._mission = mission
         self.true_floor = environment if true_floor is None and scenery else true_floor
-        """The true floor without things; None if the team's map is the whole truth."""
+        """The true floor without obstacles; None if the team's map is the whole truth."""
         world = World(environment, mission.base_station.start)
         self.roadmap = roadmap_for(brief(mission), world, planner)
         self.voters = VoterFactory(self.roadmap)
         self.truth = GroundTruth(world if true_floor is None else World(true_floor, world.anchor), scenery)
         self.simulator: SimulatorClock | None = None
-        """The clock of a live run that follows a simulator. Its drivers go by that clock, too."""
+        """The clock of a live run that follows a simulator. The run's drivers use that clock too."""
 
     @property
     def mission(self) -> Mission:
@@ -106,15 +106,15 @@ class Casting:
 
     @classmethod
     def load(cls, mission: Mission, folder: Path) -> Casting:
-        """The casting of a mission whose floors are in the folder of a run or a host. Raises ValueError if not."""
+        """Build the factory from the floors in a run's or a host's folder. Raises ValueError if they are unusable."""
         environment, true_floor = load_floors(folder, mission)
         return cls(mission, environment, true_floor=true_floor, scenery=load_scenery(folder))
 
     def recast(self, mission: Mission) -> Casting:
-        """A casting for another mission of this team on this map. It shares what this one has built by now.
+        """Return a factory for another mission of this team on this map. It shares the tables built so far.
 
         Args:
-            mission: differs in seed, duration, epoch, endpoints, and in where a body of the team is by now.
+            mission: may differ in seed, duration, epoch, endpoints, and in the present position of a team member.
         """
         other = copy(self)
         other._mission = mission.as_run()
@@ -128,13 +128,13 @@ class Casting:
         has_radio: Callable[[str], bool] = lambda _: True,
         put_down_at: Callable[[str], Point | None] = lambda _: None,
     ) -> Casting:
-        """A casting for one run. The arguments are those of a :class:`~agents.simulated.stage.Stage`."""
+        """Return a factory for one run. The arguments are the same as for :class:`~agents.simulated.stage.Stage`."""
         other = copy(self)
         other.truth = self.truth.on(Stage(now_s, place_of, physics, has_radio, put_down_at))
         return other
 
     def equipment(self, name: str, folder: Path) -> Equipment:
-        """The sensors of a live peer in the run of this folder. They open their devices at the first look."""
+        """Return the sensors of a live peer in the run of this folder. They open their devices at the first poll."""
         return Equipment(self._mission, name, partial(self.truth.kit, self._mission), folder)
 
     def cast(
@@ -150,18 +150,18 @@ class Casting:
         equipment: Equipment | None = None,
         load: Callable[[], float | None] = lambda: None,
     ) -> tuple[Role, PeerBody]:
-        """Role and body of a peer.
+        """Compose the role and the body of a peer.
 
         Args:
             name: name of the peer.
             incarnation: incarnation of its process.
-            promise: the last promise on its disk.
-            instructed: what operators had ordered, from there too.
-            now_s: the present time by its clock.
-            body: that of an earlier process, if it lives on.
+            promise: the last promise that the peer has stored on its disk.
+            instructed: the operators' orders that the peer has stored on its disk.
+            now_s: the present time by the peer's clock.
+            body: the body of an earlier process of the peer, if that body still exists.
             witness: checks the operators' signatures, in a team with keys.
-            equipment: that of :meth:`equipment`; None in a simulation, which opens no sensor.
-            load: returns the share of its time for which a live peer is at work.
+            equipment: the result of :meth:`equipment`; None in a simulation, which opens no sensor.
+            load: returns the share of the time for which a live peer is busy.
 
         Raises:
             KeyError: the roster does not have this name.
@@ -169,10 +169,11 @@ class Casting:
         """
         mission = self._mission
         briefing = brief(self._mission)
-        mission.entry(name)  # raises for a stranger
+        mission.entry(name)  # raises KeyError for an unknown name
         team = briefing.team
         radio = briefing.radio
         sensors, has_kits = (None, False) if equipment is None else (equipment.sensors, equipment.plays_kits)
+
         if (person := team.persons.get(name)) is not None:
             carried = CarriedRouters(team)
             routes = DataRoutes(team, radio, briefing.channels, name)
@@ -202,16 +203,18 @@ class Casting:
             )
             layers = () if (building := self.environment.building) is None else building.layer_names
             is_real_time = mission.real_time_factor == 1.0 and self.simulator is None
-            ahead_s = FRESH_S if is_real_time else 0.0  # the wall clock leaves a slow team behind
+            ahead_s = FRESH_S if is_real_time else 0.0  # a slowed team falls behind the wall clock
             notary = Notary(mission.team, mission.recording_id, mission.epoch_unix_s, witness, layers, ahead_s)
             voter = self.voters.compose(briefing, allegiance, incarnation, now_s, notary)
             parts = self._with_radios(briefing, name, voter, has_kit=has_kits)
+
         parts += () if equipment is None else equipment.played
         body = body or self._make_body(briefing, name, incarnation, parts)
         if isinstance(body, CheckedAgent):
             device = next(part for part in parts if isinstance(part, Device))
             body.advised = lambda: device.advice
             parts.append(PoseReporter(team.persons[name], briefing.rates, body.intent, now_s))
+
         parts += [] if sensors is None else [sensors.address_book]
         if sources := [one.failed_sensors for one in (body, sensors) if isinstance(one, CheckedDriver | PeerSensors)]:
             if (health := next((part for part in parts if isinstance(part, SensorHealth)), None)) is None:
@@ -230,7 +233,7 @@ class Casting:
         starts_s: Mapping[str, float],
         has_majority: Callable[[], bool],  # noqa: ARG002 - programs pass it
     ) -> dict[str, tuple[Role, PeerBody]]:
-        """Role and body of every peer by name, as :meth:`cast` gives them.
+        """Compose the role and the body of every peer, by name, as :meth:`cast` does.
 
         Args:
             starts_s: the time at which each peer starts.
@@ -256,7 +259,7 @@ class Casting:
 
     def _build_driver(self, choice: DriverChoice, name: str) -> Driver:
         driver = build(choice, name, self._mission.keys)
-        if self.simulator is not None:  # the launcher has seen that all drivers have the method
+        if self.simulator is not None:  # the launcher has checked that all drivers have the method
             cast(SimulatorDriver, driver).follow_simulator(self.simulator)
         return driver
 
@@ -277,7 +280,7 @@ class Casting:
         *,
         has_kit: bool,
     ) -> list[Part]:
-        """The person's device, and the person too if they are simulated. With ``has_kit``, a stand-in is the tag."""
+        """Compose a person's device, and the person too if simulated. With ``has_kit``, the tag is a stand-in."""
         device = Device(
             briefing.team,
             person,
@@ -288,11 +291,13 @@ class Casting:
             is_leaving=lambda: taps.is_leaving,
         )
         parts: list[Part] = [device]
+
         has_radio = person.name in self._mission.drivers or senses(self._mission, person.name, "ranges")
         if has_radio and self._mission.ranging.at_tag and not person.is_robot and (has_kit or not person.simulated):
             parts.append(TagSide(briefing.team, briefing.ranging, person.name, 1.0 / briefing.rates.control_hz))
         if not person.simulated:
             return parts
+
         is_first = incarnation == 0
         return [
             *parts,
@@ -309,17 +314,19 @@ class Casting:
         ]
 
     def _with_radios(self, briefing: Briefing, name: str, voter: VoterParts, *, has_kit: bool) -> list[Part]:
-        """A voter's components, and before its meter and each ranger the simulated radio that it reads."""
+        """Return a voter's components, with a simulated radio inserted before its link meter and each ranger."""
         parts, rangers, meter, reports = voter
         persons = briefing.team.persons
         simulated = [persons[person] for person in rangers if persons[person].simulated]
         if simulated and not briefing.radio.is_relayed:  # else peers know their links by what they hear
             answers = self.truth.teammate_answers(self._mission, name, meter, reports.state)
             parts.insert(parts.index(rangers[simulated[0].name]), answers)
+
         traits = self._mission.person_traits.values()
         is_simulated = any(one.barometer and one.simulated for one in traits) and not self._has_real_barometer(name)
         if name == briefing.team.base and is_simulated:
             parts += self.truth.barometer(self._mission, name, partial(_tell_heights, parts))
+
         before = parts.index(meter)
         parts[before:before] = self.truth.signal_strengths(self._mission, name, meter)
         for person in simulated:
@@ -332,7 +339,7 @@ class Casting:
 
     @property
     def certain_sight(self) -> Environment:
-        """The map in which lines of sight hold wherever bodies are in their margins; the map itself if they are exact.
+        """The map in which lines of sight hold wherever bodies are within their margins; for exact bodies, the map.
 
         Raises:
             NothingLeft: the margin leaves no room at the base station.
@@ -341,7 +348,7 @@ class Casting:
 
     @property
     def sight(self) -> AgentSight:
-        """Where the first person's disc can be, and from where one sees it; for the shared estimate."""
+        """The positions that the first person's disc can have, and from which it is visible; for the estimate."""
         return self.voters.atlas.plan.sight_of(self._mission.tracked_agent.name)
 
     def planner(self) -> DeploymentPlanner:
@@ -355,14 +362,14 @@ class Casting:
         return deployments_of(self.roadmap)
 
     def team_planner(self) -> TeamPlanner:
-        """The planner that answers the leader's requests on the plan. Raises like :meth:`planner`."""
+        """Return the planner that answers the leader's requests on the floor plan. Raises like :meth:`planner`."""
         planner = self.voters.atlas.plan.planner
         planner.prepare()
         return planner
 
 
 def _tell_heights(parts: Sequence[Part], pressure_pa: float, now_s: float) -> None:
-    """Hand a reading of the base station's barometer to its own parts, which do not hear what it publishes."""
+    """Give a reading of the base station's barometer to its own components, which do not receive its messages."""
     for part in parts:
         if isinstance(part, HeightWatch):
             part.note_base(pressure_pa, now_s)

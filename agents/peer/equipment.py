@@ -1,8 +1,9 @@
-"""Which of its sensors a live peer opens, and where stand-ins take the place of its ranging kits.
+"""Decides which sensors a live peer opens, and where stand-ins replace its ranging kits.
 
-No real kit can range a simulated person. So with simulated persons only, each kit is played by a stand-in. That needs
-the true positions, which only a team on one machine shares, and persons who do not announce theirs. Otherwise the kits
-stay closed, and the built-in radio plays. The sensors of the network stay closed while the team is on one machine.
+No real kit can range a simulated person. So if all persons are simulated, a stand-in replaces each kit. Stand-ins need
+the true positions, which only a team on one machine shares, and persons who do not announce their positions. Otherwise
+the kits stay closed, and the built-in radio gives the ranges. The network's sensors stay closed while the team runs on
+one machine.
 """
 
 from __future__ import annotations
@@ -30,17 +31,17 @@ PORTS: Final = "ports"
 """The folder of a run that holds the ports of the stand-ins."""
 
 OF_THE_NETWORK: Final = ("wifi", "batman")
-"""These sensors measure the links between hosts."""
+"""The sensors that measure the links between hosts."""
 
 
 class Equipment:
     """The sensors of a live peer, and the stand-ins behind them. Call :meth:`close` at the end.
 
     Args:
-        mission: has the lines of all sensors.
-        name: of the peer.
-        play: returns what feeds the stand-in of a sensor in a role; None for a router, which has no kit.
-        folder: of the run.
+        mission: has the scenario's entries for all sensors.
+        name: the peer's name.
+        play: returns the component that feeds a sensor's stand-in, given its role; None for a router, which has no kit.
+        folder: the folder of the run.
     """
 
     def __init__(
@@ -52,6 +53,7 @@ class Equipment:
         has_kits = any(one.driver in KITS for lines in mission.sensors.values() for one in lines.values())
         self.plays_kits = has_kits and is_simulated and mission.is_ranged and not mission.meeting
         """Whether stand-ins give the team its ranges, so that the built-in radio is off."""
+
         self.played: list[PlayedKit] = []
         """The components that feed this peer's stand-ins."""
         self._stand_ins: list[StandIn] = []
@@ -64,6 +66,7 @@ class Equipment:
                 self.played.append(kit := play(sensor, role))
                 self._stand_ins.append(StandIn(port, kit.boot, kit.ranges_m, kit.is_plugged, f"{mission.seed}/{name}"))
                 choices[sensor] = structs.replace(choice, options={"port": str(port)})
+
         self.sensors = PeerSensors(mission, name, choices) if choices else None
         self._phone: PhoneInlet | None = None
         if name in mission.person_traits and counts_by_phone(mission, name):
@@ -71,7 +74,7 @@ class Equipment:
             self._phone = PhoneInlet(inlet_address(mission, name), clock.now_s)
 
     def read_steps(self, _position: Point, _now_s: float) -> list[Strides]:
-        """The steps of a real person since the last call, by their phone or their sensor."""
+        """Return the steps of a real person since the last call, from their phone or their sensor."""
         if self._phone is not None:
             return self._phone.take()
         return [] if self.sensors is None else self.sensors.steps.take()

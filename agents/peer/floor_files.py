@@ -41,14 +41,14 @@ def save_floors(
 
 def load_floors(folder: Path, mission: Mission) -> tuple[Environment, Environment | None]:
     """The team's map, and the true floor or None. Raises ValueError if the map is missing, or a file is damaged."""
-    from planning.environment import Environment  # not on a router, which has no map
+    from planning.environment import Environment  # imported late, because a router has no map
 
     true_file = folder / TRUE_FLOOR
     return Environment.load(folder / mission.map_path), Environment.load(true_file) if true_file.exists() else None
 
 
 def load_scenery(folder: Path) -> Scenery:
-    """The things and bystanders, if there are any. Raises ValueError if their file is damaged."""
+    """Load the obstacles and bystanders, if there are any. Raises ValueError if their file is damaged."""
     file = folder / SCENERY
     try:
         return msgspec.json.decode(file.read_bytes(), type=Scenery) if file.exists() else NO_SCENERY

@@ -1,4 +1,4 @@
-"""Measures how late a peer's process wakes for its work, which says whether the host keeps up."""
+"""Measures how late a peer's process wakes for its work. That shows whether the host keeps up."""
 
 from __future__ import annotations
 
@@ -8,17 +8,17 @@ from typing import Final
 from agents.records import Lateness
 
 GATHERED_S: Final = 1.0
-"""Mission time in which wake-ups are gathered for one record."""
+"""Span of mission time whose wake-ups are gathered in one record."""
 
 _DIGITS: Final = 5
-"""Decimal places of a second: the clock's readings take about as long."""
+"""Number of decimal places of a recorded delay. Reading the clock takes about as long as the last place."""
 
 
 class LatenessGauge:
-    """Compares when each wake-up was due with when it came.
+    """Compares the due time of each wake-up with its actual time.
 
     Args:
-        record: keeps a record of this mission time.
+        record: stores a record with its mission time.
     """
 
     def __init__(self, record: Callable[[float, Lateness], None]) -> None:

@@ -1,9 +1,9 @@
-"""Mission time on a host that follows another host's clock, in a file that all of its peers map.
+"""Mission time on a host that follows another host's clock, in a file that all peers of the host map into memory.
 
-One process writes (:mod:`launcher.run.live.guest_team`): what mission time was at a moment of this host's own clock,
-and by how much it has been corrected since. Corrections are made by running a little fast or slow, so that time never
-steps and never runs back. Nobody writes while the other host is out of reach; time then goes on at the pace of this
-one.
+One process writes the file (:mod:`launcher.run.live.guest_team`). It stores the mission time at one moment of this
+host's own clock, and the correction since that moment. A correction slews the clock: it runs a little fast or slow, so
+time never jumps and never runs back. Nothing is written while the other host is out of reach. Time then goes on at the
+rate of this host's clock.
 """
 
 from __future__ import annotations
@@ -17,21 +17,23 @@ LED_CLOCK: Final = "clock"
 """Name of the file in the folder of a run."""
 
 HASTE: Final = 0.01
-"""The most by which corrections make time faster or slower; elections allow for 0.05 (docs/design/election.md)."""
+"""Greatest share by which a correction makes time faster or slower. Elections allow for 0.05
+(docs/design/election.md)."""
 
 SOFTLY_S: Final = 2.0
 """Least time that a correction takes."""
 
 _SPAN: Final = struct.Struct("<dddd")
-"""Own clock and mission time when it began; pace of the correction and how long it goes on."""
+"""One correction: the host's own clock and the mission time at its start, its slew rate, and its duration."""
 
 
 class LedClock:
     """Mission time by this host's own clock.
 
     Args:
-        file: of the clock.
-        begins: own clock and mission time to begin with, seconds; None: the file is there, and is only read.
+        file: the clock's file.
+        begins: the host's own clock and the mission time at the start, seconds. None: the file exists, and is only
+            read.
 
     Raises:
         OSError: the file cannot be written, or read.
@@ -52,12 +54,12 @@ class LedClock:
         return float(mission_s + gone_s + pace * min(max(gone_s, 0.0), for_s))
 
     def lead(self, own_s: float, right_s: float) -> float:
-        """Correct the clock from ``own_s``, now, on. Return how far it was behind the right mission time, seconds."""
+        """Correct the clock from the present time ``own_s`` on. Return how far it was behind ``right_s``, seconds."""
         now_s = self.mission_s(own_s)
         behind_s = right_s - now_s
         for_s = max(SOFTLY_S, abs(behind_s) / HASTE)
         other = 1 - self._cells[0]
-        # Readers look at the span that they have been pointed to; this one is not theirs until the last line.
+        # The first byte tells readers which span to use. They do not see this span until that byte changes.
         _SPAN.pack_into(self._cells, 1 + other * _SPAN.size, own_s, now_s, behind_s / for_s, for_s)
         self._cells[0] = other
         return behind_s

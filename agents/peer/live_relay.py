@@ -1,4 +1,4 @@
-"""The relay of a live peer. A thread of its own passes frames on, so that others never wait for this peer's mind."""
+"""The relay of a live peer. It forwards frames in its own thread, so that other peers never wait for this role."""
 
 from __future__ import annotations
 
@@ -29,14 +29,14 @@ if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
 
 MOST_WAITING: Final = 2048
-"""Most datagrams that wait to be read."""
+"""Greatest number of datagrams that wait to be read."""
 
 LOOK_S: Final = 0.2
-"""Time between two looks at the sessions, and at what programs subscribe to."""
+"""Time between two checks of the sessions, and of the programs' subscriptions."""
 
 SWITCH_S: Final = 0.0005
-"""Time after which a mind that thinks hands the interpreter over. The relay gives it up in each call of a library,
-several times for each frame, and would fall behind if it had to wait Python's usual 5 ms each time."""
+"""Time after which a busy role hands over the interpreter lock. The relay releases the lock in each call of a library,
+several times for each frame. It would fall behind if it had to wait Python's usual 5 ms each time."""
 
 COUNTED_S: Final = 1.0
 """Time between two records of what the peer has sent."""
@@ -45,19 +45,19 @@ COUNTED_S: Final = 1.0
 class LiveRelay:
     """A :class:`~protocol.relaying.relaying_bus.RelayingBus` over datagrams, for several threads.
 
-    Whichever thread gives it work also sends what is due then. The mind does so with :meth:`wake`, after it has said
-    all that it has to say, so its messages share their frames.
+    The thread that gives it work also sends whatever is due then. The role's thread does so with :meth:`wake`, after
+    it has published all its messages, so these messages share frames.
 
     Args:
-        mission: whose peers relay.
-        incarnation: of this process.
+        mission: a mission whose peers relay.
+        incarnation: the incarnation of this process.
         programs: the peer's bus, to which programs attach.
-        role: the peer's mind.
-        deliver: takes what arrives for the mind, in any thread.
-        now: mission time, seconds.
-        record: puts a record of the peer into the recording, in any thread.
-        identity: of a team with keys.
-        passes: says whether a datagram of this neighbour gets through the radio and the faults that are simulated.
+        role: the peer's role.
+        deliver: takes the events for the role. Any thread may call it.
+        now: returns the mission time, seconds.
+        record: puts a record of the peer into the recording. Any thread may call it.
+        identity: the peer's credentials; None in a team without keys.
+        passes: says whether a datagram of this neighbour gets through the simulated radio and faults.
         wait_s: turns a span of mission time into the real seconds to wait for it.
         right_of_way: pauses the peer's computations while the thread passes frames on.
 
@@ -90,12 +90,19 @@ class LiveRelay:
         self._is_open = True
         self._wait_s = wait_s
         self._deliver = deliver
-        self._news = deque[BusEvent]()
+        self._events = deque[BusEvent]()
         self._right_of_way = right_of_way or RightOfWay()
         sys.setswitchinterval(SWITCH_S)
+
         self._arrivals: SimpleQueue[bytes] = SimpleQueue()
         self._datagrams = Datagrams(
-            mission.team, name, self._endpoints, self._arrive, identity, self._warn, self._note_stop
+            mission.team,
+            name,
+            self._endpoints,
+            deliver=self._arrive,
+            identity=identity,
+            blocked=self._warn,
+            stopped=self._note_stop,
         )
         self._below = _Below(programs, self._datagrams)
         bus = pass_on(
@@ -104,7 +111,7 @@ class LiveRelay:
             incarnation,
             self._below,
             kinds=role.hears,
-            deliver=self._news.append,
+            deliver=self._events.append,
             now=now,
             record=record,
             seals=identity,
@@ -113,33 +120,34 @@ class LiveRelay:
         assert bus is not None
         self._bus = bus
         self.reached = bus.reached
-        self._looks_s = -math.inf
-        self._counts_s = now() + COUNTED_S
+
+        self._next_check_s = -math.inf
+        self._next_count_s = now() + COUNTED_S
         self._was_ad_hoc = bus.is_ad_hoc
         self._sleeps_s = -math.inf
-        """Until when the thread sleeps if nothing arrives."""
+        """The mission time until which the thread sleeps if nothing arrives."""
         self._thread = threading.Thread(target=self._serve, name="relay", daemon=True)
         self._thread.start()
 
     @property
     def next_s(self) -> float:
-        """When to :meth:`wake`: at once if something is due before the thread wakes, and otherwise never."""
+        """The time to call :meth:`wake`: at once if something is due before the thread wakes, and otherwise never."""
         return -math.inf if self._bus.next_s < self._sleeps_s else math.inf
 
     @property
     def neighbours(self) -> tuple[str, ...]:
-        """As :attr:`RelayingBus.neighbours`."""
+        """The peers that this one hears directly (:attr:`RelayingBus.neighbours`)."""
         with self._lock:
             return self._bus.neighbours
 
     @property
     def delivery(self) -> Mapping[str, float] | None:
-        """As :attr:`RelayingBus.delivery`."""
+        """The share of each neighbour's messages that arrive (:attr:`RelayingBus.delivery`)."""
         with self._lock:
             return self._bus.delivery
 
     def give_data_to(self, arrive: Callable[[bytes, tuple[str, ...]], None]) -> None:
-        """Name who takes users' data: a packet, and the peers that have passed it on. It must return at once."""
+        """Set the receiver of users' data. It gets a packet and the peers that forwarded it, and must not block."""
 
         def take(data: DataArrived) -> None:
             arrive(*data)
@@ -210,30 +218,30 @@ class LiveRelay:
     def _turn(self, arrived: Collection[bytes]) -> None:
         bus = self._bus
         names = self._bus.relay.members.names
-        wants = self._programs.subscribed_kinds() if self._now() >= self._looks_s else None
+        wants = self._programs.subscribed_kinds() if self._now() >= self._next_check_s else None
         with self._lock:
             for datagram in arrived:
                 if len(datagram) > 1 and datagram[1] < len(names) and self._passes(names[datagram[1]]):
                     bus.hear(datagram)
             now_s = self._now()
             if wants is not None:
-                self._looks_s = now_s + LOOK_S
+                self._next_check_s = now_s + LOOK_S
                 bus.relay.want(wants, now_s)
                 self._datagrams.look(bus.relay.neighbourhood.unanswering(now_s))
-                self._tell(now_s)
+                self._record_status(now_s)
             if now_s >= bus.next_s:
                 bus.wake()
             self._sleeps_s = bus.next_s
             self._hand_over()
 
     def _hand_over(self) -> None:
-        """Give the mind its news last of all, since it takes the interpreter as soon as it wakes."""
-        while self._news:
-            self._deliver(self._news.popleft())
+        """Deliver the role's events. This comes last, because the role takes the interpreter lock when it wakes."""
+        while self._events:
+            self._deliver(self._events.popleft())
 
-    def _tell(self, now_s: float) -> None:
-        if now_s >= self._counts_s:
-            self._counts_s = now_s + COUNTED_S
+    def _record_status(self, now_s: float) -> None:
+        if now_s >= self._next_count_s:
+            self._next_count_s = now_s + COUNTED_S
             below = self._below
             self._record(
                 now_s, ChannelUse(frames=below.frames, length_bytes=below.length_bytes, is_full=self._bus.is_full)
@@ -255,7 +263,7 @@ class LiveRelay:
 
 
 class _Below:
-    """Sends frames as datagrams, and all else to programs."""
+    """Sends frames as datagrams, and everything else to programs."""
 
     def __init__(self, programs: ZenohBus, datagrams: Datagrams) -> None:
         self.frames = self.length_bytes = 0

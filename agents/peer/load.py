@@ -1,4 +1,4 @@
-"""Measures which share of its time a peer's control loop is at work.
+"""Measures the share of the time for which a peer's control loop is busy.
 
 A slow processor, a quota and other programs all raise that share. The rest of the time is the headroom for leading.
 """
@@ -26,5 +26,5 @@ class LoadGauge:
         self._all = 1.0 - (1.0 - self._all) * asleep * at_work
 
     def share(self) -> float | None:
-        """From 0 to 1; None before any time has passed."""
+        """Return the busy share of the time, from 0 to 1; None before any time has passed."""
         return self._busy / self._all if self._all > 0.0 else None

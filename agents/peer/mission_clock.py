@@ -1,13 +1,13 @@
-"""One clock of a machine for all processes of a run: mission time, which no step of the wall clock changes.
+"""The mission time that all processes of a run on one machine share. No step of the wall clock changes it.
 
-The wall clock is read once, by the first process of the run on a machine. It notes in the run's folder what the clock
-that counts from the machine's start showed when mission time began. All others read that note. So peers that start
-after the wall clock was set, by NTP or by hand, have the same mission time as those before.
+The first process of the run on a machine reads the wall clock once. It writes a note into the run's folder: the reading
+of the machine's boot clock at mission time zero. All other processes read that note. So a peer that starts after the
+wall clock was set, by NTP or by hand, has the same mission time as earlier peers.
 
-A machine that takes part in another one's run follows that one's clock instead (:mod:`agents.peer.led_clock`). So all
-times that peers send are comparable as they are, and nobody converts any.
+A machine that takes part in another machine's run follows that machine's clock instead (:mod:`agents.peer.led_clock`).
+So all times in messages are comparable, and no peer converts any.
 
-The clock goes on while the machine is suspended, as leases require (docs/design/election.md). That of a simulated team
+The clock goes on while the machine is suspended, as leases require (docs/design/election.md). A simulated team's clock
 may run more slowly than real time, or follow a simulator (:mod:`agents.hardware.simulator_clock`).
 """
 
@@ -24,13 +24,13 @@ from agents.hardware.simulator_clock import SIMULATOR_CLOCK, SimulatorClock
 from agents.peer.led_clock import LED_CLOCK, LedClock
 
 CLOCKS: Final = "clocks"
-"""Folder in that of a run, with a note for each machine and each of its starts."""
+"""The subfolder of a run that holds a note for each boot of each machine."""
 
 STEP_S: Final = 0.1
-"""Smaller changes of the wall clock between two looks are none: NTP makes it faster or slower all the time."""
+"""Least change of the wall clock between two checks that counts as a step. NTP makes smaller changes all the time."""
 
-_HASTE_S: Final = 0.01
-"""A process that was interrupted for longer between reading two clocks cannot compare them."""
+_LONGEST_READING_S: Final = 0.01
+"""Longest interruption between reading two clocks after which their readings can still be compared."""
 
 
 class MissionClock:
@@ -50,7 +50,7 @@ class MissionClock:
         """The source of mission time if the run follows a simulator; else None."""
         began_s = since_start_s() - (time.time() - epoch_unix_s)
         if self._led is None:
-            with contextlib.suppress(OSError):  # whoever cannot write or read the note has a clock of its own
+            with contextlib.suppress(OSError):  # a process that cannot write or read the note keeps its own clock
                 began_s = _share(run / CLOCKS / _machine(), began_s)
         self._began_s = began_s
         self._ahead_s = self._wall_ahead_s()
@@ -65,7 +65,7 @@ class MissionClock:
         return own_s - self._began_s if self._led is None else self._led.mission_s(own_s)
 
     def wait_s(self, span_s: float) -> float:
-        """Real seconds to wait for ``span_s`` of mission time. Look at the clock afterwards: less may have passed."""
+        """Return the real seconds to wait for ``span_s`` of mission time. Less may pass, so read the clock again."""
         return span_s / self._factor if self.simulator is None else self.simulator.wait_s(span_s)
 
     async def sleep(self, span_s: float) -> None:
@@ -76,7 +76,7 @@ class MissionClock:
 
     @property
     def began_s(self) -> float:
-        """When mission time began, by the clock that counts from the start of a machine that leads its own run."""
+        """The boot clock's reading at mission time zero, on a machine that leads its own run."""
         return self._began_s
 
     def unix_s(self) -> float:
@@ -84,7 +84,7 @@ class MissionClock:
         return self._epoch_unix_s + self.now_s()
 
     def wall_s(self) -> float:
-        """What the wall clock would show had nobody set it since the run began, seconds since 1970."""
+        """Return what the wall clock would show if it had not been set since the run began; seconds since 1970."""
         return self._epoch_unix_s + self.real_s()
 
     def find_step_s(self) -> float:
@@ -97,28 +97,28 @@ class MissionClock:
         return ahead_s - before_s if before_s is not None and abs(ahead_s - before_s) > STEP_S else 0.0
 
     def _wall_ahead_s(self) -> float | None:
-        """By how much the wall clock is ahead of this one; None if the process was interrupted meanwhile."""
+        """Return how far the wall clock is ahead of this clock; None if the process was interrupted meanwhile."""
         before_s = self.wall_s()
         wall_s = time.time()
         after_s = self.wall_s()
-        return wall_s - before_s if after_s - before_s < _HASTE_S else None
+        return wall_s - before_s if after_s - before_s < _LONGEST_READING_S else None
 
 
 def since_start_s() -> float:
-    """Seconds since this machine was started, by the clock that nobody sets."""
+    """Return the seconds since this machine booted, by the boot clock, which cannot be set."""
     return time.clock_gettime(time.CLOCK_BOOTTIME)
 
 
 def _machine() -> str:
-    """Names this machine and its present start."""
+    """Return an identifier of this machine and its present boot."""
     return Path("/proc/sys/kernel/random/boot_id").read_text(encoding="ascii").strip()
 
 
 def _share(note: Path, began_s: float) -> float:
-    """Write the note unless somebody has; return what it says. Raises OSError."""
+    """Write the note unless another process has written it, and return the time in it. Raises OSError."""
     if not note.exists():
         note.parent.mkdir(exist_ok=True)
         mine = note.with_name(f".{note.name}.{os.getpid()}")
         mine.write_text(repr(began_s), encoding="ascii")
-        mine.replace(note)  # of two that write at the same time, both are right
+        mine.replace(note)  # if two processes write at the same time, both values are right
     return float(note.read_text(encoding="ascii"))

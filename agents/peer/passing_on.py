@@ -1,4 +1,4 @@
-"""Joins a peer to a team whose radio does not reach everybody, and where peers pass on what others need."""
+"""Joins a peer to a team whose radio does not reach everybody, so that peers forward each other's messages."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from protocol.relaying.relaying_bus import HEARD_KINDS, Neighbours, RelayingBus
 
 
 def heard_kinds(mission: Mission, kinds: Collection[str]) -> Collection[str]:
-    """What a peer's link to the network has to deliver, if its role listens to these kinds."""
+    """Return the kinds of messages that a peer's network link has to deliver, if its role receives ``kinds``."""
     return HEARD_KINDS if mission.is_relayed else kinds
 
 
@@ -35,29 +35,31 @@ def pass_on(
     decode: Callable[[bytes], Opened | None] | None = None,
     role: Role | None = None,
 ) -> RelayingBus | None:
-    """The bus of a peer's role over the one that reaches its neighbours; None if that one reaches everybody.
+    """Return a relaying bus for a peer's role, on top of ``below``; None if ``below`` reaches all peers by itself.
 
     Args:
-        mission: says what the radio is like.
-        name: of the peer.
-        incarnation: of its process.
-        below: delivers :func:`heard_kinds`.
-        kinds: to which the role listens.
-        deliver: takes what arrives for the role.
+        mission: describes the radio.
+        name: the peer's name.
+        incarnation: the incarnation of the peer's process.
+        below: the bus that reaches the neighbours. It delivers :func:`heard_kinds`.
+        kinds: the kinds of messages that the role receives.
+        deliver: takes the events for the role.
         now: the peer's own clock, seconds.
         record: puts a record of the peer into the recording.
-        seals: of a team with keys.
+        seals: authenticate messages and frames; None in a team without keys.
         decode: unpacks a message; in simulation a cached version that all peers share.
-        role: the peer's mind, which knows who needs all its states; None: everybody does.
+        role: the peer's role, which knows the peers that need all its states; None: all peers need them.
     """
     if not mission.is_relayed:
         return None
+
     team = mission.team
     names = [entry.name for entry in mission.processes]
     members = Members(team, names, name, mission.base_station.name, mission.person_traits, mission.router_traits)
     link_keys = Checksums(team, name, incarnation) if seals is None else seals.frame_keys(team)
     close = next((part for part in getattr(role, "parts", ()) if isinstance(part, ClosePeers)), None)
     network = mission.network_kind if mission.meeting else "ad-hoc"
+
     relay = Relay(
         members,
         incarnation,

@@ -26,15 +26,15 @@ if TYPE_CHECKING:
     from protocol.buses.inbox import Inbox
 
 RECORDS_WAIT_S: Final = 0.5
-"""Longest time that records wait on a host that is always behind."""
+"""Longest time for which records wait to be written, on a host that is always behind."""
 
 
 class LaterRecords:
     """Keeps a peer's records until it has time to write them. Log lines go to its log file at once.
 
     Args:
-        recorder: writes them.
-        name: of the peer.
+        recorder: writes the records.
+        name: the peer's name.
     """
 
     def __init__(self, recorder: Recorder, name: str) -> None:
@@ -43,7 +43,7 @@ class LaterRecords:
         self._waiting: deque[tuple[float, AnyRecord]] = deque()
 
     def record(self, time_s: float, what: AnyRecord) -> None:
-        """Keep a record of this mission time. Any thread."""
+        """Keep a record of this mission time. Any thread may call this."""
         self._waiting.append((time_s, what))
         if isinstance(what, LogLine | Mishap):
             level = what.level if isinstance(what, LogLine) else "warning"
@@ -54,7 +54,7 @@ class LaterRecords:
         return bool(self._waiting) and now_s > self._waiting[0][0] + RECORDS_WAIT_S
 
     def write(self) -> None:
-        """Write all that wait."""
+        """Write all waiting records."""
         for _ in range(len(self._waiting)):
             time_s, what = self._waiting.popleft()
             self._recorder.record(time_s, self._name, what)
@@ -64,17 +64,17 @@ class PeerLoop:
     """Feeds the shell of one peer, all from one thread.
 
     Args:
-        shell: has been started.
-        relaying: passes messages on; None if the radio reaches everybody. A live relay fills the inbox itself, and any
-            other takes the events of the bus from there.
-        inbox: gets the events of the bus, and those of other threads.
-        records: of the shell.
-        now: mission time, seconds.
+        shell: the peer's shell, which has been started.
+        relaying: forwards messages; None if the radio reaches everybody. A live relay fills the inbox itself. Any other
+            relay takes the bus's events from the inbox.
+        inbox: gets the events of the bus and of other threads.
+        records: the shell's records.
+        now: returns the mission time, seconds.
         wake: wakes the shell.
         factor: seconds of mission time in a second.
-        wait_s: turns a span of mission time into the real seconds to wait for it; None: ``factor`` does.
+        wait_s: turns a span of mission time into the real seconds to wait for it; None: divide by ``factor``.
         right_of_way: pauses the peer's computations while the loop works.
-        load: is told for how long the loop sleeps and works.
+        load: measures for how long the loop sleeps and works.
     """
 
     def __init__(
@@ -102,7 +102,7 @@ class PeerLoop:
         self._wake = wake
         self._gauge = LatenessGauge(records.record)
         self._put_off_s: float | None = None
-        """When the wake-up was due that the last turn has put off for the records."""
+        """The due time of a wake-up that the last turn has postponed in order to write records."""
 
     def turn(self, poll: Callable[[], None], longest_s: float, ends: Callable[[], bool]) -> None:
         """Sleep until something is due, but ``longest_s`` at most; then ``poll`` the bus, and do what is due."""
@@ -118,9 +118,10 @@ class PeerLoop:
         shell = self._shell
         relaying = self._relaying
         now = self._now
-        asked_s = shell.wake_at_s  # each message moves a time that has passed to the present
+        asked_s = shell.wake_at_s  # read first, because each message moves a past wake-up time to the present
         put_off_s = self._put_off_s
         self._put_off_s = None
+
         for event in events:
             if ends():
                 return
@@ -132,13 +133,15 @@ class PeerLoop:
                 shell.called(event.person)
             else:
                 (relaying if isinstance(relaying, RelayingBus) else shell).take(event)
-        self._relay()  # before the mind thinks: others wait for its answers
+        self._relay()  # before the role computes, because other peers wait for its answers
+
         if put_off_s is not None:
             asked_s = put_off_s
         elif self._records.are_overdue(now()):
             self._put_off_s = asked_s
             self._records.write()
             return  # votes wait for either the records or a wake-up, but not for both
+
         if (woke_s := now()) >= shell.wake_at_s:
             self._gauge.woke(min(asked_s, shell.wake_at_s), woke_s)
             self._wake()

@@ -1,7 +1,7 @@
-"""All sensors of one peer: names the other end of each reading, and adds the readings to what its body says.
+"""Polls all sensors of one peer, identifies the other end of each reading, and adds the readings to the body's.
 
-Sensors of the same name belong together, whoever carries them. The scenario's lines for that name say which address is
-whose, and how high each antenna is.
+Sensors of the same name belong together, whoever carries them. The scenario's entries for that name give each carrier's
+address, and the height of each antenna.
 """
 
 from __future__ import annotations
@@ -30,26 +30,26 @@ from agents.slant import horizontal
 from protocol.messages import Point
 
 LOOKS_EVERY_S: Final = 0.05
-"""The least time between two looks at the sensors."""
+"""Least time between two polls of the sensors."""
 
 WAITS_S: Final = 0.03
-"""Longest time that a peer waits for a ranging radio or an IMU. A later answer counts at its next look."""
+"""Longest time that a peer waits for a ranging radio or an IMU. A later answer is used at the next poll."""
 
 STALE_S: Final = 0.3
-"""An older range is not used. The team's estimate allows for this age."""
+"""Greatest age of a range that is used. The team's estimate allows for this age."""
 
 LATE_IN_A_ROW: Final = 3
-"""Number of successive looks with only stale ranges after which that is reported."""
+"""Number of successive polls with only stale ranges after which the sensor is reported."""
 
 FRESH_S: Final = 1.0
-"""Older signals, neighbours and pressures are dropped."""
+"""Greatest age of the signal strengths, neighbours and pressures that are used."""
 
-SILENT_S: Final = 8.0
+READING_TIMEOUT_S: Final = 8.0
 """Time without a reading after which a barometer or an IMU is reported."""
 
 
 class Sensed(NamedTuple):
-    """What a peer's body and sensors say together."""
+    """The combined readings of a peer's body and sensors."""
 
     woken: Woken
     ranges: Sequence[Ranged]
@@ -57,7 +57,7 @@ class Sensed(NamedTuple):
 
 
 def sensor_team(mission: Mission, sensor: str) -> SensorTeam:
-    """What the sensors of this name may know of their team."""
+    """Return the description of the team that the sensors of this name get."""
     lines = {peer: own[sensor] for peer, own in mission.sensors.items() if sensor in own}
     return SensorTeam(
         radios=tuple(entry.name for entry in (mission.base_station, *mission.robots)),
@@ -75,7 +75,7 @@ def senses(mission: Mission, peer: str, method: str) -> bool:
 
 
 def counts_by_phone(mission: Mission, person: str) -> bool:
-    """Whether a person's steps come from the phone's page. A sensor's go first."""
+    """Whether a person's steps come from the phone's page. A motion sensor takes precedence over the phone."""
     traits = mission.person_traits[person]
     return traits.steps and not traits.simulated and not senses(mission, person, "motion")
 
@@ -94,8 +94,8 @@ class PeerSensors:
     """The sensors of a live peer.
 
     Args:
-        mission: has the lines of all peers' sensors.
-        name: of this peer.
+        mission: has the scenario's entries for all peers' sensors.
+        name: this peer's name.
         choices: name → each sensor that is to be opened.
     """
 
@@ -109,15 +109,16 @@ class PeerSensors:
             for sensor, line in lines.items()
             if line.address and sensor in choices and peer != name
         }
-        """Each name and address, in lower case, by which a sensor may mean another peer → that peer."""
+        """Each name and address, in lower case, by which a sensor may identify another peer → that peer."""
         self._addressed = {
             sensor: [peer for peer in briefing.team.peers if peer != name and sensor in mission.sensors.get(peer, {})]
             for sensor, one in choices.items()
             if offers(load_sensor(one), "addresses")
         }
-        """Each sensor that knows its own addresses → the other peers that carry one."""
+        """Each sensor that knows its own addresses → the other peers that carry such a sensor."""
         self.address_book = AddressBook(name, self._addressed)
-        """The component that exchanges these addresses."""
+        """The component that exchanges the sensors' addresses with other peers."""
+
         self._name = name
         self._team = briefing.team
         self._lines = mission.sensors
@@ -127,39 +128,43 @@ class PeerSensors:
         }
         self._troubles = {sensor: Troubles(name, f"sensor {sensor}") for sensor in choices}
         self._checkpoint = RangeCheckpoint(briefing.team, briefing.ranging, name)
+
         self._is_tag = name in briefing.team.persons
         self._locates = self._is_tag == briefing.ranging.at_tag
-        """Whether ranges between a person and a radio count at this end. Some kits give them at both."""
+        """Whether this end of a range between a person and a radio uses that range. Some kits report at both ends."""
         self._speed_m_s = 0.0 if self._is_tag else briefing.team.speed_of(name)
         self._bound_m = briefing.team.traits_of(name).range_bound_m
         self._longer_m = briefing.ranging.longer_m
+
         self._latest: dict[str, Readings] = {}
         self._late: dict[str, int] = {}
-        self._looked_s = -LOOKS_EVERY_S
+        self._polled_s = -LOOKS_EVERY_S
         self._by_driver_s: dict[str, float] = {}
-        """When the body's driver has last ranged each peer. Both together would exceed the team's rate."""
+        """Peer → the time at which the body's driver last ranged it. Driver and sensor together would exceed the team's
+        rate."""
         self._pressure: tuple[float, float] | None = None
-        """The newest pressure that nobody has taken, and its time."""
+        """The newest unread pressure, and its time."""
         self._pressure_s: dict[str, float] = {}
-        """When each barometer has last given a reading."""
+        """Barometer → the time of its last reading."""
+
         is_walker = name in briefing.team.persons and not briefing.team.persons[name].simulated
         imus = [sensor for sensor, one in choices.items() if is_walker and offers(load_sensor(one), "motion")]
         self._motion_s = dict.fromkeys(imus, monotonic())
-        """When each IMU of a real person has last given a reading."""
+        """IMU of a real person → the time of its last reading."""
         self.steps = StepCounter()
-        """Finds the steps in these readings."""
+        """Finds the steps in the IMUs' readings."""
 
     def add_to(self, woken: Woken, ranges: Sequence[Ranged], now_s: float) -> Sensed:
-        """Look at the sensors, and add their readings to those of the body. The body's own answers go first.
+        """Poll the sensors, and add their readings to the body's. The body's own readings take precedence.
 
         Args:
-            woken: what the body says.
-            ranges: that its driver has measured.
+            woken: the body's readings.
+            ranges: the ranges that the body's driver has measured.
             now_s: mission time.
         """
         self._by_driver_s |= {one.to: now_s for one in ranges}
-        if monotonic() >= self._looked_s + LOOKS_EVERY_S:
-            measured = [one for sensor in self._look(now_s) for one in self._level(sensor, woken.position, now_s)]
+        if monotonic() >= self._polled_s + LOOKS_EVERY_S:
+            measured = [one for sensor in self._poll(now_s) for one in self._level(sensor, woken.position, now_s)]
             measured.sort(key=lambda one: -one.age_s)
             newest = [] if woken.lost else [*{one.to: one for one in measured}.values()]
             ranges = [*ranges, *self._checkpoint.check(newest, woken.position, now_s)[0]]
@@ -173,7 +178,7 @@ class PeerSensors:
         return pressure[0] if pressure is not None and monotonic() <= pressure[1] + FRESH_S else None
 
     def failed_sensors(self) -> dict[str, str]:
-        """The name of each sensor that keeps failing → what is wrong."""
+        """Return the name of each sensor that keeps failing → a description of its fault."""
         return {name: text for name, troubles in self._troubles.items() if (text := troubles.lasting("sensor"))}
 
     def close(self) -> None:
@@ -181,9 +186,9 @@ class PeerSensors:
         for sensor in self._sensors.values():
             sensor.close()
 
-    def _look(self, now_s: float) -> Iterator[str]:
+    def _poll(self, now_s: float) -> Iterator[str]:
         """Ask all sensors, and yield the names of those that have answered."""
-        self._looked_s = monotonic()
+        self._polled_s = monotonic()
         for sensor in self._sensors.values():
             sensor.ask(self.chosen())
         for name, sensor in self._sensors.items():
@@ -196,37 +201,38 @@ class PeerSensors:
                 yield name
 
     def _lateness(self, sensor: str) -> str:
-        """Say what is wrong if a sensor's ranges have been too old in many looks in a row."""
+        """Return a fault's text if a sensor's ranges have been too old in several successive polls; else empty."""
         readings = self._latest[sensor]
         if not readings.ranges:
             return ""
         is_late = min(one.age_s for one in readings.ranges) + monotonic() - readings.at_s > STALE_S
-        self._late[sensor] = is_late * (self._late.get(sensor, 0) + 1)
+        self._late[sensor] = self._late.get(sensor, 0) + 1 if is_late else 0
         late = f"its ranges arrive more than {STALE_S:g} s late, and are ignored; lower the load of this host"
         return late if self._late[sensor] >= LATE_IN_A_ROW else ""
 
     def _take_pressure(self, sensor: str) -> str:
-        """Keep a sensor's pressure. Say what is wrong if it has stopped giving any."""
+        """Store a sensor's pressure. Return a fault's text if the sensor has stopped giving pressures; else empty."""
         readings = self._latest[sensor]
         if readings.pressure_pa is not None:
             self._pressure = (readings.pressure_pa, readings.at_s)
             self._pressure_s[sensor] = readings.at_s
-        is_silent = readings.at_s > self._pressure_s.get(sensor, readings.at_s) + SILENT_S
+        is_silent = readings.at_s > self._pressure_s.get(sensor, readings.at_s) + READING_TIMEOUT_S
         return "air_pressure() gives no more readings; check the barometer" if is_silent else ""
 
     def _take_motion(self, sensor: str, now_s: float) -> str:
-        """Count the steps in an IMU's readings. Say what is wrong if it gives none."""
+        """Count the steps in an IMU's readings. Return a fault's text if it gives no readings; else empty."""
         if sensor not in self._motion_s:
             return ""
         readings = self._latest[sensor]
         if readings.motion:
-            self._motion_s[sensor], arrived_s = readings.at_s, now_s - (monotonic() - readings.at_s)
+            self._motion_s[sensor] = readings.at_s
+            arrived_s = now_s - (monotonic() - readings.at_s)
             self.steps.feed(sensor, readings.motion[-1].time_s, readings.motion, arrived_s)
-        is_silent = readings.at_s > self._motion_s[sensor] + SILENT_S
+        is_silent = readings.at_s > self._motion_s[sensor] + READING_TIMEOUT_S
         return "motion() gives no readings, so no steps are counted; check the IMU" if is_silent else ""
 
     def _level(self, sensor: str, place: Point, now_s: float) -> Iterator[Ranged]:
-        """The usable ranges of a sensor's last look, along the floor and from the body's present place."""
+        """Yield the usable ranges of a sensor's last poll, as horizontal ranges from the body's present position."""
         readings = self._latest[sensor]
         own = self._lines[self._name][sensor]
         for slant in readings.ranges:
@@ -237,21 +243,29 @@ class PeerSensors:
                 continue
             if not self._is_wanted(to) or now_s < self._by_driver_s.get(to, -FRESH_S) + FRESH_S:
                 continue
+
             slant_m = max(slant.range_m - own.offset_m - line.offset_m, 0.0)
             heights_m = (line.height_m, own.height_m) if self._is_tag else (own.height_m, line.height_m)
             level = horizontal(slant_m, max(slant.bound_m, self._bound_m), *heights_m, self._longer_m)
-            yield Ranged(place, level.range_m, level.bound_m + self._speed_m_s * age_s, to, age_s, level.slant)
+            yield Ranged(
+                anchor=place,
+                range_m=level.range_m,
+                bound_m=level.bound_m + self._speed_m_s * age_s,
+                to=to,
+                age_s=age_s,
+                slant=level.slant,
+            )
 
     def _is_wanted(self, to: str) -> bool:
         """Whether the team uses this peer's range to another. Ranges between two radios show their errors."""
         return self._locates if self._is_tag != (to in self._team.persons) else not self._is_tag
 
     def _owners(self, sensor: str) -> Mapping[str, str]:
-        """Each name and address by which a sensor may mean another peer → that peer."""
+        """Return each name and address by which a sensor may identify another peer → that peer."""
         return {**self.address_book.owners(sensor), **self.owners}
 
     def _judge_links(self, sensor: str, neighbours: Mapping[str, float]) -> dict[str, float]:
-        """Peer → delivery. A peer whose address is not known yet may well be among the neighbours, and is left out."""
+        """Return peer → delivery ratio. A peer whose address is unknown may be a neighbour, so it is left out."""
         owners = self._owners(sensor)
         known = {*self._team.peers} - {self._name}
         if sensor in self._addressed:

@@ -34,24 +34,25 @@ from agents.tracking.tracker import AnnouncedTracker, RangedTracker
 from protocol.messages import Point
 
 FRESH_S: Final = 1.5
-"""An older position does not tell whether the person walks."""
+"""Greatest age of a position that still shows whether the person walks."""
 
 
 class PersonSenses:
     """Holds the components with which one voter locates and tracks one person.
 
-    They listen to a person who announces, and range any other. Without a ranging kit, only steps give a position.
+    The components receive the positions of a person who announces, and range any other person. Without a ranging kit,
+    only steps give a position.
 
     Args:
-        briefing: of the mission.
-        person: whom they follow.
-        name: of this voter.
-        tables: returns those of the present map.
-        reports: the latest reports of the others.
-        incarnation: of this process.
+        briefing: the mission's briefing.
+        person: the person to follow.
+        name: this voter's name.
+        tables: returns the tables of the present map.
+        reports: the latest reports of the other peers.
+        incarnation: the incarnation of this process.
         now_s: the present time.
-        is_calm: tells at a mission time whether messages have lately all arrived.
-        leads: says whether this voter leads or acts.
+        is_calm: tells at a mission time whether all recent messages have arrived.
+        leads: says whether this voter is the elected or an acting leader.
     """
 
     def __init__(
@@ -73,6 +74,7 @@ class PersonSenses:
         self._reports = reports
         team = briefing.team
         ranging = briefing.ranging
+
         self.estimate: SharedEstimate | None = None
         self.ranger: Ranger | None = None
         self.source: SharedEstimate | AnnouncedPlace
@@ -84,6 +86,7 @@ class PersonSenses:
         """The components that take events, in their order."""
         self.height: HeightWatch | None = None
         self.lying = LyingWatch(person, team.robots.get(name), self._last_position, tables().world.free.space)
+
         building = tables().world.free.building
         estimate: SharedEstimate | None = None
         if person.announces or not person.is_located:
@@ -92,7 +95,9 @@ class PersonSenses:
             self.parts = [place, self.lying]
             chains = briefing.planning.redundancy
             if person.is_robot and briefing.planning.motion == "steering":
-                self.tracker = reported = ReportedTracker(team, person, name, reports, place, tables, chains)
+                self.tracker = reported = ReportedTracker(
+                    team, person, name, reports, source=place, tables=tables, chains=chains
+                )
                 self.parts.append(reported)
                 return
             if person.announces or not person.has_steps:
@@ -112,6 +117,7 @@ class PersonSenses:
                 things=lambda: tables().obstacles,
                 is_relayed=briefing.radio.is_relayed,
             )
+
         if building is not None:
             self.height = HeightWatch(building, person, team.base, self._outlines)
         self.tracker = tracker = RangedTracker(
@@ -131,6 +137,7 @@ class PersonSenses:
         if estimate is None:
             self.parts += [tracker, *heights]
             return
+
         self._has_regions = ranging.tag is not None or building is not None
         self.ranger = self._build_ranger(estimate)
         self.ranger.note_slant = self.lying.note_slant
@@ -141,6 +148,7 @@ class PersonSenses:
             ranging, lambda: tables().nominal_links, estimate, self.height, tracker.likely_positions
         )
         self.parts = [estimate, self.ranger, tracker, self.lying, *heights]
+
         if briefing.estimator is not None:
             self.plugged = PluggedTracker(
                 briefing.estimator,
@@ -154,7 +162,7 @@ class PersonSenses:
 
     @property
     def guide(self) -> AnnouncedTracker | RangedTracker | PluggedTracker:
-        """The tracker that planners and advice go by. Nothing that keeps the person safe may read it."""
+        """The tracker that planners and advice use. Code that keeps the person safe must not read it."""
         return self.plugged or self.tracker
 
     def _outlines(self) -> Sequence[Sequence[Point]]:
@@ -162,7 +170,7 @@ class PersonSenses:
         return self.estimate.recorded.rings if self.estimate and self.estimate.recorded else ()
 
     def _is_swayed_by_steps(self) -> bool:
-        """Whether this voter is a robot, and the position that it finds likely in the set may rest on false steps."""
+        """Whether this voter is a robot, and its likeliest position in the feasible set may rest on false steps."""
         is_stepped = isinstance(self.tracker, RangedTracker) and self.tracker.is_stepped
         return is_stepped and self._has_regions and self._name in self._briefing.team.robots
 
@@ -177,7 +185,7 @@ class PersonSenses:
         if ranging.at_tag:
             return ToldRanger(team.traits_of(name), self.person, ranging, name, estimate, team.speed_of(name))
         checks = None
-        if not self._has_regions:  # else the errors belong to the place, and tell nothing of a radio
+        if not self._has_regions:  # otherwise the errors depend on the position, and say nothing about a radio
             checks = RadioChecks(
                 team, ranging, self._briefing.radio, name, lambda: self._tables().world.free, self._reports.state
             )
@@ -193,13 +201,13 @@ class PersonSenses:
         return self.source.position_in(target) if self._has_regions else target.center
 
     def sight(self) -> AgentSight:
-        """Where the person's disc can be on the present map, and from where one sees it."""
+        """Return the positions that the person's disc can have on the present map, and from which it is visible."""
         return self._tables().sight_of(self.person.name)
 
     def lent_to(self, robot: str, estimate: SharedEstimate | None) -> PersonSenses:
-        """Senses for another voter of this process, which share this voter's track of the person.
+        """Return a copy for another voter of this process, which shares this voter's track of the person.
 
-        Given an estimate, the other voter ranges into it with its own radio.
+        If an estimate is given, the other voter adds the ranges of its own radio to it.
         """
         other = copy(self)
         other._name = robot
@@ -209,7 +217,7 @@ class PersonSenses:
         return other
 
     def heard_s(self) -> float:
-        """When the person was last ranged or heard; -inf: never."""
+        """Return the time at which the person was last ranged or heard; -inf: never."""
         return self.in_view.heard_s
 
     def may_be_within(self, distance_m: float, position: Point, now_s: float) -> bool:
@@ -218,13 +226,14 @@ class PersonSenses:
         return known is None or known[0].is_near(distance_m, position)
 
     def watched(self, is_led: Callable[[float], bool], is_near: Callable[[float], bool]) -> WatchedPerson:
-        """Build the components with which this voter, a robot, minds the person."""
+        """Build the components with which this voter, a robot, keeps clear of the person."""
         briefing = self._briefing
         person = self.person
         source = self.source
         robot = briefing.team.robots[self._name]
         ranging = briefing.ranging
         radio = briefing.radio
+
         hazards: HazardFinder
         if isinstance(source, AnnouncedPlace):
             hazards = AnnouncedHazards(robot, person, ranging, source, has_shadows=radio.is_relayed)
@@ -233,26 +242,29 @@ class PersonSenses:
                 ranging,
                 radio,
                 self._name,
-                lambda: self._tables().hidden[person.name],
-                source,
-                self._reports.heard_at,
-                is_led,
-                self._tables().world.free.building,
-                None if self.height is None else self.height.trusted_bounds_m,
-                self._reports.reported_s,
-                self._is_swayed_by_steps,
-                self._reports.last_report_s,
+                hidden=lambda: self._tables().hidden[person.name],
+                estimate=source,
+                place_of=self._reports.heard_at,
+                is_heard=is_led,
+                building=self._tables().world.free.building,
+                heights_m=None if self.height is None else self.height.trusted_bounds_m,
+                reported_s=self._reports.reported_s,
+                is_swayed=self._is_swayed_by_steps,
+                last_report_s=self._reports.last_report_s,
             )
             tracker = self.tracker
             assert isinstance(tracker, RangedTracker)
-            hazards = RangedHazards(robot, person, ranging, source, silent, self.height, lambda: tracker.track)
+            hazards = RangedHazards(
+                robot, person, ranging, estimate=source, radio=silent, height=self.height, track=lambda: tracker.track
+            )
+
         hazards.may_lie = self.lying.may_lie
         hazards.has_called = lambda: self.lying.has_called
         return WatchedPerson(PersonLookout(robot, person, ranging, self.tracker), hazards, is_near)
 
     @property
     def located(self) -> LocatedPerson:
-        """What tells this person's hits in a scan."""
+        """The data by which this person's echoes are recognised in a scan."""
         own_range = self.estimate.own_range if self.estimate else lambda: None
         wears_tag = self._briefing.ranging.tag is not None
         return LocatedPerson(self.person, self.source, own_range, self.lying.may_lie, wears_tag)

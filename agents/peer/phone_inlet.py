@@ -1,7 +1,7 @@
 """Takes the phone's raw readings from the server of the person's page into the person's peer.
 
-Both run on one host, and talk over a Unix socket, so no reading can cross the chain. Each connection carries one batch
-as JSON, and then the peer's answer: nothing if it has taken the batch, and else a sentence for the person.
+Both run on one host and talk over a Unix socket, so no reading can cross the chain. Each connection carries one batch
+as JSON, and then the peer's answer: empty if it has accepted the batch, and otherwise a sentence for the person.
 """
 
 from __future__ import annotations
@@ -24,10 +24,10 @@ from agents.sensing.step_counter import StepCounter
 from estimation.steps.step import MotionReading, Strides
 
 MOST_READINGS: Final = 200
-"""Of one batch."""
+"""Greatest number of readings in one batch."""
 
 MOST_BYTES: Final = 1 << 16
-"""Of one batch. A longer one is cut off, and so is malformed."""
+"""Greatest size of one batch. A longer batch is cut off, and so is malformed."""
 
 PATIENCE_S: Final = 2.0
 """Longest time that each side waits for the other."""
@@ -41,13 +41,13 @@ _Axes = tuple[float, float, float]
 
 
 class _Batch(msgspec.Struct, frozen=True):
-    """What the page sends (launcher/watch/device/page/step_readings.js)."""
+    """One batch of readings, as the page sends it (launcher/watch/device/page/step_readings.js)."""
 
     page: Annotated[str, msgspec.Meta(max_length=40)]
-    """Differs between phones, and after a reload."""
+    """An identifier of the page. It differs between phones, and after a reload."""
     sent_s: _Seconds
     readings: Annotated[list[tuple[_Seconds, _Axes, _Axes, float | None]], msgspec.Meta(max_length=MOST_READINGS)]
-    """Each has the fields of a :class:`~estimation.steps.step.MotionReading`."""
+    """The readings, each with the fields of a :class:`~estimation.steps.step.MotionReading`."""
 
 
 def inlet_address(mission: Mission, person: str) -> str:
@@ -57,7 +57,7 @@ def inlet_address(mission: Mission, person: str) -> str:
 
 
 async def hand_over(address: str, batch: bytes) -> str:
-    """Give a page's batch to a :class:`PhoneInlet`. Returns why it was not taken; empty if it was."""
+    """Give a page's batch to a :class:`PhoneInlet`. Return why it was refused; empty if it was accepted."""
     try:
         async with asyncio.timeout(PATIENCE_S):
             reader, writer = await asyncio.open_unix_connection(address)
@@ -74,8 +74,8 @@ class PhoneInlet:
     """Counts the steps in the phone's readings, in a thread of its own. Call :meth:`close` at the end.
 
     Args:
-        address: of :func:`inlet_address`. While an earlier process of the peer holds it, the inlet tries again.
-        now_s: mission time.
+        address: the result of :func:`inlet_address`. While an earlier process of the peer holds it, the inlet retries.
+        now_s: returns the mission time.
     """
 
     def __init__(self, address: str, now_s: Callable[[], float]) -> None:
@@ -89,7 +89,7 @@ class PhoneInlet:
         threading.Thread(target=self._serve, args=(address, is_bound), name="phone", daemon=True).start()
 
     def take(self) -> list[Strides]:
-        """What has been found since the last call, in mission time."""
+        """Return the steps that have been found since the last call, in mission time."""
         with self._lock:
             return self._counter.take()
 

@@ -1,4 +1,4 @@
-"""Gives a team its planners. Those of the thesis are imported only when a mission or a policy needs them."""
+"""Builds a team's planners. The thesis's planners are imported only when a mission or a policy needs them."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from planning.world.world import World
 
 
 def roadmap_for(briefing: Briefing, world: World, deployments: ChainPlanner | None = None) -> Roadmap:
-    """The tables for planning of a team in a world, with its planner of whole deployments if there is one already."""
+    """Return a team's planning tables for a world, with its planner of whole deployments if one exists already."""
     return Roadmap(briefing, world, _plan_chains, deployments)
 
 

@@ -11,7 +11,7 @@ from agents.team.sensor_health import SensorHealth
 
 
 def compose_router(mission: Mission, name: str, sensors: PeerSensors | None, now_s: float) -> tuple[Mind, DiscDriver]:
-    """The mind of a router that starts at the mission time ``now_s``, and a body that never moves."""
+    """Return the role of a router that starts at the mission time ``now_s``, and a body that never moves."""
     parts = router_parts(brief(mission), name, now_s)
     if sensors is not None:
         parts += [sensors.address_book, health := SensorHealth(name)]

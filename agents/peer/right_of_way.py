@@ -1,11 +1,12 @@
-"""Pauses a peer's computations while its control loop or its relay is at work.
+"""Pauses a peer's computations while its control loop or its relay is busy.
 
-A thread gives up the interpreter's lock in each kernel and in many calls of numpy, hundreds of times in a control
-period. Beside a thread that computes, it would have to wait for that lock each time. A lower priority does not help,
-because the lock knows none. A second process would need copies of all tables, and of all that a policy keeps.
+A thread releases the interpreter lock in each kernel and in many calls of numpy, hundreds of times in a control period.
+Beside a thread that computes, it would have to wait for that lock each time. A lower priority does not help, because
+the lock ignores priorities. A second process would need copies of all tables, and of a policy's whole state.
 
-Python can interrupt only its main thread, by a signal's handler. So computations run there, and the handler waits
-until the urgent work is done. A compiled function is not interrupted, which does no harm if it has released the lock.
+Python can interrupt only its main thread, by a signal handler. So computations run in the main thread, and the handler
+waits until the urgent work is done. A compiled function is not interrupted, which does no harm if it has released the
+lock.
 
 A computation is not paused in library code that holds a lock which all threads share. If urgent work waits for any
 other lock, the computation goes on until the next urgent work begins.
@@ -33,8 +34,8 @@ TURN_S: Final = 0.05
 """Time for which the computation runs after the longest pause: a peer that is always behind needs plans, too."""
 
 BLOCKED_S: Final = 0.02
-"""Urgent work that has used no processor time for this long pauses nothing. It may be waiting for a lock that the
-computation holds. Its duration says nothing, because a slow computer needs the pause most."""
+"""Time without processor use after which urgent work counts as blocked, and pauses nothing. It may be waiting for a
+lock that the computation holds. The work's duration is no criterion, because a slow computer needs the pause most."""
 
 _LOCKING_MODULES: Final = (
     "importlib._bootstrap",
@@ -61,7 +62,7 @@ class RightOfWay:
         self._urgent: dict[int, int] = {}
         """Thread → the clock of its processor time."""
         self._blocked: set[tuple[int, int]] = set()
-        """Each clock that has stood still, with its nanoseconds."""
+        """The processor clock of each blocked thread, with its reading in nanoseconds."""
         self._left: SimpleQueue[None] = SimpleQueue()
         self._computes = self._is_paused = False
         self._runs_until_s = 0.0
@@ -88,7 +89,7 @@ class RightOfWay:
             self._computes = False
 
     def _read_working(self) -> set[tuple[int, int]]:
-        """The clock and its nanoseconds of each urgent thread that is not blocked."""
+        """Return the processor clock, and its reading in nanoseconds, of each urgent thread that is not blocked."""
         readings = set()
         for clock in self._urgent.copy().values():
             with suppress(OSError):  # the thread has just ended
@@ -102,16 +103,19 @@ class RightOfWay:
             return
         if self._is_paused or (begun_s := time.monotonic()) < self._runs_until_s:
             return
+
         try:
             self._is_paused = True
-            before, looks_s = self._read_working(), begun_s + BLOCKED_S
+            before = self._read_working()
+            check_s = begun_s + BLOCKED_S
             while (working := self._read_working()) and (now_s := time.monotonic()) < begun_s + LONGEST_PAUSE_S:
-                if now_s >= looks_s:
+                if now_s >= check_s:
                     self._blocked |= working & before
-                    before, looks_s = working, now_s + BLOCKED_S
+                    before = working
+                    check_s = now_s + BLOCKED_S
                 else:
                     with suppress(Empty):
-                        self._left.get(timeout=looks_s - now_s)
+                        self._left.get(timeout=check_s - now_s)
             if time.monotonic() >= begun_s + LONGEST_PAUSE_S:
                 self._runs_until_s = time.monotonic() + TURN_S
         finally:

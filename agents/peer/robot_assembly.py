@@ -1,4 +1,4 @@
-"""Joins the components that lie between a steering robot's senses and its wheels."""
+"""Joins the components that lie between a steering robot's sensors and its wheels."""
 
 from __future__ import annotations
 
@@ -36,13 +36,14 @@ def build_steered_robot(
     observe: Callable[[MapObservation, float], None],
     measure: Callable[[LinkModel, float], LinkModel],
 ) -> tuple[SteeredRobot, Surveyor]:
-    """The component that steers the named robot, and the one that takes its scans.
+    """Build the component that steers the named robot, and the component that takes its scans.
 
-    ``observe`` takes what the scans add to the map, and ``measure`` adds to a link model what is known at a time.
+    ``observe`` takes the scans' additions to the map. ``measure`` adds the measurements at a time to a link model.
     """
     team = briefing.team
     rates = briefing.rates
     own = briefing.team.robots[name]
+
     placed = tuple(Router(name=router, position=one.position) for router, one in team.routers.items() if one.position)
     seat = DriverSeat(
         briefing,
@@ -54,19 +55,29 @@ def build_steered_robot(
         measure=measure,
         put_down=lambda: placed if orders.latest is None else placed + orders.latest.nodes,
     )
+
     robot = SteeredRobot(
-        own,
-        rates,
-        name,
-        seat,
-        direction,
-        silences,
-        orders,
-        lambda: team_map.revision,
-        now_s,
-        reports.pass_on,
-        team.naming,
+        robot=own,
+        rates=rates,
+        name=name,
+        seat=seat,
+        direction=direction,
+        silences=silences,
+        orders=orders,
+        revision=lambda: team_map.revision,
+        now_s=now_s,
+        pass_on=reports.pass_on,
+        naming=team.naming,
     )
+
     bodies = KnownBodies(team, rates, briefing.radio, name, reports, [one.located for one in senses])
-    surveyor = Surveyor(own, lambda: team_map.tables, bodies, seat.scans, robot, observe, lambda: seat.strangers.names)
+    surveyor = Surveyor(
+        traits=own,
+        tables=lambda: team_map.tables,
+        bodies=bodies,
+        view=seat.scans,
+        robot=robot,
+        tell_own=observe,
+        strangers=lambda: seat.strangers.names,
+    )
     return robot, surveyor

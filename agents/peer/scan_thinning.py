@@ -14,7 +14,7 @@ PERIOD_S: Final = 0.5
 MOST_POINTS: Final = 120
 
 FARTHEST_M: Final = 100.0
-"""An echo from farther along x or y is left out. In a building, it might count for another storey."""
+"""Greatest distance of a recorded echo, along x or y. In a building, a farther one might fall into another storey."""
 
 
 class ScanThinning:

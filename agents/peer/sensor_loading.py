@@ -16,14 +16,14 @@ SENSORS: Final[Mapping[str, str]] = {
     "batman": "agents.linux.batman:BatmanNeighbours",
     "barometer": "agents.linux.barometer:IioBarometer",
 }
-"""The sensors that come with Sightline, by their short names. Each ranging kit is one more."""
+"""The sensors that come with Sightline, by their short names. The ranging kits are built-in sensors too."""
 
 BUILT_IN: Final = (*KITS, *SENSORS)
 
 SOCKET: Final = Socket(SENSORS, "docs/reference/sensors.md says what a sensor does", (*KITS,))
 
 MEASURES: Final = ("ranges", "signal_strengths", "neighbours", "air_pressure", "motion")
-"""A sensor has at least one of these methods."""
+"""The methods that measure something. A sensor must have at least one of them."""
 
 
 def load_sensor(choice: SensorChoice) -> type[Any]:
@@ -39,7 +39,7 @@ def load_sensor(choice: SensorChoice) -> type[Any]:
 
 
 def offers(made: type[Any], method: str) -> bool:
-    """Whether a sensor's class has a method of its own, and not the empty one of :class:`~agents.sensor.Sensor`."""
+    """Whether a sensor's class overrides a method, instead of keeping the default of :class:`~agents.sensor.Sensor`."""
     own = getattr(made, method, None)
     return callable(own) and own is not getattr(Sensor, method)
 
@@ -51,7 +51,7 @@ def check_sensor(choice: SensorChoice, peer: str, team: SensorTeam) -> None:
 
 
 def build_sensor(choice: SensorChoice, peer: str, team: SensorTeam) -> Sensor:
-    """Build the sensor of a peer, which may raise anything."""
+    """Build the sensor of a peer. The sensor's constructor may raise any exception."""
     made: Callable[..., Sensor] = load_sensor(choice)
     return made(peer, **_arguments(made, choice, team))
 

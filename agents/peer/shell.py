@@ -89,10 +89,10 @@ from protocol.messages import (
 from protocol.messages.order_fields import find_correlation, find_unknown_fields
 
 MAXIMUM_OPERATORS: Final = 64
-"""Most operators remembered at a time. Their names are not on the roster, so memory must be bounded."""
+"""Greatest number of operators that are remembered. Their names are not on the roster, so memory must be bounded."""
 
 MAXIMUM_KEYS: Final = 1024
-"""Most keys remembered at a time: the number of operators' keys is unlimited."""
+"""Greatest number of zenoh keys that are remembered. Operators can use any number of keys."""
 
 OPERATORS_HEAR: Final = (
     ChainReport,
@@ -112,11 +112,11 @@ Refusal: TypeAlias = str
 """Why a publication was refused: it is foreign, malformed, impersonated, misplaced or stale, or of a stranger."""
 
 _NOTHING: Final = (-1, -1)
-"""Precedes all incarnations and sequences."""
+"""An (incarnation, sequence) that precedes all real ones."""
 
 
 def read(publication: Received, layers: Sequence[str] | None = None) -> Heard | Refusal:
-    """The message of a publication, or why every peer refuses it. ``layers`` are as for ``decode``."""
+    """Return the message of a publication, or why every peer refuses it. ``layers`` are as for ``decode``."""
     address = parse(publication.key)
     if address is None:
         return "foreign"
@@ -143,30 +143,30 @@ class PeerShell:
     """One peer: a role, its body and its bus.
 
     Args:
-        role: the mind.
-        driver: the body.
+        role: the peer's logic.
+        driver: the peer's body.
         bus: open connection to the team.
-        name, team: of this peer; parts of its keys.
-        incarnation: of this process; greater than in all earlier processes of this name.
-        peers: names on the roster. Messages of others are refused, except those of operators.
-        now: mission time, seconds.
-        wall_clock: seconds since 1970 (virtual ones in simulation), for the envelopes.
+        name, team: the names of this peer and of its team, which are parts of its zenoh keys.
+        incarnation: the incarnation of this process; greater than in all earlier processes of this name.
+        peers: names on the roster. Messages of other senders are refused, unless these are operators.
+        now: returns the mission time, seconds.
+        wall_clock: returns the seconds since 1970 (virtual ones in simulation), for the envelopes.
         record: puts a record of this peer into the recording: ``record(time_s, record)``.
         execute: starts a computation, whose end the caller reports to :meth:`finish`, but not before ``execute``
             returns.
         persist: starts to write a promise to disk, whose end the caller reports to :meth:`written`, again not before
             ``persist`` returns.
-        truth: where a simulated body truly is, or where a real one says that it is. That is recorded as its track, and
-            its simulated radio is there. None: what the role says is recorded.
+        truth: returns the true position of a simulated body, or the reported position of a real one. That position is
+            recorded as the track, and the simulated radio is there. None: the role's position is recorded.
         drop: leaves a router in the simulated world.
-        hears: whom this peer has heard straight within the last second; None: radio reaches everybody.
+        hears: returns the peers that were heard directly within the last second; None: radio reaches everybody.
         read: :func:`read`; in simulation a cached version that all peers share.
         repeat: publishes for programs that watch, and not for the other peers; None: the bus publishes for all.
         delivery: the share of messages that arrive from each neighbour; None: radio reaches everybody.
         send_data: sends a payload over the chain, in a channel.
-        battery: of a built-in body, which stands while that is empty; None: it has none.
-        building: in which the team is; None on a single floor.
-        sensors: beside the body; None: the peer has none.
+        battery: the battery of a built-in body, which stands while the battery is empty; None: it has none.
+        building: the team's building; None on a single floor.
+        sensors: the sensors beside the body; None: the peer has none.
     """
 
     def __init__(
@@ -201,6 +201,7 @@ class PeerShell:
         """Number of refused publications, by reason."""
         self.faults = 0
         """Number of events on which the role failed."""
+
         self._role = role
         self._driver = driver
         self._sensors = sensors
@@ -215,6 +216,7 @@ class PeerShell:
         self._bumps = BumpWatch()
         self._scans = ScanThinning()
         self._turning = driver if isinstance(driver, TurningBody) else None
+
         self._delivery = delivery
         self._send_data = send_data
         self._battery = battery
@@ -235,9 +237,10 @@ class PeerShell:
         self._hears = hears
         self._read = read
         self._repeat = repeat or bus.publish
+
         self._sequence = 0
         self._listened: dict[str, Address] = {}
-        """Addresses of the keys under which it has received messages."""
+        """Each key under which this peer has received messages → its address."""
         self._heard: dict[tuple[str, str], tuple[int, int]] = {}
         self._incarnations: dict[str, int] = {}
         """Latest incarnation of each peer. Messages of earlier ones are stale, whatever their kind."""
@@ -297,30 +300,34 @@ class PeerShell:
         woken = self._look(now_s)
         ranges = self._driver.ranges()
         if self._sensors is not None:
-            woken, ranges, mishaps = self._sensors.add_to(woken, ranges, now_s)
-            for mishap in mishaps:
-                self._record(now_s, mishap)
+            woken, ranges, faults = self._sensors.add_to(woken, ranges, now_s)
+            for fault in faults:
+                self._record(now_s, fault)
+
         for router in () if self._dropping is None else self._dropping.take_dropped():
             self._note_drop(DropNode(router))
         if self._dropped:
             woken = structs.replace(woken, dropped=tuple(self._dropped))
             self._dropped = []
+
         for ranged in ranges:
             self._tell(ranged, now_s)
         if scans and self._sensing is not None and (scan := self._sensing.scan()) is not None:
             self._tell(scan, now_s)
             if (echoes := self._scans.thin(scan, now_s)) is not None:
                 self._record(now_s, echoes)
+
         self._tell(woken, now_s)
         if self.wake_at_s == math.inf:
             self.wake_at_s = now_s + RETRY_S
 
     def _look(self, now_s: float) -> Woken:
-        """Bring the body up to date, and see where it is."""
+        """Bring the body up to date, and return its readings as a wake-up."""
         self._driver.advance(now_s)
         blocked = self._sensing is not None and self._sensing.is_blocked
         wheeled = self._wheeled
         wheels = None if wheeled is None else wheeled.wheel_limits
+
         if self._fallible is None:
             heading_rad = None if wheeled is None else wheeled.heading_rad
             pose = self._driver.pose()
@@ -328,9 +335,20 @@ class PeerShell:
             if blocked and self._bumps.touch(now_s):
                 self._record(now_s, Bump(position=place))
             battery = None if self._battery is None else self._battery.follow(place, now_s)
-            return Woken(pose, False, self._hears(), self._delivery(), None, blocked, battery, heading_rad, wheels)
-        for mishap in self._fallible.mishaps():
-            self._record(now_s, mishap)
+            return Woken(
+                position=pose,
+                lost=False,
+                hears=self._hears(),
+                delivery=self._delivery(),
+                link_qualities=None,
+                blocked=blocked,
+                battery=battery,
+                heading_rad=heading_rad,
+                wheels=wheels,
+            )
+
+        for fault in self._fallible.mishaps():
+            self._record(now_s, fault)
         measuring = self._measuring
         pose = self._driver.pose()
         qualities, battery = (None, None) if measuring is None else (measuring.link_qualities, measuring.battery)
@@ -340,22 +358,23 @@ class PeerShell:
         bumped = self._bumping is not None and self._bumping.has_bumped
         if bumped and self._bumps.touch(now_s):
             self._record(now_s, Bump(position=pose))
+
         return Woken(
-            pose,
-            lost,
-            self._hears(),
-            self._delivery(),
-            qualities,
-            blocked,
-            battery,
-            heading_rad,
-            wheels,
-            signals_dbm,
+            position=pose,
+            lost=lost,
+            hears=self._hears(),
+            delivery=self._delivery(),
+            link_qualities=qualities,
+            blocked=blocked,
+            battery=battery,
+            heading_rad=heading_rad,
+            wheels=wheels,
+            signals_dbm=signals_dbm,
             bumped=bumped,
         )
 
     def _listen(self, key: str) -> Address | None:
-        """The address of a new key, if its messages are for this peer."""
+        """Return the address of a new key if its messages are for this peer, and otherwise None."""
         address = parse(key)
         kind, to = (address.kind, address.to) if address is not None else route(key)
         if kind not in self._role.hears or to not in ("", self._name):
@@ -415,8 +434,8 @@ class PeerShell:
     def _refuse(self, key: str, reason: Refusal, payload: bytes = b"") -> None:
         """Count a refusal.
 
-        Log the first for each reason and speaker, except foreign and stale ones, which are frequent. Of what is
-        malformed say where, since somebody is writing the program that sent it.
+        The first refusal for each reason and speaker is logged, except foreign and stale ones, which are frequent. For
+        a malformed message the log names the fault, because somebody is writing the program that sent it.
         """
         self.refused[reason] += 1
         address = parse(key)
@@ -493,13 +512,13 @@ class PeerShell:
             self._follows.follow(command.way, math.hypot(*command.velocity), command.for_s)
 
     def _add_measured(self, state: State) -> State:
-        """A report with what the mind does not know: where the body points, and whom the radio hears."""
+        """Return the report with two values that the role does not know: the heading, and the peers that are heard."""
         if self._fallible is not None and self._fallible.heading_rad is not None:
             state = structs.replace(state, heading_rad=self._fallible.heading_rad)
         return state if (hears := self._hears()) is None else structs.replace(_shortened(state), hears=hears)
 
     def _set_true(self, what: Placed) -> Placed:
-        """A track or a radio's question, with the true position of a simulated body, and the heading if it is known."""
+        """Return a track or a range request with a simulated body's true position, and with the heading if known."""
         if type(what) is Track and (body := self._fallible or self._wheeled) is not None:
             what = structs.replace(what, heading_rad=body.heading_rad)
         return what if self._truth is None else structs.replace(what, position=self._truth())
@@ -528,7 +547,7 @@ def _key(team: str, speaker: str, kind: str, to: str, about: str) -> str:
 
 
 def _shortened(state: State) -> State:
-    """The state of a robot that steers itself, in millimetres, for the radio. Its ground does not rest on them."""
+    """Round a steering robot's state to millimetres, to save airtime. Its reserved area does not use these values."""
     if state.driving is None:
         return state
     position, velocity, *path = [(round(x, 3), round(y, 3)) for x, y in (state.position, state.velocity, *state.path)]
@@ -536,7 +555,7 @@ def _shortened(state: State) -> State:
 
 
 def _fault(payload: bytes, layers: Sequence[str]) -> str:
-    """What is wrong with a malformed message."""
+    """Return the reason why a message is malformed."""
     try:
         decode(payload, layers)
     except MalformedMessage as problem:

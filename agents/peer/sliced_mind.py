@@ -1,7 +1,8 @@
-"""The mind of a live peer. It interrupts a long wake-up, so that votes do not wait for the whole of it.
+"""The role of a live peer. It interrupts a long wake-up, so that votes do not wait for the whole wake-up.
 
 On a slow computer, the estimate, the steering, the leading and the reports together take a third of a lease. A vote
-would wait for that at both ends. The next wake-up comes at once, with a new time and pose, and goes on with the rest.
+would wait that long at both the sender and the receiver. After an interruption, the next wake-up comes at once, with a
+new time and pose, and goes on with the remaining components.
 """
 
 from __future__ import annotations
@@ -20,11 +21,12 @@ SLICE_S: Final = 0.03
 """Duration after which a wake-up is interrupted."""
 
 COSTLY: Final = (SharedEstimate, SteeredRobot, Leadership)
-"""It is interrupted only after these parts. Others hand readings to their neighbours, which must not grow old."""
+"""The only components after which a wake-up may be interrupted. Other components pass readings to the next ones, and
+these readings must not grow old."""
 
 
 class SlicedMind(Mind):
-    """Takes the parts of its base, and a clock that returns the mission time in seconds."""
+    """A :class:`Mind` that runs a wake-up in slices. ``now`` returns the mission time in seconds."""
 
     def __init__(self, parts: Sequence[Part], now: Callable[[], float]) -> None:
         super().__init__(parts)
@@ -34,11 +36,11 @@ class SlicedMind(Mind):
 
     @property
     def is_interrupted(self) -> bool:
-        """Whether some parts still wait for their turn in a wake-up."""
+        """Whether some components still wait for their turn in a wake-up."""
         return self._done > 0
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """As :meth:`Mind.handle`."""
+        """Yield the effects of :meth:`Mind.handle`. After an interruption, request the next wake-up at once."""
         for effect in super().handle(event, now_s):
             yield WakeAt(now_s) if self._done and type(effect) is WakeAt else effect
 
@@ -46,7 +48,8 @@ class SlicedMind(Mind):
         return self._take_slice() if isinstance(event, Woken) else self.parts
 
     def _take_slice(self) -> Iterator[Part]:
-        until_s = self._now() + SLICE_S if self._has_started else math.inf  # each part's first event is a wake-up
+        # The first wake-up is never interrupted, because each component's first event must be a wake-up.
+        until_s = self._now() + SLICE_S if self._has_started else math.inf
         first = self._done
         self._done = 0
         self._has_started = True

@@ -16,15 +16,15 @@ from typing import Final
 from agents.simulated.kits.firmware import Firmware
 
 GARBLED: Final = 0.02
-"""The share of reports that break off. As many others have noise before them."""
+"""The share of reports that are cut off. An equal share of reports has noise before them."""
 
 
 class StandIn:
-    """Plays one kit in a thread of its own, at the kit's rate.
+    """Emulates one kit in a thread of its own, at the kit's rate.
 
     Args:
-        port: where the link to the pseudo-terminal is put while the kit is plugged in.
-        boot: makes the firmware, anew after each loss of power.
+        port: the path of the symbolic link to the pseudo-terminal. It exists while the kit is plugged in.
+        boot: builds the firmware, anew after each loss of power.
         ranges_m: returns the present range to each address that answers.
         is_plugged: says whether the cable is in.
         seed: decides which reports are garbled.
@@ -42,7 +42,7 @@ class StandIn:
         self._boot = boot
         self._ranges_m = ranges_m
         self._is_plugged = is_plugged
-        self._chance = Random(seed)
+        self._random = Random(seed)
         self._ends = threading.Event()
         self._is_up = threading.Event()
         self._thread = threading.Thread(target=self._run, name=f"stand-in {port.name}", daemon=True)
@@ -50,7 +50,7 @@ class StandIn:
         self._is_up.wait(5.0)
 
     def close(self) -> None:
-        """Pull the cable for good."""
+        """Unplug the kit, and end its thread."""
         self._ends.set()
         self._thread.join()
 
@@ -86,8 +86,8 @@ class StandIn:
                 os.write(kit_end, data)
 
     def _garbled(self, report: bytes) -> bytes:
-        if not report or (chance := self._chance.random()) >= 2 * GARBLED:
+        if not report or (chance := self._random.random()) >= 2 * GARBLED:
             return report
         if chance < GARBLED:
-            return report[: self._chance.randrange(len(report))]
-        return self._chance.randbytes(self._chance.randint(1, 20)) + report
+            return report[: self._random.randrange(len(report))]
+        return self._random.randbytes(self._random.randint(1, 20)) + report

@@ -1,4 +1,4 @@
-"""As whom somebody takes part in a mission whose team has keys."""
+"""Loads the identity with which a peer or an operator takes part in a mission whose team has keys."""
 
 from __future__ import annotations
 
@@ -17,16 +17,16 @@ def identity_of(mission: Mission, name: str, clock: Callable[[], float]) -> Iden
 
     Args:
         mission: the mission.
-        name: whose keys to use.
-        clock: seconds since 1970.
+        name: the peer or operator whose keys are used.
+        clock: returns the seconds since 1970.
 
     Raises:
-        KeyFault: they are missing, damaged or void.
+        KeyFault: the keys are missing, damaged or void.
     """
     if not mission.keys:
         return None
-    from protocol.credentials.identity import (
-        Identity,  # the library takes a while to load, and only these teams need it
-    )
+
+    # Imported late, because the library takes a while to load, and only teams with keys need it.
+    from protocol.credentials.identity import Identity
 
     return Identity(Path(mission.keys), name, mission.voters, clock)

@@ -42,17 +42,17 @@ def carry_data(
     """Begin to carry data, until the bus is closed.
 
     Args:
-        mission: the roster and the channels.
-        folder: of the run.
-        role: the peer's mind, which knows the links.
-        bus: the peer's.
-        incarnation: of its process.
-        identity: its keys; None: the team has none.
-        links: simulates faults of links; None: nothing does.
-        now: mission time, seconds.
-        record: puts a record into the recording; any thread calls it.
-        called: is told the name of a person whose mayday has reached the base station; any thread calls it.
-        relay: takes the packets to their far ends; None: they go over the bus.
+        mission: gives the roster and the channels.
+        folder: the folder of the run.
+        role: the peer's role, which knows the links.
+        bus: the peer's bus.
+        incarnation: the incarnation of the peer's process.
+        identity: the peer's credentials; None in a team without keys.
+        links: simulates faults of links; None: no faults are simulated.
+        now: returns the mission time, seconds.
+        record: puts a record into the recording. Any thread may call it.
+        called: takes the name of a person whose mayday has reached the base station. Any thread may call it.
+        relay: carries the packets to their destinations; None: they go over the bus.
     """
     name = bus.name
     file = folder / TEXTS / f"{bus.name}.msgpack"
@@ -91,7 +91,7 @@ def carry_data(
 
 
 def _keep(file: Path, content: bytes) -> None:
-    """Replace a file whole. Texts still travel if that fails."""
+    """Replace a file atomically. Texts still travel if that fails."""
     partial = file.with_name(f".{file.name}")
     try:
         file.parent.mkdir(exist_ok=True)

@@ -1,4 +1,4 @@
-"""Builds the minds of robots and base station from what the team believes. Nothing here knows what is true."""
+"""Builds the roles of the robots and the base station from the team's knowledge, without any ground truth."""
 
 from __future__ import annotations
 
@@ -77,19 +77,19 @@ if TYPE_CHECKING:
 
 
 class VoterParts(NamedTuple):
-    """The components of one voter's mind."""
+    """The components of one voter's role."""
 
     parts: list[Part]
-    """In the order in which they handle events: whom it obeys, what it knows, body, tree, leading, advice."""
+    """All components, in the order in which they handle events: election, knowledge, body, tree, leading, advice."""
     rangers: dict[str, Ranger]
     """For each person who does not announce, the component that takes ranges."""
     meter: LinkMeter
-    """The component that measures its links."""
+    """The component that measures the voter's links."""
     reports: LatestReports
 
 
 class VoterFactory:
-    """Composes voters, and builds only once what several of them need.
+    """Composes voters. Whatever several voters need is built only once.
 
     Args:
         roadmap: the team's world, and the tables for planning on it.
@@ -108,13 +108,13 @@ class VoterFactory:
     def compose(
         self, briefing: Briefing, allegiance: Allegiance, incarnation: int, now_s: float, notary: Notary = NO_RUN
     ) -> VoterParts:
-        """The components of the voter whose allegiance this is.
+        """Compose the voter that ``allegiance`` names.
 
         Args:
-            briefing: that of the roadmap, but for the seed and where the bodies are by now.
-            allegiance: names the voter.
-            incarnation: of its process.
-            now_s: the present time by its clock.
+            briefing: the roadmap's briefing. Only the seed and the present positions of the bodies may differ.
+            allegiance: the voter's component for the election and the leader's lease.
+            incarnation: the incarnation of the voter's process.
+            now_s: the present time by the voter's clock.
             notary: judges the operators' orders.
         """
         voter = VoterBuilder(self, briefing, allegiance, incarnation, now_s, notary.began_s)
@@ -124,7 +124,7 @@ class VoterFactory:
 
 
 class VoterBuilder:
-    """One voter while it is composed: first what it knows, then its body, then what it does as the leader."""
+    """Builds one voter in steps: first its knowledge, then its body, then the components with which it leads."""
 
     def __init__(
         self,
@@ -143,6 +143,7 @@ class VoterBuilder:
         radio = briefing.radio
         name = allegiance.name
         self.steers = briefing.planning.motion == "steering"
+
         starts = {one.name: one.start if one.announces and radio.is_relayed else None for one in team.persons.values()}
         space = factory.atlas.roadmap.world.free.space
         self.orders = orders = StandingOrders(allegiance, began_s)
@@ -157,9 +158,18 @@ class VoterBuilder:
         self.carried = CarriedRouters(team)
         self.routers = RouterContact(team, name, lambda: self.carried.names) if team.routers else None
         self.team_map = TeamMap(factory.atlas, allegiance, reports, orders.book)
+
         self.senses = senses = {
             person: PersonSenses(
-                briefing, one, name, self.tables, reports, incarnation, now_s, orders.is_calm, self.directs
+                briefing,
+                person=one,
+                name=name,
+                tables=self.tables,
+                reports=reports,
+                incarnation=incarnation,
+                now_s=now_s,
+                is_calm=orders.is_calm,
+                leads=self.directs,
             )
             for person, one in team.persons.items()
         }
@@ -172,6 +182,7 @@ class VoterBuilder:
             estimate.follows = self.is_following_robot
             if self.steers and name != team.base and factory.atlas.roadmap.world.free.building is None:
                 estimate.stands_by = self.is_led_by_base
+
         self.meter = LinkMeter(team, briefing.ranging, name, self.needs_sight)
         self.team_links = TeamLinks(name, self.meter)
         self.known_radio = KnownRadio(radio, team.voters.voters, now_s)
@@ -182,6 +193,7 @@ class VoterBuilder:
             self.known_radio.inform,
             tuple if self.routers is None else self.routers.missed,
         )
+
         routes = DataRoutes(team, radio, briefing.channels, name)
         self.calls = OpenCalls(team, name, routes.past_texts)
         self.probes = Probes(team, name) if radio.is_relayed else None
@@ -196,6 +208,7 @@ class VoterBuilder:
             [*self.estimates.values()],
             orders.book,
         )
+
         self.robot: Robot | SteeredRobot | None = None
         self.held: HeldGround | None = None
         self.silences = Silences(briefing, name, self.planned_links, now_s)
@@ -203,17 +216,18 @@ class VoterBuilder:
         self.margin_watch = MarginWatch(
             team,
             sensitivity_dbm,
-            self.team_links,
-            self.silences,
-            self.position_of,
-            lambda: radio.known_routers(orders.latest),
-            self.locate,
-            space,
-            lambda: self.carried.names,
+            links=self.team_links,
+            silences=self.silences,
+            position_of=self.position_of,
+            routers=lambda: radio.known_routers(orders.latest),
+            locate=self.locate,
+            space=space,
+            carried=lambda: self.carried.names,
         )
         for person, one in senses.items():
             if isinstance(one.tracker, RangedTracker) and radio.links_by_radio:
                 one.tracker.signals = partial(self.signals_of, person)
+
         self.direction = direction = Direction(
             team, allegiance, orders, self.silences, now_s, drives_in_parts=briefing.drives_in_parts
         )
@@ -223,6 +237,7 @@ class VoterBuilder:
             team, allegiance, orders, self.batteries, self.position_of, lambda: self.tables().roadmap, rooms, direction
         )
         self.part_map = PartMap(self.team_map, direction)
+
         self.knowing: list[Part] = [allegiance, orders, reports]
         self.knowing += [self.carried] if self.carried.carriers else []
         self.knowing += [] if self.routers is None else [self.routers]
@@ -255,11 +270,11 @@ class VoterBuilder:
         return self.team_map.tables
 
     def nominal_links(self) -> LinkModel:
-        """The links that are expected to carry anything, on the present map and by what is known of the radio."""
+        """Return the links that are expected to carry packets, on the present map and by the learned radio model."""
         return self.known_radio.inform(self.tables().nominal_links)
 
     def planned_links(self) -> LinkModel:
-        """The links that plans rely on, likewise, with the routers that are not known to have failed."""
+        """Return the links that plans rely on, by the learned radio model, without routers known to have failed."""
         links = self.tables().roadmap.links
         known = self.briefing.radio.known_routers(self.orders.latest)
         missed = () if self.routers is None else self.routers.missed()
@@ -267,18 +282,21 @@ class VoterBuilder:
         return self.known_radio.inform(links if routers == links.routers else replace(links, routers=routers))
 
     def working_links(self) -> LinkModel:
-        """The planned links without those of the routers that this voter does not reach."""
+        """Return the planned links, without the links of routers that this voter does not reach."""
         links = self.planned_links()
         relays = () if self.routers is None else self.routers.relays
         silent = frozenset(name for name, _ in links.routers if name in self.briefing.team.routers).difference(relays)
         return replace(links, silent_routers=silent) if silent else links
 
     def margins(self) -> Margins:
-        """What is measured of the links at present."""
+        """Return the present measurements of the links' margins."""
         return self.margin_watch.margins
 
     def locate(self, name: str, now_s: float) -> tuple[Point | None, float, bool]:
-        """A person's likeliest position, unless the track is stale; its error; whether they are ranged or announce."""
+        """Return a person's likeliest position, its error, and whether the person is ranged or announces.
+
+        The position is None if the track is stale.
+        """
         if (person := self.senses[name].guide.latest(now_s)) is None:
             return None, 0.0, False
         if person.track is None:
@@ -289,7 +307,7 @@ class VoterBuilder:
         return position if is_fresh else None, 0.0 if is_ranged else error_m, is_ranged
 
     def signals_of(self, person: str) -> HeardSignals | None:
-        """How well the members hear a person's radio; None if none does, since the radio may then be off."""
+        """Return how well the members hear a person's radio; None if nobody hears it, because it may then be off."""
         team = self.briefing.team
         heard_db = self.margins().of(person)
         places = {name: team.base_position if name == team.base else self.position_of(name) for name in heard_db}
@@ -303,7 +321,7 @@ class VoterBuilder:
         )
 
     def instructions(self) -> Sequence[Instruction]:
-        """The operators' instructions that stand."""
+        """Return the operators' instructions that still apply."""
         return self.orders.instructions
 
     def needs_sight(self) -> bool:
@@ -313,7 +331,7 @@ class VoterBuilder:
         return not any(estimate.radios.through_walls for estimate in self.estimates.values())
 
     def directs(self) -> bool:
-        """Whether this peer leads, or acts for its partition."""
+        """Whether this peer is the elected leader, or the acting leader of its partition."""
         return self.direction.term is not None
 
     def is_led_by_base(self, now_s: float) -> bool:
@@ -326,13 +344,13 @@ class VoterBuilder:
         return term is not None and self.allegiance.name not in (term.leader, self.briefing.team.base)
 
     def position_of(self, other: str) -> Point | None:
-        """Where a robot is, which may be this one; None if it is absent or lost."""
+        """Return the position of a robot, which may be this voter; None if the robot is absent or not localised."""
         own = self.robot if other == self.allegiance.name else None
         state = self.reports.state(other) if own is None else own.state
         return None if state is None else state.position
 
     def own_ground(self) -> GroundReport | None:
-        """The last report of this voter's ground."""
+        """Return the last report of this voter's reserved area."""
         if isinstance(self.robot, SteeredRobot):
             return None if self.robot.said is None else self.robot.said.ground
         return None if self.held is None else self.held.acknowledge()
@@ -347,20 +365,22 @@ class VoterBuilder:
                 team,
                 briefing.rates,
                 briefing.radio,
-                self.nominal_links,
-                lambda: self.team_map.revision,
-                self.orders,
-                self.reports,
-                self.now_s,
-                self.own_ground,
+                links=self.nominal_links,
+                revision=lambda: self.team_map.revision,
+                orders=self.orders,
+                reports=self.reports,
+                now_s=self.now_s,
+                ground=self.own_ground,
             )
             return [base]
+
         watched = {
             person: one.watched(self.direction.is_heard, partial(self.attendance.may_be_near, person))
             for person, one in self.senses.items()
         }
         parts: list[Part] = []
         sightings = [one.tracker.sightings for one in self.senses.values() if isinstance(one.tracker, RangedTracker)]
+
         if self.held is None:
             floor = self.tables().steered_floor(name)
             hazards = watched[team.first_person.name].hazards
@@ -372,6 +392,7 @@ class VoterBuilder:
             parts.append(surveyor)
             for each in sightings:
                 each.scanned = surveyor.empty_floor
+
         for each in sightings:
             each.watch(self.robot)
         if self.carried.next_of(name):
@@ -387,12 +408,12 @@ class VoterBuilder:
             self.team_map,
             held,
             watched,
-            self.senses.values(),
-            self.reports,
-            self.direction,
-            self.silences,
-            orders,
-            self.now_s,
+            senses=self.senses.values(),
+            reports=self.reports,
+            direction=self.direction,
+            silences=self.silences,
+            orders=orders,
+            now_s=self.now_s,
             observe=self._observe,
             measure=lambda links, at_s: self.link_watch.measure(links, radio.known_routers(orders.latest), at_s),
         )
@@ -410,12 +431,12 @@ class VoterBuilder:
         surroundings = Surroundings(
             team,
             self.briefing.radio,
-            lambda: self.known_radio.inform(self.tables().roadmap.links.strained),
-            allegiance.name,
-            orders,
-            reports,
-            self.robot,
-            self.estimates,
+            links=lambda: self.known_radio.inform(self.tables().roadmap.links.strained),
+            name=allegiance.name,
+            orders=orders,
+            others=reports,
+            body=self.robot,
+            estimates=self.estimates,
             steers=self.steers,
         )
         return TeamTree(team, allegiance, orders, reports, surroundings)
@@ -438,7 +459,15 @@ class VoterBuilder:
             auctioneer = Auctioneer(allegiance, PresentLots(lambda: tables().planner), team.base)
             parts.append(auctioneer)
         crew = CrewTracker(team.persons, {person: one.guide for person, one in self.senses.items()}, self.attendance)
-        requests = RequestMaker(team, radio, lambda: tables().world, crew, self.link_watch, self.margins, self.carried)
+        requests = RequestMaker(
+            team,
+            radio,
+            lambda: tables().world,
+            tracker=crew,
+            link_watch=self.link_watch,
+            margins=self.margins,
+            carried=self.carried,
+        )
         leadership = Leadership(
             briefing,
             allegiance,
@@ -448,9 +477,9 @@ class VoterBuilder:
             requests,
             lambda: tables().planner,
             auctioneer,
-            self.robot,
-            self.now_s,
-            self.relief,
+            body=self.robot,
+            now_s=self.now_s,
+            relief=self.relief,
             motion=self._motion(),
         )
         parts += [self.map_maker, self.batteries, self.relief] if self.steers else []
@@ -459,11 +488,11 @@ class VoterBuilder:
                 team,
                 radio,
                 allegiance,
-                self.known_radio,
-                self.meter,
-                self.working_links,
-                lambda: self.tables().nominal_links.sight,
-                self.position_of,
+                known=self.known_radio,
+                meter=self.meter,
+                links=self.working_links,
+                floor=lambda: self.tables().nominal_links.sight,
+                position_of=self.position_of,
             )
             parts.append(survey)
         if name == team.base:
@@ -505,7 +534,7 @@ class VoterBuilder:
         ]
 
     def _choosing_radios(self) -> list[Part]:
-        """The components that tell the persons' tags which radios to range; none if a tag ranges all of them."""
+        """Build the components that tell the persons' tags which radios to range; none if a tag ranges all radios."""
         team = self.briefing.team
         ranging = self.briefing.ranging
         if ranging.radios_at_once is None or ranging.radios_at_once >= len(team.radios):
@@ -525,7 +554,7 @@ class VoterBuilder:
         ]
 
     def _telling(self, leadership: Leadership, requests: RequestMaker, advised: Collection[str] | None) -> list[Part]:
-        """The components that tell the operator and the persons how the mission stands."""
+        """Build the components that report the mission's state to the operator, and advise the persons."""
         team = self.briefing.team
         radio = self.briefing.radio
         attendance = self.attendance
@@ -533,6 +562,7 @@ class VoterBuilder:
         failures_s = tuple if self.routers is None else self.routers.failures_s
         gaps = GapWatch(team, self.allegiance, self.orders, self.reports, self.direction, silences, failures_s)
         health = SensorHealth(self.allegiance.name, listens=True)
+
         situation = SituationReports(
             team,
             self.briefing.rates,
@@ -541,25 +571,26 @@ class VoterBuilder:
             self.allegiance,
             self.orders,
             self.reports,
-            {person: one.in_view for person, one in self.senses.items()},
-            leadership,
-            self.robot,
-            self.link_watch,
-            gaps,
-            self.now_s,
-            self.team_links,
-            attendance.is_inside,
-            self.known_radio.inform,
-            self.probes,
-            self.calls.alarms,
-            lambda: {person: one.at_limit_s for person, one in advisors.items()},
-            lambda: any(estimate.is_short for estimate in self.estimates.values()),
-            self.routers,
-            health.faults,
-            lambda person, at_s: self.senses[person].likely_place(at_s),
-            {person: one.plugged for person, one in self.senses.items() if one.plugged is not None},
+            in_view={person: one.in_view for person, one in self.senses.items()},
+            leading=leadership,
+            body=self.robot,
+            link_watch=self.link_watch,
+            gaps=gaps,
+            now_s=self.now_s,
+            team_links=self.team_links,
+            is_inside=attendance.is_inside,
+            inform=self.known_radio.inform,
+            probes=self.probes,
+            maydays=self.calls.alarms,
+            at_limit_s=lambda: {person: one.at_limit_s for person, one in advisors.items()},
+            is_short=lambda: any(estimate.is_short for estimate in self.estimates.values()),
+            routers=self.routers,
+            sensor_faults=health.faults,
+            likely_place=lambda person, at_s: self.senses[person].likely_place(at_s),
+            estimators={person: one.plugged for person, one in self.senses.items() if one.plugged is not None},
         )
         self.margin_watch.holds = situation.holds
+
         advisors: dict[str, Advisor] = {
             person: Advisor(
                 team,
@@ -569,18 +600,19 @@ class VoterBuilder:
                 self.allegiance,
                 self.orders,
                 self.reports,
-                one.guide,
-                self.robot,
-                partial(situation.holds, person),
-                partial(attendance.is_inside, person),
-                self.known_radio.inform,
-                self.direction,
-                self.margins,
+                tracker=one.guide,
+                body=self.robot,
+                holds=partial(situation.holds, person),
+                is_inside=partial(attendance.is_inside, person),
+                inform=self.known_radio.inform,
+                direction=self.direction,
+                margins=self.margins,
                 carried=self.carried,
                 is_leaving=partial(attendance.is_leaving, person),
             )
             for person, one in self.senses.items()
             if advised is None or person in advised
         }
+
         requests.held_course = lambda name, at_s: advisors[name].find_held_course(at_s) if name in advisors else None
         return [health, situation, *advisors.values(), *([DirectionLog(self.direction)] if self.steers else [])]

@@ -1,8 +1,8 @@
-"""Keeps a voter's promises, and what operators have ordered, on disk, safe against power failures.
+"""Keeps a voter's promises and the operators' orders on disk, safe against power failures.
 
-The format is that of :mod:`protocol.election.promises`. A promise counts as on disk after four steps: write a file
-beside the old one, synchronise it, rename it, synchronise the folder. A separate thread does this, so that a slow disk
-does not delay the control loop.
+:mod:`protocol.election.promises` defines the format. A promise counts as on disk after four steps: write a file beside
+the old one, synchronise it, rename it, synchronise the folder. A separate thread does this, so that a slow disk does
+not delay the control loop.
 """
 
 from __future__ import annotations
@@ -30,18 +30,18 @@ class VoterFile:
 
     Args:
         run: folder of the run.
-        voter: its name.
+        voter: the voter's name.
     """
 
     def __init__(self, run: Path, voter: str) -> None:
         self.path = run / PROMISES / f"{voter}.json"
         self.instructed: StoredOrders | None = None
-        """What operators had ordered when it was last :meth:`read`."""
+        """The operators' orders that the file held at the last :meth:`read`."""
         self._voter = voter
         self._promises: SimpleQueue[Persist] = SimpleQueue()
 
     def read(self, *, team: str, incarnation: int) -> Term | None:
-        """The last promise; None if there is none.
+        """Read the file, and return the last promise; None if there is none.
 
         Raises:
             VoterFileFault: this process must not vote with this file, or the folder cannot be written to.
@@ -70,7 +70,7 @@ class VoterFile:
         threading.Thread(target=self._serve, args=(written,), name="promises", daemon=True).start()
 
     def write(self, promise: Persist) -> None:
-        """Queue a promise. Any thread."""
+        """Queue a promise. Any thread may call this."""
         self._promises.put(promise)
 
     def _serve(self, written: Callable[[Written], None]) -> None:

@@ -17,11 +17,11 @@ from agents.user_logs import stamp_thread
 GIVE_UP: Final = signal.Signals.SIGRTMAX
 
 LOOK_S: Final = 1.0
-"""Time between two looks at the running job."""
+"""Time between two checks of the running job."""
 
 PATIENCE_LOOKS: Final = 30
-"""Number of looks at the same job after which it may hang. Looks are counted, and not seconds, because the process may
-be suspended."""
+"""Number of checks of the same job after which it counts as hanging. Checks are counted, and not seconds, because the
+process may be suspended."""
 
 
 class PlanOverdue(BaseException):
@@ -31,14 +31,14 @@ class PlanOverdue(BaseException):
 class Worker:
     """Runs jobs one after the other in the main thread (:mod:`agents.peer.right_of_way` says why).
 
-    It reports a job that seems to hang. If that job is a plan, it raises PlanOverdue in it. Each report doubles its
-    patience, so a plan that is only slow succeeds in the end.
+    It reports a job that seems to hang. If that job is a plan, it raises PlanOverdue in it. Each report doubles the
+    time limit, so a plan that is only slow succeeds in the end.
 
     Args:
-        right_of_way: of the threads that go first.
-        deliver: takes the end of each job.
-        now: mission time, seconds.
-        record: keeps a record of this mission time, in any thread.
+        right_of_way: pauses a job while more urgent threads work.
+        deliver: takes the result of each job.
+        now: returns the mission time, seconds.
+        record: stores a record with its mission time. Any thread may call it.
     """
 
     def __init__(
@@ -57,7 +57,7 @@ class Worker:
         self._overdue: Compute | None = None
 
     def execute(self, compute: Compute) -> None:
-        """Queue a job. Any thread."""
+        """Queue a job. Any thread may call this."""
         self._jobs.put(compute)
 
     def serve(self) -> NoReturn:
@@ -89,21 +89,22 @@ class Worker:
 
     def _watch(self, ended: threading.Event) -> None:
         seen = None
-        looks = 0
+        checks = 0
         patience = PATIENCE_LOOKS
         while not ended.wait(LOOK_S):
             running = self._running
-            seen, looks = running, looks + 1 if running is seen else 0
-            if running is None or looks < patience:
+            checks = checks + 1 if running is seen else 0
+            seen = running
+            if running is None or checks < patience:
                 continue
             patience *= 2
-            text = f"the job '{running.job}' has run for {looks * LOOK_S:g} s, and this peer's other jobs wait for it"
+            text = f"the job '{running.job}' has run for {checks * LOOK_S:g} s, and this peer's other jobs wait for it"
             self._record(self._now(), LogLine(level="warning", text=text))
-            from agents.leading.leadership import PLANNING  # not on a router, which has no jobs
+            from agents.leading.leadership import PLANNING  # imported late, because a router has no jobs
 
             if running.job == PLANNING and (main := threading.main_thread().ident) is not None:
                 self._overdue = running
-                signal.pthread_kill(main, GIVE_UP)  # a true signal also ends a wait for a socket or a lock
+                signal.pthread_kill(main, GIVE_UP)  # a real signal also ends a wait for a socket or a lock
 
     def _give_up(self, *_: object) -> None:
         if self._running is not None and self._running is self._overdue:

@@ -1,4 +1,4 @@
-"""What does the recording contain, and how does it look in rerun?
+"""Writes a mission's recording, and draws its contents for the rerun viewer.
 
 Start with :mod:`agents.peer.recording.recorder`.
 """

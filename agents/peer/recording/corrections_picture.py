@@ -30,10 +30,9 @@ _FILLS: Final = {"doubted": 0x30, "opened": 0x40, "blocked": 0x40, "thin": 0x40,
 
 
 def draw_corrections(plan: Environment, areas: Sequence[MapArea]) -> MapPicture:
-    """Fill the areas, of which there is at least one, and mark where added floor borders on unexplored space."""
+    """Fill the areas, and mark where added floor borders on unexplored space. There must be at least one area."""
     corners = np.concatenate([area.outline for area in areas])
-    low = corners.min(axis=0)
-    high = corners.max(axis=0)
+    low, high = corners.min(axis=0), corners.max(axis=0)
     scale = max(1.0, float((high - low).max())) / (SIDE_PIXELS - 2 * _FRONTIER_PIXELS)
     origin = (low + high - scale * SIDE_PIXELS) / 2
     image = Image.new("P", (SIDE_PIXELS, SIDE_PIXELS))

@@ -1,4 +1,4 @@
-"""Adds to a record where its positions truly are, before it goes into the journal of a mission in a building."""
+"""Adds the storey and location of a record's positions, before the record goes into a building's journal."""
 
 from __future__ import annotations
 

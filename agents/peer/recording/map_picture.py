@@ -29,7 +29,7 @@ _CELL_TINTS: tuple[Colour, ...] = ((47, 53, 63), (52, 58, 68), (57, 64, 74), (50
 
 @dataclass(frozen=True, slots=True)
 class MapPicture:
-    """A PNG whose row 0 lies at the *lowest* y, with its place on the map."""
+    """A PNG whose row 0 lies at the *lowest* y, with its position on the map."""
 
     png: bytes
     origin: tuple[float, float]

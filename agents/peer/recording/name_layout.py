@@ -1,7 +1,8 @@
-"""Finds places for the names on a recording's map, so that no name covers another or a dot, or is cut. Pure.
+"""Positions the names on a recording's map, so that no name covers another name or a dot, or is cut off.
 
 The viewer writes a label below its point, and never moves it aside. So a name gets a point of its own, some lines above
-or below its dot. The places suit the view with which a recording opens, in a window of 1600 by 900 pixels or more.
+or below its dot. The positions suit the view with which a recording opens, in a window of 1600 by 900 pixels or more.
+The module does no input or output.
 """
 
 from __future__ import annotations
@@ -25,20 +26,20 @@ DOT_PX = 4.0
 """Height of a label, mean width of a letter, and radius of a dot."""
 
 TRIES: Final = 80
-"""Number of places that are tried for a name. They reach across the view. If all are taken, a name may lie outside
-it."""
+"""Number of positions that are tried for a name. They reach across the view. If all are taken, a name may lie outside
+the view."""
 
 Box: TypeAlias = tuple[float, float, float, float]
 """Left, top, right and bottom, pixels."""
 
 
 class NameLayout:
-    """Places the names of one moment after another.
+    """Positions the names, for one moment after another.
 
     Args:
-        bounds: of the map, metres.
-        elevations_m: of the storeys; empty for a single floor, which is seen from above.
-        fixed: place and text of the labels that do not move.
+        bounds: the map's bounds, metres.
+        elevations_m: the storeys' elevations; empty for a single floor, which is seen from above.
+        fixed: point and text of each label that does not move.
     """
 
     def __init__(self, bounds: Bounds, elevations_m: Sequence[float], fixed: Iterable[tuple[Place, str]]) -> None:
@@ -55,7 +56,7 @@ class NameLayout:
         self._drops_px: dict[str, float] = {}
 
     def place(self, names: Sequence[tuple[Place, str]]) -> list[Place]:
-        """The point for each name, given its dot and its text. The first names get the nearest places."""
+        """Return the point for each name, given its dot and its text. The first names get the nearest points."""
         seen = [self._project(dot) for dot, _ in names]
         taken = [*self._fixed, *((x - DOT_PX, y - DOT_PX, x + DOT_PX, y + DOT_PX) for x, y, _ in seen)]
         places = []
@@ -69,21 +70,21 @@ class NameLayout:
         return places
 
     def _project(self, place: Place) -> tuple[float, float, float]:
-        """Where a place is in pixels from the middle of the view, and the metres of a pixel there."""
+        """Return a point's x and y in pixels from the middle of the view, and the size of a pixel there in metres."""
         right_m, down_m, *ahead_m = (self._axes @ (place - self._eye)).tolist()
         pixel_m = 2.0 * ahead_m[0] * math.tan(0.5 * FIELD_RAD) / VIEW_PX[1] if ahead_m else self._pixel_m
         return right_m / pixel_m, down_m / pixel_m, pixel_m
 
 
 def _shift_into_view(x: float, text: str) -> float:
-    """How far to the right a name has to move, pixels. One whose dot is outside the view stays there."""
+    """Return how many pixels a name has to move right to be in view; 0 if its dot is outside the view."""
     left, _, right, _ = _box_below(x, 0.0, text)
     edge_px = 0.5 * VIEW_PX[0]
     return max(-edge_px - left, 0.0) - max(right - edge_px, 0.0) if abs(x) <= edge_px else 0.0
 
 
 def _list_drops_px(before_px: float, y: float) -> Iterable[float]:
-    """How far below its dot a name may begin, the best first. Places within the view go before all others."""
+    """Yield the offsets below its dot at which a name may begin, the best first. Offsets in view come first."""
     edge_px = 0.5 * VIEW_PX[1]
     if abs(y) <= edge_px:
         yield from (
@@ -93,7 +94,7 @@ def _list_drops_px(before_px: float, y: float) -> Iterable[float]:
 
 
 def _count_drops_px(before_px: float) -> Iterable[float]:
-    """Ever farther drops. The last choice comes early, so names seldom jump."""
+    """Yield ever greater offsets. The name's previous offset comes early, so that names seldom jump."""
     yield from (DOT_PX, before_px)
     for away_px in count(DOT_PX, 0.5 * LINE_PX):
         yield from (away_px, -away_px - LINE_PX)

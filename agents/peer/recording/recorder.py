@@ -5,13 +5,12 @@ a drawing. ``docs/reference/recording.md`` lists the entities. :mod:`agents.peer
 positions are drawn.
 
 No peer knows which links truly held, or which of several peers' messages counts. So the review draws that afterwards
-(:mod:`launcher.review.judging.account`). Only a recorder that streams a running mission draws what the team reports
-instead.
+(:mod:`launcher.review.judging.account`). A recorder that streams a running mission draws the team's reports instead.
 
 Times are on the timeline ``run_time``: seconds of mission time, rounded to nanoseconds. Once the recorder knows the
 mission, they are on ``wall_time`` too. The recorder never waits for a network or a viewer: it writes only to a file, in
-a thread of rerun's. Records of every control period are gathered and sent as columns, which is five times cheaper: the
-journal after half a second of wall time, drawings after two.
+a thread of rerun's. Records of every control period are gathered and sent as columns, which is five times cheaper. The
+journal is sent after half a second of wall time, and drawings after two seconds.
 """
 
 from __future__ import annotations
@@ -115,7 +114,7 @@ if TYPE_CHECKING:
 JOURNAL = "journal"
 
 REFEREE = "referee"
-"""Source of records that the review adds afterwards, on facts that no peer can know; not a peer."""
+"""The source of records that the review adds afterwards, on facts that no peer can know. It is not a peer."""
 
 
 class Recorder(Protocol):
@@ -142,13 +141,13 @@ class RerunRecorder:
     """Writes an ``.rrd`` file.
 
     Args:
-        file: path of the new file. It replaces an existing one, so each incarnation needs a name of its own. Its folder
-            is created. Or a port for viewers instead.
+        file: path of the new file, or a port for viewers instead. The file replaces an existing one, so each
+            incarnation needs a name of its own. Its folder is created.
         team: shown as the recording's name.
         recording_id: id of the run; files with the same id merge into one recording.
         peer: name of this process's peer; the recording's properties list it with its file.
-        indexed: whether the file ends with an index. That grows in memory until the end, by some 50 MB in an hour of
-            one peer. Merging adds the index to a file that has none.
+        indexed: whether the file ends with an index. The index grows in memory until the end, by some 50 MB per peer
+            and hour. Merging adds the index to a file that has none.
         in_bulk: whether rows may wait for a minute, because nobody needs the file of a killed process. The file and its
             index are then much smaller.
 
@@ -169,6 +168,7 @@ class RerunRecorder:
         self._file = RecordingFile(
             file, team=team, recording_id=recording_id, peer=peer, indexed=indexed, in_bulk=in_bulk
         )
+
         self._footprints: dict[str, Footprint] = {}
         self._plan: Environment | None = None
         self._revision = (0, 0)
@@ -182,12 +182,14 @@ class RerunRecorder:
         """The leader whose coverage is drawn."""
         self._gone: set[str] = set()
         """The persons who have left, as far as this process has recorded it."""
+
         self._crew_drawing = CrewDrawing(self._file)
         self._driving_drawing = DrivingDrawing(self._file)
         self._gap_drawing = GapDrawing(self._file)
         self._storey_lanes = StoreyLanes(self._file)
         self._published: PublishedDrawing | None = None
-        """None unless this recorder draws the team's messages as they come."""
+        """The drawing of the team's messages; None unless this recorder draws them as they come."""
+
         self._has_stages = True
         self._is_reviewed = False
         self._silence_s = math.inf
@@ -205,10 +207,10 @@ class RerunRecorder:
         Args:
             environment: the map.
             cell_polygons: (m, 2) float rings, metres, map frame.
-            placements: (n, 2) float, metres, map frame: places where relays can stand.
+            placements: (n, 2) float, metres, map frame: positions at which relays can stand.
         """
-        self._plan, self._file.space = environment, space_of(environment)
-        space = self._file.space
+        self._plan = environment
+        space = self._file.space = space_of(environment)
         if not has_plan(environment):  # the cells of the first patch of floor say nothing about the building
             cell_polygons = ()
             placements = None
@@ -232,8 +234,8 @@ class RerunRecorder:
         """Set the recording's layout. One process of the team calls this once, after :meth:`log_map`.
 
         Args:
-            mission: the team's.
-            without: entities that the recording will not have. Without ``events``, no review is to finish it.
+            mission: the team's mission.
+            without: entities that the recording will not have. If ``events`` is among them, no review will finish it.
         """
         self.know(mission)
         style(self._file, mission, is_reviewed=EVENTS not in without)
@@ -256,9 +258,10 @@ class RerunRecorder:
         self._file.open_with(layout)
 
     def know(self, mission: Mission, plan: Environment | None = None) -> None:
-        """Learn every peer's role, and the plan: any voter may come to lead, and then draws the tree and revisions."""
+        """Learn the peers' roles and the floor plan. Any voter may become leader, and then draws tree and revisions."""
         if plan is not None:
-            self._plan, self._file.space = plan, space_of(plan)
+            self._plan = plan
+            self._file.space = space_of(plan)
         self._roles = {entry.name: entry.role for entry in mission.roster}
         self._robots = [entry.name for entry in mission.robots]
         self._colours = colours_of(mission)
@@ -267,7 +270,8 @@ class RerunRecorder:
         self._driving_drawing.naming = mission.naming
         # A simulation has no epoch, and counts as having begun with its recording.
         self._file.follow_wall_clock(mission.epoch_unix_s or self._opened_unix_s, mission.real_time_factor)
-        self._has_stages, self._silence_s = mission.motion == "stages", silence_s(mission.control_hz)
+        self._has_stages = mission.motion == "stages"
+        self._silence_s = silence_s(mission.control_hz)
         self._footprints = mission.footprints
         self._gap_drawing.know(mission)
 
@@ -283,7 +287,7 @@ class RerunRecorder:
     def begin_account(
         self, mission: Mission, floor: Environment | None = None
     ) -> tuple[AccountDrawing, PublishedDrawing, MeasuredDrawing]:
-        """The drawings with which the review finishes the recording. It calls this once, after :meth:`know`.
+        """Return the drawings with which the review finishes the recording. Call it once, after :meth:`know`.
 
         Names are laid out for the plan, or for the true ``floor`` if the team has no plan.
         """
@@ -298,6 +302,7 @@ class RerunRecorder:
             return
         now_ns = round(time_s * 1e9)
         self._file.set_time(now_ns)
+
         building = None if self._plan is None else self._plan.building
         entry = record if building is None else with_locations(record, Space.of(building))
         self._gather(now_ns, f"{JOURNAL}/{peer}", journal_columns, msgspec.json.encode(entry).decode())
@@ -359,7 +364,8 @@ class RerunRecorder:
                 level = rr.TextLogLevel.INFO if record.committed else rr.TextLogLevel.WARN
                 self._log(f"log/{peer}", rr.TextLog(said, level=level))
             case Advised():
-                said = f"advice{f' for {peer}' * (peer in self._crew)}: {record.text}"
+                for_whom = f" for {peer}" if peer in self._crew else ""
+                said = f"advice{for_whom}: {record.text}"
                 said += f" ({describe_reason(record.source, record.reason)})" if record.source else ""
                 self._log(f"log/{peer}", rr.TextLog(said, level=rr.TextLogLevel.INFO))
             case Carried():
@@ -368,13 +374,14 @@ class RerunRecorder:
                 self._log(f"log/{peer}", rr.TextLog(f"{record.sender} on {record.channel}: {said}", level=level))
             case LogLine():
                 self._log(f"log/{peer}", rr.TextLog(f"{peer}: {record.text}", level=LEVELS[record.level]))
+
         is_urgent = isinstance(record, Decision | Directed | LogLine | Mishap | TopologyChange | TreeAnswer)
         if is_urgent and not self._file.in_bulk:
             self._file.write(f"{JOURNAL}/{peer}", journal_columns)  # not the drawings: a host in trouble logs much
         self._file.flush(now=isinstance(record, LogLine) and record.level == "error")
 
     def draw_hops(self, time_s: float, hops: Hops) -> None:
-        """Draw which way words travel at this mission time."""
+        """Draw the hops over which messages travel at this mission time."""
         now_ns = round(time_s * 1e9)
         self._file.set_time(now_ns)
         draw_hops(self._file, now_ns, hops)
@@ -398,7 +405,7 @@ class RerunRecorder:
 
     @property
     def is_cut_short(self) -> bool:
-        """Whether the closed file could not take all, as on a full disk."""
+        """Whether the closed file lacks some of the data, as on a full disk."""
         return self._file.is_cut_short
 
     def _log(self, entity: str, *values: Any) -> None:
@@ -414,7 +421,8 @@ class RerunRecorder:
         return self._labels.get(person, "person")
 
     def _draw_revision(self, plan: Environment, found: MapCorrections) -> None:
-        from agents.peer.recording.corrections_picture import draw_corrections  # not on a router, which has no map
+        # Imported late, because a router has no map.
+        from agents.peer.recording.corrections_picture import draw_corrections
 
         if not found.areas:
             self._file.clear_all(FOUND)
@@ -434,6 +442,7 @@ class RerunRecorder:
         if before is None or time_s > before_s + self._silence_s:  # the review draws a silent peer as down
             before = None
             self._style_peer(peer, track)
+
         if before is None or _body(before) != _body(track):
             self._gather(now_ns, f"{home}/body", space.body_columns, track)
             if peer in self._footprints and track.heading_rad is not None:
@@ -442,6 +451,7 @@ class RerunRecorder:
             if track.role == "tracked_agent" and (building := space.building) is not None:
                 level = Space.of(building).name_level(track.position)
                 self._storey_lanes.true(f"{STOREY}/{self._label(peer)}", building, level)
+
         if before is None or before.mode != track.mode:
             self._log(f"mode/{peer}", rr.StateChange(state=track.mode))
         if before is not None and before.position != track.position:
@@ -451,6 +461,7 @@ class RerunRecorder:
         if before is None or before.target != track.target:
             centres = [] if track.target is None else [space.point(track.target)]
             self._log(f"{home}/target", space.discs([track.radius_m] * len(centres), centers=centres))
+
         self._driving_drawing.draw(now_ns, peer, track, before, () if self._plan is None else self._plan.rooms)
 
     def _style_peer(self, peer: str, track: Track) -> None:
@@ -464,7 +475,7 @@ class RerunRecorder:
         self._static(f"{home}/body", space.points(order=30.0), space.arrows(radii=-1.0))
         if has_footprint := peer in self._footprints:
             self._static(f"{home}/footprint", space.lines(colors=colour, radii=-0.75))
-        # What is static could neither change with the peer's condition, nor leave with a person.
+        # This is not static, because it changes with the peer's condition, and is cleared when a person leaves.
         label = self._label(peer) if track.role == "tracked_agent" else peer
         self._log(
             f"{home}/body",
@@ -486,7 +497,7 @@ class RerunRecorder:
                 self._crew_drawing.charge(now_ns, peer, record)
             case Told(body=ReliefReport() as report):
                 self._crew_drawing.duties(peer, report)
-            case Told(body=ChainReport() as chain):  # each time, since peers may record a last set after the first
+            case Told(body=ChainReport() as chain):  # at each report, because a peer may record a set after a clear
                 for person in chain.persons:
                     if person.state == "outside":
                         clear_estimates(self._file, person.agent)
@@ -508,17 +519,19 @@ class RerunRecorder:
             ),
             rr.GraphEdges(edges=list(deployment.edges), graph_type="undirected"),
         )
+
         change = "new tree" if decision.topology_changed else "same tree"
         took = f", {1e3 * decision.planning_s:.0f} ms" if decision.planning_s else ""  # only its leader knows
         what = f"decision {deployment.decision} ({change}{took})"
-        worth = describe_cost(deployment)
-        said = f"{peer}: {what}: {deployment.reason}" + (f"; {worth}" if worth else "")
+        cost = describe_cost(deployment)
+        said = f"{peer}: {what}: {deployment.reason}" + (f"; {cost}" if cost else "")
         self._log(f"log/{peer}", rr.TextLog(said, level=rr.TextLogLevel.INFO))
         if deployment.total_cost_m is not None and deployment.lower_bound_m is not None:
             self._gather(now_ns, "cost", scalar_columns, [deployment.total_cost_m, deployment.lower_bound_m])
 
     def _draw_motion(self, now_ns: int, motion: OrderedMotion) -> None:
-        self._motion, space = motion, self._file.space
+        self._motion = motion
+        space = self._file.space
         ways = [way.waypoints for way in motion.ways if way.scheduled and len(way.waypoints) > 1]
         ends = [way.waypoints[mark] for way in motion.ways if way.scheduled for mark in sorted({*way.stages[1:]})]
         self._gather(now_ns, "world/motion/ways", space.line_columns, space.ways(ways))
@@ -564,5 +577,5 @@ class RerunRecorder:
 
 
 def _body(track: Track) -> tuple[Point, Point, float | None]:
-    """All that the drawing of a body shows of a track."""
+    """Return the fields of a track that the drawing of a body shows."""
     return track.position, track.velocity, track.heading_rad

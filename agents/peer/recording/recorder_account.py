@@ -41,10 +41,11 @@ CONDITIONS: Final = {"linked": IN_SIGHT, "cut off": CUT_OFF, "down": DOWN}
 NAMES: Final = "world/names"
 
 LINE_LENGTH: Final = 165
-"""The viewer shows one line of each row, and cuts it at the edge of its view."""
+"""Greatest number of characters in a row of events. The viewer shows one line of each row, and cuts it at the edge of
+its view."""
 
 EVENT_NS: Final = 100_000_000
-"""The times of events are rounded up to this, because the viewer cuts longer numbers."""
+"""The step to which the times of events are rounded up, because the viewer cuts longer numbers."""
 
 
 class MissionEvent(NamedTuple):
@@ -67,8 +68,8 @@ class AccountDrawing:
     """Draws the account of a mission. Times are mission time in seconds, and positions are points of the plane.
 
     Args:
-        file: of the recording.
-        mission: has the peers.
+        file: the recording's file.
+        mission: lists the peers.
         floor: the map that is drawn; None: unknown, so names stay at their dots.
     """
 
@@ -79,7 +80,7 @@ class AccountDrawing:
         self._chains: Sequence[Sequence[Point]] = ()
         self._layout = None if floor is None else _lay_out_names(floor)
         self._maydays: list[tuple[float, float, _Name]] = []
-        """When each call began and ended, and its name."""
+        """For each mayday: the times at which it began and ended, and its label."""
         self._looks: dict[str, tuple[str, int]] = {}
         """Peer → the text and the colour of its name."""
         self._names: list[_Name] = []
@@ -122,9 +123,9 @@ class AccountDrawing:
             self._file.flush(now=False)
 
     def router(self, at_s: float, name: str, position: Point) -> None:
-        """Add a router that is no peer, and so has no condition. It stands at its position from that time on."""
+        """Add a router that is not a peer, and so has no condition. It stands at its position from ``at_s`` on."""
         self._looks[name] = name, ROUTER
-        if name not in self._mission.routers:  # the map has those
+        if name not in self._mission.routers:  # the map already shows the placed routers
             self._file.set_time(round(at_s * 1e9))
             dot = self._file.space.points([self._file.space.point(position)], colors=ROUTER, radii=-4.0, order=30.0)
             self._file.log(f"world/routers/{name}", dot)
@@ -135,6 +136,7 @@ class AccountDrawing:
         names += (_Name(position, *self._looks[peer]) for peer, position in positions.items())
         if names == self._names:
             return
+
         file = self._file
         space = self._file.space
         now_ns = round(time_s * 1e9)
@@ -144,17 +146,20 @@ class AccountDrawing:
             file.set_time(now_ns)
             file.log(NAMES, space.points(labels=texts, colors=colours, radii=0.0, show_labels=True))
             file.log(f"{NAMES}/lines", space.lines(colors=colours, radii=-0.3))
-        self._names, dots = names, [space.point(name.position) for name in names]
+        self._names = names
+
+        dots = [space.point(name.position) for name in names]
         places = dots if self._layout is None else self._layout.place(list(zip(dots, texts, strict=True)))
         file.gather(now_ns, NAMES, space.point_columns, places)
         file.gather(now_ns, f"{NAMES}/lines", space.line_columns, list(zip(dots, places, strict=True)))
 
     def condition(self, time_s: float, peer: str, condition: Condition) -> None:
-        """Give a peer's dot and name the look of its new condition. A peer that is down wants nothing any more."""
+        """Style a peer's dot and name for its new condition. A peer that is down loses its path, goal and intention."""
         file = self._file
         mission = self._mission
         home = f"world/peers/{peer}"
         file.set_time(round(time_s * 1e9))
+
         is_person = peer in mission.person_traits
         label = label_agents(mission).get(peer, peer)
         colour = self._colours[peer]
@@ -167,6 +172,7 @@ class AccountDrawing:
             radius = -6.0
         self._looks[peer] = label, colour
         file.log(f"{home}/body", file.space.points(colors=colour, radii=radius, labels=label, show_labels=False))
+
         if not is_person:
             style_lane(file, f"{TEAM}/{peer}", CONDITIONS)
             file.enter(f"{TEAM}/{peer}", condition)

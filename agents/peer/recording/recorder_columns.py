@@ -18,17 +18,17 @@ Columns: TypeAlias = Callable[[list[Any]], Iterable[Any]]
 
 
 def journal_columns(texts: list[str]) -> Iterable[Any]:
-    """One text per row."""
+    """Return the columns for one text per row."""
     return rr.TextDocument.columns(text=texts)  # type: ignore[no-any-return]
 
 
 def as_markdown(text: str) -> str:
-    """Markdown that shows a text as it is, on one line. Names of rooms and a person's words may hold any sign."""
+    """Return Markdown that shows a text as it is, on one line. Room names and users' texts may hold any character."""
     return re.sub(r"([\\`*_\[\]<>&#|~!])", r"\\\1", " ".join(text.split()))
 
 
 def body_columns(tracks: list[Track]) -> Iterable[Any]:
-    """Dot, disc and arrow of a body."""
+    """Return the columns for the dot, the disc and the arrow of one body per row."""
     positions = [track.position for track in tracks]
     velocities = [arrow_of(track) for track in tracks]
     return [
@@ -39,37 +39,37 @@ def body_columns(tracks: list[Track]) -> Iterable[Any]:
 
 
 def arrow_of(track: Track) -> Point:
-    """The velocity of a body, or where it looks while it stands."""
+    """Return the arrow of a body: its velocity, or its heading while it stands."""
     if track.heading_rad is None or track.velocity != (0.0, 0.0):
         return track.velocity
     return track.radius_m * math.cos(track.heading_rad), track.radius_m * math.sin(track.heading_rad)
 
 
 def links_columns(rows: list[Sequence[tuple[Point, ...]]]) -> Iterable[Any]:
-    """Any number of lines per row; a row without any removes the previous ones."""
+    """Return the columns for any number of lines per row. An empty row removes the previous lines."""
     columns = rr.LineStrips2D.columns(strips=stacked([line for row in rows for line in row]))
     return columns.partition([len(row) for row in rows])  # type: ignore[no-any-return]
 
 
 def stacked(lines: list[Any]) -> Any:
-    """Lines of equal length as one array, which rerun converts at once. It converts a list line by line."""
+    """Stack lines of equal length into one array, which rerun converts at once. It converts a list line by line."""
     return np.array(lines, dtype=np.float32) if len({len(line) for line in lines}) == 1 else lines
 
 
 def arrow_columns(kind: Any, rows: list[Sequence[tuple[Any, Any]]]) -> Iterable[Any]:
-    """Any number of arrows per row, each from one place to another. ``kind`` is rerun's class of 2D or 3D arrows."""
+    """Return the columns for any number of arrows (start, end) per row. ``kind`` is rerun's 2D or 3D arrow class."""
     pairs = [pair for row in rows for pair in row]
     columns = kind.columns(origins=[start for start, _ in pairs], vectors=[np.subtract(b, a) for a, b in pairs])
     return columns.partition([len(row) for row in rows])  # type: ignore[no-any-return]
 
 
 def scalar_columns(rows: list[list[float]]) -> Iterable[Any]:
-    """The same number of values in each row."""
+    """Return the columns for scalars. Each row must have the same number of values."""
     values = np.array(rows)
     return rr.Scalars.columns(scalars=values.ravel()).partition([values.shape[1]] * len(rows))  # type: ignore[no-any-return]
 
 
 def places_columns(rows: list[Sequence[Point]]) -> Iterable[Any]:
-    """Any number of points per row."""
+    """Return the columns for any number of points per row."""
     places = [place for row in rows for place in row]
     return rr.Points2D.columns(positions=places).partition([len(row) for row in rows])  # type: ignore[no-any-return]

@@ -34,7 +34,7 @@ class CrewDrawing:
     """Draws what has changed for the persons of a crew and for the batteries.
 
     Args:
-        file: of the recording.
+        file: the recording's file.
     """
 
     def __init__(self, file: RecordingFile) -> None:
@@ -51,7 +51,7 @@ class CrewDrawing:
                 self._file.log(f"{CHARGE}/{robot.name}", curve, static=True)
 
     def contact(self, crew: tuple[str, ...], inside: Mapping[str, bool | None]) -> None:
-        """Draw the contact of each person of a crew. ``inside`` says it of those in the building."""
+        """Draw the contact of each person of a crew. ``inside`` has the contact of the persons in the building."""
         for name in crew:
             self._file.enter(f"{CONTACT}/{name}", STATE_OF[inside[name]] if name in inside else "outside")
 

@@ -1,4 +1,4 @@
-"""Draws what a robot that steers itself intends, what that costs, its task, what holds it up, and what it scans."""
+"""Draws a steering robot's intention and its costs, its task, the cause that holds it up, and its scans."""
 
 from __future__ import annotations
 
@@ -19,24 +19,25 @@ from planning.environment.named_rooms import Room, room_at
 
 
 class DrivingDrawing:
-    """Draws what has changed.
+    """Draws the changes in each robot's driving.
 
     Args:
-        file: of the recording.
+        file: the recording's file.
     """
 
     def __init__(self, file: RecordingFile) -> None:
         self._file = file
         self.naming = PERSONS
-        """Of the mission's agents, once that is known."""
+        """The words for the mission's agents. It is set once the mission is known."""
         self._terms: dict[str, list[str]] = {}
         """Robot → the names of its curves."""
         self._scanning: set[str] = set()
 
     def draw(self, now_ns: int, robot: str, track: Track, before: Track | None, rooms: Sequence[Room]) -> None:
-        """Draw one control period, given the robot's last one. A robot that drives in stages has nothing to draw."""
+        """Draw one control period, given the robot's previous track. Nothing is drawn for driving in stages."""
         if (driving := track.driving) is None:
             return
+
         file = self._file
         space = self._file.space
         entity = f"world/peers/{robot}/intention"
@@ -46,10 +47,12 @@ class DrivingDrawing:
         if last is None or last.intention != driving.intention:
             line = (track.position, *driving.intention) if driving.intention else ()
             file.gather(now_ns, entity, space.line_columns, space.ways([line]))
+
         room = room_at(rooms, track.position) if hold_up_of(driving) else None
         hold_up = describe_hold_up("", driving, "" if room is None else room.name, naming=self.naming)
         free = "rests" if driving.activity == "resting" else "drives freely"
         file.enter(f"{LIMIT}/{robot}", hold_up or free, anew=last is None)
+
         task = "holds" if track.target is None else "has a goal"
         if driving.escorts is not None:
             task = describe_escort(driving.escorts, self.naming)
@@ -68,7 +71,7 @@ class DrivingDrawing:
         self._file.gather(now_ns, entity, space.point_columns, places)
 
     def costs(self, now_ns: int, robot: str, record: Weighed) -> None:
-        """Add a point to the curve of each cost term. The curves pause while the robot weighs nothing."""
+        """Add a point to the curve of each cost term. The curves pause while the robot reports no costs."""
         entity = f"{MOTION_COSTS}/{robot}"
         if record.costs and robot not in self._terms:
             names = self._terms[robot] = list(record.costs)

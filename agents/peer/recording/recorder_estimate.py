@@ -1,8 +1,8 @@
-"""Draws each peer's own set of each person who announces nothing: the base station's as an area.
+"""Draws each peer's own feasible set of each person who does not announce.
 
-Those of the others are thin outlines. While all peers know the same, these coincide with the border of the area. If a
-peer knows less, its outline stands out. The region that the team publishes is smaller if barometers rule out storeys
-(:mod:`agents.peer.recording.recorder_published`).
+The base station's set is an area, and the other peers' sets are thin outlines. While all peers have the same ranges,
+the outlines coincide with the border of the area. If a peer knows less, its outline stands out. The region that the
+team publishes is smaller if barometers rule out storeys (:mod:`agents.peer.recording.recorder_published`).
 """
 
 from __future__ import annotations
@@ -30,9 +30,10 @@ def style_estimates(file: RecordingFile, mission: Mission) -> None:
 
 
 def _style_estimate(file: RecordingFile, mission: Mission, person: str, colour: int) -> None:
-    """``person`` is empty without a crew."""
+    """Set the style of all peers' estimates of one person. ``person`` is empty without a crew."""
     base = mission.base_station.name
     space = file.space
+
     for name in (entry.name for entry in mission.roster if entry.role in ("base_station", "robot")):
         first = name == base
         own = _path(person, name)
@@ -51,8 +52,9 @@ def _style_estimate(file: RecordingFile, mission: Mission, person: str, colour: 
                 ),
                 static=True,
             )
+
     file.log(f"{HOME}/{_path(person, base)}/area", space.filling(colour), static=True)
-    is_real = bool(person) and not mission.crew[person].simulated  # so no body bears the name
+    is_real = bool(person) and not mission.crew[person].simulated  # a real person has no drawn body to bear the name
     center = space.points(colors=faded(colour, 0xC0), radii=-3.0, order=4.5, labels=person if is_real else None)
     file.log(f"{HOME}/{_path(person, base)}/center", center, static=True)
 

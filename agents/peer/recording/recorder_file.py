@@ -20,13 +20,15 @@ from agents.peer.recording.recorder_layout import TIMELINE, WALL_TIMELINE
 APPLICATION: Final = "sightline"
 
 FLUSH_PERIOD_S: Final = 0.5
-"""Wall time. A killed process loses its tracks of about this time; decisions and log lines are written at once."""
+"""Wall time between two writes of the journal. A killed process loses its tracks of about this time. Decisions and log
+lines are written at once."""
 
 AT_ONCE: Final = 4
-"""Drawings that are written in one go. All together would keep a slow host from its votes for a third of a lease."""
+"""Number of drawings that are written in one batch. Writing all together would delay a slow host's votes by a third of
+a lease."""
 
 PAUSE_S: Final = 0.02
-"""Wall time between two such goes."""
+"""Wall time between two batches of drawings."""
 
 DRAW_PERIOD_S: Final = 2.0
 """Wall time between two writes of the drawings in a file. A write costs the same for few rows as for many, and a peer
@@ -43,10 +45,10 @@ STALLED_S: Final = 5.0
 
 
 class Served(NamedTuple):
-    """Stands for a file: what would be written is told to all viewers that connect."""
+    """Replaces a file: the recording is streamed to all viewers that connect."""
 
     port: int
-    """On 127.0.0.1."""
+    """The port on 127.0.0.1 at which viewers connect."""
 
 
 SERVED_MOST: Final = "256MiB"
@@ -54,7 +56,7 @@ SERVED_MOST: Final = "256MiB"
 
 
 class RecordingFile:
-    """See :class:`agents.peer.recording.recorder.RerunRecorder` for the arguments. Entities are named as there.
+    """The file of a recording. Its arguments are the same as for :class:`agents.peer.recording.recorder.RerunRecorder`.
 
     Raises:
         OSError: the file cannot be created.
@@ -74,7 +76,8 @@ class RecordingFile:
         self._flush_period_s = BULK_PERIOD_S if in_bulk else FLUSH_PERIOD_S
         if isinstance(file, Path):
             file.parent.mkdir(parents=True, exist_ok=True)
-            file.write_bytes(b"")  # fails with a clear error if the place is unusable, which rerun does not
+            file.write_bytes(b"")  # unlike rerun, this raises a clear error if the path is unusable
+
         self._stream = rr.RecordingStream(
             APPLICATION,
             recording_id=recording_id,
@@ -87,10 +90,11 @@ class RecordingFile:
         else:
             self._stream.set_sinks(rr.RelayServerSink("127.0.0.1", file.port, server_memory_limit=SERVED_MOST))
         self._stream.send_recording_name(team)
+
         self.open = True
         """Whether the file is still open for writing."""
         self.is_cut_short = False
-        """Whether the file could not take all, as on a full disk. That is known once it is closed."""
+        """Whether the file lacks some of the data, as on a full disk. That is known once the file is closed."""
         self._file = file
         self.space = FlatSpace()
         """Says where positions are drawn, and with which shapes."""
@@ -98,6 +102,7 @@ class RecordingFile:
         self._now_ns = 0
         self._wall_clock: tuple[int, float] | None = None
         """The wall clock at mission time zero in nanoseconds since 1970, and the real-time factor."""
+
         self._rows: dict[tuple[str, Columns], list[tuple[int, Any]]] = {}
         self._flushed_at = self._drawn_at = time.monotonic()
         self._due: list[tuple[str, Columns]] = []
@@ -202,18 +207,18 @@ class RecordingFile:
         if self.open:
             self.open = False
             self.flush(now=True)
-            # A viewer is not waited for: a frozen one would block.
+            # Do not wait for a viewer, because a frozen one would block.
             self.is_cut_short = isinstance(self._file, Path) and not self._write_rest(self._file)
             if self.is_cut_short:
-                # If rerun's writer fails during a flush, whoever disconnects waits for ever. Rerun does so at exit
-                # and when the stream is collected, so the stream is kept for good.
+                # If rerun's writer fails during a flush, a call of disconnect waits for ever. Rerun disconnects at exit
+                # and when the stream is collected, so the stream is kept alive.
                 rr.unregister_shutdown()
                 ctypes.pythonapi.Py_IncRef(ctypes.py_object(self._stream))
             else:
                 self._stream.disconnect()
 
     def _write_rest(self, file: Path) -> bool:
-        """Wait for rerun as long as the file grows, and say whether it has written all."""
+        """Wait for rerun as long as the file grows, and return whether it has written everything."""
         while True:
             size = _size(file)
             try:
@@ -226,7 +231,7 @@ class RecordingFile:
 
 
 def _size(file: Path) -> int:
-    """In bytes; 0 if somebody has removed the file."""
+    """Return a file's size in bytes; 0 if the file has been removed."""
     try:
         return file.stat().st_size
     except OSError:

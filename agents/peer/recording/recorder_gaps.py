@@ -1,4 +1,4 @@
-"""Draws who leads or acts, which robots are silent, where the chain has a gap, and who closes it."""
+"""Draws the elected and acting leaders, the silent robots, each gap in the chain, and the robots that close it."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ GAPS = "world/gaps"
 STATES: Final = {"leads": IN_SIGHT, "acts": BASE_STATION, "follows": 0x4A505AFF, "down": OUT_OF_SIGHT}
 
 PAUSE_S: Final = 1.5
-"""A peer that has not reported for this long does not know what other peers have drawn meanwhile."""
+"""Time without a report after which a peer redraws all its marks, because other peers may have drawn meanwhile."""
 
 
 class GapDrawing:
-    """Draws what has changed. A voter gets a lane when it first leads, acts or is killed.
+    """Draws the changes of leaders and gaps. A voter gets a lane when it first leads, acts as leader or is killed.
 
     Args:
-        file: of the recording.
+        file: the recording's file.
     """
 
     def __init__(self, file: RecordingFile) -> None:
@@ -49,7 +49,7 @@ class GapDrawing:
         self._enter(peer)
 
     def directed(self, peer: str, record: Directed) -> None:
-        """Draw whether a voter acts, the position to which its part needs a link, and the posts of its closers."""
+        """Draw whether a voter acts as leader, the position that its partition must link to, and a closer's post."""
         self._acting = self._acting | {peer} if record.acts else self._acting - {peer}
         self._enter(peer)
         if (gap := record.gap) is None:
@@ -73,7 +73,7 @@ class GapDrawing:
                 self._mark(f"{SILENT}/{robot}", [(position, f"{robot} is silent")], OUT_OF_SIGHT)
 
     def mishap(self, mishap: Mishap) -> None:
-        """End what a process has drawn if it has been killed, since it cannot do that itself."""
+        """Clear the drawings of a process that has been killed, because it cannot do that itself."""
         for peer in mishap.who if mishap.kind in ("kill", "crash") else ():
             self._leading.discard(peer)
             self._acting.discard(peer)
@@ -93,7 +93,7 @@ class GapDrawing:
             self._file.log(f"{LEADING}/{peer}", rr.StateChange(state=state))
 
     def _mark(self, entity: str, marks: list[tuple[Point, str]], colour: int) -> None:
-        """The labels begin with an empty line, which leaves room for the name of a peer at the same position."""
+        """Draw labelled marks. A label begins with an empty line, to leave room for a peer's name at that position."""
         space = self._file.space
         points = [space.point(at) for at, _ in marks]
         labels = [f"\n{label}" for _, label in marks]

@@ -72,7 +72,7 @@ CHAIN: Final = "world/chain/to_person"
 LEGEND: Final = "legend"
 LEGEND_WIDTH = 7.0
 LEGEND_ROWS = 30
-"""The size of the legend, in heights of a row."""
+"""``LEGEND_WIDTH`` and ``LEGEND_ROWS`` are the size of the legend, in heights of a row."""
 
 ESTIMATE_CURVES: Final = (
     (AREA, "Believed by each peer: its set, before barometers [m²]"),
@@ -84,10 +84,10 @@ OWN_ROOTS: Final = (
     *(entity for entity, _ in (*CURVES, *STAGE_CURVES, *ESTIMATE_CURVES)),
     *(MOVE_COSTS, MOTION_COSTS, CHARGE, PUBLISHED, EVENTS, "connected", "log"),
 )
-"""Sightline's own curves and logs lie below these. All others are a user's."""
+"""The root entities of Sightline's own curves and logs. All other curves and logs are a user's."""
 
 DETAILS: Final = ("estimate", "radio", "map/cells", "map/placements")
-"""What only the developer's map shows of ``world``."""
+"""The entities below ``world`` that only the developer's map shows."""
 
 EYE_RAD = 0.33
 """Angle by which the eye looks down on a building."""
@@ -106,14 +106,14 @@ def lay_out_views(
     has_storeys: bool = False,
     elevations_m: Sequence[float] = (0.0,),
 ) -> rrb.Blueprint:
-    """The tabs "Mission", which is open at first, "Curves", "Links", "Robots", "Developer" and "Your logs".
+    """Return the tabs "Mission", which is open at first, "Curves", "Links", "Robots", "Developer" and "Your logs".
 
     Args:
-        mission: its roster, and whether the person announces a position.
-        bounds: of the map, metres: least x and y, greatest x and y.
+        mission: gives the roster, and whether the person announces a position.
+        bounds: the map's bounds, metres: least x and y, greatest x and y.
         without: entities that this recording does not have. Without :data:`EVENTS`, no review adds the truth to it.
-        has_storeys: whether the map is that of a building.
-        elevations_m: of its storeys.
+        has_storeys: whether the map is a building with storeys.
+        elevations_m: the elevations of the building's storeys.
     """
     views = _Views(mission, bounds, without, elevations_m if has_storeys else None)
     tabs = [views.mission_tab(), views.curves_tab()]
@@ -144,20 +144,22 @@ class _Views:
         self._true = "True" if self._is_reviewed and not mission.meeting else "Reported"
 
     def mission_tab(self) -> rrb.Container:
-        """The legend and the map; beside them what the team believed and what was true; below them the events."""
+        """Return the tab with legend and map. The team's belief and the truth are beside them, the events below."""
         legend = rrb.Spatial2DView(
             origin=f"/{LEGEND}",
             name="Legend",
             background=OBSTACLE,
             visual_bounds=rrb.VisualBounds2D(x_range=(0.0, LEGEND_WIDTH), y_range=(0.0, LEGEND_ROWS)),
         )
+
         hidden = [*DETAILS]
-        if self._is_reviewed:  # the true chain, and the look of a peer that is down, stand in the same places
+        if self._is_reviewed:  # the true chain and the marks of peers that are down take their place
             hidden += ["chain/in_sight", "silent"]
         if self._elevations_m is not None:  # the outlines of several storeys would cover the chain
             hidden.append("map/radio")
         plan = self._map(f"Map: {self._true.lower()} positions and links, believed region", hidden)
-        storeys = " and storey" * (self._elevations_m is not None)
+
+        storeys = " and storey" if self._elevations_m is not None else ""
         contact = "Measured contact" if self._mission.is_relayed else "Believed contact"
         beside: list[rrb.View] = [
             rrb.TextDocumentView(origin=f"/{WHERE}", name=f"Believed: where is {self._sought}?"),
@@ -166,6 +168,7 @@ class _Views:
         persons = len(self._mission.person_traits)
         lanes = persons * (2 if storeys else 1)
         shares = [1.2 + 1.4 * persons, 1.4 + lanes]
+
         columns = rrb.TextLogColumns(text_log_columns=["loglevel", "body"])
         texts: list[rrb.View] = [rrb.TextLogView(origin="/log", name="Log: what the peers believed", columns=columns)]
         if self._is_reviewed:
@@ -180,23 +183,25 @@ class _Views:
                 rrb.TextLogView(origin=f"/{EVENTS}", name=f"{told} events: click a time to go there", columns=columns),
                 rrb.TextDocumentView(origin=f"/{VERDICT}", name=f"{told} verdict"),
             )
+
         above = rrb.Horizontal(plan, rrb.Vertical(*beside, row_shares=shares), column_shares=[6, 2.8])
         rest = rrb.Vertical(above, rrb.Tabs(*texts, active_tab=0), row_shares=[7, 3])
         return rrb.Horizontal(legend, rest, column_shares=[1.2, 8.8], name="Mission")
 
     def curves_tab(self) -> rrb.Container:
-        """Contact, the published estimate, batteries and leaders."""
+        """Return the tab with the curves of contact, the published estimate, batteries and leaders."""
         mission = self._mission
         views: list[rrb.View] = []
         if has_known_agent(mission) or not self._is_reviewed:
             axis = rrb.ScalarAxis(range=(-0.6, 1.1), zoom_lock=True)  # the legend needs room below the curves
             views.append(_curves(origin="/connected", name=f"{self._true} contact (1 yes, 0 no)", axis_y=axis))
+
         if mission.steps:
             views.append(_curves(origin=f"/{PUBLISHED}/radius", name="Believed radius, 95 times in 100 [m]"))
         if mission.is_ranged:
             views.append(_curves(origin=f"/{PUBLISHED}/area", name="Believed region, as published [m²]"))
             views.append(_curves(origin=f"/{PUBLISHED}/age", name="Believed age of the last range [s]"))
-        if mission.battery_s is not None or mission.drivers:  # a driver may say its charge
+        if mission.battery_s is not None or mission.drivers:  # a driver may report its charge
             views.append(
                 _curves(
                     origin=f"/{CHARGE}",
@@ -236,7 +241,10 @@ class _Views:
         plan = self._map(
             f"Map: {self._true.lower()} positions, each peer's believed set and routes", (PUBLISHED, "measured")
         )
-        curves = (*CURVES, *(STAGE_CURVES * (mission.motion == "stages")), *(ESTIMATE_CURVES * mission.is_ranged))
+
+        stage_curves = STAGE_CURVES if mission.motion == "stages" else ()
+        estimate_curves = ESTIMATE_CURVES if mission.is_ranged else ()
+        curves = (*CURVES, *stage_curves, *estimate_curves)
         views = (
             _curves(origin=f"/{entity}", name=title, plot_legend=rrb.PlotLegend(visible=False))
             for entity, title in curves
@@ -268,12 +276,12 @@ class _Views:
 
 
 def label_agents(mission: Mission) -> dict[str, str]:
-    """Each tracked agent → what labels and entities call it: its name, or "person" for a person without a crew."""
+    """Return each tracked agent → its name in labels and entities. A person without a crew is called "person"."""
     return {name: name if mission.crew or one.is_robot else "person" for name, one in mission.person_traits.items()}
 
 
 def call_agents(mission: Mission, persons: str) -> str:
-    """What titles call the tracked agents: the given words for persons, and the name for a single robot."""
+    """Return the words for the tracked agents in titles: ``persons`` for persons, and the name for a single robot."""
     (name, first), *others = mission.person_traits.items()
     if others:
         return "each agent" if any(one.is_robot for one in mission.person_traits.values()) else persons
@@ -286,7 +294,7 @@ def has_known_agent(mission: Mission) -> bool:
 
 
 def _links_tab() -> rrb.Container:
-    """What the peers have measured of their links."""
+    """Return the tab with the peers' measurements of their links."""
     return rrb.Vertical(
         _lanes("Measured contact", f"{PUBLISHED}/contact"),
         _curves(origin=f"/{MARGIN}", name="Measured margin of the best link [dB]"),
@@ -298,7 +306,7 @@ def _links_tab() -> rrb.Container:
 
 
 def _users_tab() -> rrb.Container:
-    """The curves and the texts that users' own code has logged."""
+    """Return the tab with the curves and the texts that users' own code has logged."""
     contents = ["+ /**", *(f"- /{root}/**" for root in OWN_ROOTS)]
     curves = _curves(origin="/", contents=contents, name="Your curves")
     columns = rrb.TextLogColumns(text_log_columns=["loglevel", "body"])
@@ -307,14 +315,14 @@ def _users_tab() -> rrb.Container:
 
 
 def _latest(span_s: float) -> rrb.VisibleTimeRanges:
-    """Shows all rows within ``span_s`` before the cursor, on either timeline."""
+    """Return the time ranges that show all rows within ``span_s`` before the cursor, on either timeline."""
     start = rrb.TimeRangeBoundary.cursor_relative(seconds=-span_s)
     end = rrb.TimeRangeBoundary.cursor_relative()
     return rrb.VisibleTimeRanges([rrb.VisibleTimeRange(one, start=start, end=end) for one in (TIMELINE, WALL_TIMELINE)])
 
 
 def _lanes(name: str, origin: str, *contents: str) -> rrb.StateTimelineView:
-    """Lanes over the whole mission: all below the origin, or those that some rules choose."""
+    """Return a view of lanes over the whole mission: all below ``origin``, or those that ``contents`` selects."""
     rules = list(contents) or "$origin/**"
     return rrb.StateTimelineView(origin=f"/{origin}", contents=rules, name=name, time_view=_whole_mission())
 
@@ -324,13 +332,13 @@ def _curves(**view: Any) -> rrb.TimeSeriesView:
 
 
 def _whole_mission() -> rrb.TimeAxis:
-    """The viewer would show only the minute around the cursor."""
+    """Return a time axis over the whole mission. By default, the viewer shows only the minute around the cursor."""
     endless = rrb.TimeRangeBoundary.infinite()
     return rrb.TimeAxis(view_range=rrb.TimeRange(start=endless, end=endless))
 
 
 def size_pixel_m(bounds: Bounds) -> float:
-    """The metres of a pixel when a single floor fills the view up to its margins."""
+    """Return the size of a pixel in metres when a single floor fills the view up to its margins."""
     return max((bounds[axis + 2] - bounds[axis]) / (VIEW_PX[axis] - 2.0 * MARGIN_PX[axis]) for axis in (0, 1))
 
 
@@ -350,11 +358,9 @@ def place_eye(bounds: Bounds, elevations_m: Sequence[float]) -> tuple[Sequence[f
     """Position and target of the initial eye, metres. It faces the building's longer side, and sees all of it."""
     x_min, y_min, x_max, y_max = bounds
     short_m, long_m = sorted((x_max - x_min, y_max - y_min))
-    low_m = min(elevations_m)
-    high_m = max(elevations_m)
-    x = 0.5 * (x_min + x_max)
-    y = 0.5 * (y_min + y_max)
-    z = 0.5 * (low_m + high_m)
+    low_m, high_m = min(elevations_m), max(elevations_m)
+    x, y, z = 0.5 * (x_min + x_max), 0.5 * (y_min + y_max), 0.5 * (low_m + high_m)
+
     away_m = 0.5 * short_m + max(0.7 * long_m, 1.2 * (high_m - low_m) + 0.4 * short_m)
     towards_rad = EYE_TURN_RAD - 0.5 * math.pi * (x_max - x_min >= y_max - y_min)
     level_m = away_m * math.cos(EYE_RAD)

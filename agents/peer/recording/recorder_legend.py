@@ -1,4 +1,4 @@
-"""Draws the legend of the map: each mark as the map has it, with its meaning, under the headings true and believed."""
+"""Draws the map's legend: each mark with its meaning, under one heading for the truth and one for the belief."""
 
 from __future__ import annotations
 
@@ -23,14 +23,15 @@ class Entry(NamedTuple):
     text: str
     colour: int = TEXT
     radius: float = 1.0
-    """Of the dot or the line, in pixels."""
+    """The radius of the dot or the line, in pixels."""
 
 
 def list_entries(mission: Mission, *, has_storeys: bool, is_reviewed: bool) -> Iterator[Entry]:
-    """The rows for a mission. Only a recording that the review has finished knows the truth."""
+    """Yield the legend's rows for a mission. Only a recording that the review has finished shows the truth."""
     has_robot = any(one.is_robot for one in mission.person_traits.values())
     agent = "agent" if has_robot else "person"
     name = call_agents(mission, "person")
+
     yield Entry("heading", "THE TRUTH" if is_reviewed and not mission.meeting else "AS REPORTED")
     yield Entry("dot", "base station", colours.BASE_STATION, 4.0)
     yield Entry("dot", "robot, its trail", colours.ROBOT, 4.0)
@@ -40,6 +41,7 @@ def list_entries(mission: Mission, *, has_storeys: bool, is_reviewed: bool) -> I
     if has_known_agent(mission):
         yield Entry("dot", f"{agent}s (by name)" if mission.crew else trail, colours.AGENT, 4.0)
         yield Entry("line", f"{agent}'s route", colours.ROUTE)
+
     if is_reviewed:
         yield Entry("dot", "cut off from base", colours.CUT_OFF, 6.0)
         yield Entry("dot", "down", colours.DOWN, 6.0)
@@ -53,6 +55,7 @@ def list_entries(mission: Mission, *, has_storeys: bool, is_reviewed: bool) -> I
     if has_storeys:
         yield Entry("line", "stairs", colours.STAIRS)
         yield Entry("line", "lift", colours.LIFT)
+
     yield Entry("heading", "THE TEAM'S BELIEF")
     if mission.ranging.kit:
         yield Entry("area", f"{agent} may be here", colours.AGENT)
@@ -70,6 +73,7 @@ def list_entries(mission: Mission, *, has_storeys: bool, is_reviewed: bool) -> I
         yield Entry("dot", "contact broke here", colours.OUT_OF_SIGHT, 3.0)
     if any(router.carried_by in mission.person_traits for router in mission.router_traits.values()):
         yield Entry("ring", "router put down here", colours.ROUTER, 0.5)
+
     yield Entry("line", "robot's intention", colours.ROBOT, 2.0)
     if is_reviewed and (mission.scanner or any(robot.name in mission.drivers for robot in mission.robots)):
         yield Entry("dot", "laser scan", colours.ECHO, 1.5)

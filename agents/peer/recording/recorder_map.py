@@ -43,7 +43,7 @@ def draw_picture(file: RecordingFile, entity: str, picture: MapPicture, order: f
 
 def draw_borders(file: RecordingFile, plan: Environment) -> Sequence[Line]:
     """Draw the plan's walls, and where its floor borders on unexplored space. Return the walls as they are drawn."""
-    from agents.situation.shown_floor import ShownFloor  # not on a router, which has no map
+    from agents.situation.shown_floor import ShownFloor  # imported late, because a router has no map
 
     walls = [np.vstack([ring, ring[:1]]) for ring in plan.rings]
     if plan.unwalled is not None:
@@ -59,9 +59,9 @@ def draw_borders(file: RecordingFile, plan: Environment) -> Sequence[Line]:
 
 
 def place_walls(file: RecordingFile, floor: Environment, walls: Sequence[Floats]) -> Sequence[Line]:
-    """Where the walls of a floor, each (m, 2) metres, are drawn.
+    """Return the lines to draw for the walls of a floor, each wall (m, 2) metres.
 
-    In a building, those of flights are left out, and so are the lines at which a storey's layer ends on a flight.
+    In a building, the walls of flights are left out, and so are the lines at which a storey's layer ends on a flight.
     """
     if (building := floor.building) is None:
         return walls
@@ -88,7 +88,7 @@ def draw_rooms(file: RecordingFile, plan: Environment) -> None:
 
 def draw_found_lines(file: RecordingFile, areas: Sequence[MapArea]) -> None:
     """Replace the walls and the outlines of the corrections."""
-    from agents.mapping.areas import seen_walls  # not on a router, which has no map
+    from agents.mapping.areas import seen_walls  # imported late, because a router has no map
 
     walls = np.concatenate([np.empty((0, 2, 2)), *(seen_walls(area) for area in areas if area.walls)])
     file.log(f"{FOUND}/walls", file.space.lines(file.space.shapes([*walls]), colors=WALL, radii=-1.0, order=-3.0))
@@ -110,7 +110,7 @@ def draw_found_lines(file: RecordingFile, areas: Sequence[MapArea]) -> None:
 
 
 def draw_coverage(file: RecordingFile, plan: Environment, report: CoverageReport) -> None:
-    """Replace the outlines of the floor that the team covers, and of the places that radio passes badly."""
+    """Replace the outlines of the floor that the team covers, and of the areas with a high radio loss."""
     for name, shape, colour in (
         ("covered", covered_floor(report, plan.polygon), COVERED),
         ("lossy", lossy_floor(report.learned), LOSSY),

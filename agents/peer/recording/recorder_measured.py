@@ -25,8 +25,8 @@ class MeasuredDrawing:
     """Draws the measurements of a mission. Times are mission time in seconds, and positions are points of the plane.
 
     Args:
-        file: of the recording.
-        mission: has the persons.
+        file: the recording's file.
+        mission: lists the persons.
     """
 
     def __init__(self, file: RecordingFile, mission: Mission) -> None:
@@ -66,7 +66,7 @@ class MeasuredDrawing:
             self._file.log(f"{MEASURED}/{self._labels[person]}/breaks", dots, static=True)
 
     def _curve(self, entity: str, name: str, colour: int, times_s: Floats, values: Floats) -> None:
-        """A curve of steps, which needs only the changes and the last value."""
+        """Draw a step curve, which needs only the changes and the last value."""
         if not np.isfinite(values).any():
             return
         steps = rr.components.InterpolationMode.StepAfter

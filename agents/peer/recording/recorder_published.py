@@ -1,8 +1,8 @@
 """Draws what the team has published of each person: where they are, and whether they are in contact.
 
 The recording shows what operators and programs were told. As on the console, contact is unknown while the person's
-advice speaks against it. Each part of a split team publishes. The message of the higher epoch then counts, and in the
-same epoch the one with the newer range.
+advice contradicts it. Each partition of a split team publishes. The message of the higher epoch then counts, and in
+the same epoch the message with the newer range.
 """
 
 from __future__ import annotations
@@ -28,19 +28,19 @@ HOME: Final = f"world/{PUBLISHED}"
 PUT_DOWN: Final = "world/put_down"
 
 RIVALS_S: Final = 0.75
-"""Messages that follow each other within this time may come from two parts of the team."""
+"""Messages that follow each other within this time may come from two partitions of the team."""
 
 LASTS_S: Final = 2.0
-"""A message that no other has followed for this long is marked as old."""
+"""Time without a further message after which the last one is marked as old."""
 
 
 class PublishedDrawing:
-    """Draws the messages ``estimate`` and ``chain``. Each kind has to come by time.
+    """Draws the messages ``estimate`` and ``chain``. The messages of each kind have to come in the order of time.
 
     Args:
-        file: of the recording.
-        mission: has the persons.
-        is_reviewed: whether the review draws, which writes the routers' names at their true positions.
+        file: the recording's file.
+        mission: lists the persons.
+        is_reviewed: whether the review draws. The review itself writes the routers' names, at their true positions.
     """
 
     def __init__(self, file: RecordingFile, mission: Mission, *, is_reviewed: bool = False) -> None:
@@ -67,14 +67,16 @@ class PublishedDrawing:
         file = self._file
         space = self._file.space
         file.log(WHERE, rr.TextDocument.from_fields(media_type=rr.MediaType.MARKDOWN), static=True)
+
         for person, label in self._labels.items():
             colour = self._colours[person]
             home = f"{HOME}/{label}"
             file.log(f"{home}/area", space.filling(colour), static=True)
             file.log(f"{home}/outline", space.lines(colors=colour, radii=-0.6, order=4.0), static=True)
-            name = person if self._is_crew else None  # no body bears the name of a real person
+            name = person if self._is_crew else None  # a real person has no drawn body to bear the name
             file.log(f"{home}/center", space.points(colors=BEST, radii=-3.0, order=31.0, labels=name), static=True)
             style_lane(file, f"{PUBLISHED}/contact/{label}", STATES)
+
             if person in self._with_steps:
                 file.log(f"{home}/radius", space.lines(colors=BEST, radii=-0.75, order=30.0), static=True)
                 file.log(f"{home}/path", space.lines(colors=WALKED, radii=-1.25, order=8.0), static=True)
@@ -84,18 +86,22 @@ class PublishedDrawing:
                 file.log(
                     f"{home}/estimator/outline", space.lines(colors=ESTIMATOR, radii=-1.0, order=30.0), static=True
                 )
-            for curve in ("area", "age", *["radius"] * (person in self._with_steps)):
+
+            curves = ("area", "age", "radius") if person in self._with_steps else ("area", "age")
+            for curve in curves:
                 file.log(f"{PUBLISHED}/{curve}/{label}", rr.SeriesLines(colors=colour, names=label), static=True)
+
         self._write(0.0)
 
     def estimate(self, time_s: float, report: EstimateReport) -> None:
-        """Draw a person's region and track, their likeliest position, and the words."""
+        """Draw a person's region and track, their likeliest position, and the report's text."""
         if (
             report.agent not in self._labels
             or not (report.center or report.nearest or report.track)
             or self._is_outranked(time_s, report)
         ):
             return
+
         self._age_estimates(time_s)
         self._told[report.agent] = time_s, report
         file = self._file
@@ -103,6 +109,7 @@ class PublishedDrawing:
         label = self._labels[report.agent]
         now_ns = round(time_s * 1e9)
         file.set_time(now_ns)
+
         if report.outline:
             rings = space.shapes([(*ring, ring[0]) for ring in report.outline])
             file.gather(now_ns, f"{HOME}/{label}/outline", space.line_columns, rings)
@@ -115,16 +122,18 @@ class PublishedDrawing:
             self._draw_track(now_ns, label, track)
         if self._has_estimator:
             self._draw_answer(now_ns, label, report.estimator or None)
+
         if track and track.storey and len(report.storeys) != 1:
             self._storeys.likely(f"{STOREY}/shown/{label}", None if track.is_lost else track.storey)
         elif report.storeys:
             self._storeys.possible(f"{STOREY}/shown/{label}", report.storeys)
+
         self._words[report.agent] = report.text
         self._write(time_s)
         file.flush(now=False)
 
     def advice(self, person: str, record: Advised) -> None:
-        """Note what a person's device says. It counts from the next report of the chain on."""
+        """Note the advice on a person's device. It counts from the next report of the chain on."""
         self._advised[person] = record
 
     def chain(self, time_s: float, report: ChainReport) -> None:
@@ -149,7 +158,7 @@ class PublishedDrawing:
                 self._write(time_s)
 
     def age(self, now_s: float) -> None:
-        """Mark what has grown old by a time, although no message has come."""
+        """Mark the drawings that have grown old by ``now_s``, because no message has come."""
         self._age_estimates(now_s)
         self._age_chain(now_s)
 
@@ -159,7 +168,7 @@ class PublishedDrawing:
         return time_s < told_s + RIVALS_S and (-report.epoch, older_s) > (-told.epoch, RIVALS_S)
 
     def _age_estimates(self, now_s: float) -> None:
-        """An old answer must not pass for the present one."""
+        """Mark old estimates as old, so that no reader takes them for present ones."""
         for person, (told_s, report) in self._told.items():
             if now_s > told_s + LASTS_S and self._words[person] == report.text:
                 self._words[person] = f"Nothing was published after {told_s:.1f} s. Then: {report.text}"
@@ -175,7 +184,7 @@ class PublishedDrawing:
                 self._file.enter(f"{PUBLISHED}/contact/{label}", STATE_OF[None])
 
     def _draw_routers(self, report: ChainReport) -> None:
-        """The routers that persons have put down, where the team believes them to lie, each within its error."""
+        """Draw the routers that persons have put down, at their believed positions, each with its error circle."""
         routers = {
             one.name: (one.position, one.error_m) for one in report.routers or () if one.position and one.error_m
         }
@@ -191,7 +200,7 @@ class PublishedDrawing:
             file.log(f"{PUT_DOWN}/errors", space.lines(circles, colors=ROUTER, radii=-0.5, order=6.0))
 
     def _draw_track(self, now_ns: int, label: str, track: TrackReport) -> None:
-        """The circle that holds the person 95 times in 100, and their path unless the track is lost."""
+        """Draw the circle that holds the person 95 times in 100, and their path unless the track is lost."""
         file = self._file
         space = self._file.space
         home = f"{HOME}/{label}"
@@ -200,7 +209,7 @@ class PublishedDrawing:
         self._draw_radius(now_ns, label, track.radius_m)
 
     def _draw_answer(self, now_ns: int, label: str, answer: EstimatorReport | None) -> None:
-        """The position of the scenario's estimator, with its circle or its region. Without an answer, both vanish."""
+        """Draw the estimator's position, with its circle or its region. Without an answer, clear both."""
         file = self._file
         space = self._file.space
         points = []

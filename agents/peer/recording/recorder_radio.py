@@ -1,4 +1,4 @@
-"""Draws the hops over which words travel in a team whose peers pass on what they hear."""
+"""Draws the hops over which messages travel in a team whose peers relay."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ HOME: Final = "world/radio"
 LEADER: Final = 0xD58CFFFF
 
 Hop = tuple[Point, Point]
-"""Where the one who sends is, and the one who hears."""
+"""The positions of the sender and of the receiver."""
 
 
 class Hops(NamedTuple):

@@ -24,8 +24,10 @@ FLOOR: Final = 0x6B7A9430
 """Floors and walls are transparent, so that the storeys below show."""
 
 WALL_HEIGHT_M = 0.6
+"""Height at which walls are cut off, as in an architect's model."""
+
 CABIN_M = 2.2
-"""Walls are cut off at this height, as in a model; and the height of a lift's cabin."""
+"""Height of a lift's cabin."""
 
 
 def draw_storeys(file: RecordingFile, plan: Environment, space: BuildingSpace) -> None:
@@ -45,7 +47,7 @@ def draw_storeys(file: RecordingFile, plan: Environment, space: BuildingSpace) -
 
 
 def raise_walls(file: RecordingFile, walls: Sequence[Floats]) -> None:
-    """Let walls stand on their lines, each (m, 3) metres."""
+    """Draw upright walls on their base lines, each line (m, 3) metres."""
     feet = np.concatenate([np.empty((0, 2, 3)), *(np.stack([wall[:-1], wall[1:]], axis=1) for wall in walls)])
     corners = np.concatenate([feet, np.add(feet, (0.0, 0.0, WALL_HEIGHT_M))], axis=1)[:, (0, 1, 3, 0, 3, 2)]
     _draw_face(file, "world/map/walls/upright", corners.reshape(-1, 3), faded(WALL, 0x18), static=True)
@@ -53,7 +55,7 @@ def raise_walls(file: RecordingFile, walls: Sequence[Floats]) -> None:
 
 def draw_found_areas(file: RecordingFile, areas: Sequence[MapArea], space: BuildingSpace) -> None:
     """Replace the faces of the corrections."""
-    from agents.mapping.areas import ADDS_FLOOR  # not on a router, which has no map
+    from agents.mapping.areas import ADDS_FLOOR  # imported late, because a router has no map
 
     file.clear_all(f"{FOUND}/areas")
     for kind, colour in (dict.fromkeys(ADDS_FLOOR, GAINED) | AREA_COLOURS).items():
@@ -77,7 +79,7 @@ def _draw_stairs(file: RecordingFile, space: BuildingSpace) -> None:
 
 
 def _draw_lifts(file: RecordingFile, space: BuildingSpace) -> None:
-    """Each lift is a shaft with a ring at each of its storeys."""
+    """Draw each lift as a shaft with a ring at each of its storeys."""
     lines: list[Floats] = []
     for lift in space.building.lifts:
         rings = [space.on_floor(shapely.get_coordinates(cabin)) for cabin in space.building.cabins(lift)]

@@ -19,17 +19,19 @@ UNKNOWN = 0xC0C4CCFF
 ROUTER = 0x2FE0DCFF
 ROLE_COLOURS = {"base_station": BASE_STATION, "robot": ROBOT, "tracked_agent": AGENT, "router": ROUTER}
 PERSONS = (AGENT, 0xD98CFFFF, 0xFF9A52FF, 0xF2F2F2FF, 0xC6E85AFF, 0xFFB3D1FF, 0xC9A27EFF, 0x9D94FFFF)
-"""The persons of a crew, in their order."""
+"""The colours of a crew's persons, in their order."""
 ROBOT_CURVES = (ROBOT, 0x5BE0C8FF, 0xF5E03DFF, 0xB48CFFFF, 0xFF8C42FF, 0xC0C4CCFF, 0x7FD45BFF, 0xFF9CC0FF)
-"""Tell the curves of robots apart."""
+"""The colours that distinguish the curves of robots."""
 TERM_CURVES = (*ROBOT_CURVES, AGENT, 0x8C6D4FFF, 0xF2F2F2FF, 0x2F8496FF, 0x9D2F5BFF)
-"""Tell the curves of cost terms apart."""
+"""The colours that distinguish the curves of cost terms."""
 CUT_OFF = 0xB48CFFFF
+"""A peer that no links join to the base station."""
 DOWN = 0xA9B0BCFF
-"""A peer that no links join to the base station, and one whose process does not run."""
+"""A peer whose process does not run."""
 BEST = 0xFFFFFFFF
+"""The likeliest position of a person."""
 MAYDAY = 0xFFE600FF
-"""The likeliest position of a person, and the true position of a call for help."""
+"""The true position of a call for help."""
 WALKED = 0xFFFFFF80
 """The path that a person has probably walked."""
 ESTIMATOR = 0x7CFF6BFF
@@ -46,8 +48,9 @@ CELL = 0x8A94A638
 SIGHT = 0xC8D2E070
 TRUE_WALL = 0xFFA040FF
 FRONTIER = 0x4F7F8CFF
+"""The border of unexplored space."""
 GAINED = 0x2F8496FF
-"""The border of unexplored space, and floor where the plan has a wall."""
+"""Floor that was found where the plan has a wall."""
 AREA_COLOURS = {
     "obstacle": 0xD2A263FF,
     "thin": 0xD2A263FF,
@@ -57,10 +60,11 @@ AREA_COLOURS = {
     "doubted": 0xF5E03DFF,
 }
 COVERED = 0x7C6CFFFF
+"""Floor within the reach of the radios."""
 LOSSY = 0xFF8455FF
-"""Floor within the reach of the radios, and places that radio passes badly."""
+"""Areas with a high radio loss."""
 GRADES = {"ample": 0x2E8B5CC0, "weak": 0xC99A12C0, "failing": 0xC850E6C0, "unmeasured": 0x6F8FB0C0}
-"""A person's path by the grade of their margin."""
+"""The colours of a person's path, by the grade of their margin."""
 GAP = 0xFF9A2EFF
 IN_SIGHT = 0x5BE08AFF
 OUT_OF_SIGHT = 0xFF4D4DFF
@@ -81,7 +85,7 @@ SHORT_LABELS = {
     "linked": "yes",
     "cut off": "no",
 }
-"""The viewer cuts a label at the end of its state, and most breaks are short."""
+"""Short labels for states. The viewer cuts a label at the end of its state, and most breaks are short."""
 LEVELS = {
     "debug": rr.TextLogLevel.DEBUG,
     "info": rr.TextLogLevel.INFO,
@@ -103,6 +107,7 @@ def style(file: RecordingFile, mission: Mission, *, is_reviewed: bool = False) -
         series["connected"] = [f"{call_agents(mission, 'person')} visible", "in contact", "team connected"]
     for entry in mission.roster:
         style_lane(file, f"mode/{entry.name}", MODES)
+
     for entity, colours, widths in (
         ("connected", [AGENT, IN_SIGHT, ROBOT], [6.0, 3.5, 1.5]),  # later ones are drawn over earlier ones
         ("lambda2", [ROBOT], [1.5]),
@@ -122,6 +127,7 @@ def style(file: RecordingFile, mission: Mission, *, is_reviewed: bool = False) -
             ),
             static=True,
         )
+
     for entity, colour, width, order in (
         ("world/sight", SIGHT, 0.5, 5.0),
         (CHAIN, IN_SIGHT, 2.0, 10.0),
@@ -132,6 +138,7 @@ def style(file: RecordingFile, mission: Mission, *, is_reviewed: bool = False) -
     ):
         file.log(entity, file.space.lines(colors=colour, radii=-width, order=order), static=True)
     file.log("world/motion/stages", file.space.points(colors=faded(ROBOT, 0x60), radii=-2.0, order=6.0), static=True)
+
     if mission.routers:
         places = [*map(file.space.point, mission.routers.values())]
         names = list(mission.routers)
@@ -149,7 +156,7 @@ def style_lane(
 
 
 def colours_of(mission: Mission) -> dict[str, int]:
-    """The colour of each peer: that of its role, but each person of a crew has another."""
+    """Return each peer's colour, which is its role's. Each person of a crew has a colour of their own."""
     return {entry.name: ROLE_COLOURS[entry.role] for entry in mission.roster} | dict(zip(mission.crew, cycle(PERSONS)))
 
 

@@ -1,4 +1,4 @@
-"""Draws the lanes that show a person's storey. The viewer cuts a label at the end of its state, so each is short."""
+"""Draws the lanes that show a person's storey. Labels are short, because the viewer cuts them at a state's end."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from agents.peer.recording.recorder_style import STAIRS, UNKNOWN, style_lane
 from planning.building import Building
 
 STOREY_COLOURS: Final = (0x3D7FC4FF, 0x2F8496FF, 0x8C6DCFFF, 0xB0783CFF, 0xB5578AFF)
-"""From the first storey on, in turn. None is the green or the red of contact."""
+"""The storeys' colours, used in turn from the first storey on. They avoid the green and the red of contact."""
 
 
 @cache
 def abbreviate(names: tuple[str, ...]) -> dict[str, str]:
-    """Each storey's name → a mark that tells it apart: ``G`` for ``ground``, ``2`` for ``level2``, or more letters."""
+    """Return each storey's name → a unique mark: ``G`` for ``ground``, ``2`` for ``level2``, or more letters."""
     numbers = {name: name[len(name.rstrip("0123456789")) :] for name in names}
     marks = {}
     for name, number in numbers.items():
@@ -31,7 +31,7 @@ class StoreyLanes:
     """Gives a storey the same colour and label in the true lane and in the believed one.
 
     Args:
-        file: of the recording, whose space has the building.
+        file: the recording's file, whose ``space`` has the building.
     """
 
     def __init__(self, file: RecordingFile) -> None:
@@ -44,13 +44,13 @@ class StoreyLanes:
         if (flight := building.flight_of(building.layer_names.index(level))) is None:
             self.possible(lane, [level])
         else:
-            marks = (self._look(building.storeys[end].name)[1] for end in (flight.foot, flight.head))
+            marks = (self._style_of(building.storeys[end].name)[1] for end in (flight.foot, flight.head))
             self._enter(lane, level, STAIRS, "-".join(marks))
 
     def possible(self, lane: str, storeys: Sequence[str]) -> None:
         """Enter the storeys on one of which the person must be, the likeliest first."""
         if len(storeys) == 1:
-            self._enter(lane, storeys[0], *self._look(storeys[0]))
+            self._enter(lane, storeys[0], *self._style_of(storeys[0]))
         else:
             self._guess(lane, " or ".join(storeys), storeys[0])
 
@@ -58,8 +58,8 @@ class StoreyLanes:
         """Enter the storey of a track; None if the track is lost."""
         self._guess(lane, "unknown" if storey is None else f"probably {storey}", storey or "")
 
-    def _look(self, storey: str) -> tuple[int, str]:
-        """The colour and the mark of a storey. One that the building lacks keeps its name."""
+    def _style_of(self, storey: str) -> tuple[int, str]:
+        """Return the colour and the mark of a storey. A storey that the building lacks keeps its name as its mark."""
         building = self._file.space.building
         names = () if building is None else tuple(one.name for one in building.storeys)
         if storey not in names:
@@ -67,7 +67,7 @@ class StoreyLanes:
         return STOREY_COLOURS[names.index(storey) % len(STOREY_COLOURS)], abbreviate(names)[storey]
 
     def _guess(self, lane: str, state: str, storey: str) -> None:
-        self._enter(lane, state, UNKNOWN, f"{self._look(storey)[1]}?")
+        self._enter(lane, state, UNKNOWN, f"{self._style_of(storey)[1]}?")
 
     def _enter(self, lane: str, state: str, colour: int, label: str) -> None:
         colours, labels = self._styles.setdefault(lane, ({}, {}))

@@ -1,4 +1,4 @@
-"""What a picture of one storey shows besides its map: the flights that end on it, and its lifts."""
+"""The marks that a picture of one storey shows besides its map: the flights that end on it, and its lifts."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 TREAD_M: Final = 0.3
-"""Between two steps that are drawn."""
+"""Distance between two drawn steps."""
 
 
 class StoreyMark(NamedTuple):
@@ -28,7 +28,7 @@ class StoreyMark(NamedTuple):
     """The steps of a flight, or the diagonals of a lift."""
     label: str
     position: Point
-    """Of the label: on a flight, it is near the end on this storey."""
+    """The position of the label. On a flight, it is near the end on this storey."""
 
 
 def mark_storey(building: Building, storey: int) -> Iterator[StoreyMark]:
