@@ -1,4 +1,4 @@
-"""How does a peer talk to its body, and what does it believe of what a driver says?
+"""The link between a peer and its body: checks of users' drivers and sensors, and the built-in simulated bodies.
 
 Start with :mod:`agents.hardware.checked_driver`.
 """

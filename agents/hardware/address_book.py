@@ -1,7 +1,8 @@
-"""Peers tell each other the addresses by which their sensors know them, such as MAC addresses: message ``addresses``.
+"""Exchanges the addresses by which sensors identify peers, such as MAC addresses, in the message ``addresses``.
 
-A peer tells its addresses when it learns them, and then at pauses that double up to a minute. Each message also names
-the peers whose addresses the sender lacks, and these answer. So a process that starts late knows them all in a moment.
+A peer publishes its addresses when it learns them, and then at intervals that double up to a minute. Each message also
+names the peers whose addresses the sender lacks, and these peers answer. So a process that starts late soon knows all
+addresses.
 """
 
 from __future__ import annotations
@@ -17,10 +18,10 @@ from protocol.messages import SensorAddress, SensorAddresses
 
 SHORTEST_S = 2.0
 LONGEST_S = 60.0
-"""The pauses between two messages of a peer."""
+"""``SHORTEST_S`` and ``LONGEST_S`` bound the interval between two messages of a peer."""
 
 ASKS_S: Final = 8.0
-"""The longest pause while it lacks the addresses of a peer that is there."""
+"""Longest interval between two messages while the sender lacks the addresses of a peer that is present."""
 
 Addresses = Mapping[str, tuple[str, ...]]
 """Name of a sensor → its addresses, in lower case."""
@@ -29,13 +30,13 @@ NONE: Final[Addresses] = {}
 
 
 class AddressBook:
-    """Tells this peer's addresses, and keeps those of the others.
+    """Publishes this peer's addresses, and stores the addresses of the other peers.
 
-    It needs no wake-ups of its own: every body wakes its mind often.
+    It needs no wake-ups of its own, because every peer's role is woken often for its body.
 
     Args:
-        name: of this peer.
-        carriers: each of its sensors that has addresses → the other peers with a sensor of that name.
+        name: this peer's name.
+        carriers: each of this peer's sensors that has addresses → the other peers with a sensor of that name.
     """
 
     hears = frozenset({"addresses"})
@@ -47,15 +48,15 @@ class AddressBook:
         self._told: dict[str, Addresses] = {name: NONE}
         self._owners: dict[str, dict[str, str]] = {}
         self._shared: list[tuple[str, ...]] = []
-        """Each sensor and address that several peers claim, followed by these peers."""
+        """A tuple (sensor, address, *peers) for each address that several peers claim."""
         self._reported: set[tuple[str, ...]] = set()
         self._present: set[str] = set()
-        self._said_s = -math.inf
+        self._published_s = -math.inf
         self._pause_s = SHORTEST_S
         self._is_wanted = False
 
     def owners(self, sensor: str) -> Mapping[str, str]:
-        """Address → the other peer that has told it for a sensor. One that several peers claim is nobody's."""
+        """Return address → the other peer that has published it for a sensor. Disputed addresses are left out."""
         return self._owners.get(sensor, {})
 
     def note_own(self, sensor: str, addresses: tuple[str, ...]) -> None:
@@ -66,7 +67,7 @@ class AddressBook:
             self._is_wanted = True
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Take the others' addresses, and tell this peer's when that is due."""
+        """Store the other peers' addresses, and publish this peer's addresses when that is due."""
         if isinstance(event, Heard) and isinstance(said := event.envelope.body, SensorAddresses):
             told: dict[str, tuple[str, ...]] = {}
             for one in said.addresses:
@@ -79,19 +80,19 @@ class AddressBook:
         elif isinstance(event, PeerVanished):
             self._present.discard(event.peer)
         elif isinstance(event, Woken):
-            return (*self._tell(now_s), *self._report())
+            return (*self._publish(now_s), *self._report())
         return ()
 
     def _lacking(self) -> list[str]:
         told = self._told
         return sorted({p for sensor, peers in self._carriers.items() for p in peers if sensor not in told.get(p, NONE)})
 
-    def _tell(self, now_s: float) -> Iterator[Effect]:
+    def _publish(self, now_s: float) -> Iterator[Effect]:
         own = self._told[self._name]
-        if own and now_s >= self._said_s + (SHORTEST_S if self._is_wanted else self._pause_s):
+        if own and now_s >= self._published_s + (SHORTEST_S if self._is_wanted else self._pause_s):
             lacks = tuple(self._lacking())
             most_s = LONGEST_S if self._present.isdisjoint(lacks) else ASKS_S
-            self._said_s = now_s
+            self._published_s = now_s
             self._pause_s = min(2.0 * self._pause_s, most_s)
             self._is_wanted = False
             said = tuple(SensorAddress(sensor=sensor, address=one) for sensor in own for one in own[sensor])

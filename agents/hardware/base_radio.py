@@ -1,7 +1,7 @@
-"""The radio of the base station, behind a driver that somebody else has written.
+"""The radio of the base station, behind a user's driver.
 
-The base station stands, so the driver only ranges, and may read a barometer. If it fails, the base station goes on
-without ranges of its own.
+The base station does not move, so the driver only ranges, and may read a barometer. If the driver fails, the base
+station goes on without ranges of its own.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from planning.environment import Environment
 from protocol.messages import Point
 
 FRESH_S: Final = 1.0
-"""An older reading of the barometer is dropped."""
+"""Greatest age of a barometer's reading that is used."""
 
 SILENT_S: Final = 8.0
 """Time without a reading after which a barometer is reported."""
@@ -29,8 +29,8 @@ class BaseRadio(CheckedDriver):
 
     Args:
         briefing: has the names of the team, the rates, and the position of the base station.
-        name: of the base station.
-        build: makes the driver, which happens in its own thread.
+        name: the base station's name.
+        build: builds the driver. It is called in the driver's thread.
         building: the map of the mission if that has storeys.
     """
 
@@ -38,14 +38,14 @@ class BaseRadio(CheckedDriver):
         self, briefing: Briefing, name: str, build: Callable[[], Any], building: Environment | None = None
     ) -> None:
         super().__init__(briefing, name, build, building)
-        self.lost = False  # never: it is where the mission says
+        self.lost = False  # always, because the mission gives its position
         self._pressures: deque[tuple[float | Wrong, float]] = deque(maxlen=1)
-        """The newest answer about the pressure that nobody has taken, and its time."""
+        """The driver's newest unread answer about the pressure, and its time."""
         self._pressure_s: float | None = None
-        """When the last reading was taken, or the first was asked for. Until then the driver is not asked."""
+        """The time of the last reading, or of the first request for one. While it is None, the driver is not asked."""
 
     def read_pressure(self, _position: Point, _now_s: float) -> float | None:
-        """The barometer's newest reading that can be, pascals; None if there is none since the last call."""
+        """Return the barometer's newest plausible reading, pascals; None if there is none since the last call."""
         now_s = self._now_s
         self._pressure_s = now_s if self._pressure_s is None else self._pressure_s
         answer, at_s = self._pressures.pop() if self._pressures else (None, now_s)
@@ -62,10 +62,10 @@ class BaseRadio(CheckedDriver):
         return None
 
     def follow(self, way: Sequence[Point], speed_m_s: float, for_s: float) -> None:
-        """Nothing: it stands."""
+        """Do nothing, because the base station does not move."""
 
     def close(self) -> None:
-        """Nothing: it stands."""
+        """Do nothing, because the base station has no wheels to stop."""
 
     def _see(self, now_s: float) -> Any:
         look = super()._see(now_s)
@@ -75,7 +75,7 @@ class BaseRadio(CheckedDriver):
         return look
 
     def _tell_storey(self) -> None:
-        """Nothing: a radio needs no map, and only the team knows where a tag is."""
+        """Do nothing, because a radio needs no map, and only the team knows where a tag is."""
 
     def _take_pose(self, answer: Any, at_s: float) -> None:  # noqa: ARG002 - a radio need not know where it is
         self._troubles.judge("radio", "", self._now_s)

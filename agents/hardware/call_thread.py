@@ -20,7 +20,7 @@ class CallThread:
     The thread starts with the first call, and ends when this object is gone.
 
     Args:
-        name: of the thread.
+        name: the thread's name.
     """
 
     def __init__(self, name: str) -> None:
@@ -32,7 +32,7 @@ class CallThread:
         """Queue a call. Returns at once."""
         if not self._started:
             self._started = True
-            # A daemon: no process waits at its end for a call that never returns.
+            # A daemon thread, so that the process does not wait at its end for a call that never returns.
             threading.Thread(target=_serve, args=(self._calls,), name=self._name, daemon=True).start()
             weakref.finalize(self, self._calls.put, None)
         future: Future[ReturnT] = Future()
@@ -46,6 +46,6 @@ def _serve(calls: SimpleQueue[Any]) -> None:
         try:
             stamp_thread()
             future.set_result(function(*arguments))
-        except BaseException as problem:  # of the caller's, even an end of the interpreter
+        except BaseException as problem:  # every exception goes to the caller, even SystemExit
             future.set_exception(problem)
         del call, future, function, arguments  # nothing is kept alive while it waits

@@ -1,7 +1,8 @@
-"""A robot that is the tracked agent, behind a driver that somebody else has written. It is read, and never driven.
+"""A robot that is the tracked agent, behind a user's driver. Sightline reads it, and never drives it.
 
-The team's guards date a position by the message that carries it. So no pose is passed on that is older than
-:data:`agents.briefing.POSE_AGE_S`, and the team's bound on the agent's position includes its travel in that time.
+The team's guards date a position by the message that carries it. So no pose older than
+:data:`agents.briefing.POSE_AGE_S` is published, and the team's bound on the agent's position includes its travel in
+that time.
 """
 
 from __future__ import annotations
@@ -27,17 +28,17 @@ from planning.environment import Environment
 from protocol.messages import Advice, Intent, Point
 
 START_M: Final = 1.0
-"""A first pose that is farther from the agent's start, besides its error, may be in another frame than the map."""
+"""Distance between the first pose and the agent's start, beyond the pose error, at which a wrong frame is suspected."""
 
 STANDS_M_S: Final = 0.05
-"""A robot that is slower counts as standing."""
+"""Speed below which a robot counts as standing."""
 
 TOO_FAST: Final = 1.25
-"""A robot that keeps up this multiple of its stated speed is faster than noise can explain."""
+"""Multiple of its stated speed above which a robot's sustained speed cannot be explained by noise."""
 
 
 class _Answers(NamedTuple):
-    """What a driver said, by the names of its methods; a :class:`Wrong` where it failed."""
+    """A driver's answers, by the names of its methods; a :class:`Wrong` for each method that failed."""
 
     advise: Any
     pose: Any
@@ -53,8 +54,8 @@ class CheckedAgent(CheckedDriver):
 
     Args:
         briefing: has the agent's speed, the names of the team, and the rates.
-        name: of the agent.
-        build: makes the driver, which happens in its own thread.
+        name: the agent's name.
+        build: builds the driver. It is called in the driver's thread.
         plan: the map, which may be a building's; None if there is none.
         error_m: the greatest error of a pose at the time of its measurement.
     """
@@ -83,14 +84,14 @@ class CheckedAgent(CheckedDriver):
         return self._intent if self._now_s <= self._poses.known_s + POSE_AGE_S else None
 
     def advance(self, now_s: float) -> None:
-        """Tell the driver the advice, and look at the robot."""
+        """Give the driver the advice, and poll the robot."""
         if (advice := self.advised()) is not None:
             way = tuple(self._layer.way_out_of_plane(advice.way))
             self._advice = structs.replace(advice, agent=self._name, way=way)
         super().advance(now_s)
 
     def failed_sensors(self) -> dict[str, str]:
-        """As for any driver. The pose counts as soon as the robot is lost, because the team then cannot see it."""
+        """Return the failed sensors. The pose counts as soon as the robot is lost, as the team then cannot see it."""
         text = self._troubles.lasting("pose", self._patience_s)
         return ({"pose": text} if text else {}) | super().failed_sensors()
 
@@ -99,7 +100,7 @@ class CheckedAgent(CheckedDriver):
         wait([self._thread.call(self._try, "close")], self._patience_s)
 
     def _pass_on(self, command: Any) -> None:
-        """Nothing: somebody else drives."""
+        """Do nothing, because Sightline does not drive this robot."""
 
     def _ask(self) -> _Answers:
         advice = self._advice
@@ -122,7 +123,7 @@ class CheckedAgent(CheckedDriver):
         self._take_asides(seen)
 
     def _take_position(self, seen: _Answers, at_s: float) -> Point | None:
-        """The position of a pose that can be trusted, in the driver's frame."""
+        """Return the pose's position in the driver's frame; None if the pose cannot be trusted."""
         begins = self._poses.known_s == -math.inf
         pose, scan = self._judged(seen, at_s)
         if not isinstance(pose, Wrong):
@@ -134,25 +135,30 @@ class CheckedAgent(CheckedDriver):
                 return None
             fault = self._judge.doubt or self._find_fault(pose.error_m, age_s, self._now_s - at_s)
             pose = Wrong(fault) if fault else self._poses.check(replace(pose, odometry=None), at_s - age_s)
+
         if isinstance(pose, Wrong):
             self._lose(pose)
             return None
+
         point = pose.x_m, pose.y_m
         if begins and (off_m := math.dist(self._layer.out_of_plane(self.place), point)) > START_M + self._error_m:
             begun = f"the robot is {off_m:.1f} m from its start position {describe_point(self.place, self._rooms)}"
             self._troubles.inform(f"{begun}; if it has not driven off, its poses are not in the map's frame", "warning")
-        self.place, self.heading_rad, self.lost = self._layer.reach(point), pose.heading_rad, False
+
+        self.place = self._layer.reach(point)
+        self.heading_rad = pose.heading_rad
+        self.lost = False
         for subject in ("pose", "place"):
             self._troubles.judge(subject, "", self._now_s)
         return point
 
     def _is_outdated(self, measured_s: float) -> bool:
-        """Whether a pose is older than one that still counts. The time of a look dates a pose only roughly."""
+        """Whether a pose is older than the last one, which still counts. A poll's time dates a pose only roughly."""
         known_s = self._poses.known_s
         return measured_s < known_s - LOOKS_S and self._now_s <= known_s + POSE_AGE_S
 
     def _find_fault(self, error_m: float, age_s: float, waited_s: float) -> str:
-        """Why a pose is too uncertain or too old, given for how long its answer has taken; empty if it is neither."""
+        """Return why a pose is too uncertain or too old; else empty. ``waited_s`` is the time that its answer took."""
         if error_m > self._error_m:
             return f"the pose error of {error_m:.2f} m exceeds {self._table}.pose_error_m = {self._error_m:g}"
         if not age_s >= 0.0:
@@ -176,7 +182,7 @@ class CheckedAgent(CheckedDriver):
         return share * u, share * v
 
     def _take_route(self, answer: Any, point: Point) -> tuple[Point, ...]:
-        """The route from the robot on, as far as the team's map has it free and in the robot's layer."""
+        """Return the route from the robot on, as far as it is free on the team's map and stays in the robot's layer."""
         ahead = self._route.check(answer, point)
         wrong = f"{ahead}; the team follows the robot without a route" if isinstance(ahead, Wrong) else ""
         self._troubles.judge("route", wrong, self._now_s)

@@ -1,4 +1,4 @@
-"""What drivers say, checked: nothing that cannot be reaches a peer."""
+"""Validates the results of drivers, so that no impossible value reaches a peer."""
 
 from __future__ import annotations
 
@@ -12,44 +12,44 @@ from agents.hardware.failure_codes import is_failure_code
 from protocol.messages import Point, Slant
 
 AGENT: Final = "agent"
-"""Stands for the person in a mission that has only one."""
+"""The name of the person in a mission that has only one."""
 
 FARTHEST_M: Final = 1e7
-"""No map is larger; messages hold no greater coordinates."""
+"""Greatest valid coordinate. No map is larger, and messages hold no greater coordinates."""
 
 LONGEST_M: Final = 1e4
-"""No range is longer; likewise."""
+"""Greatest valid range. Messages hold no longer ranges."""
 
 OLDEST_S: Final = 10.0
-"""No range is older."""
+"""Greatest valid age of a range."""
 
 WEAKEST_DBM: Final = -130.0
-"""No radio receives a weaker signal."""
+"""The weakest signal that a radio can receive."""
 
 BLOCKED: Final = "the robot is blocked"
-"""Begins the sentence about an obstacle."""
+"""The beginning of the sentence about an obstacle."""
 
 BESIDE_M: Final = 2.0
-"""A radio is nearer to its body than this."""
+"""Greatest distance between a radio and its body."""
 
 
 class Wrong(str):
-    """What is wrong with an answer, in a few words."""
+    """A short description of the fault in a driver's answer."""
 
     __slots__ = ()
 
 
 def said(problem: BaseException) -> str:
-    """An exception in words."""
+    """Return an exception's type and text in one short line."""
     text = " ".join(str(problem).split())
     return f"{type(problem).__name__}: {text[:200]}" if text else type(problem).__name__
 
 
 def checked_pose(answer: Any, error_m: float) -> Pose | Wrong:
-    """A pose in plain numbers, or why the answer is none.
+    """Return a pose in plain numbers, or why the answer is not a valid pose.
 
     Args:
-        answer: of :meth:`agents.driver.Driver.pose`.
+        answer: the result of :meth:`agents.driver.Driver.pose`.
         error_m: greatest error that the mission allows.
     """
     if isinstance(answer, Wrong):
@@ -74,7 +74,7 @@ def checked_pose(answer: Any, error_m: float) -> Pose | Wrong:
 
 
 def checked_obstacle(answer: Any) -> str:
-    """What is in a body's way, or wrong with an answer of :meth:`agents.driver.Driver.blocked`; empty if nothing is."""
+    """Return a text on the obstacle or the fault in a result of :meth:`agents.driver.Driver.blocked`; else empty."""
     if isinstance(answer, Wrong):
         return answer
     if not isinstance(answer, str | bool | None):
@@ -84,22 +84,22 @@ def checked_obstacle(answer: Any) -> str:
 
 
 def checked_qualities(answer: Any, peers: Collection[str]) -> tuple[dict[str, float], str]:
-    """The possible values of :meth:`agents.driver.Driver.link_qualities`, and what is wrong with the others."""
+    """Return the valid values of :meth:`agents.driver.Driver.link_qualities`, and a text on an invalid one."""
     return _checked_links("link_qualities()", answer, peers, lambda share: 0.0 <= share <= 1.0, "a share from 0 to 1")
 
 
 def checked_signals(answer: Any, peers: Collection[str]) -> tuple[dict[str, float], str]:
-    """The possible values of :meth:`agents.driver.Driver.signal_strengths`, and what is wrong with the others."""
+    """Return the valid values of :meth:`agents.driver.Driver.signal_strengths`, and a text on an invalid one."""
     return _checked_links("signal_strengths()", answer, peers, is_signal, f"a power between {WEAKEST_DBM:g} and 0 dBm")
 
 
 def is_signal(signal_dbm: float) -> bool:
-    """Whether a radio can have received this power. Some drivers say 0 where they have none."""
+    """Whether a radio can have received this power. Some drivers report 0 if they have no measurement."""
     return WEAKEST_DBM <= signal_dbm < 0.0
 
 
 def as_number(value: Any) -> float:
-    """A plain number; NaN, which keeps no bound, if the value is none."""
+    """Return a value as a float. Anything that is not a number gives NaN, which fails every test of a bound."""
     try:
         return float(value)
     except (TypeError, ValueError, OverflowError):
@@ -107,7 +107,7 @@ def as_number(value: Any) -> float:
 
 
 def _checked_links(
-    method: str, answer: Any, peers: Collection[str], can_be: Callable[[float], bool], wanted: str
+    method: str, answer: Any, peers: Collection[str], is_valid: Callable[[float], bool], wanted: str
 ) -> tuple[dict[str, float], str]:
     if isinstance(answer, Wrong):
         return {}, answer
@@ -119,7 +119,7 @@ def _checked_links(
     for key, value in answer.items():
         if (name := str(key)) not in peers:
             wrong = wrong or f"{method} named {name[:32]!r}, which is not another peer of the team"
-        elif can_be(number := as_number(value)):
+        elif is_valid(number := as_number(value)):
             values[name] = number
         else:
             shown = f"{value!r:.40}" if math.isnan(number) else f"{number:g}"
@@ -128,37 +128,38 @@ def _checked_links(
 
 
 class RangeCheckpoint:
-    """Lets through ranges that can be, no more than the mission allows.
+    """Passes only valid ranges, and no more of them than the mission's rate allows.
 
     Args:
         team: has the names that ranges may go to.
         ranging: has the rate of ranges.
-        name: of the robot, or of the person whose tag measures.
+        name: the name of the robot, or of the person whose tag measures.
     """
 
     def __init__(self, team: Team, ranging: Ranging, name: str) -> None:
         self._name = name
         self._speeds_m_s = {person: traits.speed_m_s for person, traits in team.persons.items()}
-        """The other end of each range that locates a person → how fast that range can lose its truth."""
+        """The other end of each range that locates a person → the greatest rate at which that distance can change."""
         self._known = frozenset(team.voters.voters) - {name}
         self._is_tag = name in team.persons
         if self._is_tag:
             self._speeds_m_s = {radio: team.persons[name].speed_m_s + team.speed_of(radio) for radio in team.radios}
         self._rate_hz = ranging.rate_hz
         self._least_m = 0.0 if ranging.tag is None else team.traits_of(name).range_bound_m
-        """A driver knows how its radio scatters, but not what the building does to the ranges of a worn tag."""
+        """Least bound of a range. A driver knows its radio's noise, but not the building's effect on a worn tag's
+        ranges."""
         self._credits = dict.fromkeys(self._speeds_m_s, 1.0)
         self._checked_s = math.nan
 
     def check(self, answer: Any, place: Point, now_s: float) -> tuple[list[Ranged], str]:
-        """The ranges of an answer, and what is wrong with the first that is none.
+        """Return the valid ranges of an answer, and the fault of the first invalid one.
 
-        The bound of a range to a person grows by what that person can have walked since the last call. Such a range
-        always names the person in ``to``. A tag's range names the radio, whose own move counts too.
+        The bound of a range to a person grows by how far that person can have walked since the last call. Such a range
+        always names the person in ``to``. A tag's range names the radio, and that radio's own motion counts too.
 
         Args:
-            answer: of :meth:`agents.driver.Driver.ranges`.
-            place: where the body is.
+            answer: the result of :meth:`agents.driver.Driver.ranges`.
+            place: the body's position.
             now_s: the present time.
         """
         passed_s = 0.0 if math.isnan(self._checked_s) else now_s - self._checked_s
@@ -168,10 +169,11 @@ class RangeCheckpoint:
             return [], answer
         if not isinstance(answer, list | tuple):
             return [], f"ranges() returned {_kind(answer)} instead of a list"
+
         taken = []
         wrong = ""
-        for said_range in reversed(answer):  # the latest first, as not all may count
-            checked = self._check_one(said_range, place)
+        for reported in reversed(answer):  # the latest first, because the rate may not allow all
+            checked = self._check_one(reported, place)
             if isinstance(checked, Wrong):
                 wrong = checked
             elif is_failure_code(checked.range_m):
@@ -195,6 +197,7 @@ class RangeCheckpoint:
             age_s = float(answer.age_s)
         except (TypeError, ValueError):
             return Wrong(f"ranges() returned values that are not numbers: {str(answer)[:200]}")
+
         if answer.to == self._name:
             return Wrong("ranges() returned a range to itself")
         to = str(answer.to or AGENT)
@@ -207,6 +210,7 @@ class RangeCheckpoint:
             to = persons[0]
         if to not in self._known and to not in persons:
             return Wrong(f"ranges() returned a range to {str(answer.to)[:32]!r}, which is not in the team")
+
         if not (0.0 <= range_m <= LONGEST_M and 0.0 <= bound_m <= LONGEST_M):
             return Wrong(f"ranges() returned a range of {range_m:g} m with an error bound of {bound_m:g} m")
         if not 0.0 <= age_s <= OLDEST_S:

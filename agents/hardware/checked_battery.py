@@ -1,4 +1,4 @@
-"""What a driver says of its battery, checked."""
+"""Validates a driver's reading of its battery."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from agents.driver import Battery
 from agents.hardware.checked_answers import Wrong
 
 LONGEST_S: Final = 1e7
-"""Messages hold no longer endurance."""
+"""Greatest valid endurance. Messages hold no greater value."""
 
 
 def checked_battery(answer: Any) -> Battery | Wrong | None:
-    """An answer of :meth:`agents.driver.Driver.battery` in plain numbers, or why it is none; None: it says nothing."""
+    """Return a result of :meth:`agents.driver.Driver.battery` in plain numbers, or its fault; None for no reading."""
     if isinstance(answer, Wrong):
         return answer
     if answer is None or (isinstance(answer, tuple) and not answer):

@@ -1,22 +1,22 @@
-"""A body behind a driver that somebody else has written: it may raise, hang or lie, and never takes its peer along.
+"""A body behind a user's driver. The driver may raise, hang or return false values, but never crashes its peer.
 
-The driver has a thread of its own, which looks at the body each time that its peer wakes, and passes on commands. The
-peer waits for a look for a moment only. What comes back is checked; what is wrong is noted once, and once more when it
-is over:
+The driver has a thread of its own. That thread polls the body each time that the peer wakes, and passes on commands.
+The peer waits for a poll for a moment only. Each result is checked. A fault is recorded once when it begins, and once
+more when it is over:
 
-==========================================================  ===================================================
-the driver                                                  the robot counts as
-==========================================================  ===================================================
-hangs, cannot be built, or does not say where the body is   *lost*: others keep clear of wherever it may be
-says too large an error                                     lost; it stops at once, and may turn on the spot
-says a place that its scans refute                          the same
-says a place that cannot be, or jumps                       lost, until its place has been steady for a while
-fails to drive or stop, or says that the body is blocked    stuck, if it does not get on
-says limits of its wheels that cannot be                    taking only paths
-says ranges that cannot be                                  having no radio
-says scans that cannot be, or no more                       stuck, once it has given a scan
-says a charge that cannot be, or no more                    driving on its last charge, so it is sent home
-==========================================================  ===================================================
+===========================================================  ==================================================
+the driver                                                   the robot counts as
+===========================================================  ==================================================
+hangs, cannot be built, or reports no pose                   *lost*: others keep clear of wherever it may be
+reports too large a pose error                               lost; it stops at once, and may turn on the spot
+reports a position that its scans refute                     the same
+reports an impossible position, or jumps                     lost, until its position is steady for a while
+fails to drive or stop, or reports that the body is blocked  stuck, if it makes no progress
+reports impossible wheel limits                              taking only paths
+reports impossible ranges                                    having no radio
+reports impossible scans, or stops reporting scans           stuck, once it has given a scan
+reports an impossible charge, or stops reporting it          driving on its last charge, so it is sent home
+===========================================================  ==================================================
 
 In a building, all checks are made in the driver's frame, and only their results are moved into the robot's layer.
 """
@@ -61,16 +61,16 @@ from planning.environment import Environment
 from protocol.messages import Point
 
 LOOKS_S: Final = 0.05
-"""Longest time that a live peer waits for a look at its body. A later answer counts at its next look."""
+"""Longest time that a live peer waits for a poll of its body. A later answer is used at the next poll."""
 
 BUILDS_EVERY_S: Final = 2.0
-"""Time until a driver that could not be built is tried again: its robot may be switched on later."""
+"""Time after which a driver that could not be built is tried again, because its robot may be switched on later."""
 
 VIRTUALLY_HANGS_S: Final = 10.0
-"""In virtual time there is no late answer: a call that takes this long on the wall clock counts as never returning."""
+"""Wall time after which a call counts as never returning in virtual time, where no answer can come late."""
 
 FIRST_S: Final = 2.0
-"""Time that a body has to find out where it is, before the delay is reported."""
+"""Time that a body has to localise itself, before the delay is reported."""
 
 ARRIVES_S: Final = 8.0
 """Time after which a missing first pose is a fault, for a driver that waits for messages. DDS needs up to 4 s."""
@@ -91,29 +91,29 @@ _SENSORS: Final = {
     "battery": "battery",
     "pressure": "air_pressure",
 }
-"""The subjects of troubles that are about a sensor → the driver's method that reads it."""
+"""The subject of each trouble that concerns a sensor → the driver's method that reads the sensor."""
 
 
 class _Command(NamedTuple):
-    """With neither a way nor a turning rate, the body is to turn on the spot to improve its pose."""
+    """A command for the driver. With neither a path nor a turning rate, the body turns to improve its pose."""
 
     way: tuple[Point, ...]
     speed_m_s: float
     for_s: float
     given_s: float
-    """By this machine's clock."""
+    """The time at which the command was given, by this machine's monotonic clock."""
     turning_rad_s: float | None = None
 
 
 class _Missing(Wrong):
-    """A driver has raised a plain ``LookupError``: what it needs has not arrived."""
+    """A driver has raised a plain ``LookupError``, which means that the data it needs has not arrived."""
 
     __slots__ = ()
 
 
 @dataclass(frozen=True, slots=True)
 class _Look:
-    """What a driver said, by the names of its methods; an exception where it failed."""
+    """A driver's answers in one poll, by the names of its methods; a :class:`Wrong` for each method that failed."""
 
     pose: Any
     ranges: Any
@@ -127,12 +127,12 @@ class _Look:
 
 
 class CheckedDriver:
-    """Checks all that a driver says. For its peer it is a ``WayDriver``, and may be a ``VelocityDriver``.
+    """Checks all results of a driver. For its peer it is a ``WayDriver``, and may be a ``VelocityDriver``.
 
     Args:
         briefing: has the robot's traits, the names of the team, and the rates.
-        name: of the robot.
-        build: makes the driver, which happens in its own thread.
+        name: the robot's name.
+        build: builds the driver. It is called in the driver's thread.
         plan: the map by which scans judge the pose, and which may be a building's; None if there is none.
     """
 
@@ -142,24 +142,26 @@ class CheckedDriver:
         team = briefing.team
         control_hz = briefing.rates.control_hz
         robot = team.traits_of(name)
+
         self.pace = 1.0
         """Share of the commanded speed that is passed on."""
         self.place: Point = team.starts[name]
-        """Where the body was when it last said so; at first where the mission has it."""
+        """The body's last reported position; at first its start in the mission."""
         self.heading_rad: float | None = None
         self.wheel_limits: WheelLimits | None = None
-        """What the body can do if it takes velocities. That is settled with its first pose."""
-        self._said_limits: Any = None
+        """The wheels' limits if the body takes velocities. They are settled with its first pose."""
+        self._reported_limits: Any = None
         self._stale_s = STALE_PERIODS / control_hz
         self.lost = True
-        """Whether nobody knows where the body is now."""
+        """Whether the body's position is unknown at present."""
         self.link_qualities: dict[str, float] = {}
-        """What the driver has last said of its links; empty while it hangs."""
+        """The driver's last link qualities; empty while it hangs."""
         self.signal_strengths: dict[str, float] = {}
-        """The same for its signals, dBm."""
+        """The driver's last signal strengths, dBm; empty while it hangs."""
         self.battery: Battery | None = None
-        """What it has last said of its battery; None if that is long ago."""
+        """The driver's last reading of the battery; None if that reading is too old."""
         self._battery_s = -math.inf
+
         self._name = name
         self._build = build
         self._others = frozenset(team.starts) - {name}
@@ -168,6 +170,7 @@ class CheckedDriver:
         """The driver, if it follows a given clock."""
         self._patience_s = patience_s(control_hz)
         self._virtual = False
+
         self._poses = PoseCheckpoint(robot)
         self._ranges = RangeCheckpoint(team, briefing.ranging, name)
         self._layer = OwnLayer(plan, self.place, climbs=robot.climb_m_s is not None)
@@ -180,14 +183,15 @@ class CheckedDriver:
         self._scan = LatestScan()
         self._needs_scans = robot.scanner
         self.is_blocked = False
-        """Whether the driver says that something keeps the body from going on."""
+        """Whether the driver reports that something stops the body."""
         self.has_bumped = False
-        """Whether it says that a bumper or a cliff sensor has just stopped the body."""
+        """Whether the driver reports that a bumper or a cliff sensor has just stopped the body."""
         self._near_m = robot.clear_radius_m
+
         self._built_s = -math.inf
-        """When it was last tried to build the driver."""
+        """The time of the last attempt to build the driver."""
         self._failed = ""
-        """Why that has failed."""
+        """The reason why the last attempt to build or poll the driver has failed."""
         self._thread = CallThread(f"driver of {name}")
         self._does = "__init__"
         """The method that is being called."""
@@ -195,7 +199,7 @@ class CheckedDriver:
         self._looked_s = self._now_s = -math.inf
         self._began_s = math.inf
         self._command: _Command | None = None
-        """None: stand."""
+        """The latest command; None: stop."""
         self._obeys: Future[None] | None = None
         self._drops: dict[str, Future[Any]] = {}
         self._troubles = Troubles(name)
@@ -204,19 +208,22 @@ class CheckedDriver:
         """Why the driver did not turn when it was last asked to."""
 
     def live_virtually(self) -> None:
-        """Wait for every call, as virtual time stands still meanwhile. A driver that hangs is not asked again."""
+        """Wait for every call, because virtual time stands still meanwhile. A driver that hangs is not asked again."""
         self._virtual = True
 
     def advance(self, now_s: float) -> None:
-        """Look at the body, unless the last look still lasts."""
-        self._now_s, self._began_s = now_s, min(now_s, self._began_s)
+        """Poll the body, unless the last poll is still under way."""
+        self._now_s = now_s
+        self._began_s = min(now_s, self._began_s)
         if now_s > self._battery_s + BATTERY_S:
             self.battery = None
+
         if self._obeys is not None and self._obeys.done():
             problem = self._obeys.exception()
             self._obeys = None
             wrong = f"{self._does}() raised {said(problem)}; {self._name} may be stuck" if problem else ""
             self._troubles.judge("drive", wrong, now_s)
+
         if not (self._virtual and self._look is not None):
             self._take_look()
             if self._look is None:
@@ -224,44 +231,45 @@ class CheckedDriver:
                 self._looked_s = now_s
                 wait([self._look], VIRTUALLY_HANGS_S if self._virtual else LOOKS_S)
                 self._take_look()
+
         if self._look is not None and (self._virtual or now_s - self._looked_s > self._patience_s):
             self.link_qualities = {}
             self.signal_strengths = {}
             self._lose(f"{self._does}() does not return")
 
     def place_at(self, _time_s: float) -> Point:
-        """Where it was when it last said so."""
+        """Return the body's last reported position, whatever the time."""
         return self.place
 
     def pose(self) -> Point:
-        """Where it was when it last said so."""
+        """Return the body's last reported position."""
         return self.place
 
     def ranges(self) -> Sequence[Ranged]:
-        """Ranges that can be, since the last call."""
+        """Return the valid ranges since the last call."""
         measured = self._measured
         self._measured = []
         return measured
 
     def scan(self) -> Scanned | None:
-        """The newest scan that can be; None if there is none since the last call."""
+        """Return the newest valid scan; None if there is none since the last call."""
         return self._scan.take(self._now_s)
 
     def mishaps(self) -> Sequence[Mishap | LogLine]:
-        """What went wrong since the last call, and what is over."""
+        """Return the faults that have begun or ended since the last call."""
         return self._troubles.take()
 
     def failed_sensors(self) -> dict[str, str]:
-        """The driver's method for each sensor that keeps failing → what is wrong."""
+        """Return the driver's method for each sensor that keeps failing → a description of its fault."""
         return {method: text for subject, method in _SENSORS.items() if (text := self._troubles.lasting(subject))}
 
     def drive(self, velocity: Point, for_s: float) -> None:
-        """Drive to where this command leads from its pose, and stand there."""
+        """Drive to the position that this velocity reaches from the body's pose in ``for_s``, and stop there."""
         end = (self.place[0] + velocity[0] * for_s, self.place[1] + velocity[1] * for_s)
         self.follow((end,), math.hypot(*velocity), for_s)
 
     def follow(self, way: Sequence[Point], speed_m_s: float, for_s: float) -> None:
-        """Pass on a command; without a way or a speed, to stand."""
+        """Pass a path on to the driver. Without a path or a speed, tell it to stop."""
         speed_m_s *= self.pace
         self._turning_s(0.0)
         drives = way and speed_m_s > 0.0 and not self._turn.is_unsure
@@ -271,7 +279,7 @@ class CheckedDriver:
         self._pass_on(_Command(tuple(way), speed_m_s, for_s, monotonic()) if drives else None)
 
     def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
-        """Pass on a velocity; without a fresh and certain pose, the command to stand."""
+        """Pass a velocity on to the driver. Without a fresh and certain pose, tell it to stop."""
         self._turning_s(0.0)
         drives = not self._turn.is_unsure and self._now_s <= self._poses.known_s + self._stale_s
         command = _Command((), self.pace * speed_m_s, for_s, monotonic(), self.pace * turning_rad_s)
@@ -312,12 +320,12 @@ class CheckedDriver:
         return [name for name, answer in answers.items() if not isinstance(answer, Wrong)]
 
     def close(self) -> None:
-        """Have the body stand, as its peer ends."""
+        """Stop the body, because its peer ends."""
         self._command = None
         wait([self._thread.call(self._obey)], self._patience_s)
 
     def _see(self, now_s: float) -> Any:
-        """Ask the driver everything, in its thread; None if there is none, as building it has failed a moment ago."""
+        """Poll the driver, in its thread. Return None if there is no driver, because building it has just failed."""
         if self._driver is None:
             if now_s < self._built_s + BUILDS_EVERY_S:
                 return None
@@ -325,10 +333,14 @@ class CheckedDriver:
             self._does = "__init__"
             driver = self._build()
             if follows_clock(type(driver)):
-                self._does, self._clocked = "begin", cast(ClockedDriver, driver)
+                self._does = "begin"
+                self._clocked = cast(ClockedDriver, driver)
                 self._clocked.begin(*self._layer.out_of_plane(self.place))
             self._driver = driver
-            self._said_limits = self._try("wheel_limits") if callable(getattr(driver, "wheel_limits", None)) else None
+            self._reported_limits = (
+                self._try("wheel_limits") if callable(getattr(driver, "wheel_limits", None)) else None
+            )
+
         if self._clocked is not None:
             self._does = "advance"
             self._clocked.advance(now_s)
@@ -336,18 +348,18 @@ class CheckedDriver:
         return self._ask()
 
     def _ask(self) -> Any:
-        """The answers that :meth:`_take_answers` judges; in the driver's thread."""
+        """Return the answers that :meth:`_take_answers` judges. It runs in the driver's thread."""
         return _Look(*(self._try(method.name) for method in fields(_Look)))
 
     def _tell_storey(self) -> None:
-        """Tell the driver a new layer, in its thread. If that fails, it is told again at the next look."""
+        """Tell the driver a new layer, in its thread. If that fails, it is repeated at the next poll."""
         if (names := self._layer.names) is not None and names != self._told_storey:
             answer = self._try("set_storey", *names)
             self._told_storey, self._storey_fault = (None, answer) if isinstance(answer, Wrong) else (names, "")
 
     def _try(self, method: str, *arguments: Any) -> Any:
         ask = getattr(self._driver, method, None)
-        if ask is None:  # not every robot has a radio, or can say what is in its way
+        if ask is None:  # not every robot has a radio, or can report an obstacle
             return "" if method == "blocked" else ()
         self._does = method
         try:
@@ -356,10 +368,11 @@ class CheckedDriver:
             return (_Missing if type(problem) is LookupError else Wrong)(f"{method}() raised {said(problem)}")
 
     def _obey(self) -> None:
-        """Pass on the latest command; in the driver's thread."""
+        """Pass the latest command on to the driver. It runs in the driver's thread."""
         command = self._command
         if self._driver is None:
             return
+
         if command is not None:
             way, speed_m_s, for_s, given_s, turning_rad_s = command
             if not self._virtual:
@@ -376,11 +389,12 @@ class CheckedDriver:
                 if not (refusal := _sentence(self._try("turn_to_localise", for_s))):
                     return
                 self._refusal = refusal
+
         self._does = "stop"
         self._driver.stop()
 
     def _take_look(self) -> None:
-        """Judge what a look has brought, if it has ended."""
+        """Judge the result of the poll, if the poll has ended."""
         if self._look is None or not self._look.done():
             return
         look = self._look
@@ -396,12 +410,13 @@ class CheckedDriver:
             self._take_answers(seen, self._looked_s)
 
     def _take_answers(self, seen: Any, at_s: float) -> None:
-        """Judge the answers of a look that began at a time."""
+        """Judge the answers of a poll that began at ``at_s``."""
         now_s = self._now_s
         pose, scan = self._judged(seen, at_s)
         self._turn.see(pose, scan, now_s, has_scanner=not isinstance(seen.laser_scan, tuple | None))
         if not self._turn.settles:
             self._take_pose(Wrong(self._judge.doubt) if self._judge.doubt and self._turn.is_unsure else pose, at_s)
+
         if not self.lost:
             ranges, wrong = self._ranges.check(seen.ranges, self._layer.out_of_plane(self.place), at_s)
             for one in ranges:
@@ -409,6 +424,7 @@ class CheckedDriver:
                 self._measured.append(replace(one, anchor=anchor))
             self._troubles.judge("ranges", f"{wrong}; such ranges are ignored" if wrong else "", now_s)
             self._take_scan(scan)
+
         obstacle = checked_obstacle(seen.blocked)
         self.is_blocked = obstacle.startswith(BLOCKED)
         self._troubles.judge("blocked", obstacle, now_s)
@@ -418,7 +434,7 @@ class CheckedDriver:
         self._take_asides(seen)
 
     def _take_asides(self, seen: Any) -> None:
-        """Judge what any driver may say besides its pose."""
+        """Judge the answers that any driver may give besides its pose."""
         now_s = self._now_s
         self.link_qualities, wrong = checked_qualities(seen.link_qualities, self._others)
         self._troubles.judge("links", f"{wrong}; that answer is ignored" if wrong else "", now_s)
@@ -428,7 +444,7 @@ class CheckedDriver:
         self._troubles.judge("caveat", _sentence(seen.caveat), now_s)
 
     def _judged(self, seen: Any, at_s: float) -> tuple[Pose | Wrong, Scanned | Wrong | None]:
-        """The pose and the scan of a look, as the plan's walls correct them."""
+        """Return the pose and the scan of a poll, corrected by the walls of the floor plan."""
         pose = checked_pose(seen.pose, math.inf)
         if isinstance(pose, Wrong):
             return pose, checked_scan(seen.laser_scan, self._layer.out_of_plane(self.place))
@@ -444,7 +460,8 @@ class CheckedDriver:
     def _take_battery(self, answer: Any) -> None:
         battery = checked_battery(answer)
         if isinstance(battery, Battery):
-            self.battery, self._battery_s = battery, self._looked_s
+            self.battery = battery
+            self._battery_s = self._looked_s
         wrong = f"{battery}; the answer is ignored" if isinstance(battery, Wrong) else ""
         self._troubles.judge("battery", wrong, self._now_s)
 
@@ -466,6 +483,7 @@ class CheckedDriver:
         if isinstance(pose, Wrong):
             self._lose(pose)
             return
+
         point = pose.x_m, pose.y_m
         if begins:
             self._take_limits(pose)
@@ -473,19 +491,22 @@ class CheckedDriver:
             begun = f"the robot is {off_m:.2f} m from its start position {describe_point(self.place, self._rooms)}"
             remedy = "put it there, or set robots.starts to its position"
             self._troubles.judge("start", f"{begun}; {remedy}", self._now_s)
-        self.place, self.heading_rad, self.lost = self._layer.reach(point), pose.heading_rad, False
+
+        self.place = self._layer.reach(point)
+        self.heading_rad = pose.heading_rad
+        self.lost = False
         for subject in ("pose", "place"):
             self._troubles.judge(subject, "", self._now_s)
 
     def _take_limits(self, first: Pose) -> None:
-        limits = checked_limits(self._said_limits, self._driver, first)
+        limits = checked_limits(self._reported_limits, self._driver, first)
         if isinstance(limits, Wrong):
             self._troubles.judge("limits", f"{limits}; {self._name} gets paths instead of velocities", self._now_s)
         else:
             self.wheel_limits = limits
 
     def _lose(self, why: str) -> None:
-        """Note why there is no pose now. The last one counts for a moment."""
+        """Note why there is no pose now. The last pose still counts for a moment."""
         now_s = self._now_s
         self.lost = now_s - self._poses.known_s > self._patience_s
         waited_s = math.inf if self._poses.known_s > -math.inf else now_s - self._began_s
@@ -501,5 +522,5 @@ class CheckedDriver:
 
 
 def _sentence(answer: Any) -> str:
-    """A driver's text in one short line; empty if the answer is no text."""
+    """Return a driver's text in one short line; empty if the answer is not a text."""
     return " ".join(answer.split())[:200] if isinstance(answer, str) else ""

@@ -1,4 +1,4 @@
-"""Checks what a driver says that its wheels can do."""
+"""Validates the wheel limits that a driver reports."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ OPTIONAL: Final = ("latency_s", "wheel_m_s", "axle_m")
 
 
 def checked_limits(answer: Any, driver: object, pose: Pose) -> WheelLimits | Wrong | None:
-    """The answer of ``wheel_limits()`` if the driver can be told velocities by it; None if it does not want any."""
+    """Return the result of ``wheel_limits()`` if it is usable, or its fault; None if the driver wants only paths."""
     if answer is None or isinstance(answer, Wrong):
         return answer
     if not isinstance(answer, WheelLimits):

@@ -1,4 +1,4 @@
-"""What a driver says of the air pressure, checked."""
+"""Validates a driver's reading of the air pressure."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from agents.hardware.checked_answers import Wrong
 
 LEAST_PA: Final = 3e4
 MOST_PA: Final = 1.2e5
-"""Messages hold no other pressure."""
+"""``LEAST_PA`` and ``MOST_PA`` bound a valid pressure. Messages hold no other values."""
 
 
 def checked_pressure(answer: Any) -> float | Wrong | None:
-    """An answer of :meth:`agents.driver.Driver.air_pressure` in pascals, or why it is none; None: it says nothing."""
+    """Return a result of :meth:`agents.driver.Driver.air_pressure` in pascals, or its fault; None for no reading."""
     if isinstance(answer, Wrong):
         return answer
     if answer is None or (isinstance(answer, tuple) and not answer):

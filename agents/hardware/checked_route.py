@@ -19,25 +19,25 @@ from protocol.messages import Point
 from protocol.messages.bodies import MOST_PATH_POINTS
 
 SMOOTHED_M: Final = 0.05
-"""Points that are this near to a straight line are left out."""
+"""Tolerance of the simplification: points that are this near to a straight line are left out."""
 
 LONGEST_M: Final = 1000.0
-"""The rest of a longer path is ignored."""
+"""Greatest length of a path that is used. The rest of a longer path is ignored."""
 
 PITCH_M: Final = 0.1
-"""The robot's progress along its path is known to this length."""
+"""Spacing of the samples along a path, by which the robot's progress is measured."""
 
 ALIKE_M: Final = 0.2
-"""If two parts of a path are as near to the robot but for this, the robot is on the earlier one."""
+"""If the robot's distances from two parts of a path differ by less than this, it is on the earlier part."""
 
 OFF_M: Final = 1.0
-"""A robot that is farther from its path, besides the error of its pose, does not follow it."""
+"""Distance from its path, beyond its pose error, at which a robot no longer counts as following that path."""
 
 ARRIVED_M: Final = 0.3
-"""A path with less left is finished."""
+"""Remaining length below which a path counts as finished."""
 
 MOST_CORNERS: Final = 24
-"""Greatest number of corners of a route, which crosses the radio ten times a second."""
+"""Greatest number of corners of a route. The route is sent by radio ten times a second."""
 
 
 class CheckedRoute:
@@ -49,38 +49,41 @@ class CheckedRoute:
 
     def __init__(self, error_m: float) -> None:
         self._off_m = OFF_M + error_m
-        self._said: Floats = np.empty((0, 2))
-        self._corners = self._said
-        self._samples = self._said
+        self._reported: Floats = np.empty((0, 2))
+        self._corners = self._reported
+        self._samples = self._reported
         self._corners_m: Floats = np.empty(0)
         """The length of the path up to each corner. Samples are :data:`PITCH_M` apart."""
         self._reached = 0
-        """The sample that the robot has come to."""
+        """The index of the sample that the robot has reached."""
 
     def check(self, answer: Any, position: Point) -> tuple[Point, ...] | Wrong:
-        """The corners ahead of a robot at a position, or what is wrong with the answer. O(n) for n points.
+        """Return the path's corners ahead of the robot, or the fault of the answer. O(n) for n points.
 
         Args:
-            answer: of :meth:`agents.driver.AgentDriver.planned_path`.
-            position: where the robot is.
+            answer: the result of :meth:`agents.driver.AgentDriver.planned_path`.
+            position: the robot's position.
         """
         if isinstance(points := _read_points(answer), Wrong):
             return points
         if not len(points):
-            self._said = points
+            self._reported = points
             return ()
         if len(points) == 1:  # a goal, to which the robot drives straight
             return () if np.hypot(*(points[0] - position)) < ARRIVED_M else (_as_point(points[0]),)
-        if not np.array_equal(points, self._said):
+
+        if not np.array_equal(points, self._reported):
             self._begin(points)
         off_m = np.hypot(*(self._samples - position).T)
         if off_m.min() > self._off_m:
             return Wrong(f"the planned path does not lead from the robot, which is {off_m.min():.1f} m away from it")
+
         first = self._reached if off_m[self._reached :].min() <= self._off_m else 0  # else it has driven back
         first += int(np.argmax(off_m[first:] <= off_m[first:].min() + ALIKE_M))
         while first + 1 < len(off_m) and off_m[first + 1] < off_m[first]:
             first += 1
         self._reached = first
+
         done_m = first * PITCH_M
         if self._corners_m[-1] - done_m < ARRIVED_M:
             return ()
@@ -96,20 +99,21 @@ class CheckedRoute:
 
         end_m = min(float(lengths_m[-1]), LONGEST_M)
         self._corners_m = np.append(lengths_m[lengths_m < end_m], end_m)
-        self._corners, self._samples = walk(self._corners_m), walk(np.arange(0.0, end_m + PITCH_M, PITCH_M))
-        self._said = points
+        self._corners = walk(self._corners_m)
+        self._samples = walk(np.arange(0.0, end_m + PITCH_M, PITCH_M))
+        self._reported = points
         self._reached = 0
 
 
 def cut_at_walls(route: Sequence[Point], floor: Environment) -> Sequence[Point]:
-    """A route of two or more points, up to the beginning of its first leg that leaves the floor."""
+    """Cut a route of two or more points at the beginning of its first leg that leaves the floor."""
     points = np.array(route)
     is_free = np.asarray(floor.line_of_sight(points[:-1], points[1:]))
     return route if is_free.all() else route[: int(np.argmin(is_free)) + 1]
 
 
 def _read_points(answer: Any) -> Floats | Wrong:
-    """The points (n, 2) of an answer; a new array."""
+    """Return the points (n, 2) of an answer as a new array, or the fault of the answer."""
     if isinstance(answer, Wrong):
         return answer
     try:
@@ -124,5 +128,5 @@ def _read_points(answer: Any) -> Floats | Wrong:
 
 
 def _as_point(point: Floats) -> Point:
-    """In millimetres, for the radio."""
+    """Round a point to millimetres, to save airtime."""
     return round(float(point[0]), 3), round(float(point[1]), 3)

@@ -1,4 +1,4 @@
-"""A driver's scans, checked, in the map frame."""
+"""Validates a driver's scans, and transforms them into the map frame."""
 
 from __future__ import annotations
 
@@ -15,22 +15,22 @@ from planning.arrays import Floats
 from protocol.messages import MOST_RAYS, Point
 
 FARTHEST_M: Final = 100.0
-"""Hits that are farther away are left out."""
+"""Greatest distance of a hit. Farther hits are left out."""
 
 MOST_FAILED: Final = 0.98
-"""A scanner is blind if a greater share of its rays is known to have failed."""
+"""Share of rays known to have failed above which a scanner counts as blind."""
 
 MOST_POSES: Final = 100
 """Greatest number of poses in one sweep."""
 
 FRESH_S: Final = 0.6
-"""The guard drives on no older scan."""
+"""Greatest age of a scan on which the guard drives."""
 
 OLDEST_S: Final = FRESH_S + 0.5
-"""If the first ray is older, even the last ray of the slowest scanner is too old to drive on."""
+"""Greatest age of a scan's first ray. Beyond it, even the last ray of the slowest scanner is too old to drive on."""
 
 LATE_SCANS: Final = 10
-"""Scans are steadily late if this many in a row expire before the next one can come."""
+"""Number of successive scans that are too old on arrival, after which the scans are reported as late."""
 
 TOO_NARROW: Final = "so it does not drive; use a scanner that sees the whole front, at least 180°"
 """The end of the sentence about a narrow scanner on which the team relies."""
@@ -39,7 +39,7 @@ _LATE_REMEDY: Final = "check the scanner's clock, the network and the load of th
 
 
 class LatestScan:
-    """Keeps the newest scan until the mind takes it, and adds the waiting to its age."""
+    """Keeps the newest scan until the role takes it, and adds the waiting time to its age."""
 
     def __init__(self) -> None:
         self._scan: Scanned | None = None
@@ -47,7 +47,7 @@ class LatestScan:
         self._late = 0
 
     def put(self, scan: Scanned, asked_s: float, now_s: float) -> str:
-        """Keep a scan that the driver was asked for at a mission time. Returns a sentence if scans are late."""
+        """Keep a scan that was requested at ``asked_s``. Return a warning if scans are late; else empty."""
         self._scan = scan
         self._asked_s = asked_s
         age_s = 0.0 if scan.age_s is None else scan.age_s + now_s - asked_s
@@ -64,25 +64,28 @@ class LatestScan:
 
 
 def judge_field(scan: Scanned) -> str:
-    """Why a robot with ``scanner = true`` does not drive with this field of view, and a remedy; empty if it does."""
+    """Return why a robot with ``scanner = true`` cannot drive with this field of view, with a remedy; else empty."""
     if scan.field_rad >= LEAST_FIELD_RAD:
         return ""
     return f"its scanner sees only {math.degrees(scan.field_rad):.0f}°, {TOO_NARROW}"
 
 
 def warn_of_field(scan: Scanned) -> str:
-    """The same for a robot on whose scanner the team does not rely. The text is alike for all narrow scans."""
+    """Return a warning on a narrow field of view, for a scanner on which the team does not rely; else empty.
+
+    The text is the same for all narrow scans.
+    """
     if scan.field_rad >= LEAST_FIELD_RAD:
         return ""
     return "its scanner sees less than 180°, so it drives like a robot without one, and also stops for what it sees"
 
 
 def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
-    """The scan in the map frame; None if there is no scan; or why the answer is none.
+    """Return the scan in the map frame, None if there is no scan, or the fault of the answer.
 
     Args:
-        answer: of :meth:`agents.driver.Driver.laser_scan`; an empty tuple if the driver lacks that method.
-        place: where the body is.
+        answer: the result of :meth:`agents.driver.Driver.laser_scan`; an empty tuple if the driver lacks that method.
+        place: the body's position.
     """
     if answer is None or isinstance(answer, Wrong):
         return answer
@@ -90,6 +93,7 @@ def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
         return None
     if not isinstance(answer, Scan) or not isinstance(answer.pose, Pose):
         return Wrong(f"laser_scan() returned a value of the type {type(answer).__name__}, not a Scan with a Pose")
+
     try:
         if len(answer.ranges_m) > MOST_RAYS:
             return Wrong(f"laser_scan() returned {len(answer.ranges_m)} rays, and at most {MOST_RAYS} are allowed")
@@ -108,6 +112,7 @@ def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
         ahead_m, left_m = map(float, answer.centre_at)
     except (TypeError, ValueError, OverflowError):
         return Wrong("laser_scan() returned values that are not numbers")
+
     if ranges_m.ndim != 1 or not len(ranges_m):
         return Wrong("laser_scan() returned no flat list of ranges")
     is_turn = abs(step_rad) * (len(ranges_m) - 1) <= 1.01 * math.tau
@@ -123,6 +128,7 @@ def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
         return Wrong(f"laser_scan() returned a least range of {least_m} m and a reach of {reach_m} m, which cannot be")
     if not math.hypot(ahead_m, left_m) <= BESIDE_M:
         return Wrong(f"laser_scan() returned a centre_at of ({ahead_m:g}, {left_m:g}) m, far from the scanner")
+
     is_blank = (ranges_m > min(FARTHEST_M, AT_REACH * (reach_m or math.inf))) | (hides_failures & (ranges_m == 0.0))
     ranges_m = np.select([is_blank, ranges_m > 0.0], [np.inf, ranges_m], np.nan)
     if np.isnan(ranges_m).mean() > MOST_FAILED:
@@ -130,6 +136,7 @@ def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
             "laser_scan() returned a scan in which nearly all rays have failed: uncover the scanner, "
             'and give an infinite range where nothing is within reach (for ROS 2, set no_echo = "zero")'
         )
+
     bearings_rad = np.asarray(first_rad + step_rad * np.arange(len(ranges_m)), dtype=np.float64)
     scan = _swept(places, bearings_rad, ranges_m)
     return replace(
@@ -138,7 +145,7 @@ def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
 
 
 def _swept(places: Floats, angles_rad: Floats, ranges_m: Floats) -> Scanned:
-    """The scan of a scanner that has passed some places (p, 3) at an even pace; the angles are from its heading."""
+    """Return the scan of a scanner that has passed the poses (p, 3) at even intervals. Angles are from its heading."""
     rays = np.linspace(0.0, 1.0, len(ranges_m))
     known = np.linspace(0.0, 1.0, len(places))
     origins = np.column_stack([np.interp(rays, known, places[:, axis]) for axis in (0, 1)])

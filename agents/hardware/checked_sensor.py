@@ -1,4 +1,4 @@
-"""One sensor in a thread of its own. It may raise, hang or lie, and one wrong value spoils only itself."""
+"""Runs one sensor in its own thread. It may raise, hang or return false values, and each value is checked alone."""
 
 from __future__ import annotations
 
@@ -20,29 +20,29 @@ BUILDS_EVERY_S: Final = 2.0
 """Time until a sensor that could not be built is tried again."""
 
 HANGS_S: Final = 2.0
-"""A look that takes longer counts as hanging."""
+"""Duration of a poll after which the sensor counts as hanging."""
 
 MOST_READINGS: Final = 2000
-"""Number of an IMU's latest readings that count in one look. More could hold up the peer."""
+"""Number of an IMU's latest readings that are used in one poll. More could delay the peer."""
 
 MOST_ADDRESSES = 8
 LONGEST_ADDRESS = 64
-"""Limits for one sensor, which keep the message ``addresses`` short."""
+"""The greatest number and length of one sensor's addresses. These limits keep the message ``addresses`` short."""
 
 
 @dataclass(frozen=True, slots=True)
 class Readings:
-    """What a sensor has said in one look, in plain numbers. Peers are named as the sensor names them."""
+    """A sensor's readings in one poll, in plain numbers. Peers are named as the sensor names them."""
 
     at_s: float
-    """When the look ended, by :func:`time.monotonic`."""
+    """The time at which the poll ended, by :func:`time.monotonic`."""
     ranges: tuple[SlantRange, ...] = ()
     signals_dbm: Mapping[str, float] = field(default_factory=dict)
     neighbours: Mapping[str, float] | None = None
-    """Neighbour → the share of its packets that arrive; NaN if the sensor says an impossible one."""
+    """Neighbour → the share of its packets that arrive; NaN if the sensor reports an impossible share."""
     pressure_pa: float | None = None
     trouble: str = ""
-    """What is wrong, as the sensor says it or as its answers show; empty if nothing is."""
+    """The sensor's fault, as it reports it or as its answers show it; empty if there is none."""
     addresses: tuple[str, ...] = ()
     motion: tuple[MotionReading, ...] = ()
 
@@ -51,8 +51,8 @@ class CheckedSensor:
     """Asks a sensor for everything at once, and checks its answers.
 
     Args:
-        name: of the sensor's thread.
-        build: makes the sensor, which happens in that thread.
+        name: the name of the sensor's thread.
+        build: builds the sensor. It is called in that thread.
     """
 
     def __init__(self, name: str, build: Callable[[], Sensor]) -> None:
@@ -68,12 +68,13 @@ class CheckedSensor:
         self._told: tuple[str, ...] = ()
 
     def ask(self, radios: tuple[str, ...] = ()) -> None:
-        """Begin a look, unless one is still to be taken. ``radios`` are those that a person's tag is to range."""
+        """Begin a poll, unless one is still to be taken. ``radios`` are the peers that a person's tag is to range."""
         if self._look is None:
-            self._look, self._asked_s = self._thread.call(self._see, radios), monotonic()
+            self._look = self._thread.call(self._see, radios)
+            self._asked_s = monotonic()
 
     def take(self, waits_s: float = 0.0) -> Readings | None:
-        """The readings of the look that has begun, after waiting at most ``waits_s``; None while it lasts."""
+        """Return the readings of the present poll, waiting at most ``waits_s``; None while the poll is under way."""
         if self._look is None:
             return None
         if not wait([self._look], waits_s).done:
@@ -99,9 +100,11 @@ class CheckedSensor:
                 self._failure = f"__init__() raised {said(problem)}"
         if self._sensor is None:
             return Readings(monotonic(), trouble=self._failure)
+
         choice = self._try("range_only", radios) if set(radios) != set(self._told) else None
         if not isinstance(choice, Wrong):
             self._told = radios
+
         signals = [*_checked_signals(self._try("signal_strengths"))]
         neighbours = _checked_neighbours(self._try("neighbours"))
         addresses = _checked_addresses(self._try("addresses"))
@@ -109,23 +112,24 @@ class CheckedSensor:
         motion = [*_checked_motion(self._try("motion"))]
         ranges = [*_checked_ranges(self._try("ranges"))]
         at_s = monotonic()
+
         own = self._try("trouble")
         answers = choice, *ranges, *signals, neighbours, addresses, pressure, *motion
         wrong = [one for one in answers if isinstance(one, Wrong)]
         trouble = own if isinstance(own, str) and own else f"{wrong[0]}; that answer is ignored" if wrong else ""
         return Readings(
-            at_s,
-            tuple(one for one in ranges if isinstance(one, SlantRange)),
-            dict(one for one in signals if isinstance(one, tuple)),
-            None if isinstance(neighbours, Wrong) else neighbours,
-            None if isinstance(pressure, Wrong) else pressure,
-            " ".join(trouble.split())[:300],
-            () if isinstance(addresses, Wrong) else addresses,
-            tuple(one for one in motion if isinstance(one, MotionReading)),
+            at_s=at_s,
+            ranges=tuple(one for one in ranges if isinstance(one, SlantRange)),
+            signals_dbm=dict(one for one in signals if isinstance(one, tuple)),
+            neighbours=None if isinstance(neighbours, Wrong) else neighbours,
+            pressure_pa=None if isinstance(pressure, Wrong) else pressure,
+            trouble=" ".join(trouble.split())[:300],
+            addresses=() if isinstance(addresses, Wrong) else addresses,
+            motion=tuple(one for one in motion if isinstance(one, MotionReading)),
         )
 
     def _try(self, method: str, *arguments: Any) -> Any:
-        """The answer of a method, or what it has raised; None if the sensor lacks it."""
+        """Return a method's result, or a :class:`Wrong` with its exception; None if the sensor lacks the method."""
         self._does = method
         try:
             return getattr(self._sensor, method, lambda *_: None)(*arguments)

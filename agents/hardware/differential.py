@@ -1,7 +1,7 @@
-"""A simulated robot with two driven wheels: it has a heading, turns and gains speed slowly, and obeys late.
+"""A simulated differential drive, with a heading, limited accelerations, and a latency of its commands.
 
-Its controller knows what it has commanded and not yet done, and plans from where that leads. When it is to stand, it
-brakes along its way.
+Its controller knows the commands that have not taken effect yet, and plans from the state that they lead to. When it is
+told to stop, it brakes along its path.
 """
 
 from __future__ import annotations
@@ -26,37 +26,37 @@ Stance: TypeAlias = tuple[float, float, float]
 """A body's x and y in metres, and its heading in radians; map frame."""
 
 AXLE_M: Final = 0.3
-"""Distance between the wheels, by which slip turns the body."""
+"""Distance between the wheels. It determines how much slip turns the body."""
 
 SLIP_S: Final = 0.5
-"""Time for which wheels slip alike."""
+"""Time for which the wheels' slip stays the same."""
 
 
 BUMPED_S: Final = 0.15
 """Time for which the bumper reports a contact."""
 
 STEADY: Final = 0.15
-"""Share of each tick's pose in the controller's own estimate of its place; the rest is dead reckoning."""
+"""Weight of each tick's pose in the controller's own estimate of its position. The rest is dead reckoning."""
 
 FORGOTTEN: Final = 30
-"""Number of ticks after which less than a hundredth of the controller's own estimate is left. So a body that stands for
-longer costs no more."""
+"""Number of ticks after which less than a hundredth of the controller's old estimate is left. So a longer standstill
+needs no more computation."""
 
 
 class DifferentialDriver:
     """Simulates a robot with two driven wheels, with inertia and latency.
 
     Args:
-        position: where it starts; metres, map frame.
-        speed_limit_m_s: a faster command is taken as this speed.
-        free: where its centre may be; None: anywhere.
-        localisation: tells it where it is; None: exactly.
-        slip: greatest share of a wheel's way that is lost, 0 to 1.
-        seed: decides on the slip.
-        scanner: None if it has none.
-        passes: None if there are no things.
-        reverses: whether it drives backwards. Otherwise it takes such a command for one to turn on the spot.
-        limits: what its wheels can do, and how late they obey.
+        position: the start position; metres, map frame.
+        speed_limit_m_s: a faster command is limited to this speed.
+        free: where the robot's centre may be; None: anywhere.
+        localisation: gives the pose that the robot sees; None: the pose is exact.
+        slip: greatest share of a wheel's travel that is lost, 0 to 1.
+        seed: seeds the random slip.
+        scanner: the robot's laser scanner; None if it has none.
+        passes: tests a step against obstacles; None if there are no obstacles.
+        reverses: whether the robot drives backwards. If not, it turns on the spot instead of reversing.
+        limits: the wheels' limits and latency.
         bumper: returns where its footprint ends a step between two poses at a mission time; None for a disc.
     """
 
@@ -81,39 +81,43 @@ class DifferentialDriver:
         self._bumper = bumper
         self._bumped_s = -math.inf
         self.pace = 1.0
-        """Share of what the controller wants that the wheels really do."""
+        """Share of the controller's commanded velocity that the wheels really drive."""
+
         self._place = self._known = position
-        """Where it is, and where its controller takes it to be."""
+        """The true position (``_place``), and the controller's estimate of it (``_known``)."""
         self._speed_limit_m_s = speed_limit_m_s
         self._free = free
         self._localisation = localisation
         self._heading_rad = 0.0
+
         self._wheels = REST
         self._slip = slip
-        self._chance = Random(seed)
+        self._random = Random(seed)
         self._lost = (0.0, 0.0)
         self._slips_s = -math.inf
         self._decided = deque([REST] * (LATENCY if limits.latency_s is None else int(limits.latency_s / TICK_S)))
-        """What has yet to take effect."""
+        """The controller's commands that have yet to take effect."""
+
         self._way: tuple[Point, ...] = ()
         self._told: Wheels | None = None
-        """The velocities that it obeys in place of a way."""
+        """The commanded velocity that the robot obeys instead of a path."""
         self._fastest_m_s = 0.0
         self._until_s = -math.inf
         self._told_s = -math.inf
-        """When it got its last command."""
+        """The time of the last velocity command."""
+
         self._now_s = -math.inf
         self._ticks = 0
         self._rested = 0
-        """Ticks for which it has stood, and whose poses its controller has yet to take in."""
+        """Number of ticks for which the robot has stood, and whose poses its controller has yet to take in."""
 
     @property
     def wheel_limits(self) -> WheelLimits:
-        """What its wheels can do."""
+        """The limits of the robot's wheels."""
         return self._limits
 
     def advance(self, now_s: float) -> None:
-        """Live until ``now_s``, in whole ticks."""
+        """Simulate until ``now_s``, in whole ticks."""
         if self._now_s == -math.inf:
             self._ticks = math.ceil(now_s / TICK_S - 1e-9)
         self._now_s = max(now_s, self._now_s)
@@ -127,51 +131,51 @@ class DifferentialDriver:
             self._ticks += 1
 
     def place_at(self, time_s: float) -> Point:
-        """Where it is at a time that has come."""
+        """Simulate until a time that is not in the future, and return the true position."""
         self.advance(time_s)
         return self._place
 
     @property
     def place(self) -> Point:
-        """Where its centre truly is."""
+        """The true position of the robot's centre."""
         return self._place
 
     def pose(self) -> Point:
-        """Where it takes its centre to be."""
+        """Return the estimated position of the robot's centre."""
         return self._place if self._localisation is None else self._localisation.pose(self._place, self._now_s)
 
     @property
     def heading_rad(self) -> float:
-        """Counter-clockwise from the x axis."""
+        """The robot's heading, counter-clockwise from the x axis."""
         return self._heading_rad
 
     @property
     def is_blocked(self) -> bool:
-        """Whether a wall or a thing has just stopped it."""
+        """Whether a wall or an obstacle has just stopped the robot."""
         return self._now_s <= self._bumped_s + BUMPED_S
 
     def ranges(self) -> Sequence[Ranged]:
-        """Nothing: the person's process plays the built-in radio, over the bus."""
+        """Return no ranges. The person's process simulates the built-in radio, over the bus."""
         return ()
 
     def scan(self) -> Scanned | None:
-        """As :meth:`agents.driver.SensingDriver.scan`."""
+        """Return the newest scan; None without a scanner, or if there is no scan since the last call."""
         scanner = self._scanner
         return None if scanner is None else scanner.scan(self._place, self.pose, self._now_s, self._heading_rad)
 
     def drive(self, velocity: Point, for_s: float) -> None:
-        """Drive to where this command leads from its pose, and stand there; without a velocity, brake."""
+        """Drive to the position that this velocity reaches in ``for_s``, and stop there. Without a velocity, brake."""
         x, y = self.pose()
         end = (x + velocity[0] * for_s, y + velocity[1] * for_s)
         self.follow((end,) if velocity != (0.0, 0.0) else (), math.hypot(*velocity), for_s)
 
     def follow(self, way: Sequence[Point], speed_m_s: float, for_s: float) -> None:
-        """Follow a way for at most ``for_s``, then brake along it. Without a way, brake along the one before.
+        """Follow a path for at most ``for_s``, then brake along it. With an empty path, brake along the previous one.
 
         Args:
-            way: its next waypoints, metres, map frame. It stands at the last one.
-            speed_m_s: its greatest speed.
-            for_s: time from the last :meth:`advance` on.
+            way: the path's next waypoints, metres, map frame. The robot stops at the last one.
+            speed_m_s: the speed limit.
+            for_s: time until the robot brakes, from the last :meth:`advance` on.
         """
         self._told = None
         if way:
@@ -183,7 +187,7 @@ class DifferentialDriver:
         self._until_s = self._now_s + for_s if way else -math.inf
 
     def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
-        """As :meth:`agents.driver.VelocityDriver.turn_wheels`, from the last :meth:`advance` on."""
+        """Drive at a speed and a turning rate for at most ``for_s``, from the last :meth:`advance` on."""
         speed_m_s = max(-self._speed_limit_m_s, min(speed_m_s, self._speed_limit_m_s))
         told = Wheels(speed_m_s, turning_rad_s)
         self._way = ()
@@ -192,12 +196,12 @@ class DifferentialDriver:
         self._told_s = self._now_s
 
     def abandon(self) -> None:
-        """Its peer has died or hangs since the last :meth:`advance`, so only the base's timeout ends its velocity."""
+        """Simulate a peer that has died or hangs since the last :meth:`advance`. Only the base's timeout stops it."""
         if self._told is not None and self._now_s < self._until_s:
             self._until_s = max(self._until_s, self._told_s + self._limits.timeout_s)
 
     def _turn_wheels(self, now_s: float) -> Wheels:
-        """Decide, and return what the wheels do in the tick that begins now."""
+        """Run the controller, and return the wheels' velocity in the tick that begins now."""
         self._decided.append(self._within_limits(self._decide(now_s)))
         self._wheels = self._wheels.approach(self._decided.popleft(), TICK_S, self._limits)
         return self._wheels
@@ -213,14 +217,16 @@ class DifferentialDriver:
         wheels = self._turn_wheels(now_s)
         if self._slip and now_s >= self._slips_s:
             self._slips_s = now_s + SLIP_S
-            self._lost = self._slip * self._chance.random(), self._slip * self._chance.random()
+            self._lost = self._slip * self._random.random(), self._slip * self._random.random()
+
         left, right = self._lost
         speed_m_s = self.pace * wheels.speed_m_s
         start = (*self._place, self._heading_rad)
         self._heading_rad += TICK_S * (self.pace * wheels.turning_rad_s + speed_m_s * (left - right) / AXLE_M)
-        forth_m = TICK_S * speed_m_s * (1.0 - 0.5 * (left + right))
-        step = forth_m * math.cos(self._heading_rad), forth_m * math.sin(self._heading_rad)
+        progress_m = TICK_S * speed_m_s * (1.0 - 0.5 * (left + right))
+        step = progress_m * math.cos(self._heading_rad), progress_m * math.sin(self._heading_rad)
         place = self._place[0] + step[0], self._place[1] + step[1]
+
         self._place = step_end(self._free, self._passes, self._place, place, now_s)
         if self._place != place:
             self._wheels = Wheels(0.0, wheels.turning_rad_s)
@@ -231,8 +237,10 @@ class DifferentialDriver:
             self._heading_rad = reached[2]
             self._wheels = REST
             self._bumped_s = now_s
+
         if self._free is not None and (beyond := (space := self._free.space).settle(self._place)) != self._place:
-            self._place, self._known = beyond, space.project(self._known, beyond)
+            self._place = beyond
+            self._known = space.project(self._known, beyond)
             self._way = tuple(space.project(point, beyond) for point in self._way)
         self._reckon(step, now_s)
 
@@ -243,11 +251,11 @@ class DifferentialDriver:
 
     def _take_pose(self, time_s: float) -> None:
         x, y = self._known
-        said = self._place if self._localisation is None else self._localisation.pose(self._place, time_s)
-        self._known = x + STEADY * (said[0] - x), y + STEADY * (said[1] - y)
+        measured = self._place if self._localisation is None else self._localisation.pose(self._place, time_s)
+        self._known = x + STEADY * (measured[0] - x), y + STEADY * (measured[1] - y)
 
     def _decide(self, now_s: float) -> Wheels:
-        """What the wheels shall do when this takes effect."""
+        """Return the wheels' next command, for the state that the robot will have when the command takes effect."""
         if not self._way:
             self._told = self._told if now_s < self._until_s else None
             return self._told or REST

@@ -1,4 +1,4 @@
-"""The numbers by which ranging radios say that they have no range, whatever unit they have been converted from."""
+"""The numbers by which ranging radios report that they have no range, in each unit that they may have used."""
 
 from __future__ import annotations
 
@@ -10,5 +10,5 @@ _CODES_M: Final = tuple((2**bits - 1) * unit_m for bits in (15, 16, 23, 24, 31, 
 
 
 def is_failure_code(range_m: float) -> bool:
-    """Whether a range is such a number. The tolerance covers single precision, and a driver that has levelled it."""
+    """Whether a range is a failure code. The tolerance covers single precision, and a projection onto the floor."""
     return any(math.isclose(range_m, code_m, rel_tol=1e-5) for code_m in _CODES_M)

@@ -1,4 +1,4 @@
-"""Places in the plane with a heading, and changes between their frames."""
+"""Poses in the plane, and transforms between their frames."""
 
 from __future__ import annotations
 
@@ -14,22 +14,20 @@ SAME_FRAME: Final[Place] = (0.0, 0.0, 0.0)
 
 
 def composed(origin: Place, place: Place) -> Place:
-    """A place that is given in the frame of another one."""
+    """Return the pose ``place``, which is given in the frame of ``origin``, in the frame that ``origin`` is in."""
     x, y, heading = origin
     u, v, turn = place
-    cos = math.cos(heading)
-    sin = math.sin(heading)
+    cos, sin = math.cos(heading), math.sin(heading)
     return x + cos * u - sin * v, y + sin * u + cos * v, math.remainder(heading + turn, math.tau)
 
 
 def carried(origin: Place, point: Point) -> Point:
-    """A position that is given in the frame of a place."""
+    """Return a position, which is given in the frame of ``origin``, in the frame that ``origin`` is in."""
     return composed(origin, (*point, 0.0))[:2]
 
 
 def inverted(place: Place) -> Place:
-    """The origin, in the frame of a place."""
+    """Return the inverse of a pose: the outer frame's origin, in the frame of ``place``."""
     x, y, heading = place
-    cos = math.cos(heading)
-    sin = math.sin(heading)
+    cos, sin = math.cos(heading), math.sin(heading)
     return -cos * x - sin * y, sin * x - cos * y, -heading

@@ -22,13 +22,13 @@ NEEDED: Final = ("pose", "drive", "stop")
 """Methods that each driver of a robot must have; ``ranges`` and ``blocked`` may be missing."""
 
 POSE: Final = ("pose",)
-"""What the driver of a robot agent must have: Sightline only reads it."""
+"""The methods that the driver of a robot agent must have. Sightline only reads such a robot."""
 
 ROS_2_POSE_DRIVER: Final = "agents.ros2.agent.pose_driver:Ros2PoseDriver"
-"""What ``pose_driver = "ros2"`` stands for. A mission has this full name."""
+"""The class that ``pose_driver = "ros2"`` stands for. A mission stores this full name."""
 
 RANGES: Final = ("ranges",)
-"""What the driver of a base station must have: it is a radio, and moves nothing."""
+"""The methods that the driver of a base station must have. It is a radio, and moves nothing."""
 
 
 DriverClass: TypeAlias = Callable[..., Driver]
@@ -44,32 +44,32 @@ def load(choice: DriverChoice, needed: Sequence[str] = NEEDED) -> DriverClass:
 
 
 def build(choice: DriverChoice, robot: str, keys: str = "") -> Driver:
-    """Build the driver of a robot, which may raise anything.
+    """Build the driver of a robot. The driver's constructor may raise any exception.
 
     Args:
         choice: the class and its options.
-        robot: its name.
+        robot: the robot's name.
         keys: folder of the team's keys, for a class that takes ``keys``; empty: the team has none.
     """
-    made = load(choice, ())  # it has been checked
+    made = load(choice, ())  # `check` has already looked for the methods
     if not keys or "keys" not in inspect.signature(made).parameters:
         return made(robot, **choice.options)
     return made(robot, **{"keys": keys, **choice.options})
 
 
 def check(choice: DriverChoice, robot: str, needed: Sequence[str] = NEEDED) -> DriverClass:
-    """Return the class of a driver if it takes a robot's name and the options. It is not built: that may start things.
+    """Return a driver's class if it takes a robot's name and the options. It is not built, as that may start hardware.
 
     A class may define a static method ``check_options``, which takes the arguments of the class, starts nothing, and
-    raises ValueError for values that cannot be. It is called here, so they are refused before a mission starts.
+    raises ValueError for invalid values. It is called here, so such values are refused before a mission starts.
 
     Args:
         choice: the class and its options.
-        robot: whose driver it is.
-        needed: methods that it must have; of the base station's, :data:`RANGES` alone.
+        robot: the robot's name.
+        needed: the methods that the class must have; for the base station, only :data:`RANGES`.
 
     Raises:
-        UnfitPlugIn: it cannot be loaded, or does not take them.
+        UnfitPlugIn: the class cannot be loaded, or does not take these arguments.
     """
     made = load(choice, needed)
     check_arguments(made, robot, choice.options, SOCKET.page)
@@ -84,7 +84,7 @@ def check_arguments(made: Callable[..., object], robot: str, options: Mapping[st
     check_options = own.__func__ if isinstance(own, staticmethod) else None
     try:
         signature = inspect.signature(check_options or made)
-    except ValueError:  # a class of an extension may not say it
+    except ValueError:  # a class of an extension module may have no signature
         return
     try:
         signature.bind(robot, **options)
@@ -99,7 +99,7 @@ def check_arguments(made: Callable[..., object], robot: str, options: Mapping[st
 
 
 def follows_clock(made: DriverClass) -> bool:
-    """Whether a driver can live in virtual time."""
+    """Whether a driver can run in virtual time."""
     return all(callable(getattr(made, method, None)) for method in ("begin", "advance"))
 
 
@@ -127,9 +127,9 @@ def can_drop(made: DriverClass) -> bool:
 
 
 def range_targets(made: DriverClass, choice: DriverChoice, robot: str) -> Collection[str] | None:
-    """The names of those to whom a driver measures ranges with its options; None if it does not say that.
+    """Return the names of the peers that a driver ranges with its options; None if the driver does not declare them.
 
-    A class says it by a static method ``range_targets``, which takes the arguments of the class.
+    A class declares them by a static method ``range_targets``, which takes the arguments of the class.
     """
     own = vars(made).get("range_targets")  # not an inherited one: a subclass may have another radio
     return own.__func__(robot, **choice.options) if isinstance(own, staticmethod) else None

@@ -24,39 +24,40 @@ TURNS_S: Final = 20.0
 """The longest time that a robot turns: a full turn and a half at 0.5 rad/s."""
 
 SHORTEST_S: Final = 0.01
-"""Less time than this is none: rounding would never use it up."""
+"""Remaining turning time below which none counts as left. Rounding would never use it up."""
 
 REGAINED: Final = 0.25
 """Seconds of turning that a robot regains with each second in which it knows its position."""
 
 WELL_BELOW: Final = 0.8
-"""Share of ``pose_error_m`` down to which a robot turns on. A robot that is only just below the bound would be lost
-again after a few centimetres, and each loss stops the team for a new plan."""
+"""Share of ``pose_error_m`` down to which a robot keeps turning. A robot that is only just below the bound would be
+lost again after a few centimetres, and each loss stops the team for a new plan."""
 
 SETTLES_S: Final = 2.0
-"""Longest time for which a robot turns on once its error is within ``pose_error_m``."""
+"""Longest time for which a robot keeps turning once its error is within ``pose_error_m``."""
 
 NEW_ESTIMATE: Final = 1.5
-"""An error that grows by this factor after the robot has given up comes from a new initial pose. It turns again."""
+"""Factor by which the error must grow, after the robot has given up, to show a new initial pose. The robot then turns
+again."""
 
 SCAN_S: Final = 1.0
 """Time for which a scan shows that the robot has room."""
 
 
 class LocalisingTurn:
-    """Decides when a robot turns, and says why it does or does not.
+    """Decides when a robot turns, and reports why it does or does not.
 
     Args:
         robot: has the size and the bound on errors of the pose.
-        name: of the robot.
-        troubles: receives the sentences.
+        name: the robot's name.
+        troubles: receives the reports.
     """
 
     def __init__(self, robot: RobotTraits, name: str, troubles: Troubles) -> None:
         self.is_unsure = False
         """Whether the last answer was a pose with too large an error."""
         self.settles = False
-        """Whether the pose is good enough, but the robot turns on to improve it."""
+        """Whether the pose is good enough, but the robot keeps turning to improve it."""
         self._name = name
         self._troubles = troubles
         self._bound_m = robot.pose_error_m
@@ -69,7 +70,7 @@ class LocalisingTurn:
         self._has_scanner = robot.scanner
         self._scanned_s = -math.inf
         self._first_scan_s = math.inf
-        """By when the first scan should have come. It may show that the pose is good."""
+        """The time by which the first scan should have come. That scan may show that the pose is good."""
         self._failure: tuple[str, float] | None = None
         """Why the robot has given up, and its error then."""
 
@@ -79,7 +80,7 @@ class LocalisingTurn:
         return self._has_scanner and self._scanned_s == -math.inf and self._now_s < self._first_scan_s
 
     def see(self, estimate: Pose | Wrong, scan: Scanned | Wrong | None, now_s: float, *, has_scanner: bool) -> None:
-        """Take in the pose and the new scan of a look, and whether the driver has shown that it has a scanner."""
+        """Take in the pose and the new scan of a poll, and whether the driver has shown that it has a scanner."""
         passed_s = now_s - self._now_s
         self._left_s -= max(0.0, min(now_s, self._turns_until_s) - self._now_s) if math.isfinite(passed_s) else 0.0
         has_turned = self._turns_until_s > self._now_s
@@ -88,12 +89,14 @@ class LocalisingTurn:
         self.is_unsure = self.settles = False
         if isinstance(estimate, Wrong):
             return
+
         self._error_m = estimate.error_m
         self._first_scan_s = min(self._first_scan_s, now_s + SCAN_S)
         self.is_unsure = isinstance(checked_pose(estimate, self._bound_m), Wrong)
         self._good_s = math.inf if self.is_unsure else min(self._good_s, now_s)
         if has_turned and not self.is_unsure and self._left_s >= SHORTEST_S:
             self.settles = self._error_m > WELL_BELOW * self._bound_m and now_s < self._good_s + SETTLES_S
+
         if not (self.is_unsure or self.settles):
             self._left_s = min(TURNS_S, self._left_s + REGAINED * passed_s)
             self._failure = None
@@ -101,6 +104,7 @@ class LocalisingTurn:
             for subject in ("turn", "no turn"):
                 self._troubles.judge(subject, "", now_s)
             return
+
         if self._failure is not None and self._error_m > NEW_ESTIMATE * self._failure[1]:
             self._left_s = TURNS_S
             self._failure = None
@@ -110,16 +114,17 @@ class LocalisingTurn:
             self._room.see(scan, place, now_s)
 
     def grant(self, for_s: float, *, charging: bool, blocked: bool) -> float:
-        """For how long the robot turns now; zero: it stands.
+        """Return for how long the robot turns now; zero if it stands.
 
         Args:
-            for_s: for how long its peer allows that; zero: not at all.
-            charging: whether it is on its charger.
-            blocked: whether its driver says that something holds it up.
+            for_s: the time for which its peer allows turning; zero: not at all.
+            charging: whether the robot is on its charger.
+            blocked: whether its driver reports that something stops it.
         """
         self._turns_until_s = -math.inf
         if not (self.is_unsure or self.settles):
             return 0.0
+
         if self._left_s < SHORTEST_S:
             left = f"an error of {self._error_m:.2f} m" if math.isfinite(self._error_m) else "a pose that cannot be"
             self.give_up(f"turning on the spot has left {left}")
@@ -127,6 +132,7 @@ class LocalisingTurn:
             remedy = "give its localiser the pose anew, drive it a little by hand, or raise robots.pose_error_m"
             self._troubles.judge("turn", f"{self._failure[0]}; {remedy}", self._now_s)
             return 0.0
+
         if for_s <= 0.0 or self.awaits_scan:
             return 0.0
         hindrances = {
@@ -138,6 +144,7 @@ class LocalisingTurn:
         if why := next((text for text, holds in hindrances.items() if holds), ""):
             self._troubles.judge("no turn", f"{self._name} does not turn to improve its pose {why}", self._now_s)
             return 0.0
+
         self._troubles.judge("turn", f"{self._name} turns on the spot to improve its pose", self._now_s)
         for_s = min(for_s, self._left_s)
         self._turns_until_s = self._now_s + for_s

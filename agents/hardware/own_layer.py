@@ -19,8 +19,8 @@ class OwnLayer:
 
     Args:
         plan: the map of the mission; None if there is none.
-        start: where the body is at first, in the plane. After a restart of its peer, that is where it was last.
-        climbs: whether the body takes stairs. Any other one takes only ramps, whatever its pose says.
+        start: the body's first position, in the plane. After a restart of its peer, that is its last known position.
+        climbs: whether the body takes stairs. If not, it takes only ramps, whatever its pose says.
     """
 
     def __init__(self, plan: Environment | None, start: Point, *, climbs: bool) -> None:
@@ -52,22 +52,22 @@ class OwnLayer:
         return *self.into_plane((0.0, 0.0)), 0.0
 
     def into_plane(self, point: Point) -> Point:
-        """A position of the driver that is near the body, in the body's layer."""
+        """Convert a position near the body from the driver's frame into the body's layer."""
         return point if self._building is None else self._building.place(point, self._layer)
 
     def out_of_plane(self, position: Point) -> Point:
-        """A position of any layer in the driver's frame."""
+        """Convert a position of any layer into the driver's frame."""
         return position if self._building is None else self._building.in_frame(position)
 
     def way_out_of_plane(self, way: Sequence[Point]) -> Sequence[Point]:
-        """A way in the driver's frame, in which the two ends of a jump are one waypoint."""
+        """Convert a path into the driver's frame. The two ends of a jump between layers become one waypoint."""
         if self._building is None:
             return way
         points = map(self.out_of_plane, way)
         return [next(same) for _, same in groupby(points, lambda point: (round(point[0], 4), round(point[1], 4)))]
 
     def way_into_plane(self, way: Sequence[Point]) -> Sequence[Point]:
-        """A way from the body, in the plane, without its legs from the first stairs on: the driver names no storeys."""
+        """Convert a path from the body into the plane. It ends at the first stairs: the driver names no storeys."""
         if (building := self._building) is None:
             return way
         flights = {gate.flight for gate in building.gates_of[self._layer]}
@@ -79,7 +79,7 @@ class OwnLayer:
         return [*map(self.into_plane, (way[0], *(end for _, end in takewhile(is_level, pairwise(way)))))]
 
     def reach(self, point: Point) -> Point:
-        """The position of the body in the plane, now that it is at a point of the driver's frame."""
+        """Move the body to a point of the driver's frame, and return its position in the plane."""
         if (building := self._building) is not None:
             layer = building.layer_of(building.follow(self._last, self.into_plane(point)))
             self._layer = layer if self._climbs or not building.has_steps[layer] else self._layer

@@ -1,7 +1,8 @@
-"""Steers a body with two driven wheels along a way, so that it keeps to the way and can always stop on it.
+"""Steers a differential drive along a path, so that it keeps to the path and can always stop on it.
 
-The body aims at the farthest point ahead such that the straight line there keeps to the way, turns towards it, and
-drives as fast as it can still slow down for the next bends and stop at the end. All functions are pure.
+The body aims at the farthest point ahead such that the straight line to that point keeps to the path. It turns towards
+that point. It drives as fast as it can while it can still slow down for the next bends, and stop at the end. All
+functions are pure.
 """
 
 from __future__ import annotations
@@ -20,40 +21,40 @@ AHEAD_M: Final = 0.6
 """Greatest distance ahead at which the body aims."""
 
 CUTS_M: Final = 0.045
-"""Greatest distance between the way and the line to the point that it aims at."""
+"""Greatest distance between the path and the line to the point that the body aims at."""
 
 AT_END_M: Final = 0.01
-"""Nearer than this to the end it stands."""
+"""Distance from the end of the path within which the body stops."""
 
 BRAKES: Final = 0.85
-"""Share of the greatest deceleration that it plans with."""
+"""Share of the greatest deceleration that the controller plans with."""
 
 BEND_M: Final = 0.2
-"""Bends that are nearer to each other count as one."""
+"""Distance within which several bends count as one."""
 
 ROUND: Final = 0.9
-"""Share of the greatest turning rate that it plans with. With :data:`CUTS_M` it keeps within 7 cm of its way: plans
-leave it 10 cm, and a body that used only a third of that would lose half a second more at each door."""
+"""Share of the greatest turning rate that the controller plans with. With :data:`CUTS_M` the body keeps within 7 cm of
+its path. Plans allow 10 cm, and a body that used only a third of that would lose half a second more at each door."""
 
 PER_S: Final = 8.0
-"""Turning rate for each radian of error."""
+"""Turning rate for each radian of heading error."""
 
 ASIDE_RAD: Final = 0.7
-"""With a greater error of its heading it turns on the spot."""
+"""Heading error above which the body turns on the spot."""
 
 BACK_M: Final = 0.3
-"""To a point behind it that is no farther than this, it drives backwards if it may."""
+"""Greatest distance of a point behind the body to which it drives backwards, if it may."""
 
 
 @dataclass(frozen=True, slots=True)
 class Wheels:
-    """How a body moves: along its heading, and turning."""
+    """A body's velocity: its speed along its heading, and its turning rate."""
 
     speed_m_s: float = 0.0
     turning_rad_s: float = 0.0
 
     def approach(self, wanted: Wheels, for_s: float, limits: WheelLimits = BUILT_IN_LIMITS) -> Wheels:
-        """What they do a moment later, if they are to do ``wanted``."""
+        """Return the velocity after ``for_s`` of accelerating towards ``wanted``."""
         gain = for_s * limits.gain_m_s2
         turn_gain = for_s * limits.turn_gain_rad_s2
         return Wheels(
@@ -73,15 +74,15 @@ def foresee(
     tick_s: float,
     limits: WheelLimits = BUILT_IN_LIMITS,
 ) -> tuple[Point, float, Wheels]:
-    """Where a body will be, its heading, and what its wheels do by then.
+    """Predict a body's position, heading and velocity after the commands in ``decided``.
 
     Args:
-        here: where it is now.
-        heading_rad: counter-clockwise from the x axis.
-        wheels: what they do now.
-        decided: what they have been told for each tick to come.
+        here: the present position.
+        heading_rad: the present heading, counter-clockwise from the x axis.
+        wheels: the present velocity.
+        decided: the command for each tick to come.
         tick_s: length of a tick.
-        limits: of the body.
+        limits: the body's limits.
     """
     x, y = here
     speed = wheels.speed_m_s
@@ -106,14 +107,14 @@ def steer(
     speed_limit_m_s: float,
     limits: WheelLimits = BUILT_IN_LIMITS,
 ) -> Wheels:
-    """What the wheels shall do.
+    """Return the velocity command that follows a path.
 
     Args:
-        way: from where it was on, metres. The body is to stand at its end.
-        here: where the body is.
-        heading_rad: counter-clockwise from the x axis.
-        speed_limit_m_s: its greatest speed.
-        limits: of the body.
+        way: the path, from an earlier position of the body on; metres. The body is to stop at its end.
+        here: the body's position.
+        heading_rad: the body's heading, counter-clockwise from the x axis.
+        speed_limit_m_s: the speed limit.
+        limits: the body's limits.
 
     Complexity: O(n) for the n waypoints within :data:`AHEAD_M`, and within the distance that the body needs to brake.
     """
@@ -121,24 +122,26 @@ def steer(
     end_m = math.dist(here, ahead[-1])
     if len(ahead) <= 2 and end_m < AT_END_M:
         return REST
+
     aim = _aim(ahead, here)
     error = _wrap(math.atan2(aim[1] - here[1], aim[0] - here[0]) - heading_rad)
-    forth = 1.0
+    direction = 1.0
     if limits.reverses and abs(error) > 0.5 * math.pi and math.dist(here, aim) < BACK_M:
         error = _wrap(error + math.pi)
-        forth = -1.0
+        direction = -1.0
+
     fastest_rad_s = min(limits.turning_rad_s, math.sqrt(2.0 * limits.turn_gain_rad_s2 * abs(error)))
     turning = max(-fastest_rad_s, min(fastest_rad_s, PER_S * error))
     if abs(error) > ASIDE_RAD:
         return Wheels(0.0, turning)
-    return Wheels(forth * _fastest(ahead, speed_limit_m_s, limits) * (1.0 - (error / ASIDE_RAD) ** 2), turning)
+    return Wheels(direction * _fastest(ahead, speed_limit_m_s, limits) * (1.0 - (error / ASIDE_RAD) ** 2), turning)
 
 
 def rest(way: Sequence[Point], here: Point) -> list[Point]:
-    """The way from its point nearest to a place on, as far as the body can see ahead."""
+    """Return the rest of a path from its point nearest to ``here``. That point is sought within the look-ahead."""
     best = way[0]
     index = 0
-    gone_m = 0.0
+    along_m = 0.0
     off_m = math.dist(here, best)
     for number, (a, b) in enumerate(pairwise(way)):
         near = nearest_between(a, b, here)
@@ -146,8 +149,8 @@ def rest(way: Sequence[Point], here: Point) -> list[Point]:
             best = near
             index = number + 1
             off_m = apart_m
-        gone_m += math.dist(a, b)
-        if gone_m > AHEAD_M:
+        along_m += math.dist(a, b)
+        if along_m > AHEAD_M:
             break
     return [best, *way[index:]] if index or best != way[0] else list(way)
 
@@ -157,35 +160,35 @@ def _wrap(angle_rad: float) -> float:
 
 
 def _aim(ahead: Sequence[Point], here: Point) -> Point:
-    """The farthest point of the way, up to :data:`AHEAD_M` on, such that the line there cuts no corner by too much."""
+    """Return the farthest point within :data:`AHEAD_M` along the path whose line cuts no corner by too much."""
     aim = ahead[-1]
-    gone_m = 0.0
+    along_m = 0.0
     for number, (a, b) in enumerate(pairwise(ahead)):
         length_m = math.dist(a, b)
-        share = min(1.0, (AHEAD_M - gone_m) / length_m) if length_m else 1.0
+        share = min(1.0, (AHEAD_M - along_m) / length_m) if length_m else 1.0
         point = a[0] + share * (b[0] - a[0]), a[1] + share * (b[1] - a[1])
         if any(distance_off(here, point, corner) > CUTS_M for corner in ahead[1 : number + 1]):
             return a
         aim = point
-        gone_m = gone_m + length_m
-        if gone_m >= AHEAD_M:
+        along_m = along_m + length_m
+        if along_m >= AHEAD_M:
             break
     return aim
 
 
 def _fastest(ahead: Sequence[Point], speed_m_s: float, limits: WheelLimits) -> float:
-    """The greatest speed from which the body can slow down for the bends ahead, and stop at the end of the way."""
+    """Return the greatest speed from which the body can slow down for the bends ahead, and stop at the path's end."""
     slows = 2.0 * BRAKES * limits.gain_m_s2
-    gone_m = 0.0
+    along_m = 0.0
     turns: list[tuple[float, float]] = []
     for number, (a, b) in enumerate(pairwise(ahead)):
-        gone_m += math.dist(a, b)
-        if gone_m * slows > speed_m_s**2 or number + 2 == len(ahead):
+        along_m += math.dist(a, b)
+        if along_m * slows > speed_m_s**2 or number + 2 == len(ahead):
             break
         after = ahead[number + 2]
         turn = math.atan2(after[1] - b[1], after[0] - b[0]) - math.atan2(b[1] - a[1], b[0] - a[0])
-        turns.append((gone_m, abs(_wrap(turn))))
-    squares = [speed_m_s**2, slows * gone_m]
+        turns.append((along_m, abs(_wrap(turn))))
+    squares = [speed_m_s**2, slows * along_m]
     for away_m, _ in turns:
         bend = sum(turn for other_m, turn in turns if 0.0 <= other_m - away_m <= BEND_M)
         squares.append((ROUND * limits.turning_rad_s * BEND_M / max(bend, 1e-3)) ** 2 + slows * away_m)

@@ -20,21 +20,21 @@ ROUNDING_M: Final = 1e-9
 """Distance by which rounding may put a body outside its free space."""
 
 ARRIVED_M: Final = 1e-3
-"""Nearer than this, a corner counts as passed and a target as reached."""
+"""Distance within which a corner counts as passed, and a target as reached."""
 
 PASSED_M = 1e-7
-"""Nearer than this, a waypoint of a motion counts as reached by an exact body: as exact as certificates are."""
+"""Distance within which an exact body has reached a waypoint of a motion. Certificates have this precision."""
 
 BESIDE_M = 0.3
-"""A body with inertia cuts corners nearer than this. It has passed a waypoint that is farther away only if it is as far
-from the way to there, too: it drives on for a while when its mind hangs."""
+"""Distance within which a body with inertia cuts corners. It has passed a farther waypoint only if it is also this far
+from the path to that waypoint. That can happen, because it drives on for a while when its role hangs."""
 
 TIP_M = 0.05
 """A body with inertia has passed the tip of a hairpin bend that is within this distance. Its steering turns back a
 little nearer than this. If the tip were still ahead then, the body would rock back and forth for good."""
 
 ASTRAY_M = 0.01
-"""An exact body that is farther than this from its way has left it: the certificate does not cover its place."""
+"""Distance from its path at which an exact body has left the path. The certificate then does not cover its position."""
 
 
 class Routes(Protocol):
@@ -45,17 +45,17 @@ class Routes(Protocol):
 
 
 class Unreachable(ValueError):
-    """There is no way from here to the target; the text says why."""
+    """There is no path from here to the target. The text says why."""
 
 
 class Leg(msgspec.Struct, frozen=True):
-    """The straight piece ahead."""
+    """The straight piece of a path that a body drives next."""
 
     velocity: Point
     lasts_s: float
-    """Until its end is reached; 0 for a body that stands."""
+    """Time until the body reaches the leg's end; 0 for a body that stands."""
     way: tuple[Point, ...] = ()
-    """Its end, and where a body with inertia goes from there; empty if it stands there."""
+    """The leg's end, and the waypoints after it for a body with inertia; empty if the body stops at the end."""
     at_most_s: float = math.inf
     """After this time a body with inertia has to brake, wherever it is."""
 
@@ -64,21 +64,20 @@ STANDING = Leg((0.0, 0.0), 0.0)
 
 
 def nearest_between(a: Point, b: Point, position: Point) -> Point:
-    """The point of the segment from ``a`` to ``b`` that is nearest to a place."""
-    dx = b[0] - a[0]
-    dy = b[1] - a[1]
+    """Return the point of the segment from ``a`` to ``b`` that is nearest to a position."""
+    dx, dy = b[0] - a[0], b[1] - a[1]
     along = (position[0] - a[0]) * dx + (position[1] - a[1]) * dy
     share = min(1.0, max(0.0, along / ((dx * dx + dy * dy) or 1.0)))
     return a[0] + share * dx, a[1] + share * dy
 
 
 def distance_off(a: Point, b: Point, position: Point) -> float:
-    """Distance of a place from the segment from ``a`` to ``b``, metres."""
+    """Return the distance of a position from the segment from ``a`` to ``b``, metres."""
     return math.dist(position, nearest_between(a, b, position))
 
 
 def straight_to(place: Point, position: Point, speed_m_s: float, *then: Point) -> Leg:
-    """The leg from a position to another place; ``then`` its way goes on."""
+    """Return the leg from ``position`` to ``place``. ``then`` are the waypoints after it."""
     distance_m = math.dist(position, place)
     scale = speed_m_s / max(distance_m, PASSED_M)
     velocity = (place[0] - position[0]) * scale, (place[1] - position[1]) * scale
@@ -95,15 +94,17 @@ def slowed(leg: Leg, position: Point, share: float, for_s: float) -> Leg:
 
 
 def passed(start: Point, ahead: Sequence[Point], position: Point, within_m: float) -> int:
-    """How many waypoints a body with inertia has passed: it is at them, or nearer to the way behind.
+    """Return how many waypoints a body with inertia has passed.
 
-    A body may stand anywhere near the end of its way. So it has passed all as soon as the whole rest is near.
+    The body has passed a waypoint if it is at that waypoint, or nearer to the path after it. A body may stop anywhere
+    near the end of its path. So it has passed all waypoints as soon as all remaining ones are near.
 
     Args:
-        start: where the way to the first waypoint begins.
+        start: the start of the path to the first waypoint.
         ahead: the waypoints, metres.
-        position: of the body.
-        within_m: greatest distance from a waypoint; or it is nearer to the way behind by half of this.
+        position: the body's position.
+        within_m: greatest distance at which the body is at a waypoint. Otherwise it must be nearer to the path after
+            the waypoint by half of this distance.
     """
     count = 0
     off_m = distance_off(start, ahead[0], position)
@@ -111,7 +112,7 @@ def passed(start: Point, ahead: Sequence[Point], position: Point, within_m: floa
         if off_m <= BESIDE_M < math.dist(position, a):
             return count
         aside_m = distance_off(a, b, position)
-        # Beside a way that leads back over itself it is as near to both parts, so it has to be at the turning point.
+        # Where a path doubles back, the body is equally near to both parts. So it has to be at the turning point.
         turns_back = math.dist(position, a) <= TIP_M and _is_hairpin(ahead[number - 2] if number > 1 else start, a, b)
         at_it = (turns_back or aside_m <= off_m + ARRIVED_M) and _is_at(ahead[count:number], position, within_m)
         if at_it or aside_m <= off_m - 0.5 * within_m:
@@ -137,7 +138,8 @@ class PathFollower:
         self._speed_m_s = speed_m_s
         self._ahead: list[Point] = []
         self.target: Point | None = None
-        """Where it goes or stands; None before the first target and after :meth:`stop`."""
+        """The position to which the body goes, or at which it stands; None before the first target and after
+        :meth:`stop`."""
 
     @property
     def arrived(self) -> bool:
@@ -145,7 +147,7 @@ class PathFollower:
         return self.target is not None and not self._ahead
 
     def go(self, position: Point, target: Point) -> None:
-        """Plan the way from here to a new target. On failure the follower stops.
+        """Plan the path from a position to a new target. On failure the follower stops.
 
         Raises:
             Unreachable: the position or the target is not in free space.
@@ -160,7 +162,7 @@ class PathFollower:
         self._pass(position)
 
     def _find_path(self, position: Point, target: Point) -> NDArray[np.float64]:
-        """A body that walks along the edge of its free space may be beyond it: by rounding, or by a cut corner."""
+        """Find a path, also for a body that rounding or a cut corner has put just outside its free space."""
         nudges = (one for by_m in (ROUNDING_M, ARRIVED_M) for one in product((-by_m, by_m), repeat=2))
         for dx, dy in ((0.0, 0.0), *nudges):
             with suppress(ValueError):
@@ -168,7 +170,7 @@ class PathFollower:
         return self._routes.path(position, target)
 
     def take(self, way: Sequence[Point]) -> None:
-        """Take another way (m ≥ 2) to the target, from the present position on."""
+        """Take another path (m ≥ 2 points) to the target, from the present position on."""
         self._ahead = list(way[1:])
 
     def stop(self) -> None:
@@ -182,8 +184,7 @@ class PathFollower:
         if not self._ahead or self.rides_to(position) is not None:
             return STANDING
         x, y = self._space.project(self._ahead[0], position)
-        dx = x - position[0]
-        dy = y - position[1]
+        dx, dy = x - position[0], y - position[1]
         distance_m = math.hypot(dx, dy)
         scale = self._speed_m_s / distance_m
         return Leg((dx * scale, dy * scale), distance_m / self._speed_m_s)
@@ -196,7 +197,7 @@ class PathFollower:
         return (position, *self._ahead) if here == position else (position, here, *self._ahead)
 
     def rides_to(self, position: Point) -> Point | None:
-        """Where the lift leads in which the body stands, if its path goes on by that lift; metres."""
+        """Return the end of the ride if the body stands in a lift and its path takes that lift; else None. Metres."""
         space = self._space
         if not self._ahead or space.share_level(position, there := self._ahead[0]):
             return None

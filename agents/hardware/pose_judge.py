@@ -1,11 +1,11 @@
 """Judges a driver's pose by how its scans fit the walls of the plan.
 
-A particle filter's spread is no bound on its error: AMCL reports more than a metre while it is right to a tenth, and it
+A particle filter's spread is no bound on its error. AMCL reports more than a metre while it is right to a tenth, and it
 stays sure after the robot has been carried away. So for a pose that comes with odometry, the judge keeps a pose of its
-own. Each scan lays that onto the walls, and odometry carries it on. The positions that are possible form a capsule:
-walls hold it across themselves, and along a bare corridor it grows with the distance driven.
+own. Each scan is matched to the walls to correct that pose, and odometry carries it on. The possible positions form a
+capsule. Walls constrain it in their normal direction, and along a bare corridor it grows with the distance driven.
 
-Any other pose keeps its driver's bound. Scans can only show that it is wrong.
+A pose without odometry keeps its driver's bound. Scans can only show that it is wrong.
 """
 
 from __future__ import annotations
@@ -27,32 +27,33 @@ from planning.mapping.wall_error import WallError
 from protocol.messages import Point
 
 HELD_M: Final = 0.07
-"""Greatest error of a position across the walls that hold it, if the map has them exactly."""
+"""Greatest error of a position perpendicular to the walls that constrain it, if the map has them exactly."""
 
 DRIFT: Final = 0.03
-"""Odometry is taken to be wrong by at most this share of the distance driven, and of the angle turned."""
+"""Greatest assumed error of the odometry, as a share of the distance driven and of the angle turned."""
 
 ASSUMED_M: Final = 0.15
-"""A localiser whose first pose fits the walls is taken to be this near along them, too, where no scan can check it."""
+"""Assumed error along the walls of a first pose that fits them. No scan can check that direction."""
 
 TOLERATED_M: Final = 0.7
-"""A localiser that is off by up to this is corrected. One that is farther off has lost the robot."""
+"""Greatest error of a localiser that is corrected. A localiser with a greater error has lost the robot."""
 
 NEW_POSE_M: Final = 0.35
-"""A localiser that moves the robot by more than this at once was given a new pose. AMCL also jumps this far by itself,
-so a position that a corner has proven gives way only to a jump beyond the reach of the search."""
+"""Jump of a localiser's position above which it is taken to have been given a new pose. AMCL also jumps this far by
+itself. So a position that a corner has proven is dropped only for a jump beyond the reach of the search."""
 
 NEW_POSE_RAD: Final = 0.5
-"""A localiser that turns the robot by more than this at once was given a new pose."""
+"""Jump of a localiser's heading above which it is taken to have been given a new pose."""
 
 NUDGE_M: Final = 0.17
-"""Scans move the pose farther only if they rule out the pose before. A row of cabinets looks like a nearer wall."""
+"""Greatest distance by which scans move the pose, unless they rule out the previous pose. A row of cabinets looks like
+a nearer wall."""
 
 TROUBLE_M: Final = 4.0
-"""A localiser with a larger spread does not know the room. Scans cannot make up for that, since rooms look alike."""
+"""Spread above which a localiser does not know the room. Scans cannot make up for that, because rooms look alike."""
 
 STRIKES: Final = 3
-"""This many scans in a row refute a pose, or restore it."""
+"""Number of successive scans that refute a pose, or restore it."""
 
 SEARCHES_S: Final = 0.35
 """Least time between two searches for a better pose that find none."""
@@ -61,7 +62,7 @@ FULL_HITS: Final = 90
 """Number of hits that do not vanish from one scan to the next unless the robot is moved, or its scanner is covered."""
 
 SAME_SCENE_M: Final = 0.25
-"""Most hits of a scan lie within this distance of the hits of the scan before."""
+"""Distance from the previous scan's hits within which most hits of a scan lie, unless the scene has changed."""
 
 SAME_SCENE_S: Final = 1.0
 """Greatest age of the earlier scan with which a scan is compared."""
@@ -69,7 +70,7 @@ SAME_SCENE_S: Final = 1.0
 
 @dataclass(slots=True)
 class _Belief:
-    """Where the robot may be: within ``radius_m`` of a segment, whose middle its odometry gives."""
+    """The possible positions of the robot: within ``radius_m`` of a segment, whose middle its odometry gives."""
 
     frame: Place
     """The odometry's frame in the map."""
@@ -77,14 +78,14 @@ class _Belief:
     half: Floats = field(default_factory=lambda: np.zeros(2))
     """(2,): from the middle of the segment to one end, metres."""
     turned_rad: float = 0.0
-    """By how much the robot has turned since walls last held its heading."""
+    """The angle by which the robot has turned since walls last constrained its heading."""
 
     @property
     def error_m(self) -> float:
         return self.radius_m + math.hypot(*self.half)
 
     def widened(self, offset: Floats) -> _Belief:
-        """The least disc around this belief, and around a held position that is ``offset`` (2,) from its middle."""
+        """Return the least disc around this belief and a matched position at ``offset`` (2,) from its middle."""
         x, y, turn_rad = self.frame
         apart_m = math.hypot(*offset)
         more_m = max(0.5 * (apart_m + HELD_M - self.error_m), 0.0)
@@ -104,40 +105,46 @@ class PoseJudge:
         self.correction = SAME_FRAME
         """The frame of the driver's poses in the map."""
         self.doubt = ""
-        """Why the last pose is not good enough, with a remedy after a semicolon; empty if scans have no part in it."""
+        """Why the last pose is not good enough, with a remedy after a semicolon; empty if scans are not the reason."""
         self.fit: ScanFit | None = None
-        """The fit of the last scan; None if that showed nothing."""
+        """The fit of the last scan; None if that scan showed nothing."""
+
         self._plan = plan
         self._walls = _walls_of(plan)
         self._allowed_m = allowed_m
         self._tolerated_m = max(TOLERATED_M, allowed_m + 0.2)
+
         self._belief: _Belief | None = None
         self._before: tuple[Place, Place] | None = None
-        """The odometry's frame by the localiser, and the robot's place in it, at the last pose."""
+        """At the last pose: the odometry's frame according to the localiser, and the robot's pose in that frame."""
         self._scene: tuple[float, Floats, float] | None = None
-        """Time, hits and share on walls of the last scan."""
+        """The time of the last scan, its hits, and the share of them that lay on walls."""
         self._wall_error = WallError()
         self._is_proven = False
-        """Whether walls have held the belief in both directions since it began."""
+        """Whether walls have constrained the belief in both directions since it began."""
         self._nudged: Floats = np.zeros(2)
-        """By how much scans have moved the pose, without proof and beyond the drift of the odometry."""
+        """The offset by which scans have moved the pose, without proof and beyond the drift of the odometry."""
+
         self._searched_s = -math.inf
         self._strikes = 0
         self._refuted = ""
+        """Why scans have refuted the pose; empty if they have not."""
         self._share_before = 1.0
-        """Why scans have refuted the pose, and the share of their hits that lay on walls before."""
+        """The share of the hits that lay on walls before scans began to speak against the pose."""
 
     def use_plan(self, plan: Environment) -> None:
         """Judge by the map of another storey from now on. Odometry carries the pose over."""
         if plan is not self._plan:
-            self._plan, self._walls, self._scene = plan, _walls_of(plan), None
+            self._plan = plan
+            self._walls = _walls_of(plan)
+            self._scene = None
 
     def judge(self, pose: Pose, scan: Scanned | None, now_s: float) -> tuple[Pose, Scanned | None]:
-        """The pose with the error that the evidence bounds, and the scan in the same frame.
+        """Return the pose with the error that the evidence bounds, and the scan in the same frame.
 
         Args:
-            pose: as the driver has said it, checked.
-            scan: in the frame of that pose; None if there is no new one.
+            pose: the driver's pose, already validated.
+            scan: the new scan, in the frame of that pose; None if there is no new one.
             now_s: the present time.
         """
         stated = pose.x_m, pose.y_m, pose.heading_rad or 0.0
@@ -146,11 +153,13 @@ class PoseJudge:
         self._follow(frame, odometry, is_tracked=pose.odometry is not None)
         self.correction = SAME_FRAME
         self.doubt = ""
+
         if self._is_off_the_plan(stated):
             self._belief = None
             self._refuted = ""
             self.fit = None
             return pose, scan
+
         if scan is not None:
             self._take(pose, scan, frame, now_s)
         if self._refuted:
@@ -158,6 +167,7 @@ class PoseJudge:
             return replace(pose, error_m=math.inf), scan
         if (belief := self._belief) is None or pose.odometry is None:
             return pose, scan
+
         x, y, heading_rad = composed(belief.frame, odometry)
         if (off_m := math.dist((x, y), stated[:2])) > self._tolerated_m:
             self.doubt = _found_off(off_m)
@@ -167,6 +177,7 @@ class PoseJudge:
             return pose, scan
         if belief.error_m > self._allowed_m:
             self.doubt = self._too_few_walls(belief)
+
         self.correction = composed(belief.frame, inverted(frame))
         return Pose(x, y, heading_rad, belief.error_m), None if scan is None else scan.carried(self.correction)
 
@@ -210,6 +221,7 @@ class PoseJudge:
                 self._refuted = _FITS_NOWHERE
                 self._strikes = 0
             return
+
         belief = self._belief if pose.odometry and self._belief else _Belief(frame, max(pose.error_m, TOLERATED_M))
         correction = composed(belief.frame, inverted(frame))
         before = np.array(carried(correction, scan.origin))
@@ -218,11 +230,13 @@ class PoseJudge:
         is_first = pose.odometry is not None and belief is not self._belief
         is_due = self._strikes or self._refuted or is_first or now_s >= self._searched_s + SEARCHES_S
         if is_due and (fit.is_doubtful or (is_first and fit.is_open)):
-            self._searched_s, rival = now_s, on_map.search()
-            # A first pose has only the localiser's word for it, so less evidence overrules it.
+            self._searched_s = now_s
+            rival = on_map.search()
+            # A first pose rests only on the localiser, so less evidence overrules it.
             if is_found := rival.beats(fit) or (is_first and rival.explains_more(fit)):
                 fit = rival
                 belief = _Belief(frame, SEARCH_M)
+
         moved_m = math.dist(fit.position, before)
         nudged = fit.position - before + (0.0 if belief is not self._belief else self._nudged)
         is_far = math.hypot(*nudged) > NUDGE_M
@@ -233,6 +247,7 @@ class PoseJudge:
         else:
             self._nudged = nudged * (0.5 if may_be_furniture else not (is_far or is_first))
         self.fit = fit
+
         off_m = math.dist(fit.position, scan.origin)
         in_odometry = scan.carried(inverted(frame))
         if self._is_new_scene(in_odometry.hits, fit, now_s) and not is_found:
@@ -245,6 +260,7 @@ class PoseJudge:
         else:
             is_good = fit.share >= min(0.75, self._share_before - 0.1) and fit.through_walls <= 0.05 * fit.hits
             self._strike(self._refuted if not (is_good or fit.share >= self._share_before - 0.05) else "")
+
         if not self._refuted and not self._strikes:
             self._share_before = fit.share
         if pose.odometry is not None and not self._refuted and fit.held and fit.through_walls < 0.3 * fit.on_walls:
@@ -255,7 +271,7 @@ class PoseJudge:
                 self._belief = self._belief.widened(before - fit.position)
 
     def _strike(self, why: str) -> None:
-        """Count a scan that speaks against the pose for this reason, or for it if there is none."""
+        """Count a scan as evidence against the pose for the reason ``why``, or for the pose if ``why`` is empty."""
         self._strikes = self._strikes + 1 if bool(why) != bool(self._refuted) else 0
         if self._strikes >= STRIKES:
             self._refuted = why
@@ -293,15 +309,15 @@ def _apart_rad(one: Place, other: Place) -> float:
 def _narrowed(
     belief: _Belief, on_map: ScanOnMap, fit: ScanFit, scanner: Point, turn_rad: float, *, is_new: bool
 ) -> _Belief:
-    """The belief after a scan whose walls hold the pose in at least one direction.
+    """Return the belief after a scan whose walls constrain the pose in at least one direction.
 
     Args:
-        belief: before it.
+        belief: the belief before the scan.
         on_map: the scan.
-        fit: its fit, from the middle of the belief.
-        scanner: where it was made, in the odometry's frame.
-        turn_rad: of that frame in the map, by the localiser.
-        is_new: whether the belief is only where to look for the robot.
+        fit: the scan's fit, from the middle of the belief.
+        scanner: the scanner's position, in the odometry's frame.
+        turn_rad: the rotation of the odometry's frame in the map, according to the localiser.
+        is_new: whether the belief is only the area in which to look for the robot.
     """
     position = fit.position
     half = np.zeros(2)

@@ -1,7 +1,7 @@
 """The velocity of a robot that reports only poses.
 
 A localiser corrects its pose in steps, and one step would look like a dash in any direction. The median of three
-successive differences leaves it out. The price is a lag of about 0.15 s.
+successive differences leaves such a step out. The cost is a lag of about 0.15 s.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ APART_S: Final = 0.08
 """Least time between the two poses of a difference. Over a shorter time, jitter dominates."""
 
 GAP_S: Final = 0.5
-"""Poses before a longer gap say nothing about the present velocity."""
+"""Longest gap between two poses. Poses before a longer gap say nothing about the present velocity."""
 
 DIFFERENCES: Final = 3
 
@@ -32,8 +32,8 @@ class PoseVelocity:
     def add(self, position: Point, measured_s: float) -> None:
         """Take in a position, with the time of its measurement."""
         if self._last is not None:
-            x, y = self._last[0]
-            passed_s = measured_s - self._last[1]
+            (x, y), last_s = self._last
+            passed_s = measured_s - last_s
             if passed_s < APART_S:
                 return
             self._velocities.append(((position[0] - x) / passed_s, (position[1] - y) / passed_s))

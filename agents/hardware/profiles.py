@@ -53,17 +53,20 @@ TURNING_KEYS: Final = ("turning_rad_s", "turning_rad_s2", "wheel_m_s", "axle_m")
 """These limits have the same names in a profile, in a scenario, and among the options of that driver."""
 
 AMCL_ERROR_M: Final = 0.3
-"""Scans bound the error to 0.07 m on an exact map. The rest lets the odometry drift along 7.7 m of bare corridor."""
+"""Allowed pose error of a robot with AMCL. Scans bound the error to 0.07 m on an exact map. The rest lets the odometry
+drift along 7.7 m of bare corridor."""
 
 SHORT_SIGHTED_ERROR_M: Final = 0.5
-"""A TurtleBot 3 may scan only 3.5 m far. With this it crosses 14 m in which it sees no corner and no open door."""
+"""Allowed pose error of a TurtleBot 3, which may scan only 3.5 m far. It lets the robot cross 14 m in which it sees no
+corner and no open door."""
 
 BURGER_WHEEL_M_S: Final = 0.205
-"""A Burger's servo rejects a higher speed and keeps its last one, although the robot is sold with 0.22 m/s
-(ROBOTIS-GIT/turtlebot3, issue 765)."""
+"""Greatest wheel speed of a Burger. Its servo rejects a higher speed and keeps its last one, although the robot is sold
+with 0.22 m/s (ROBOTIS-GIT/turtlebot3, issue 765)."""
 
 CREATE_3_WHEEL_M_S: Final = 0.306
-"""With its cliff sensors on. A Create 3 scales a command down, turn included, until both wheels keep this."""
+"""Greatest wheel speed of a Create 3 with its cliff sensors on. The base scales a command down, turn included, until
+both wheels keep this limit."""
 
 ROS_LATENCY_S: Final = 0.3
 """Time until a ROS 2 robot obeys. No maker gives it. It is one period of the peer (0.1 s), one of the driver (0.05 s),
@@ -79,10 +82,11 @@ SHORT_TIMEOUT_S: Final = 0.2
 """The timeout that the manual recommends for a fast robot: two control periods, so that a late command is no stop."""
 
 GO2_TIMEOUT_S: Final = 1.0
-"""The watchdog cannot shorten it for sure: its zero passes through the Go2's ROS node and link, which may die, too."""
+"""Time for which a Go2 keeps its last velocity. The watchdog cannot reliably shorten it: its stop command passes
+through the Go2's ROS node and link, which may die too."""
 
 SHORT_SIGHTED_M_S: Final = 0.4
-"""The guard's crawl. It allows no more to a robot that sees 3 m far and keeps a command for a second."""
+"""The guard's crawl speed. The guard allows no more to a robot that sees 3 m far and keeps a command for a second."""
 
 NAV2_TURNING_RAD_S2: Final = 3.2
 """The default limit of Nav2's velocity smoother. A driver that counts on more overshoots each turn, and swings."""
@@ -90,20 +94,20 @@ NAV2_TURNING_RAD_S2: Final = 3.2
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RobotProfile:
-    """One model of robot. Each moves along its heading and turns on the spot; legs take no steps sideways."""
+    """One model of robot. Each model moves along its heading and turns on the spot. Legs take no steps sideways."""
 
     model: str
-    """As its maker calls it."""
+    """The model's name, as its maker gives it."""
     radius_m: float
     """The radius of the circle that the robot sweeps when it turns on the spot."""
     footprint: Footprint = ()
-    """Its outline; empty if its maker states a disc."""
+    """The robot's outline; empty if its maker states a disc."""
     standing_footprint: Footprint = ()
     """For a robot with legs: its smaller outline at rest."""
     speed_m_s: float
-    """Its top speed, as far as the scanner that it is sold with allows."""
+    """The top speed, as far as the scanner that the robot is sold with allows."""
     added_lidar_m_s: float | None = None
-    """Its top speed for an owner who states a longer reach of the scanner; None: the scanner is not what limits it."""
+    """The top speed if the owner states a longer reach of the scanner; None if the scanner does not limit the speed."""
     deceleration_m_s2: float
     turning_rad_s: float | None = None
     turning_rad_s2: float | None = None
@@ -113,21 +117,23 @@ class RobotProfile:
     scanner: ScannerLimits = BUILT_IN_SCANNER
     pose_error_m: float = AMCL_ERROR_M
     scanned_error_m: float = AMCL_ERROR_M
-    """Takes the place of that for a ROS 2 robot, whose scans have to prove it."""
+    """Replaces ``pose_error_m`` for a ROS 2 robot, whose scans have to prove that bound."""
     reverses: bool = True
     """Whether the robot, as it is sold, obeys commands to drive backwards."""
     climbs: bool = False
-    """Whether it is built for stairs. It takes them if the scenario says so."""
+    """Whether the robot is built for stairs. It takes them if the scenario says so."""
     unlocked_m_s: float | None = None
-    """The limit of its wheels for an owner who states more than ``speed_m_s``, and so has unlocked it; None: none."""
+    """The wheels' limit if the owner states more than ``speed_m_s``, and so has unlocked the robot; None: no such
+    limit."""
     timeout_s: float | None = None
-    """Time without a command after which its base stops; None: it needs the watchdog."""
+    """Time without a command after which the robot's base stops; None: it needs the watchdog."""
     configured_timeout_s: float = ROS_TIMEOUT_S
-    """That time after the manual's steps. A simulated robot has it."""
+    """The base's timeout after the setup that the manual describes. A simulated robot has this timeout."""
     bringup: str = ""
-    """Package and launch file that start its base; empty if the robot does that when it is switched on."""
+    """Package and launch file that start the base; empty if the robot starts it when it is switched on."""
     prefixes_frames: bool = False
-    """Whether a namespace goes before its frames, on the common ``/tf``. Otherwise it goes before the topic ``tf``."""
+    """Whether a namespace prefixes the robot's frames, on the common ``/tf``. Otherwise it prefixes the topic
+    ``tf``."""
     ros2: Mapping[str, Any]
     """Options of the ROS 2 driver that differ from its defaults, with topics relative to the robot's namespace.
     The values of :data:`TURNING_KEYS` are added to them."""

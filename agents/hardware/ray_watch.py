@@ -1,6 +1,7 @@
-"""Finds the rays of a scanner that say nothing of the building: those on the robot's own body, and dead ones.
+"""Finds the rays of a scanner that say nothing of the building: rays that hit the robot's own body, and dead rays.
 
-Both move with the robot, so both are learned only while it turns. Either ends as soon as the ray behaves otherwise.
+Both kinds move with the robot, so they are learned only while it turns. A ray counts as normal again as soon as it
+behaves otherwise.
 """
 
 from __future__ import annotations
@@ -18,30 +19,36 @@ from planning.arrays import Bools, Floats, Ints
 DEGREES: Final = 360
 
 SAME_M = 0.06
+"""Greatest change in the range of an echo from the robot's own body."""
+
 FLICKERS_S = 2.0
-"""An echo from the body keeps its range within this distance, and comes at least once in this time."""
+"""Longest time between two echoes from the robot's own body."""
 
 SPINS_RAD = 1.9
+"""Turn through which an echo within the robot's diameter must stay to count as its own. No flat wall's echo does."""
+
 TURNS_RAD = 0.8
-"""An echo within the robot's diameter is its own if it has stayed through the first turn, which no flat wall's does.
-For one within its radius, the second turn will do. A drive will not: the robot may be pushing something."""
+"""Turn through which an echo within the robot's radius must stay to count as its own. Driving straight proves nothing,
+because the robot may be pushing something."""
 
 DUE_S = 1.0
+"""Time after an echo from a direction for which any ray in that direction is expected to have an echo too."""
+
 DEAD_RAD = 1.5
-"""A ray is dead if it has swept this angle in vain, over directions from which others had echoes within that time."""
+"""Angle that a ray must sweep without an expected echo to count as dead."""
 
 SUSPECT_S: Final = 1.0
-"""A ray that has shown nothing for this long may miss a leg, too. A shorter silence is mostly due to a dark surface."""
+"""Time without a result after which a ray may miss a leg too. A shorter silence is mostly due to a dark surface."""
 
 OUTAGE_DEG: Final = 27
-"""Rays that show nothing over a sector of this width are an *outage*: they may miss a leg from their first scan on."""
+"""Width of a sector without results that counts as an *outage*. Its rays may miss a leg from their first scan on."""
 
 
 class RayWatch:
     """Watches each degree of one scanner.
 
     Args:
-        radius_m: of the robot.
+        radius_m: the robot's radius.
     """
 
     def __init__(self, radius_m: float) -> None:
@@ -51,7 +58,7 @@ class RayWatch:
         self._heading_rad = math.nan
         self._near_m, self._missed_rad = np.zeros((2, DEGREES))
         self._near_s, self._echoed_s = np.full((2, DEGREES), -math.inf)
-        """When each degree last had its near echo, and when each direction of the map last had any."""
+        """The time of each degree's last near echo, and of the last echo from each direction of the map."""
         self._shown_s = np.full(DEGREES, -math.inf)
         """When each degree last showed any floor."""
         self._begun_rad = np.zeros(DEGREES)
@@ -63,7 +70,7 @@ class RayWatch:
         return np.asarray(self._missed_rad >= DEAD_RAD)
 
     def check(self, scan: Scanned, now_s: float) -> Scanned:
-        """The scan in which both kinds of ray have failed. A scan without bearings stays as it is."""
+        """Return the scan with own and dead rays marked as failed. A scan without bearings stays as it is."""
         if scan.bearings_rad is None:
             return scan
         degrees = in_degrees(scan.bearings_rad)
@@ -87,7 +94,10 @@ class RayWatch:
         return self.is_dead[in_degrees(scan.bearings_rad)]
 
     def measure_silence(self, scan: Scanned, shows: Bools, time_s: float) -> tuple[Floats, Bools]:
-        """For how long (r,) each ray has shown no floor, and which lie in an outage, given which show some now."""
+        """Return for how long (r,) each ray has shown no floor, and which rays lie in an outage.
+
+        ``shows`` says which rays show some floor now.
+        """
         degrees = in_degrees(scan.angles_rad if scan.bearings_rad is None else scan.bearings_rad)
         self._shown_s[degrees[shows]] = time_s
         is_out = grey_opening(self._shown_s < time_s, (OUTAGE_DEG,), mode="wrap")
@@ -97,6 +107,7 @@ class RayWatch:
         self.is_own &= now_s <= self._near_s + FLICKERS_S
         if not (is_near := scan.ranges_m < 2.0 * self._radius_m).any():
             return is_near
+
         rows = degrees[is_near]
         ranges_m = scan.ranges_m[is_near]
         is_same = (np.abs(ranges_m - self._near_m[rows]) <= SAME_M) & (now_s <= self._near_s[rows] + FLICKERS_S)
@@ -104,9 +115,11 @@ class RayWatch:
         self._near_m[rows[begins]] = ranges_m[begins]
         self._begun_rad[rows[begins]] = heading_rad
         self._near_s[rows[is_same | begins]] = now_s
-        # A ray that has got past has no part of the body in its way.
+
+        # A ray that reaches farther is not blocked by the body.
         passes = degrees[np.isfinite(scan.ranges_m) & ~is_near]
         self._near_s[np.setdiff1d(passes[~self.is_own[passes]], rows)] = -math.inf
+
         needed_rad = np.where(ranges_m < self._radius_m, TURNS_RAD, SPINS_RAD)
         self.is_own[rows[np.cos(self._begun_rad[rows] - heading_rad) <= np.cos(needed_rad)]] = True
         beside = (rows + np.array([[-1], [0], [1]])) % DEGREES  # the rays at an edge hit it now and then

@@ -1,4 +1,4 @@
-"""A scan in the map frame, as a peer's mind receives it."""
+"""A scan in the map frame, as a peer's role receives it."""
 
 from __future__ import annotations
 
@@ -14,16 +14,17 @@ from planning.arrays import Floats
 from protocol.messages import Point
 
 MOST_OPENINGS: Final = 8
-"""A scan with more runs of rays without an echo owes them to dark or shiny surfaces, and not to open doors."""
+"""Greatest plausible number of open doors in a scan. More runs of rays without an echo are due to dark or shiny
+surfaces."""
 
 FAILED_RUN_RAD: Final = math.radians(30.0)
-"""Such surfaces hardly ever cause a wider run."""
+"""Widest run of rays without an echo that dark or shiny surfaces usually cause."""
 
 LEAST_FIELD_RAD: Final = math.radians(175.0)
-"""No robot relies on a scanner with a narrower field of view, because somebody could walk into its front unseen."""
+"""Least field of view of a scanner on which a robot relies. With less, somebody could walk into its front unseen."""
 
 AT_REACH: Final = 0.999
-"""A range of at least this share of the scanner's reach is no echo. Many scanners report a failed ray like that."""
+"""Share of the scanner's reach from which a range counts as no echo. Many scanners report a failed ray like that."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -31,7 +32,7 @@ class Scanned:
     """The body's scanner has made a scan of n rays."""
 
     origin: Point
-    """Where the robot takes the scanner to have been in the middle of the sweep, metres."""
+    """The scanner's estimated position in the middle of the sweep, metres."""
     angles_rad: Floats
     """(n,) float: the direction of each ray, counter-clockwise from the x axis. Neighbours follow each other."""
     ranges_m: Floats
@@ -41,18 +42,18 @@ class Scanned:
     bearings_rad: Floats | None = None
     """(n,) float: the direction of each ray in the scanner's own frame; None if that is not known."""
     age_s: float | None = None
-    """How long before the mind gets the scan its oldest ray was measured; None if the scan has no time."""
+    """The age of the oldest ray when the role gets the scan; None if the scan has no time."""
     hides_failures: bool = False
     """Whether the scanner reports a ray that has failed like one that hit nothing. Both are then infinite."""
     least_m: float | None = None
     reach_m: float | None = None
-    """The scanner's least and greatest range, if it tells them."""
+    """The scanner's least range (``least_m``) and greatest range (``reach_m``), if it reports them."""
     centre_at: Point = (0.0, 0.0)
     """The robot's centre in the scanner's own frame, metres."""
 
     @property
     def centre(self) -> Point:
-        """Where the robot's centre was in the middle of the sweep, metres."""
+        """The position of the robot's centre in the middle of the sweep, metres."""
         if self.bearings_rad is None:
             return self.origin
         middle = len(self.angles_rad) // 2
@@ -67,12 +68,12 @@ class Scanned:
 
     @property
     def starts(self) -> Floats:
-        """Where each ray began, (n, 2) metres."""
+        """The origin of each ray, (n, 2) metres."""
         return np.full((len(self.ranges_m), 2), self.origin, np.float64) if self.origins is None else self.origins
 
     @cached_property
     def hits(self) -> Floats:
-        """Where the rays that hit something have ended, (m, 2) metres, in their order."""
+        """The end points of the rays that hit something, (m, 2) metres, in their order."""
         hit = np.isfinite(self.ranges_m)
         angles_rad = self.angles_rad[hit]
         directions = np.column_stack([np.cos(angles_rad), np.sin(angles_rad)])
@@ -92,8 +93,7 @@ class Scanned:
         return np.asarray(self.angles_rad[inner & np.isinf(self.ranges_m)])
 
     def carried(self, frame: Place) -> Scanned:
-        """The same scan in the map, if its positions and directions are given in the frame of a place."""
-        cos = math.cos(frame[2])
-        sin = math.sin(frame[2])
+        """Return the scan transformed into the map, if its positions and directions are given in ``frame``."""
+        cos, sin = math.cos(frame[2]), math.sin(frame[2])
         origins = None if self.origins is None else self.origins @ np.array([[cos, sin], [-sin, cos]]) + frame[:2]
         return replace(self, origin=carried(frame, self.origin), angles_rad=self.angles_rad + frame[2], origins=origins)

@@ -10,28 +10,28 @@ from agents.mission import Mission
 from protocol.messages import Point
 
 CHARGES_WITHIN_M: Final = 4.0
-"""A robot that stands this near to the base station, in a straight line, charges."""
+"""Greatest straight-line distance from the base station at which a standing robot charges."""
 
 STANDING: Final = 0.25
-"""What a robot uses while it stands, as a share of what it uses while it drives."""
+"""The power that a robot uses while it stands, as a share of the power while it drives."""
 
 STANDS_M_S: Final = 0.02
-"""A robot that is slower than this stands."""
+"""Speed below which a robot counts as standing."""
 
 
 class SimulatedBattery:
-    """A charge that follows what a body does.
+    """A battery whose charge follows a body's motion.
 
     Args:
         battery_s: how long the robot drives on a full charge.
         charge_s: how long an empty battery takes to charge.
-        charge: at the start, from 0 to 1.
+        charge: the state of charge at the start, from 0 to 1.
         base: position of the base station, metres, map frame.
     """
 
     def __init__(self, battery_s: float, charge_s: float, charge: float, base: Point) -> None:
         self.charge = charge
-        """From 0 to 1."""
+        """The state of charge, from 0 to 1."""
         self._battery_s = battery_s
         self._charge_s = charge_s
         self._base = base
@@ -44,8 +44,8 @@ class SimulatedBattery:
 
         Args:
             mission: has the robot's figures.
-            name: of the peer.
-            charge: what an earlier process has left; None: as the mission says.
+            name: the peer's name.
+            charge: the charge that an earlier process has left; None: the mission's initial charge.
         """
         if mission.battery_s is None or mission.entry(name).role != "robot" or name in mission.drivers:
             return None
@@ -55,7 +55,7 @@ class SimulatedBattery:
         return cls(own.battery_s, own.charge_s, own.charge if charge is None else charge, mission.base_station.start)
 
     def follow(self, position: Point, now_s: float) -> Battery:
-        """The battery now that the body is truly at this position (metres, map frame), at a mission time."""
+        """Update the battery for the body's true position (metres, map frame) at a mission time, and return it."""
         before, then_s = self._last or (position, now_s)
         if (passed_s := now_s - then_s) > 0.0:
             stands = math.dist(before, position) < STANDS_M_S * passed_s

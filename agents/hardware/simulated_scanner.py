@@ -1,4 +1,4 @@
-"""The laser scanner of a built-in robot. It sees the walls of the true floor, things, robots and people."""
+"""The laser scanner of a built-in robot. It sees the walls of the true floor, obstacles, robots and people."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from planning.environment.ray_cast import cast_rays
 from protocol.messages import Point
 
 RAYS: Final = 360
-"""The rays of a whole turn."""
+"""Number of rays in a whole turn."""
 
 PERIOD_S: Final = 1.0 / BUILT_IN_SCANNER.rate_hz
 REACH_M: Final = BUILT_IN_SCANNER.reach_m
@@ -29,10 +29,11 @@ NOISE_M: Final = 0.02
 """The standard deviation of a range."""
 
 READ_S: Final = 0.09
-"""A peer reads only the newest scan of a faster scanner, once in a control period, as it does from a driver."""
+"""Least time between two reads of a fast scanner. A peer reads only the newest scan, once in a control period, as it
+does from a driver."""
 
 FAILS: Final = 0.04
-"""The share of the ideal model's rays that fail, each by itself."""
+"""The share of the ideal model's rays that fail, independently of each other."""
 
 _STEP_RAD: Final = math.tau / RAYS
 
@@ -43,14 +44,14 @@ RayCast: TypeAlias = Callable[[Point, float, float], Floats]
 class SimulatedScanner:
     """A scanner whose head goes round while the robot moves. Ranges are noisy, and some rays fail.
 
-    Each look at it measures the rays that the head has passed since the look before, in the world of that moment. So a
+    Each poll measures the rays that the head has passed since the previous poll, in the world of that moment. So a
     scan shows a walking person at different times, and a robot that turns leaves a gap or an overlap in it.
 
     Args:
-        floor: as it truly is.
-        seed: decides on the noise, the failures, and the rays' directions within a degree.
-        cast: None: the rays meet nothing but the walls of the floor.
-        limits: its rate, reach, field of view and model.
+        floor: the true floor.
+        seed: seeds the noise, the failures, and the rays' directions within a degree.
+        cast: casts the rays; None: the rays hit nothing but the walls of the floor.
+        limits: the scanner's rate, reach, field of view and model.
     """
 
     def __init__(
@@ -62,7 +63,7 @@ class SimulatedScanner:
         self._cast = cast or (
             lambda place, first_rad, _: cast_rays(place, first_rad, RAYS, limits.reach_m, floor.walls, ())
         )
-        self._chance = np.random.default_rng(Random(seed).getrandbits(64))
+        self._random = np.random.default_rng(Random(seed).getrandbits(64))
         self._looked_s = -math.inf
         self._heading_rad = 0.0
         self._rays: Floats = np.empty((0, 8))
@@ -72,13 +73,13 @@ class SimulatedScanner:
         """When each finished sweep arrives, and its rays."""
 
     def scan(self, place: Point, pose: Callable[[], Point], now_s: float, heading_rad: float = 0.0) -> Scanned | None:
-        """The newest sweep that has arrived since the last look, as the robot locates it; None if none has.
+        """Return the newest sweep that has arrived since the last poll, placed by the robot's pose; else None.
 
         Args:
-            place: where the robot truly is; metres, map frame.
-            pose: returns where it takes itself to be.
+            place: the robot's true position; metres, map frame.
+            pose: returns the robot's estimated position.
             now_s: the present time.
-            heading_rad: of the robot, counter-clockwise from the x axis.
+            heading_rad: the robot's heading, counter-clockwise from the x axis.
         """
         self._measure(place, pose, now_s, heading_rad)
         sweep = None
@@ -87,13 +88,14 @@ class SimulatedScanner:
         return None if sweep is None else self._report(sweep, place, now_s)
 
     def _measure(self, place: Point, pose: Callable[[], Point], now_s: float, heading_rad: float) -> None:
-        """Cast the rays that the head has passed since the last look."""
+        """Cast the rays that the head has passed since the last poll."""
         limits = self._limits
         period_s = 1.0 / self._limits.rate_hz
         if period_s < READ_S and now_s < self._looked_s + READ_S:
             return
         if not limits.sees_behind:  # the sweep begins at the right edge of the field
             heading_rad -= 0.5 * math.radians(limits.field_deg)
+
         passed = (now_s - self._looked_s) / period_s
         if passed >= 1.0:
             self._rays = self._rays[:0]
@@ -102,17 +104,20 @@ class SimulatedScanner:
         missing = RAYS - len(self._rays)
         if count <= 0:
             return
-        if count < missing <= count + 0.1 * RAYS:  # the robot looks at its own moments, which are not evenly apart
+        if count < missing <= count + 0.1 * RAYS:  # the robot's polls are not evenly spaced in time
             count = missing
+
         turned_rad = math.remainder(heading_rad - self._heading_rad, math.tau) * np.arange(1, count + 1) / count
         rays = len(self._rays) + np.arange(count) + np.rint((self._heading_rad + turned_rad) / _STEP_RAD).astype(int)
-        first_rad = self._chance.uniform(0.0, _STEP_RAD)
+        first_rad = self._random.uniform(0.0, _STEP_RAD)
         sweep = np.empty((len(self._rays) + count, 8))
-        sweep[:-count], new = self._rays, sweep[-count:]
+        sweep[:-count] = self._rays
+        new = sweep[-count:]
         new[:, 6] = self._cast(place, first_rad, now_s)[rays % RAYS]
         new[:, :5] = *pose(), *place, turned_rad[-1] / (now_s - self._looked_s)
         new[:, 5] = first_rad + _STEP_RAD * rays
         new[:, 7] = now_s - period_s / RAYS * np.arange(count, 0, -1)
+
         self._looked_s = now_s
         self._heading_rad = heading_rad
         self._rays = sweep
@@ -122,18 +127,19 @@ class SimulatedScanner:
             self._rays = self._rays[RAYS:]
 
     def _report(self, sweep: Floats, place: Point, now_s: float) -> Scanned:
-        """What the robot at a place gets of the rays (n, 8) of a sweep."""
+        """Return the scan that a robot at ``place`` gets from the rays (n, 8) of a sweep."""
         limits = self._limits
         flaws = self._flaws
         turning_rad_s, angles_rad, true_m, times_s = sweep[:, 4:].T
-        ranges_m = np.maximum(true_m + self._chance.normal(0.0, NOISE_M, len(sweep)), NOISE_M)
+        ranges_m = np.maximum(true_m + self._random.normal(0.0, NOISE_M, len(sweep)), NOISE_M)
         ranges_m[ranges_m > limits.reach_m] = np.inf
         starts = self._space.project_all(sweep[:, :2], np.array(place))  # the robot may have crossed a gate meanwhile
         x, y = starts.mean(axis=0).tolist()
+
         if flaws is None:
-            ranges_m[self._chance.random(len(sweep)) < FAILS] = np.nan
+            ranges_m[self._random.random(len(sweep)) < FAILS] = np.nan
             return Scanned((x, y), angles_rad.copy(), ranges_m, starts)
-        ranges_m[find_lost(flaws, sweep[:, 2:4], angles_rad, true_m, self._chance)] = np.inf
+        ranges_m[find_lost(flaws, sweep[:, 2:4], angles_rad, true_m, self._random)] = np.inf
         first_deg = 0.5 if limits.sees_behind else 0.5 - 0.5 * limits.field_deg
         bearings_rad: Floats = math.radians(first_deg) + _STEP_RAD * np.arange(len(sweep), dtype=np.float64)
         skewed_rad = angles_rad + flaws.skew_s * turning_rad_s

@@ -1,4 +1,4 @@
-"""A robot with the controller of the built-in differential drive, whose body somebody else's simulator moves."""
+"""A robot with the controller of the built-in differential drive, whose body an external simulator moves."""
 
 from __future__ import annotations
 

@@ -17,15 +17,15 @@ WRITTEN_S: Final = 0.004
 """Real time between two writes."""
 
 LOOK_S: Final = 0.02
-"""Longest real time after which a waiting reader looks at the clock again, because the pace may change."""
+"""Longest real time after which a waiting reader reads the clock again, because the pace may change."""
 
 
 class SimulatorClock:
     """The shared time and its pace. Each is an aligned double, which is read and written in one piece.
 
     Args:
-        file: of the clock.
-        create: whether to begin a new clock, which stands at zero. Only that one can be set.
+        file: the clock's file.
+        create: whether to begin a new clock, which stands at zero. Only the creating instance can set the clock.
 
     Raises:
         OSError: the file cannot be written, or read.
@@ -48,7 +48,7 @@ class SimulatorClock:
         return self._cells[1]
 
     def wait_s(self, span_s: float) -> float:
-        """Real seconds until the next look, for a reader that waits for ``span_s`` of mission time."""
+        """Return the real seconds until a reader that waits for ``span_s`` of mission time should read again."""
         if span_s <= 0.0:
             return 0.0
         pace = self.pace

@@ -1,4 +1,4 @@
-"""The tag of a real person, behind a driver that somebody else has written. Like a base station, it only ranges."""
+"""The tag of a real person, behind a user's driver. Like a base station, it only ranges."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ class TagRadio(BaseRadio):
 
     Args:
         briefing: has the names of the team, and the rates.
-        name: of the person.
-        build: makes the driver, which happens in its own thread.
+        name: the person's name.
+        build: builds the driver. It is called in the driver's thread.
         chosen: returns the radios that the tag is to range now.
         building: the map of the mission if that has storeys.
     """
@@ -35,7 +35,7 @@ class TagRadio(BaseRadio):
         self._told: frozenset[str] = frozenset()
 
     def _try(self, method: str, *arguments: Any) -> Any:
-        """Before the driver is asked for ranges, tell it a new choice. One that fails is told again the next time."""
+        """Call the driver. Before it is asked for ranges, tell it a new choice of radios, until that succeeds."""
         if method == "ranges" and frozenset(radios := self._chosen()) != self._told:
             if isinstance(failure := super()._try("range_only", radios), Wrong):
                 return failure

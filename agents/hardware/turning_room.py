@@ -32,12 +32,14 @@ BESIDE_DEG = 5
 """Width of the sector of earlier echoes with whose nearest one each direction is compared."""
 
 COMPARED_S = 0.5
+"""Age of the earlier scan with which a scan is compared."""
+
 WAITS_S = 3.0
-"""A scan is compared with one of the first age. A robot waits for the second time after something has come nearer."""
+"""Time for which a robot waits after something has come nearer."""
 
 
 class TurningRoom:
-    """Watches the surroundings of one robot. Only a robot with corners has to mind those who may step into its disc."""
+    """Watches the surroundings of one robot. Only a robot with corners must wait for people who may step near."""
 
     def __init__(self, robot: RobotTraits) -> None:
         self.hindrance = ""

@@ -1,4 +1,4 @@
-"""What bodies with two driven wheels can do, above all the built-in one."""
+"""The kinematic limits of differential drives, and the values for the built-in one."""
 
 from __future__ import annotations
 
@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from typing import Final
 
 TURN_RAD_S: Final = 3.0
-"""Greatest turning rate: between those of a Clearpath Husky and a Jackal, as the change of the turning rate."""
+"""Greatest turning rate. Like the angular acceleration, it lies between a Clearpath Husky's and a Jackal's."""
 
 GAIN_M_S2: Final = 3.0
-"""Greatest acceleration, and deceleration: that of a Clearpath Husky."""
+"""Greatest acceleration and deceleration, as for a Clearpath Husky."""
 
 TURN_GAIN_RAD_S2: Final = 12.0
 """Greatest change of the turning rate."""
@@ -39,7 +39,7 @@ class WheelLimits:
     command. Leave it at 0 if the base itself ends each command after its ``valid_for_s``."""
 
     def within_wheels(self, speed_m_s: float, turning_rad_s: float) -> tuple[float, float]:
-        """The speed and the turning rate, slowed so that the body can have them. Turning goes first."""
+        """Return the speed and the turning rate, reduced to the wheels' limits. Turning takes precedence."""
         speed_m_s = speed_m_s if self.reverses else max(speed_m_s, 0.0)
         if self.wheel_m_s is None or self.axle_m is None:
             return speed_m_s, turning_rad_s
@@ -52,7 +52,7 @@ class WheelLimits:
 BUILT_IN_LIMITS: Final = WheelLimits()
 
 TICK_S: Final = 0.02
-"""Time between two decisions of its controller."""
+"""Time between two decisions of the built-in body's controller."""
 
 LATENCY: Final = 5
 """Ticks until a decision takes effect: 0.1 s."""
@@ -64,14 +64,14 @@ USUAL_DELAY: Final = 0.8
 """Unless its usual latency is stated, a body obeys after this share of its longest one."""
 
 OFF_M: Final = 0.1
-"""Greatest distance from its way of a body that knows its place and whose wheels do not slip."""
+"""Greatest distance from its path of a body whose pose is exact and whose wheels do not slip."""
 
 
 def braking_s(speed_m_s: float) -> float:
-    """Longest time that a body of this greatest speed needs to stand."""
+    """Return the longest time that a body with this top speed needs to stop."""
     return LATE_S + speed_m_s / GAIN_M_S2
 
 
 def braking_m(speed_m_s: float) -> float:
-    """How far a body of this greatest speed gets at most meanwhile."""
+    """Return the greatest distance that a body with this top speed covers after a command to stop."""
     return speed_m_s * (LATE_S + 0.5 * speed_m_s / GAIN_M_S2)

@@ -1,9 +1,9 @@
 """A driver for bodies that are moved by another program, in any language: both speak JSON over zenoh.
 
-The program dials the driver and says ``pose``, ``range``, ``link``, ``scan``, ``battery`` and ``pressure``; the driver
-says ``waypoints`` or ``velocity``, ``stop`` and ``storey`` (:mod:`protocol.messages.bodies`). While the program is
-silent, nobody knows where the body is. A robot that is the agent also says ``path``, and gets ``advice`` instead of
-commands.
+The program connects to the driver and publishes ``pose``, ``range``, ``link``, ``scan``, ``battery`` and ``pressure``.
+The driver publishes ``waypoints`` or ``velocity``, ``stop`` and ``storey`` (:mod:`protocol.messages.bodies`). While the
+program is silent, the body's position is unknown. A robot that is the agent also publishes ``path``, and gets
+``advice`` instead of commands.
 """
 
 from __future__ import annotations
@@ -43,25 +43,25 @@ from protocol.messages import (
 )
 
 SILENT_S: Final = 0.5
-"""Older poses and link qualities say nothing about the present."""
+"""Greatest age of a pose or a link quality that is still used."""
 
 FIRST_PORT: Final = 17500
-"""The driver of robot 1 listens at the next port, and so on."""
+"""The base of the drivers' ports. The driver of robot n listens at this port plus n."""
 
 AGENT_PORT: Final = FIRST_PORT - 1
-"""The driver of the first robot agent listens here, that of the second at the port below, and so on."""
+"""The port of the first robot agent's driver. The second agent's driver listens at the port below, and so on."""
 
 PATH_S: Final = 3.0
 """Time for which a planned path is valid, unless it is repeated."""
 
 REFUSED_S: Final = 5.0
-"""A refused pose explains the lack of poses for this time."""
+"""Time for which a refused pose is given as the reason for the lack of poses."""
 
 AHEAD_S: Final = 0.05
-"""A pose that seems to be measured longer after its arrival than this shows that the program's clock is wrong."""
+"""Greatest time by which a pose's stamp may lie after its arrival. More shows that the program's clock is wrong."""
 
 MOST_RANGES: Final = 64
-"""Most ranges that wait to be read."""
+"""Greatest number of ranges that wait to be read."""
 
 STOREY_S: Final = 1.0
 """Period at which the storey is repeated, for a program that connects late."""
@@ -71,7 +71,7 @@ class ZenohDriver(Driver):
     """Exchanges poses, scans and commands with a robot's own program, as JSON over zenoh.
 
     Args:
-        name: of the robot.
+        name: the robot's name.
         listen: endpoint for the program to dial, such as ``tcp/0.0.0.0:17502``; if not given, 127.0.0.1 at port 17500
             plus the robot's number.
         keys: folder of the team's keys, by which a program on another machine proves that it may move this body
@@ -87,21 +87,22 @@ class ZenohDriver(Driver):
         self._wheels = _read_wheels(wheels)
         number = int((re.search(r"\d+\Z", name) or ["0"])[0])
         self._name = name
-        self._number = time.time_ns() // 1_000_000  # greater than all of the process before
+        self._number = time.time_ns() // 1_000_000  # greater than all numbers of the previous process
         self._pose: tuple[BodyPose, float] | None = None
         self._refused_pose = "", -math.inf
-        """Why the last pose that could not be read was none, and when it arrived."""
+        """The fault of the last unreadable pose, and the time at which it arrived."""
         self._path: tuple[BodyPath, float] | None = None
         self._ranges: deque[BodyRange] = deque(maxlen=MOST_RANGES)
         self._scans: deque[tuple[BodyScan, float]] = deque(maxlen=1)
         self._batteries: deque[BodyBattery] = deque(maxlen=1)
         self._pressures: deque[BodyPressure] = deque(maxlen=1)
         self._storey: tuple[BodyStorey, float] | None = None
-        """Where in a building the robot is, and when that was last said."""
+        """The robot's storey, and the time at which it was last published."""
         self._links: dict[str, tuple[BodyLink, float]] = {}
-        """Peer → the quality of the link to it, and when that was said."""
+        """Peer → the quality of the link to it, and the time at which that message arrived."""
         self._wrong: dict[str, str] = {}
-        """Kind of message → why the last one that could not be read was none."""
+        """Kind of message → the fault of the last unreadable message of that kind."""
+
         self._listen = listen = listen or f"tcp/127.0.0.1:{FIRST_PORT + number}"
         self._identity = None
         if keys and is_exposed(listen):
@@ -121,7 +122,7 @@ class ZenohDriver(Driver):
 
     @staticmethod
     def check_options(name: str, listen: str = "", keys: str = "", wheels: Mapping[str, float] | None = None) -> None:
-        """Raises ValueError if ``wheels`` lacks a limit, or has one that cannot be."""
+        """Raise ValueError if ``wheels`` lacks a limit, or has an invalid one."""
         del name, listen, keys  # the signature tells `check` which options there are
         _read_wheels(wheels)
 
@@ -133,28 +134,28 @@ class ZenohDriver(Driver):
         """The last pose. Its age is below 0 if the program's clock is ahead.
 
         Raises:
-            LookupError: the program has said none for half a second, or none that can be read.
+            LookupError: the program has published no readable pose for half a second.
         """
         if self._storey is not None and time.monotonic() >= self._storey[1] + STOREY_S:
-            self._say_storey(self._storey[0])
+            self._publish_storey(self._storey[0])
         if self._pose is None or time.monotonic() - self._pose[1] > SILENT_S:
             refusal, refused_s = self._refused_pose
             if time.monotonic() <= refused_s + REFUSED_S:
                 raise LookupError(refusal)
             key = body_key(self._name, "pose")
             raise LookupError(f"nothing arrives on {key}; connect the robot's program to {self._listen}")
-        said, heard_s = self._pose
+        received, heard_s = self._pose
         age_s = time.monotonic() - heard_s
-        if said.measured_unix_s is not None:
-            travelled_s = time.time() - age_s - said.measured_unix_s
+        if received.measured_unix_s is not None:
+            travelled_s = time.time() - age_s - received.measured_unix_s
             age_s = travelled_s if travelled_s < -AHEAD_S else age_s + max(travelled_s, 0.0)
-        return Pose(said.x_m, said.y_m, said.heading_rad, said.error_m, age_s=age_s)
+        return Pose(received.x_m, received.y_m, received.heading_rad, received.error_m, age_s=age_s)
 
     def planned_path(self) -> Sequence[Point]:
         """The last path, unless it is too old.
 
         Raises:
-            ValueError: the program has said a path that is none.
+            ValueError: the program has published an invalid path.
         """
         if wrong := self._wrong.pop("path", ""):
             self._path = None
@@ -163,91 +164,99 @@ class ZenohDriver(Driver):
         return path[0].way if path is not None and time.monotonic() <= path[1] + PATH_S else ()
 
     def advise(self, advice: Advice) -> None:
-        """Say ``advice``."""
-        self._say("advice", BodyAdvice(**{field: getattr(advice, field) for field in BodyAdvice.__struct_fields__}))
+        """Publish ``advice``."""
+        self._publish("advice", BodyAdvice(**{field: getattr(advice, field) for field in BodyAdvice.__struct_fields__}))
 
     def ranges(self) -> Sequence[Ranged]:
-        """Ranges that have been said since the last call, from where the body is.
+        """The ranges that have arrived since the last call, with the body's position as their anchor.
 
         Raises:
-            ValueError: the program has said a range that is none, or another one has said a pose.
+            ValueError: the program has published an invalid range, or another program has published a pose.
         """
         if wrong := self._wrong.pop("range", "") or (self._pose is not None and self._wrong.pop("pose", "")):
             raise ValueError(wrong)
         if self._pose is None:
             return ()
         anchor = (self._pose[0].x_m, self._pose[0].y_m)
-        said = [self._ranges.popleft() for _ in range(len(self._ranges))]
-        return [Ranged(anchor, one.range_m, one.bound_m, one.to) for one in said]
+        received = [self._ranges.popleft() for _ in range(len(self._ranges))]
+        return [Ranged(anchor, one.range_m, one.bound_m, one.to) for one in received]
 
     def link_qualities(self) -> dict[str, float]:
-        """What the program has said of each link within the last half second.
+        """The delivery ratio of each link that the program has reported within the last half second.
 
         Raises:
-            ValueError: the program has said a link that is none.
+            ValueError: the program has published an invalid link.
         """
         if wrong := self._wrong.pop("link", ""):
             raise ValueError(wrong)
         since_s = time.monotonic() - SILENT_S
-        return {peer: link.delivery for peer, (link, said_s) in self._links.items() if said_s >= since_s}
+        return {peer: link.delivery for peer, (link, received_s) in self._links.items() if received_s >= since_s}
 
     def signal_strengths(self) -> dict[str, float]:
-        """The signals that the program has given with these links, dBm."""
-        links = (link for link, said_s in self._links.values() if said_s >= time.monotonic() - SILENT_S)
+        """The signal strength of each link that the program has reported within the last half second, dBm."""
+        links = (link for link, received_s in self._links.values() if received_s >= time.monotonic() - SILENT_S)
         return {link.to: link.signal_dbm for link in links if link.signal_dbm is not None}
 
     def laser_scan(self) -> Scan | None:
-        """The newest scan that has been said since the last call.
+        """The newest scan that has arrived since the last call.
 
         Raises:
-            ValueError: the program has said a scan that is none.
+            ValueError: the program has published an invalid scan.
         """
         if wrong := self._wrong.pop("scan", ""):
             raise ValueError(wrong)
         if not self._scans:
             return None
-        said, heard_s = self._scans.pop()
-        ranges_m = [math.inf if range_m is None else range_m for range_m in said.ranges_m]
-        sweep = tuple(Pose(*place) for place in said.sweep)
-        age_s = None if said.age_s is None else said.age_s + time.monotonic() - heard_s
-        pose = Pose(said.x_m, said.y_m, said.heading_rad)
-        return Scan(pose, said.first_rad, said.step_rad, ranges_m, sweep, age_s, said.hides_failures)
+        received, heard_s = self._scans.pop()
+        ranges_m = [math.inf if range_m is None else range_m for range_m in received.ranges_m]
+        sweep = tuple(Pose(*place) for place in received.sweep)
+        age_s = None if received.age_s is None else received.age_s + time.monotonic() - heard_s
+        pose = Pose(received.x_m, received.y_m, received.heading_rad)
+        return Scan(
+            pose=pose,
+            first_rad=received.first_rad,
+            step_rad=received.step_rad,
+            ranges_m=ranges_m,
+            sweep=sweep,
+            age_s=age_s,
+            hides_failures=received.hides_failures,
+        )
 
     def battery(self) -> Battery | None:
-        """The battery, if the program has said it since the last call.
+        """The battery's state, if the program has published it since the last call.
 
         Raises:
-            ValueError: the program has said a battery that is none.
+            ValueError: the program has published an invalid battery state.
         """
         if wrong := self._wrong.pop("battery", ""):
             raise ValueError(wrong)
         if not self._batteries:
             return None
-        said = self._batteries.pop()
-        return Battery(said.charge, said.endurance_s, said.charging)
+        received = self._batteries.pop()
+        return Battery(received.charge, received.endurance_s, received.charging)
 
     def air_pressure(self) -> float | None:
-        """The pressure, if the program has said it since the last call.
+        """The pressure, if the program has published it since the last call.
 
         Raises:
-            ValueError: the program has said a pressure that is none.
+            ValueError: the program has published an invalid pressure.
         """
         if wrong := self._wrong.pop("pressure", ""):
             raise ValueError(wrong)
         return self._pressures.pop().pressure_pa if self._pressures else None
 
     def set_storey(self, name: str, stairs_to: str) -> None:
-        """Say ``storey``."""
-        self._say_storey(BodyStorey(storey=name, stairs_to=stairs_to))
+        """Publish ``storey``."""
+        self._publish_storey(BodyStorey(storey=name, stairs_to=stairs_to))
 
     def drive(self, way: Sequence[Point], speed_m_s: float, valid_for_s: float) -> None:
-        """Say ``waypoints``."""
+        """Publish ``waypoints``."""
         self._number += 1
         waypoints = BodyWaypoints(number=self._number, way=tuple(way), speed_m_s=speed_m_s, valid_for_s=valid_for_s)
-        self._say("waypoints", waypoints)
+        self._publish("waypoints", waypoints)
 
     def set_velocity(self, speed_m_s: float, turning_rad_s: float, valid_for_s: float) -> None:
-        """Say ``velocity``."""
+        """Publish ``velocity``."""
         self._number += 1
         velocity = BodyVelocity(
             number=self._number,
@@ -255,15 +264,15 @@ class ZenohDriver(Driver):
             turning_rad_s=float(turning_rad_s),
             valid_for_s=float(valid_for_s),
         )
-        self._say("velocity", velocity)
+        self._publish("velocity", velocity)
 
     def stop(self) -> None:
-        """Say ``stop``."""
+        """Publish ``stop``."""
         self._number += 1
-        self._say("stop", BodyStop(number=self._number))
+        self._publish("stop", BodyStop(number=self._number))
 
     def blocked(self) -> str:
-        """What the program says with the pose."""
+        """The field ``blocked`` of the program's last pose."""
         return "" if self._pose is None else self._pose[0].blocked
 
     def caveat(self) -> str:
@@ -271,14 +280,14 @@ class ZenohDriver(Driver):
         return "" if self._pose is None else self._wrong.pop("pose", "")
 
     def close(self) -> None:
-        """Leave the program alone."""
+        """Close the session with the program."""
         self._session.close()
 
-    def _say_storey(self, storey: BodyStorey) -> None:
+    def _publish_storey(self, storey: BodyStorey) -> None:
         self._storey = storey, time.monotonic()
-        self._say("storey", storey)
+        self._publish("storey", storey)
 
-    def _say(self, kind: str, message: BodyMessage) -> None:
+    def _publish(self, kind: str, message: BodyMessage) -> None:
         key = body_key(self._name, kind)
         payload = msgspec.json.encode(message)
         seal = None if self._identity is None else self._identity.seal(key, payload)
@@ -290,7 +299,7 @@ class ZenohDriver(Driver):
 
         now_s = time.monotonic()
         if self._pose is None:
-            self._wrong.pop("pose", None)  # it has found out
+            self._wrong.pop("pose", None)  # the first valid pose ends the fault
         else:
             kept, kept_s = self._pose
             if is_overtaken(pose.measured_unix_s or math.inf, now_s, kept.measured_unix_s or -math.inf, kept_s):
@@ -323,11 +332,11 @@ class ZenohDriver(Driver):
         link = self._read(sample, "link", BodyLink)
         now_s = time.monotonic()
         if link is not None:
-            fresh = {peer: said for peer, said in self._links.items() if said[1] >= now_s - SILENT_S}
+            fresh = {peer: received for peer, received in self._links.items() if received[1] >= now_s - SILENT_S}
             self._links = fresh | {link.to: (link, now_s)}  # replaced whole, as another thread reads it
 
     def _read(self, sample: Any, kind: str, form: type[Any]) -> Any:
-        """The message, in a thread of zenoh; None if it is none."""
+        """Decode a message, in a thread of zenoh. Return None if it is refused or invalid."""
         payload = sample.payload.to_bytes()
         if self._identity is not None:
             seal = None if sample.attachment is None else sample.attachment.to_bytes()
