@@ -1,4 +1,4 @@
-"""How does an estimator of a user's own locate the person for the team?
+"""The interface and the runner for a user's own estimator, which locates the person for the team.
 
 Start with :mod:`agents.estimators.estimator`. All that such an estimator needs can be imported from here.
 """

@@ -17,7 +17,7 @@ from planning.environment.certain_sight import pulled_inside
 from protocol.messages import EstimatorReport, Point
 
 LEAST_RADIUS_M: Final = 0.1
-"""The region of an answer includes a disc of this radius around its position, so that it is never empty."""
+"""Radius of the disc around an answer's position that its region always includes, so that it is never empty."""
 
 SPREAD: Final = 0.4
 """The standard deviation of the particles, as a share of the radius that holds 95 % of a normal distribution."""
@@ -27,9 +27,9 @@ class Answer(NamedTuple):
     """One answer of an estimator, moved onto the floor."""
 
     report: EstimatorReport
-    """As the team publishes it."""
+    """The answer as the team publishes it."""
     region: TargetSet
-    """Its centre is the position on the floor that is nearest to the answer's."""
+    """The answer's region. Its centre is the position on the floor that is nearest to the answer's position."""
     places: Floats
     """(n, 2), metres: particles around that centre."""
 
@@ -39,7 +39,7 @@ class Answer(NamedTuple):
 
 
 def place_answer(report: EstimatorReport, floor: Environment, time_s: float) -> Answer:
-    """The answer of a mission time. Its position and its region are cut to the floor."""
+    """Return the answer for a mission time, with its position and its region clipped to the floor."""
     x, y = pulled_inside(floor, [report.position])[0].tolist()
     shape: shapely.Geometry = shapely.Point(x, y).buffer(LEAST_RADIUS_M, quad_segs=2)
     if (stated := region_of(report)) is not None:

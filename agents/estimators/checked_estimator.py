@@ -26,13 +26,13 @@ from agents.plug_ins import EstimatorChoice, is_users
 from protocol.messages import EstimatorReport, Point
 
 PATIENCE_S: Final = 5.0
-"""An estimator hangs if one call takes longer than this, by the real clock."""
+"""Real time after which one call of an estimator counts as hanging."""
 
 FIRST_PATIENCE_S: Final = 20.0
-"""The same limit until the first answer, because the estimator may have to load or compile something."""
+"""The time limit of a call until the first answer. It is longer, as the estimator may have to load or compile."""
 
 FARTHEST_M: Final = 1e5
-"""No coordinate or radius is greater. A filter that gives one has diverged."""
+"""Greatest valid coordinate or radius. A filter that gives a greater one has diverged."""
 
 
 class FailedEstimator(ValueError):
@@ -44,7 +44,7 @@ class CheckedEstimator:
 
     Args:
         choice: names the class.
-        site: what the class is built from, at the first call.
+        site: the site from which the class is built, at the first call.
     """
 
     def __init__(self, choice: EstimatorChoice, site: RangingSite) -> None:
@@ -57,7 +57,7 @@ class CheckedEstimator:
         self._estimator: Estimator | None = None
         self._has_answered = False
         self.is_given_up = False
-        """Whether it has hung, or could not be built. It must not be called again."""
+        """Whether the estimator has hung, or could not be built. It must not be called again."""
 
     def update(self, ranges: Sequence[Range], time_s: float) -> EstimatorReport | None:
         """The answer to :meth:`Estimator.update` as the team publishes it; None if the estimator has none.

@@ -19,7 +19,7 @@ class EllipsoidEstimator:
         self._time_s = 0.0
 
     def update(self, ranges: Sequence[Range], time_s: float) -> PositionEstimate | None:
-        """As :meth:`Estimator.update`."""
+        """Fuse the ranges, and return the feasible set at ``time_s``; None before the first range, or if empty."""
         for measured in ranges:
             self._predict(measured.time_s)
 

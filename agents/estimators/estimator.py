@@ -1,4 +1,4 @@
-"""The seam to an estimator: it is given the team's ranges to one person, and answers where that person is.
+"""The interface to an estimator: it is given the team's ranges to one person, and answers where that person is.
 
 The leader plans and advises by the answer. The guard and the watch for a lying person never read it, so the guard's
 promises hold whatever it says. Positions are metres in the map frame, and times are seconds of mission time.
@@ -25,7 +25,7 @@ class Range(NamedTuple):
     time_s: float
     """The mission time of the measurement."""
     anchor: Point
-    """Where that radio was, by its own pose: (x, y) in metres, in the map frame."""
+    """The radio's position by its own pose: (x, y) in metres, in the map frame."""
     range_m: float
     """The measured distance."""
     bound_m: float
@@ -41,7 +41,7 @@ class RangingSite:
     speed_m_s: float
     """The person's greatest speed."""
     longer_m: float = 0.0
-    """By how much more than its bound a range in sight may read too long. It is 0 unless the person wears a tag."""
+    """Length by which a range in sight may read too long, beyond its bound. It is 0 unless the person wears a tag."""
     through_walls: bool = False
     """Whether the radios are known to range through walls. Such a range may read too long by any amount."""
     seed: int = 0
@@ -55,7 +55,7 @@ class PositionEstimate:
     position: ArrayLike
     """The likeliest position: (x, y) in metres, in the map frame. It may lie in a wall."""
     radius_m: float | None = None
-    """The person is within this distance of the position, about 95 times in 100."""
+    """The distance from the position within which the person is, about 95 times in 100."""
     region: shapely.Geometry | None = None
     """A shapely polygon or multipolygon in which the person is, in metres in the map frame."""
 

@@ -25,7 +25,7 @@ def check_estimator(choice: EstimatorChoice) -> type[Any]:
     """Return the class of an estimator if it can be built from a site and its options.
 
     Raises:
-        UnfitPlugIn: it cannot be loaded, or takes something else.
+        UnfitPlugIn: the class cannot be loaded, or takes other arguments.
     """
     estimator = load_estimator(choice)
     SOCKET.check_options(estimator, choice.options)
@@ -33,7 +33,7 @@ def check_estimator(choice: EstimatorChoice) -> type[Any]:
 
 
 def describe_site(briefing: Briefing, person: Person, floor: Environment) -> RangingSite:
-    """What the estimator of a person is told, given the team's briefing and floor plan."""
+    """Return the site for a person's estimator, from the team's briefing and floor plan."""
     return RangingSite(
         environment=floor,
         speed_m_s=person.speed_m_s,

@@ -29,16 +29,16 @@ LOCATING: Final = "locating"
 """The name of the job beside the control loop."""
 
 FRESH_S: Final = 1.5
-"""An older answer is neither used nor published. The built-in track then takes its place."""
+"""Greatest age of an answer that is used and published. After that, the built-in track takes its place."""
 
 SLOW_S: Final = 1.0
-"""An answer that takes longer leaves too little of :data:`FRESH_S`, and counts as a failure."""
+"""Delay above which an answer counts as a failure, because it leaves too little of :data:`FRESH_S`."""
 
 VELOCITY_S: Final = 1.0
-"""The person's velocity is the change of the answers' position over this time."""
+"""Time over which the change of the answers' position gives the person's velocity."""
 
 FAILED_S: Final = 10.0
-"""An estimator counts as failing for this long after its last failure."""
+"""Time after its last failure for which an estimator counts as failing."""
 
 
 class PluggedTracker:
@@ -46,8 +46,8 @@ class PluggedTracker:
 
     Args:
         choice: names the estimator.
-        site: what the estimator is built from.
-        built_in: stands in while the estimator has no answer, and knows who ranges the person, and whether they stand.
+        site: the site from which the estimator is built.
+        built_in: is used while the estimator has no answer. It also knows who ranges the person, and if they stand.
         estimate: has the team's ranges to the person.
         floor: returns the floor on which the person can be, by the present map.
         is_needed: says whether this peer plans or reports.
@@ -81,7 +81,7 @@ class PluggedTracker:
         self._answers: deque[Answer] = deque()
         """The answers of the last :data:`VELOCITY_S` and the one before, the oldest first."""
         self._track: ParticleTrack | None = None
-        """The track of the last of them."""
+        """The track of the latest answer."""
         self._failure = ""
         self._failed_s = -math.inf
 
@@ -112,7 +112,7 @@ class PluggedTracker:
         return self._failure if self._estimator.is_given_up or now_s < self._failed_s + FAILED_S else ""
 
     def goal(self) -> None:
-        """Nothing: the person announces no goal."""
+        """Return None, because the person announces no goal."""
 
     def glance(self, now_s: float) -> Glance | None:
         """As :meth:`RangedTracker.glance`, at the position of the answer."""
@@ -174,6 +174,6 @@ class PluggedTracker:
 
 
 def _locate(estimator: CheckedEstimator, ranges: Sequence[Range], floor: Environment, time_s: float) -> Answer | None:
-    """The job: one call of the estimator."""
+    """Call the estimator once, and move its answer onto the floor. This is the job beside the control loop."""
     report = estimator.update(ranges, time_s)
     return None if report is None else place_answer(report, floor, time_s)

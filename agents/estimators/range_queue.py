@@ -13,7 +13,7 @@ PERIOD_S: Final = 0.25
 """The time between two calls of an estimator."""
 
 REMEMBERED_S: Final = 60.0
-"""An older range is forgotten and ignored. The team keeps none for that long."""
+"""Age at which a range is forgotten and ignored. The team keeps no range for that long."""
 
 
 class RangeQueue:
@@ -41,5 +41,5 @@ class RangeQueue:
 
 def read_range(logged: TimedRange) -> Range:
     """A range of the team's log, as an estimator gets it."""
-    said = range_to_wire(logged)
-    return Range(said.owner, said.time_s, said.anchor, said.range_m, said.bound_m)
+    wire = range_to_wire(logged)
+    return Range(wire.owner, wire.time_s, wire.anchor, wire.range_m, wire.bound_m)

@@ -11,17 +11,17 @@ from planning.arrays import Floats, Ints
 from protocol.messages import Point
 
 MOST_CORNERS: Final = 200
-"""An outline has at most this many corners."""
+"""Greatest number of corners of an outline."""
 
 FINEST_M: Final = 0.005
 """The first tolerance with which a region is simplified."""
 
 INTRICATE_CORNERS: Final = 1000
-"""A region that keeps more corners at that tolerance is first covered with convex pieces. To widen such a region
-itself, such as the discs around a cloud of particles, would take seconds."""
+"""Number of corners, at the finest tolerance, above which a region is first covered with convex pieces. Widening such a
+region directly, such as the discs around a cloud of particles, would take seconds."""
 
 MOST_PIECES: Final = 100
-"""The greatest number of those pieces."""
+"""The greatest number of convex pieces in a cover."""
 
 
 def find_outline(region: shapely.Geometry) -> tuple[tuple[Point, ...], ...]:
