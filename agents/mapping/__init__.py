@@ -1,1 +1,4 @@
-"""How does the team correct its map? Start with :mod:`agents.mapping.team_map` (docs/reference/mapping.md)."""
+"""The components with which the team corrects its map during a mission (docs/reference/mapping.md).
+
+Start with :mod:`agents.mapping.team_map`.
+"""

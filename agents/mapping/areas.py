@@ -1,4 +1,4 @@
-"""The areas of messages as shapes, and the floor that they make of a plan."""
+"""Converts the map areas of messages into shapes, and applies them to a floor plan."""
 
 from __future__ import annotations
 
@@ -19,22 +19,22 @@ ADDS_FLOOR: Final = frozenset({"floor", "opened"})
 STOPS_SIGHT: Final = frozenset({"obstacle", "closed"})
 STOPS_ONLY_WHEELS: Final = frozenset({"thin", "blocked"})
 STOPS_WHEELS: Final = STOPS_SIGHT | STOPS_ONLY_WHEELS
-"""Kinds of areas."""
+"""The four sets above group the kinds of areas by their effect on the floor."""
 
 
 @lru_cache(maxsize=4096)
 def shape_of(area: MapArea) -> BaseGeometry:
-    """The valid shape of an area, metres, map frame. It is shared, so nobody may prepare it."""
+    """Return an area's valid shape, metres, map frame. It is shared, so never pass it to ``shapely.prepare``."""
     return shapely.make_valid(shapely.Polygon(area.outline, area.holes), method="structure", keep_collapsed=False)
 
 
 def shapes_of(areas: Iterable[MapArea], kinds: Collection[str]) -> tuple[BaseGeometry, ...]:
-    """The shapes of those areas that are of some kinds."""
+    """Return the shapes of the areas whose kind is in ``kinds``."""
     return tuple(shape_of(area) for area in areas if area.kind in kinds)
 
 
 def area_of(kind: AreaKind, polygon: shapely.Polygon, since_s: float = 0.0) -> MapArea:
-    """The area of a polygon, in whole millimetres."""
+    """Return a polygon as a map area, rounded to whole millimetres."""
     outline, *holes = (_ring(ring) for ring in shapely.get_rings(polygon))
     return MapArea(kind=kind, outline=outline, holes=tuple(holes), since_s=round(since_s, 3))
 

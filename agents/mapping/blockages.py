@@ -1,4 +1,4 @@
-"""What the map learns without scanners: from robots that were blocked, and from links that carry nothing."""
+"""Corrects the map without scanners: from robots that were blocked, and from links that carry nothing."""
 
 from __future__ import annotations
 
@@ -17,22 +17,23 @@ from planning.world.world import World
 from protocol.messages import MapArea, Point
 
 LASTS_S: Final = 120.0
-"""Nobody sees such an obstacle go. So it leaves the map after this time, and a robot may try again."""
+"""Time after which a guessed obstacle leaves the map, so that a robot may try again. No sensor sees it go."""
 
 DEEP_M: Final = 0.2
 WIDE_M: Final = 0.6
-"""The guessed size of such an obstacle: its depth along the robot's path, and its width."""
+"""The guessed size of an obstacle that has blocked a robot: its depth along the robot's path, and its width."""
 
 DOOR_M: Final = 2.2
-"""In a passage no wider than this, the obstacle is taken for a shut door and fills the whole width."""
+"""Greatest width of a passage in which the obstacle is taken for a shut door, and fills the whole width."""
 
 
 def blocked_area(robot: RobotTraits, world: World, position: Point, velocity: Point, now_s: float) -> MapArea | None:
-    """What has stopped a robot that wanted to drive on at a velocity; None if the map has something there already."""
+    """Return the guessed obstacle that has stopped a robot with this velocity; None if the map already has one."""
     floor = (world.drivable or world.free).polygon
     speed_m_s = math.hypot(*velocity)
     if speed_m_s == 0.0 or not floor.contains(shapely.Point(position).buffer(robot.radius_m + robot.pose_error_m)):
         return None
+
     ahead = np.array(velocity) / speed_m_s
     aside = np.array([-ahead[1], ahead[0]])
     # The robot has to remain near enough to free space to be planned for.
@@ -43,6 +44,7 @@ def blocked_area(robot: RobotTraits, world: World, position: Point, velocity: Po
     passage = next((part for part in across if part.dwithin(shapely.Point(middle), 1e-6)), None)
     if passage is None:
         return None
+
     if passage.length > DOOR_M:
         passage = shapely.LineString(
             [middle - 0.5 * (WIDE_M - DEEP_M) * aside, middle + 0.5 * (WIDE_M - DEEP_M) * aside]
@@ -51,7 +53,7 @@ def blocked_area(robot: RobotTraits, world: World, position: Point, velocity: Po
 
 
 def age_blockages(areas: Iterable[MapArea], dead: Sequence[tuple[Point, Point]], now_s: float) -> MapNews:
-    """The blockages that have run out, and those that a dead link passes, which therefore stop sight, too."""
+    """Return the changes to the blockages: expired ones go, and those across a dead link now stop sight too."""
     guessed = [area for area in areas if area.since_s and area.kind in ("blocked", "obstacle")]
     over = [area for area in guessed if now_s > area.since_s + LASTS_S]
     opaque = [

@@ -1,4 +1,4 @@
-"""The areas that the operators' orders close. The ledger decides that, and revisions of the map only repeat it."""
+"""The areas that the operators' orders close. The ledger is the authority, and the map's revisions only repeat it."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def closed_areas(ledger: Ledger) -> tuple[MapArea, ...]:
 
 
 def with_own_areas(revision: MapCorrections, closed: Sequence[MapArea], own: Iterable[MapArea] = ()) -> MapCorrections:
-    """A revision with exactly these closed areas, and with further areas of any kind. It keeps its number."""
+    """Return a revision with exactly these closed areas, and with further areas of any kind. It keeps its number."""
     kept = [area for area in revision.areas if area.kind != "closed" or area in closed]
     areas = (*kept, *(area for area in (*closed, *own) if area not in kept))
     return revision if areas == revision.areas else structs.replace(revision, areas=areas)
@@ -46,7 +46,7 @@ def is_blocked(order: OperatorOrder, corrections: MapCorrections) -> bool:
 
 
 def object_to_closing(atlas: Atlas, corrections: MapCorrections, order: OperatorOrder) -> str:
-    """Why no tables can be built of a map with the area of a ``close``; empty if they can. A job calls this."""
+    """Return why the map's tables cannot be built with the area of a ``close``; else empty. A job calls this."""
     areas = (*corrections.areas, area_of("closed", shapely.Polygon(order.area)))
     fault = object_to_tables(atlas.tables(structs.replace(corrections, areas=areas)))
     return fault and f"the order cannot be carried out, because then {fault}"

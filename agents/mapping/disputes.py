@@ -1,8 +1,8 @@
 """Keeps one robot's wrong scans from walling the team in.
 
-A robot that reports a thing again after others have seen through it is *refuted*, unless as many others see the thing,
-too. After that has happened twice in a tile, its hits there do not count for a while. After it has in several tiles,
-none of its hits do. It still stops for what it sees itself.
+A robot is *refuted* if it reports an obstacle again after other robots have seen through it, unless as many others see
+the obstacle too. After two refutations in a tile, its hits there do not count for a while. After that has happened in
+several tiles, none of its hits count. The robot still stops for what it sees itself.
 """
 
 from __future__ import annotations
@@ -18,12 +18,16 @@ from planning.mapping.raster import FREE, OCCUPIED, UNKNOWN, Index
 from planning.mapping.things import LEAST_CELLS
 
 REMEMBERED_S: Final = 15.0
-"""Older reports refute nobody."""
+"""Greatest age of a report that can refute a robot."""
 
 MUTED_S: Final = 60.0
+"""Time for which a refuted robot's hits do not count."""
+
 REFUTATIONS: Final = 2
+"""Number of refutations in a tile after which a robot's hits there do not count."""
+
 MOST_TILES: Final = 3
-"""For how long a robot's hits do not count, after how many refutations in a tile, and after how many such tiles."""
+"""Number of muted tiles after which none of a robot's hits count."""
 
 
 class _Report(NamedTuple):
@@ -37,7 +41,7 @@ class Disputes:
     def __init__(self) -> None:
         self._reports: dict[Index, dict[str, _Report]] = {}
         self._refuted: dict[str, dict[Index, tuple[int, float]]] = {}
-        """Robot → tile → how often it was refuted there, and when last."""
+        """Robot → tile → the number of its refutations there, and the time of the last one."""
         self._tidied_s = -math.inf
 
     def is_distrusted(self, robot: str, now_s: float) -> bool:
@@ -45,7 +49,7 @@ class Disputes:
         return sum(self._is_muted(robot, index, now_s) for index in self._refuted.get(robot, ())) >= MOST_TILES
 
     def weigh(self, robot: str, index: Index, cells: Int8s, now_s: float) -> Int8s:
-        """What counts of a robot's report of a tile."""
+        """Note a robot's report of a tile, and return its cells without the hits that do not count."""
         self._tidy(now_s)
         reports = self._reports.setdefault(index, {})
         before = reports.pop(robot, None)

@@ -1,7 +1,7 @@
 """Tells which hits of a scan are teammates, people or the base station. They do not belong in the map.
 
-The person is also worth finding for its own sake. A range has no direction, and a scan does not tell people apart. But
-the one body that stands at the range just measured is the person, and that places them across a corridor.
+Finding the person in a scan is also useful by itself. A range has no direction, and a scan does not tell people apart.
+But the one body that stands at the range just measured is the person, and that locates them across a corridor.
 """
 
 from __future__ import annotations
@@ -31,30 +31,30 @@ from protocol.messages import Point
 from protocol.messages.envelope import TRAFFIC
 
 SCATTER_M: Final = 0.2
-"""Error of a hit, and what a robot rolls on when it says that it stands."""
+"""The error of a hit, plus the distance that a robot still rolls when it reports that it stands."""
 
 OLD_S: Final = 0.2
-"""Age of a teammate's report and of a scan, together."""
+"""The assumed age of a teammate's report plus the age of a scan."""
 
 FIXED_M: Final = 0.5
 """Radius around the base station and a router in which hits are their casings."""
 
 SURE_M: Final = 0.7
-"""If a person is located within this radius, all hits near them are taken for the person."""
+"""Greatest radius of a person's estimate for which all hits near it are taken for the person."""
 
 WIDEST_M: Final = 0.75
-"""If a person is located less well, only runs of hits no wider than this are taken for the person."""
+"""Greatest width of a run of hits that is taken for the person, if their estimate is wider than ``SURE_M``."""
 
 STEP_M: Final = 0.2
-"""A gap of more than this between neighbouring hits begins a new run."""
+"""Gap between neighbouring hits above which a new run begins."""
 
 LEGS_M: Final = 0.45
-"""A run of hits that is no wider may be a leg, or two side by side."""
+"""Greatest width of a run of hits that may be a leg, or two legs side by side."""
 
 PAUSE_S: Final = 2.0
-"""A walker who has stood for longer enters the map, so that robots plan their paths around them."""
+"""Time after which a walker who stands enters the map, so that robots plan their paths around them."""
 
-SILENT_S: Final = 2.0
+TAG_SILENCE_S: Final = 2.0
 """Time for which a worn tag may miss its answers in full sight. Its wearer must not enter the map meanwhile."""
 
 KIT_STARTS_S: Final = 10.0
@@ -62,7 +62,7 @@ KIT_STARTS_S: Final = 10.0
 
 FRESH_S: Final = 0.35
 FARTHEST_M: Final = 7.0
-"""An older or longer range finds nobody."""
+"""The greatest age (``FRESH_S``) and length (``FARTHEST_M``) of a range by which the person is found in a scan."""
 
 
 class LocatedPerson(NamedTuple):
@@ -81,10 +81,10 @@ class KnownBodies:
 
     Args:
         team: has the robots' sizes and starts.
-        rates: say how long a robot drives on that falls silent.
+        rates: say how long a robot drives on after it falls silent.
         radio: has the routers.
-        name: of this robot.
-        reports: latest reports of the others.
+        name: this robot's name.
+        reports: the latest reports of the other peers.
         persons: the whole crew.
     """
 
@@ -105,17 +105,21 @@ class KnownBodies:
         self._starts = {robot: team.starts[robot] for robot in team.robots if robot != name}
         self.names = [*self._starts]
         self.radii_m = np.array([team.robots[robot].radius_m for robot in self._starts])
-        """(t,) each: of the bodies within the discs of :meth:`teammates`."""
+        """``names`` and ``radii_m`` (t,) describe the robots in the discs of :meth:`teammates`, in the same order."""
         self._begun_s = math.inf
         self._fixed = [(x, y, x, y, FIXED_M) for x, y in (team.base_position, *radio.routers.values())]
 
     def teammates(self, now_s: float) -> Floats:
-        """Discs (t, 5), metres, that contain the other robots, as capsules. A far one reports seldom, and gets more."""
+        """Return discs that contain the other robots, as capsules (t, 5), metres.
+
+        A distant robot reports seldom, so its disc is larger.
+        """
         robot = self._robot
         discs = []
         for name, start in self._starts.items():
             state = self._reports.last_state(name)
-            driven_m = OLD_S * robot.speed_m_s * (state is not None and state.velocity != (0.0, 0.0))
+            is_moving = state is not None and state.velocity != (0.0, 0.0)
+            driven_m = OLD_S * robot.speed_m_s if is_moving else 0.0
             if driven_m and self._reports.state(name) is None:  # it has driven on until its command ran out
                 driven_m += self._patience_s * robot.speed_m_s + robot.braking_m
             elif driven_m and self._is_relayed:
@@ -145,12 +149,12 @@ class KnownBodies:
         return np.asarray((widths_m <= LEGS_M)[runs] & (now_s <= self._begun_s + KIT_STARTS_S))
 
     def find_person(self, origin: Point, hits: Floats, now_s: float) -> Point | None:
-        """The person's centre; None unless exactly one body is at the range that this robot has just measured.
+        """Return the person's centre; None unless exactly one body is at the range that this robot has just measured.
 
         Among several persons, this method looks for the nearest.
 
         Args:
-            origin: of the rays; metres, map frame.
+            origin: the origin of the rays; metres, map frame.
             hits: (m, 2) in the order of their rays, without those that the map or the team explain.
             now_s: the present time.
         """
@@ -160,12 +164,14 @@ class KnownBodies:
         own, person = min(fresh, key=lambda one: one[0].range_m)
         if own.range_m > FARTHEST_M:
             return None
+
         runs, widths_m = find_runs(hits, STEP_M)
         radius_m = person.radius_m
         counts = np.bincount(runs)
         arms = np.column_stack([np.bincount(runs, hits[:, axis]) for axis in (0, 1)]) / counts[:, None] - origin
         # The hits on a disc lie, on average, this far before its centre.
         centres = origin + arms * (1.0 + 0.25 * np.pi * radius_m / np.maximum(np.hypot(*arms.T), radius_m))[:, None]
+
         fits = np.abs(np.hypot(*(centres - own.anchor).T) - own.range_m) <= _slack_m(person, own, now_s)
         found = centres[fits & (counts > 1) & (widths_m <= WIDEST_M)]
         if not len(found) or np.ptp(found, axis=0).max() > WIDEST_M:  # two legs are one body
@@ -175,13 +181,13 @@ class KnownBodies:
 
 
 def on_walkers(origin: Point, hits: Floats, on_open_floor: Bools, movers: Sequence[Mover]) -> Bools:
-    """Which hits may be on somebody who walks: (m,) bool. A foot rests long enough in each step to pass for a thing.
+    """Return which hits may be on a walker: (m,) bool. In each step a foot rests long enough to pass for an obstacle.
 
     Args:
-        origin: of the rays; metres, map frame.
+        origin: the origin of the rays; metres, map frame.
         hits: (m, 2) in the order of their rays.
-        on_open_floor: (m,): which of them the map does not explain.
-        movers: as they are after this scan. Nobody is followed far away, so whatever is slim there counts as legs.
+        on_open_floor: (m,): which hits the map does not explain.
+        movers: the tracked movers after this scan. None is tracked far away, so anything slim there counts as legs.
     """
     if not on_open_floor.any():
         return on_open_floor
@@ -196,10 +202,11 @@ def on_walkers(origin: Point, hits: Floats, on_open_floor: Bools, movers: Sequen
 def _on_person(located: LocatedPerson, hits: Floats, now_s: float, around: Unfolding | None) -> Bools:
     person = located.person
     known = located.source.where(now_s)
-    is_gone = located.source.is_out_of_sight(now_s - SILENT_S * located.wears_tag)
+    is_gone = located.source.is_out_of_sight(now_s - TAG_SILENCE_S * located.wears_tag)
     circle = None if known is None or is_gone else known[0].circle
     if known is None or circle is None or not len(hits):
         return np.zeros(len(hits), dtype=np.bool_)
+
     centre, radius_m = circle
     if around is not None:
         centre = tuple(around.met(np.array([(*centre, *centre, radius_m)]), REACH_M)[0, :2])
@@ -207,6 +214,7 @@ def _on_person(located: LocatedPerson, hits: Floats, now_s: float, around: Unfol
     beyond_m = np.hypot(*(hits - centre).T) - (radius_m + walked_m + person.radius_m + 0.1)
     if located.may_lie(now_s):  # mapped as an obstacle, the body would push the set off the person
         return np.asarray(beyond_m <= BODY_M)
+
     runs, widths_m = find_runs(hits, STEP_M)
     strides_m = max(0.5 * STRIDE_M - person.radius_m, 0.0) * (widths_m <= LEGS_M)[runs]  # legs swing out of the disc
     near: Bools = beyond_m <= strides_m
@@ -222,5 +230,5 @@ def _fresh_range(located: LocatedPerson, now_s: float) -> TimedRange | None:
 
 
 def _slack_m(person: Person, own: TimedRange, now_s: float) -> float:
-    """By how much the person's distance from the anchor of a range may differ from it by now."""
+    """Return by how much the person's present distance from a range's anchor may differ from that range."""
     return float(np.max(own.bound_m)) + person.speed_m_s * (now_s - own.time_s)

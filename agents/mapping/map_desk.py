@@ -15,12 +15,12 @@ from protocol.orders.subjects import AREAS
 
 
 class MapDesk:
-    """The desk of one term. An order is *done* when a majority of voters has a revision with it.
+    """Handles the area orders of one term. An order is *done* when a majority of voters has a revision with it.
 
     Args:
         book: has the orders.
-        voters: of the team.
-        leader: of the term.
+        voters: the team's voters.
+        leader: the name of the term's leader.
     """
 
     def __init__(self, book: OrderBook, voters: Roster, leader: str) -> None:
@@ -28,25 +28,28 @@ class MapDesk:
         self._voters = voters
         self._leader = leader
         self._at_hand: list[LedgerEntry] = []
-        """The orders of the last :meth:`news`."""
+        """The orders that the last call of :meth:`news` has covered."""
         self._awaited: dict[LedgerEntry, MapRevision] = {}
         """Orders that are not done yet, each with the revision that has it."""
         self._seen: object = None
         """The ledger and the revision for which there is no news, or whose news was refused."""
 
     def news(self, revised: MapCorrections) -> MapNews | None:
-        """What the orders change in a revision, with one ``open`` at most; None if they change nothing."""
+        """Return the orders' changes to a revision, with at most one ``open``; None if they change nothing."""
         ledger = self._book.ledger
         if self._seen == (ledger, revised.revision):
             return None
+
         undone = [entry for entry in ledger.about(AREAS) if not entry.done and entry not in self._awaited]
         opening = next((entry for entry in undone if entry.order.what == "open"), None)
         closed = closed_areas(ledger)
         before = [area for area in revised.areas if area.kind == "closed"]
         removed = [area for area in before if area not in closed]
         added = [one for one in closed if one not in before]
+
         self._at_hand = [entry for entry in undone if entry.order.what == "close" or entry is opening]
         self._seen = ledger, revised.revision
+
         if opening is None:
             return MapNews(removed=removed, added=added) if undone or removed or added else None
         order = opening.order
@@ -59,13 +62,13 @@ class MapDesk:
         )
 
     def settle(self, revision: MapRevision) -> None:
-        """Learn which revision holds the last :meth:`news`."""
+        """Note which revision holds the changes of the last call of :meth:`news`."""
         self._awaited |= dict.fromkeys(self._at_hand, revision)
         self._seen = None
 
     @property
     def is_waiting(self) -> bool:
-        """Whether it waits for the others to get a revision."""
+        """Whether an order waits for the other voters to get its revision."""
         return bool(self._awaited)
 
     def look(self, others: Mapping[str, MapRevision]) -> None:

@@ -1,6 +1,6 @@
-"""Makes the revisions of the map: a part of every voter, idle while another one leads.
+"""Makes the revisions of the map. Every voter has this component, but it is idle while another voter leads.
 
-The leader gathers tiles, blockages, doubts and operators' orders, and has a job make a revision of them, at most once a
+The leader gathers tiles, blockages, doubts and operators' orders. A job makes a revision of them, at most once a
 second. A new leader first waits for the latest revision that any voter has.
 """
 
@@ -44,8 +44,8 @@ QUIET_S: Final = 5.0
 """Time after a revision for which a slight change waits, unless a greater change comes. Each revision costs all peers
 new tables, and robots avoid what they scan without the map."""
 
-LOOK_S: Final = 0.1
-"""Time between two looks at what is due."""
+CHECK_PERIOD_S: Final = 0.1
+"""Time between two checks of whether a revision is due."""
 
 COLLECTS_S: Final = 0.3
 """Time for which a new leader listens to the others before its first revision."""
@@ -54,39 +54,40 @@ PATIENCE_S: Final = 3.0
 """Longest time that a new leader waits for a later revision that another peer has."""
 
 MOST_SEEN: Final = 256
-"""Tiles of one robot that enter a revision. It repeats the others."""
+"""Greatest number of one robot's tiles that enter a revision. The robot repeats the other tiles."""
 
 BLOCKED_WITHIN_M: Final = 1.0
-"""A robot that says that it is blocked farther from its reported position is not believed."""
+"""Greatest distance between a reported blockage and the robot's reported position. A farther one is ignored."""
 
 
 @dataclass
 class _Term:
-    """What a leader has gathered."""
+    """The observations that a leader has gathered in one term."""
 
     term: Term
     begun_s: float
     desk: MapDesk
     walls: list[WallCheck]
-    """One for each estimate."""
+    """One wall check for each person's estimate."""
     disputes: Disputes = field(default_factory=Disputes)
     tiles: tuple[MapRevision, Tiles] | None = None
-    """The cells behind a revision of its own."""
+    """The leader's own last revision, and the cells behind it."""
     seen: list[tuple[str, Index, Int8s]] = field(default_factory=list)
     added: dict[str, MapArea] = field(default_factory=dict)
-    """Robot → what has blocked it; under the empty name, a doubt."""
+    """Robot → the obstacle that has blocked it. The empty name holds a doubt."""
     revises_s: float = -math.inf
     """When the next revision may be made."""
     postponed: Collection[Index] = ()
+    """The tiles with slight changes that wait for a later revision."""
     quiet_until_s: float = -math.inf
-    """The tiles with slight changes, and until when those wait."""
+    """The time until which slight changes wait."""
     complaints: set[str] = field(default_factory=set)
 
 
 class MapMaker:
     """Turns observations and orders into revisions of the map while this peer leads.
 
-    It needs no wake-ups of its own: every body wakes its mind often.
+    It needs no wake-ups of its own, because every peer's role is woken often for its body.
 
     Args:
         team: the members of the mission.
@@ -94,7 +95,7 @@ class MapMaker:
         atlas: builds the tables of revisions.
         team_map: holds the map.
         allegiance: says whether this peer leads.
-        position_of: returns where a robot is, this one too; None if it is not heard.
+        position_of: returns the position of any robot, including this one; None if that robot is not heard.
         link_watch: knows the links that carry nothing.
         estimates: have the ranges, one for each person who does not announce.
         book: has the orders to close or open an area.
@@ -128,7 +129,7 @@ class MapMaker:
         self._term: _Term | None = None
         self._job: tuple[_Term, MapRevision, bool] | None = None
         """The term and the revision that the running job builds on, and whether it carries out an order."""
-        self._looks_s = -math.inf
+        self._next_check_s = -math.inf
 
     def observe(self, robot: str, observation: MapObservation, now_s: float) -> None:
         """Take an observation of a robot, which may be this one."""
@@ -136,6 +137,7 @@ class MapMaker:
         position = self._position_of(robot)
         if term is None or position is None:
             return
+
         room = MOST_SEEN - sum(sender == robot for sender, _, _ in term.seen)
         column, row = (value / (TILE * CELL_M) for value in position)
         for tile in observation.tiles[: max(room, 0)]:
@@ -143,6 +145,7 @@ class MapMaker:
             is_near = max(abs(tile.column - column), abs(tile.row - row)) < TILES
             if is_near and (cells := unpack_tile(tile)) is not None:
                 term.seen.append((robot, index, term.disputes.weigh(robot, index, cells, now_s)))
+
         blocked = observation.blocked
         if (
             blocked
@@ -158,6 +161,7 @@ class MapMaker:
         leads = self._allegiance.term
         if leads is None and self._term is None and self._job is None:
             return ()
+
         if leads is None:
             self._term = None
         elif self._term is None or self._term.term != leads:
@@ -165,6 +169,7 @@ class MapMaker:
             check = partial(WallCheck, team.person_speed_m_s, team.envelope.pose_error_m, needs_sight=self._needs_sight)
             desk = MapDesk(self._book, team.voters, leads.leader)
             self._term = _Term(leads, now_s, desk, [check() for _ in self._estimates])
+
         term = self._term
         if isinstance(event, JobDone) and event.job == REVISING:
             return self._finish(event, now_s)
@@ -174,8 +179,8 @@ class MapMaker:
             body = event.envelope.body
             if isinstance(body, MapObservation):
                 self.observe(event.envelope.sender, body, now_s)
-        elif isinstance(event, Woken) and now_s >= self._looks_s:
-            self._looks_s = now_s + 0.9 * LOOK_S
+        elif isinstance(event, Woken) and now_s >= self._next_check_s:
+            self._next_check_s = now_s + 0.9 * CHECK_PERIOD_S
             return self._look(term, now_s)
         return ()
 
@@ -185,6 +190,7 @@ class MapMaker:
             term.desk.look(self._map.of_others())
         if self._job is not None or now_s < term.revises_s or self._may_lack_revision(term, now_s):
             return
+
         before = self._map.revised
         ordered = term.desk.news(before)
         if (news := ordered or self._gathered(term, now_s)) is None:
@@ -192,6 +198,7 @@ class MapMaker:
         for robot in sorted({robot for robot, _, _ in term.seen if term.disputes.is_distrusted(robot, now_s)}):
             text = f"other robots see through obstacles that {robot} reports: its hits do not count for {MUTED_S:g} s"
             yield from _complain(term, f"{text}; check its scanner and its localisation")
+
         if ordered is None:
             term.seen = []
             term.added = {}
@@ -216,7 +223,7 @@ class MapMaker:
         return now_s < term.begun_s + COLLECTS_S or (now_s < term.begun_s + PATIENCE_S and self._map.is_behind())
 
     def _gathered(self, term: _Term, now_s: float) -> MapNews | None:
-        """What the robots have found since the last revision; None if there is nothing."""
+        """Return the robots' findings since the last revision; None if there are none."""
         areas = self._map.revised.areas
         aged = age_blockages(areas, self._link_watch.places(now_s), now_s) if areas else MapNews()
         is_quiet = now_s < term.quiet_until_s
@@ -231,6 +238,7 @@ class MapMaker:
         self._job = None
         if job is None or job[0] is not self._term:
             return
+
         term, base, is_order = job
         revised: Revised = Revised(refusal=done.failure) if done.failure else done.result
         if base != self._map.revision:
@@ -242,6 +250,7 @@ class MapMaker:
             term.quiet_until_s = now_s + QUIET_S
         elif not revised.refusal:
             term.revises_s = now_s
+
         if not is_order:
             term.postponed = revised.postponed
         if revised.tiles or not revised.refusal:

@@ -37,7 +37,7 @@ from planning.world.world import World
 from protocol.messages import MapArea, MapCorrections
 
 KEPT: Final = 4
-"""Revisions whose tables are kept."""
+"""Number of revisions whose tables are cached."""
 
 UNNOTICED_M: Final = (CLEAR + 1) * CELL_M
 """Distance by which a wall may stand farther out than in the plan before scanners notice. The person may go there."""
@@ -47,7 +47,7 @@ class Atlas:
     """The tables of a mission's plan, and of its latest revisions.
 
     Args:
-        roadmap: of the mission's plan.
+        roadmap: the roadmap of the mission's floor plan.
         planner_for: builds the planner of a revision.
     """
 
@@ -58,9 +58,10 @@ class Atlas:
         self.plan = MapTables(self, PLAN)
         self._revised = lru_cache(KEPT)(lambda corrections: MapTables(self, corrections))
         self.possible = lru_cache(KEPT)(self._find_possible)
-        """Doubted areas → all that is not known to be wall."""
+        """Doubted areas → the floor that is not known to be wall."""
         self.agent_sight = lru_cache(KEPT * len(self.briefing.team.persons))(self._find_agent_sight)
-        """Doubted areas and a person's name → where that person's disc can be, and from where one sees it."""
+        """Doubted areas and a person's name → the positions that the person's disc can have, and from which it is
+        visible."""
 
     def tables(self, corrections: MapCorrections) -> MapTables:
         """The tables of a revision. Nothing is computed yet."""
@@ -78,7 +79,10 @@ class Atlas:
         return floor_like(plan.free, shapely.union_all([plan.possible.polygon, *map(shape_of, doubted)]), plan.anchor)
 
     def _find_agent_sight(self, doubted: tuple[MapArea, ...], name: str) -> AgentSight:
-        """Only the plan's walls count: what scanners see may be a door. Unexplored space hides nobody for certain."""
+        """Build a person's sight from the plan's walls alone, because an obstacle that scanners see may be a door.
+
+        Unexplored space hides nobody for certain.
+        """
         robots = self.briefing.team.envelope
         person = self.briefing.team.persons[name]
         plan = self.roadmap.world
@@ -98,10 +102,12 @@ class Atlas:
 
 
 class MapTables:
-    """Each table is built when it is first read. That raises ValueError if no floor is left at the base station.
+    """The tables of one revision of the map.
+
+    Each table is built when it is first read. That raises ValueError if no floor is left at the base station.
 
     Args:
-        atlas: of the mission.
+        atlas: the mission's atlas.
         corrections: the revision, with the areas that a voter has added to it.
     """
 
@@ -124,14 +130,14 @@ class MapTables:
 
     @cached_property
     def alarming(self) -> tuple[MapArea, ...]:
-        """The first doubt of each place in which no operator has opened anything, and all that is seen through."""
+        """The areas that raise an alarm: each location's first doubt, unless opened, and all seen-through areas."""
         opened = shapely.union_all(shapes_of(self.corrections.areas, {"opened"}))
         doubted = (area for area in first_doubts(self.doubted) if not shape_of(area).intersects(opened))
         return (*doubted, *(area for area in self.corrections.areas if area.kind == "seen_through"))
 
     @cached_property
     def obstacles(self) -> NDArray[np.object_]:
-        """The shapes (n,) of the things that scanners have found, and that stop sight."""
+        """The shapes (n,) of the obstacles that scanners have found, and that stop sight."""
         return np.array(shapes_of(self.corrections.areas, {"obstacle"}), dtype=np.object_)
 
     @cached_property
@@ -164,7 +170,7 @@ class MapTables:
         return self.roadmap.destinations
 
     def steered_floor(self, robot: str) -> SteeredFloor:
-        """What a robot that steers itself needs of this revision. Robots of one size share it."""
+        """Return the tables that a steering robot needs of this revision. Robots of one size share them."""
         if (floor := self._floors.get(robot)) is None:
             routes = self.roadmap.routes(robot)
             alike = (one for one in self._floors.values() if one.routes is routes)
@@ -178,28 +184,28 @@ class MapTables:
 
     @cached_property
     def nominal_links(self) -> LinkModel:
-        """The links that are expected to carry anything."""
+        """The links that are expected to carry packets."""
         return self._radio.nominal_links(self.world.free)
 
     @cached_property
     def likely_links(self) -> LinkModel:
-        """The expected links, with what is guessed behind the frontier."""
+        """The expected links, including the floor that is guessed behind the frontier."""
         return self._radio.nominal_links(self.world.likely) if self.world.guessed else self.nominal_links
 
     @cached_property
     def breaks(self) -> dict[str, BreaksAhead]:
-        """For each person, what foresees breaks of the chain, for advice."""
+        """For each person, the predictor of breaks of the chain, which the advice uses."""
         return {name: BreaksAhead(self.roadmap, person) for name, person in self._team.persons.items()}
 
     def sight_of(self, person: str) -> AgentSight:
-        """Where a person's disc can be, and from where one sees it; for the shared estimate."""
+        """Return the positions that a person's disc can have, and from which it is visible; for the shared estimate."""
         if (sight := self._sights.get(person)) is None:
             sight = self._sights[person] = self._atlas.agent_sight(self.doubted, person)
         return sight
 
     @cached_property
     def hidden(self) -> dict[str, HiddenGround]:
-        """For each person who is ranged, where they may be hidden from a position. Things that were found hide too."""
+        """For each ranged person, where they may be hidden from a position. Found obstacles hide them too."""
         margin_m = self._radio.margin_m
         ranged = (name for name, one in self._team.persons.items() if not one.announces)
         certain = self.world.sight(margin_m)
@@ -215,13 +221,13 @@ class MapTables:
 
     @cached_property
     def plan_walls(self) -> Floats:
-        """(w, 5): the walls that nobody doubts, as capsules without a radius. No thing is among them."""
+        """The undoubted walls, as capsules (w, 5) without a radius. They include no found obstacles."""
         walls = self.world.possible.walls.reshape(-1, 4)
         return np.column_stack([walls, np.zeros(len(walls))])
 
     @cached_property
     def expectation(self) -> Expectation:
-        """What scanners should see. They know nothing of operators' orders, nor of what a bumper has felt."""
+        """The outlines that scanners should see, without operators' orders and obstacles that a bumper has felt."""
         floor = self.floor
         areas = self.corrections.areas
         things = shapely.union_all(shapes_of(areas, {"obstacle", "thin"}))
@@ -236,7 +242,7 @@ class MapTables:
 
 
 def object_to_tables(tables: MapTables) -> str:
-    """Build the tables; why that is impossible, or nothing. Another peer may have said anything."""
+    """Build the tables, and return why that is impossible; else empty. A received revision may hold anything."""
     try:
         tables.prepare()
     except ValueError as problem:

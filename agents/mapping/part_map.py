@@ -1,7 +1,8 @@
-"""The obstacles that a part without a leader has found, such as a door that has shut. They become no revision.
+"""The obstacles that a partition without an elected leader has found, such as a door that has shut.
 
-The acting leader makes them of its members' tiles, and sends them with its tasks. Every member puts them on top of the
-last revision. Once a leader is elected, the robots tell it the same tiles, and the part's own obstacles end.
+They become no revision. The acting leader makes them of its members' tiles, and sends them with its tasks. Every member
+puts them on top of the last revision. Once a leader is elected, the robots send it the same tiles, and the partition's
+own obstacles expire.
 """
 
 from __future__ import annotations
@@ -24,17 +25,17 @@ FINDING: Final = "finding the partition's obstacles"
 """Name of the job beside the control loop."""
 
 OUTLASTS_S: Final = 4.0
-"""Time for which a part's obstacles stay under a leader, until its revisions have them."""
+"""Time for which a partition's obstacles stay under an elected leader, until that leader's revisions have them."""
 
 
 class PartMap:
-    """Keeps the obstacles of this voter's part in its map.
+    """Keeps the obstacles of this voter's partition in its map.
 
-    It needs no wake-ups of its own: every body wakes its mind often.
+    It needs no wake-ups of its own, because every peer's role is woken often for its body.
 
     Args:
         team_map: holds the map.
-        direction: says whether this voter acts, and carries the obstacles.
+        direction: says whether this voter is the acting leader, and carries the obstacles.
     """
 
     hears = frozenset({"map_observation"})
@@ -68,16 +69,18 @@ class PartMap:
                 found: FoundThings = event.result
                 self._tiles = found.tiles
                 self._use([one for one in found.things if one not in self._map.revised.areas][-MOST_PART_AREAS:])
+
         if not direction.acts:
             self._tiles = None
             self._seen = []
-            # One that has just been elected has given no order yet, and its own last tasks have no obstacles.
+            # A voter that has just been elected has given no order yet, and its own last tasks have no obstacles.
             if last is not None and not last.term.epoch and direction.term is None:
                 self._use(last.areas)
             elif self._areas and now_s > self._unled_s + OUTLASTS_S:
                 self._use(())
         if direction.acts or (last is not None and not last.term.epoch):
             self._unled_s = now_s
+
         if not (direction.acts and self._seen and now_s >= self._finds_s):
             return ()
         seen = self._seen
@@ -87,7 +90,7 @@ class PartMap:
         return (Compute(FINDING, find_things, (self._map.atlas.plan.world.free, areas, self._tiles, seen)),)
 
     def _use(self, areas: Iterable[MapArea]) -> None:
-        # Another peer may have said anything, and only an obstacle makes nobody bolder.
+        # Another peer may have sent anything. Only obstacles are accepted, because they make no robot bolder.
         if (things := tuple(one for one in areas if one.kind in ("obstacle", "thin"))) != self._areas:
             self._areas = self._direction.areas = things
             self._map.add(things)

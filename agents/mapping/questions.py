@@ -19,11 +19,12 @@ from planning.environment import Environment
 from protocol.messages import MapArea
 
 ROOM_M: Final = 0.15
-"""Floor in a wall is worth a question if some of it is this far from all walls that remain. Else the wall is only
-displaced a little."""
+"""Distance from all remaining walls that some seen-through floor must have to raise a question. Otherwise the wall is
+only displaced a little."""
 
 LEAST_M: Final = 0.5
-"""A place that is smaller in every direction is no door, but a chair of the plan or the tip of a wall."""
+"""Least size of an area that raises a question. A smaller one is no door, but a chair of the plan or the tip of a
+wall."""
 
 RIM_M: Final = 0.05
 """Distance by which questions, and what their answers open, overlap the floor around, so that rounding leaves no
@@ -34,9 +35,9 @@ MOST_CORNERS: Final = 64
 
 
 def with_questions(plan: Environment, areas: Sequence[MapArea], since_s: float) -> list[MapArea]:
-    """The areas of a revision, with one question for each connected place that is seen through and not closed.
+    """Return a revision's areas, with one question for each connected area that is seen through and not closed.
 
-    A question has the time at which its place was first doubted or asked about, or else the mission time ``since_s``.
+    A question has the time at which its area was first doubted or asked about, or else the mission time ``since_s``.
     Doubts never leave the map, so that time outlasts a change of shape, a door that shuts for a while, and the leader.
     """
     asked = [area for area in areas if area.kind == "seen_through"]
@@ -54,7 +55,7 @@ def with_questions(plan: Environment, areas: Sequence[MapArea], since_s: float) 
 
 
 def first_doubts(doubted: Sequence[MapArea]) -> list[MapArea]:
-    """The doubted areas without those that only carry an earlier one farther along its wall."""
+    """Return the doubted areas, except those that only extend an earlier one along its wall."""
     shapes = [*map(shape_of, doubted)]
     cores = [shape.buffer(LEAST_M - DOUBTED_M) for shape in shapes]
     pairs = shapely.STRtree(shapes).query(np.array(cores, dtype=np.object_), "intersects").T.tolist()
@@ -63,7 +64,7 @@ def first_doubts(doubted: Sequence[MapArea]) -> list[MapArea]:
 
 
 def opened_by_answer(plan: Environment, areas: Sequence[MapArea], shape: shapely.Polygon) -> list[MapArea]:
-    """The areas that open for wheels what is seen through within a shape (metres, map frame), and no other wall."""
+    """Return the areas that open the seen-through floor within a shape (metres, map frame), and no other wall."""
     undecided, ground = _undecided(plan, areas)
     widened = shapely.buffer(undecided, RIM_M, join_style="mitre", mitre_limit=1.5)
     parts = shapely.get_parts(shapely.intersection(shapely.intersection(widened, shape), ground))
@@ -71,7 +72,7 @@ def opened_by_answer(plan: Environment, areas: Sequence[MapArea], shape: shapely
 
 
 def _undecided(plan: Environment, areas: Sequence[MapArea]) -> tuple[BaseGeometry, BaseGeometry]:
-    """What is seen through and what is ground, each without the areas that operators have closed."""
+    """Return the seen-through floor and the ground, each without the areas that operators have closed."""
     floor = corrected_floor(plan, areas)
     closed = shapes_of(areas, {"closed"})
     if not closed or floor.seen_through.is_empty:

@@ -1,4 +1,4 @@
-"""The leader's job that makes the next revision of the map from what is new."""
+"""The leader's job that makes the next revision of the map from new observations and orders."""
 
 from __future__ import annotations
 
@@ -40,10 +40,10 @@ AHEAD_S: Final = 0.2
 """Delay after which a doubt takes effect, so that all peers apply it to the same ranges."""
 
 NIBBLE_M: Final = 0.04
-"""Found floor that reaches no deeper into a wall of the plan, from either side, casts no doubt on it."""
+"""Depth to which found floor may reach into a wall of the plan, from either side, without casting doubt on it."""
 
 SLIGHT_M: Final = 0.25
-"""A change is slight if only thin things come or go, and the outlines of obstacles move by no more than this."""
+"""Greatest shift of obstacles' outlines in a slight change. Thin obstacles may also come or go in such a change."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -55,11 +55,11 @@ class MapNews:
     removed: Collection[MapArea] = ()
     added: Sequence[MapArea] = ()
     opened: shapely.Polygon | None = None
-    """What an operator has ordered to be open; metres, map frame."""
+    """The area that an operator has ordered to be open; metres, map frame."""
     keeps_walls: bool = False
     """Whether the plan's walls stay within ``opened``."""
     only_seen: bool = False
-    """Whether all stays within ``opened``, except the plan's walls that scanners see through."""
+    """Whether everything within ``opened`` stays, except the plan's walls that scanners see through."""
     postponed: Collection[Index] = ()
     """The tiles whose changes the last job has postponed."""
     may_postpone: bool = False
@@ -68,10 +68,10 @@ class MapNews:
 
 @dataclass(frozen=True, eq=False)
 class Revised:
-    """What the job answers."""
+    """The result of :func:`revise`."""
 
     tiles: Tiles = field(default_factory=dict)
-    """All that is known of cells, for the next job."""
+    """All known cells, for the next job."""
     tables: MapTables | None = None
     """The tables of the new revision, ready for planning; None if nothing has changed."""
     refusal: str = ""
@@ -83,35 +83,39 @@ class Revised:
 def revise(
     atlas: Atlas, before: MapCorrections, revision: MapRevision, tiles: Tiles | None, news: MapNews, now_s: float
 ) -> Revised:
-    """The next revision of the map.
+    """Make the next revision of the map.
 
     Args:
-        atlas: builds its tables.
+        atlas: builds the revision's tables.
         before: the revision in force.
-        revision: number of the next one.
-        tiles: what the last job has answered; None if this leader has not made the revision in force.
-        news: what has been learned since.
+        revision: the number of the next revision.
+        tiles: the cells that the last job has returned; None if this leader has not made the revision in force.
+        news: the observations and orders since the revision in force.
         now_s: the present time.
     """
     known = _add_cells(before.areas, tiles, news.seen)
     areas = [*(area for area in before.areas if area not in news.removed), *news.added]
     plan = atlas.plan.world.free
+
     if news.opened is not None:
         if news.only_seen:
             opened = [*areas, *opened_by_answer(plan, areas, news.opened)]
         else:
             opened = _open(areas, news.opened, known)
         areas = [area for area in opened if not news.keeps_walls or area.kind != "opened" or area in areas]
+
     if changed := {*news.postponed, *(index for index, _ in news.seen)}:
         areas = _with_things(plan, _with_floor(plan, areas, known, changed), known, changed)
     areas += _doubts(atlas, [area for area in areas if area not in before.areas], areas, now_s + AHEAD_S)
     areas = with_questions(plan, areas, now_s + AHEAD_S)
+
     if tuple(areas) == before.areas:
         return Revised(known)
     if news.may_postpone and _is_slight(before.areas, areas):
         return Revised(known, postponed=changed)
     if not is_within_limits(areas):
         return Revised(known, refusal=f"the map would have more than {MOST_AREAS} areas or {MOST_CORNERS} corners")
+
     tables = atlas.tables(MapCorrections(revision=revision, areas=tuple(areas)))
     try:
         tables.prepare()
@@ -122,7 +126,7 @@ def revise(
 
 
 class FoundThings(NamedTuple):
-    """What :func:`find_things` answers."""
+    """The result of :func:`find_things`."""
 
     things: list[MapArea]
     tiles: Tiles
@@ -176,7 +180,8 @@ def _with_things(
     ground = corrected_floor(plan, areas).ground
     rows, new = revise_things([*map(shape_of, things)], ground, tiles, changed)
     gone = {things[row] for row in rows}
-    # Far rays do not clear a thin thing, so the rest of a thing that is leaving would stay. A real one is told again.
+    # Far rays do not clear a thin obstacle, so the remains of an obstacle that is leaving would stay. They are dropped.
+    # If they are real, a robot reports them again.
     leaving = shapely.union_all(shapes_of(gone, {"obstacle"}))
     rests = [one for one in new if is_thin(one) and leaving.intersects(one)]
     for rest in rests:
@@ -189,7 +194,10 @@ def _with_things(
 
 
 def _open(areas: list[MapArea], shape: shapely.Polygon, tiles: dict[Index, Int8s]) -> list[MapArea]:
-    """The areas without the things in a shape; if there is none, with the shape as floor. Closed areas stay."""
+    """Return the areas without the obstacles in a shape, or with the shape as floor if it has none.
+
+    Closed areas stay.
+    """
     things = (area for area in areas if area.kind in STOPS_WHEELS - {"closed"})
     blocking = [area for area in things if shape_of(area).intersection(shape).area > 0.0]
     for cleared in (shape, *map(shape_of, blocking)):
@@ -204,7 +212,10 @@ def _forget(shape: BaseGeometry, tiles: dict[Index, Int8s]) -> None:
 
 
 def _doubts(atlas: Atlas, new: Sequence[MapArea], areas: Sequence[MapArea], since_s: float) -> list[MapArea]:
-    """Areas around the walls of the plan in which new floor lies. They are wide, as each restarts the feasible set."""
+    """Return doubts around the plan's walls in which new floor lies.
+
+    They are wide, because each new doubt restarts the feasible set.
+    """
     added = shapes_of(new, ADDS_FLOOR)
     if not added:
         return []
@@ -215,7 +226,7 @@ def _doubts(atlas: Atlas, new: Sequence[MapArea], areas: Sequence[MapArea], sinc
 
 
 def _draw(areas: Sequence[MapArea]) -> dict[Index, Int8s]:
-    """Cells from which these areas would be made again. A new leader has no others."""
+    """Return cells from which these areas would be made again. A new leader has no other cells."""
     tiles: dict[Index, Int8s] = {}
     for area in sorted((area for area in areas if not area.since_s), key=lambda area: area.kind != "floor"):
         edges = edges_of(shape_of(area))

@@ -1,11 +1,11 @@
-"""The part of a robot that compares its senses with the map, and tells the leader where they differ.
+"""The component of a robot that compares its sensors' readings with the map, and reports differences to the leader.
 
-Scans stay on the robot. It publishes only the tiles that contradict the revision in force, and repeats them, ever more
-seldom, until a revision agrees. So an observation outlives lost messages and a change of leader. A robot without a
-scanner tells where it was blocked, and any robot where its bumper or a cliff sensor has stopped it.
+Scans stay on the robot. It publishes only the tiles that contradict the revision in force, and repeats them at growing
+intervals until a revision agrees. So an observation outlives lost messages and a change of leader. A robot without a
+scanner reports where it was blocked. Any robot reports where its bumper or a cliff sensor has stopped it.
 
 Anything as slim as two legs is mapped only from within 4.5 m. Far rays miss the leg of a chair, so only rays from
-within 2 m remove one, also from the plan.
+within 2 m remove such a leg, also from the plan.
 """
 
 from __future__ import annotations
@@ -38,22 +38,26 @@ from planning.unfolding import Unfolding
 from protocol.messages import MOST_TILES, MapObservation, Point, State
 
 SCAN_S: Final = 0.15
-"""Least time between two scans that enter the grid, because a passer-by has to have moved on after three."""
+"""Least time between two scans that enter the grid, because a passer-by has to have moved on after three scans."""
 
 STILL_S = 0.95
+"""Least time between two scans that enter the grid, for a robot that has settled."""
+
 SETTLED_S = 3.0
-"""That time for a robot that has stood for the second time, and has seen nothing but what the map explains."""
+"""Time after which a robot has settled, if it stands and sees only what the map explains."""
 
 TELL_S: Final = 0.35
 """Least time between two observations."""
 
 AGAIN_S: Final = 1.6
+"""Time until a tile is first repeated. It doubles with each repetition."""
+
 LONGEST_S: Final = 13.0
-"""Time until a tile is told again, which doubles each time, and the most of it."""
+"""Longest time between two repetitions of a tile."""
 
 LEAST_OCCUPIED = 2
 LEAST_FREE = 4
-"""At least this many cells of a tile have to contradict the map."""
+"""The least number of occupied cells, or of free cells, that must contradict the map for a tile to be published."""
 
 
 class ScanningRobot(Protocol):
@@ -63,9 +67,9 @@ class ScanningRobot(Protocol):
     person_at: Point | None
 
 
-class _Told(NamedTuple):
+class _Published(NamedTuple):
     cells: int
-    """How many contradicted the map."""
+    """Number of the tile's cells that contradicted the map."""
     at_s: float
     waits_s: float
 
@@ -76,12 +80,12 @@ class Surveyor:
     It has to come before the robot's body, and needs no wake-ups of its own.
 
     Args:
-        traits: of this robot.
-        tables: returns those of the present map.
-        bodies: tells the hits that are no part of the building.
-        view: gets each scan, and by how much the pose is off.
+        traits: this robot's traits.
+        tables: returns the tables of the present map.
+        bodies: recognises the hits that are no part of the building.
+        view: gets each scan, and the offset of the pose.
         robot: reports where the scanner sees the person.
-        tell_own: takes each observation, too, as this robot may lead and does not hear itself.
+        tell_own: also takes each observation, because this robot may lead and does not receive its own messages.
         strangers: returns the teammates that count as passers-by.
     """
 
@@ -110,21 +114,21 @@ class Surveyor:
         self._tell_own = tell_own
         self._strangers = strangers
         self._grid: ScanGrid | None = None
-        """None before the first scan."""
+        """The robot's occupancy grid; None before the first scan."""
         self._added_s = self._stirred_s = self._told_s = self._blocked_s = -math.inf
-        self._told: dict[Index, _Told] = {}
+        self._told: dict[Index, _Published] = {}
         self._on_steps: Floats = np.empty((0, 2))
         """The hits of the last scan that stood out from the steps of a flight."""
 
     def empty_floor(self) -> EmptyFloor | None:
-        """Where the last scan shows nobody; None before the first one, on stairs, and with a narrow scanner."""
+        """Return where the last scan shows nobody; None before the first scan, on stairs, and with a narrow scanner."""
         sweep = self._view.latest
         if sweep is None or self._view.is_narrow or self._view.space.is_on_stairs(sweep.origin):
             return None
         return EmptyFloor(sweep.time_s, sweep.origin, sweep.hits, self._tables.plan_walls)
 
     def _follow_map(self) -> None:
-        """Compare with the present revision. Where a new one has followed a tile only in part, the rest is news."""
+        """Switch to the present revision. If it has adopted a tile only in part, the rest is published as new."""
         earlier = self._tables
         self._tables = self._present()
         if self._grid is not None and self._tables is not earlier:
@@ -134,7 +138,7 @@ class Surveyor:
             self._told = {index: told for index, told in self._told.items() if before.get(index) == after.get(index)}
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Take in a scan, or that the body is blocked."""
+        """Take in a scan, or the event that the body is blocked."""
         if isinstance(event, Woken):
             is_unseen = event.bumped or (event.blocked and self._grid is None)
             return self._tell_blocked(event.position, now_s) if is_unseen else ()
@@ -147,6 +151,7 @@ class Surveyor:
         floor_m = None
         scan = self._matched(scan) if self._matches and len(scan.hits) else scan
         grid.centre(scan.origin)
+
         building = self._tables.world.free.building
         if (around := None if building is None else Unfolding(building, scan.origin)) is not None:
             is_recent = (last := self._view.latest) is not None and now_s - (scan.age_s or 0.0) < last.time_s + RECENT_S
@@ -156,6 +161,7 @@ class Surveyor:
             )
             floor_m = np.where(is_floor, scan.ranges_m, np.nan)
             scan = replace(scan, ranges_m=np.where(is_floor, np.nan, scan.ranges_m)) if is_floor.any() else scan
+
         team = self._bodies.teammates(now_s)
         kinds = grid.classify(scan.hits)
         ranges_m = scan.ranges_m
@@ -164,11 +170,13 @@ class Surveyor:
             kinds, ranges_m = self._across_gates(scan, kinds, around)
         on_team = self._bodies.on_team(scan.hits, team)
         known = on_team | self._bodies.on_person(scan.hits, now_s, around)
+
         kept = [row for row, name in enumerate(self._bodies.names) if name not in self._strangers()]
         walls = self._tables.plan_walls
         others = TeamBodies(team[kept], self._bodies.radii_m[kept])
         self._view.see(scan, now_s, mapped=~kinds.on_open_floor, known=known, walls=walls, team=others, floor_m=floor_m)
         self._robot.person_at = self._bodies.find_person(scan.origin, scan.hits[~(kinds.explained | on_team)], now_s)
+
         stands = self._robot.state is not None and self._robot.state.velocity == (0.0, 0.0)
         has_news = self._told or np.count_nonzero(~(kinds.explained | known)) > LEAST_OCCUPIED
         if has_news or not stands or self._added_s == -math.inf:
@@ -176,6 +184,7 @@ class Surveyor:
         apart_s = SCAN_S if now_s < self._stirred_s + SETTLED_S else STILL_S
         if now_s < self._added_s + apart_s or (building is not None and find_tilt(building, scan.origin) is not None):
             return  # the ranges of a tilted scanner are too long for the map
+
         self._added_s = now_s
         marks = np.isfinite(scan.ranges_m)
         on_bodies = known | (kinds.on_open_floor & self._bodies.on_unranged(scan.hits, now_s))
@@ -185,13 +194,14 @@ class Surveyor:
             on_bodies |= kinds.on_open_floor & ~find_clear(scan.hits, door, 0.0)
         marks[marks] = ~(on_bodies | on_walkers(scan.origin, scan.hits, kinds.on_open_floor, self._view.movers))
         grid.add(scan.starts, scan.angles_rad, ranges_m, marks, hides_failures=scan.hides_failures)
+
         if now_s >= self._told_s + TELL_S:
             self._told_s = now_s
             if tiles := tuple(pack_tile(index, grid.tile(index)) for index in self._due(grid, now_s)):
                 yield self._tell(MapObservation(revision=self._tables.corrections.revision, tiles=tiles), now_s)
 
     def _across_gates(self, scan: Scanned, kinds: HitKinds, around: Unfolding) -> tuple[HitKinds, Floats]:
-        """What the hits are, also by the walls beyond gates, and the ranges (n,) that belong into this layer's grid.
+        """Return the kinds of the hits, also by the walls beyond gates, and the ranges (n,) for this layer's grid.
 
         The map of a layer ends in a wall just behind each gate. A ray that gets that far would refute that wall.
         """
@@ -209,19 +219,18 @@ class Surveyor:
         return HitKinds(explained, on_open_floor), np.where(is_beyond, np.nan, scan.ranges_m)
 
     def _matched(self, scan: Scanned) -> Scanned:
-        """The scan laid onto the walls."""
+        """Return the scan matched to the walls."""
         walls = walls_near(self._tables.world.free.walls, scan.origin, REACH_M)
         x, y = scan.origin
         dx, dy, turn_rad, _ = match_scan(scan.origin, scan.hits, walls, self._traits.pose_error_m)
         if not self._traits.steers_by_walls:
             # The guard needs hits and pose in one frame.
-            dx = 0.0
-            dy = 0.0
+            dx, dy = 0.0, 0.0
         self._view.shift = dx, dy
         return scan.carried(composed((x + dx, y + dy, turn_rad), (-x, -y, 0.0)))
 
     def _due(self, grid: ScanGrid, now_s: float) -> list[Index]:
-        """The tiles to tell now: those with news, and those that the map has not followed for long."""
+        """Return the tiles to publish now: those with new cells, and those that the map has long failed to adopt."""
         found = {
             index: occupied + free
             for index, (occupied, free) in grid.contradictions().items()
@@ -234,16 +243,16 @@ class Surveyor:
             if len(due) == MOST_TILES:
                 break
             if told is None or (cells > 1.5 * told.cells + LEAST_FREE):
-                self._told[index] = _Told(cells, now_s, AGAIN_S)
+                self._told[index] = _Published(cells, now_s, AGAIN_S)
             elif now_s >= told.at_s + told.waits_s:
-                self._told[index] = _Told(cells, now_s, min(2.0 * told.waits_s, LONGEST_S))
+                self._told[index] = _Published(cells, now_s, min(2.0 * told.waits_s, LONGEST_S))
             else:
                 continue
             due.append(index)
         return due
 
     def _tell_blocked(self, position: Point, now_s: float) -> Iterator[Effect]:
-        """The last report has the velocity that was stopped, but a position of one period ago."""
+        """Report a blockage at the present position, with the velocity of the last state, whose position is older."""
         state = self._robot.state
         if state is not None and state.velocity != (0.0, 0.0) and now_s >= self._blocked_s + TELL_S:
             self._blocked_s = now_s

@@ -1,12 +1,12 @@
-"""The part of a voter that holds the team's map, and keeps it equal to that of the others.
+"""The component of a voter that holds the team's map, and keeps it equal to the other voters' maps.
 
-Only the leader makes revisions (:mod:`agents.mapping.map_maker`). Each voter says in its ``state`` which revision it
-has. A peer that hears of an earlier one sends what is lacking, so lost patches, restarts and partitions need no
-questions. The leader does that if it can. Else the first voter does that has the latest revision, and so a new leader
-learns it.
+Only the leader makes revisions (:mod:`agents.mapping.map_maker`). Each voter reports its revision in its ``state``. A
+peer that hears of an earlier revision sends what is lacking, so lost patches, restarts and partitions need no requests.
+The leader sends it if it can. Otherwise the first voter with the latest revision does, and so a new leader learns that
+revision.
 
-A voter drives and plans on the last revision plus what only it or its part knows: the areas that its ledger closes, and
-any areas of :meth:`TeamMap.add`. It publishes neither, and reports the number of the revision.
+A voter drives and plans on the last revision plus the areas that only it or its partition knows: the areas that its
+ledger closes, and any areas of :meth:`TeamMap.add`. It publishes neither kind, and reports the number of the revision.
 """
 
 from __future__ import annotations
@@ -26,23 +26,25 @@ from agents.team.order_book import OrderBook
 from protocol.messages import MapArea, MapCorrections, MapPatch, MapRevision
 
 BEYOND_M: Final = 250.0
-"""No area of a revision reaches farther beyond the plan. An operator's area is at most 200 m long."""
+"""Greatest distance by which an area of a revision may reach beyond the plan. An operator's area is at most 200 m
+long."""
 
 BUILDING: Final = "building the map"
 """Name of the job beside the control loop."""
 
 ANSWERED_S: Final = 0.4
-"""By then a voter that has got a patch has said so."""
+"""Time within which a voter that has received a patch reports the new revision."""
 
 AGAIN_S: Final = 0.5
 WHOLE_AGAIN_S: Final = 1.0
-"""Least time until a patch is sent again, and after one that holds all areas."""
+"""Least time until a patch is sent again: ``AGAIN_S`` in general, and ``WHOLE_AGAIN_S`` after a patch with all
+areas."""
 
 
 class TeamMap:
     """Holds the revision of the map that is in force, and sends it to voters that lack it.
 
-    It needs no wake-ups of its own: every body wakes its mind often.
+    It needs no wake-ups of its own, because every peer's role is woken often for its body.
 
     Args:
         atlas: makes the tables of revisions.
@@ -72,7 +74,7 @@ class TeamMap:
         self._building: tuple[MapCorrections, MapTables] | None = None
         """The revision and the tables that a job builds."""
         self._built: object = None
-        """Revision, closed areas and added areas of the last look at what to build."""
+        """The revision, closed areas and added areas for which a build was last considered."""
         self._recent: tuple[MapCorrections, ...] = ()
         self._helps_s = math.inf
 
@@ -108,7 +110,7 @@ class TeamMap:
         yield from self._build()
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Take patches, put their tables into force when they are built, and help those who lack a revision."""
+        """Take patches, put their tables into force once built, and send revisions to voters that lack them."""
         if isinstance(event, Woken):
             return [*self._build(), *(self._help(now_s) if now_s >= self._helps_s else ())]
         if isinstance(event, Heard) and isinstance(event.envelope.body, MapPatch):
@@ -127,7 +129,7 @@ class TeamMap:
             self._latest = revised if revised is not None and self._is_near_plan(revised) else self._latest
 
     def _is_near_plan(self, revised: MapCorrections) -> bool:
-        """An area of many kilometres would keep this peer drawing its cells for hours, once it leads."""
+        """Whether all areas lie near the plan. An area of many kilometres would take hours to draw as cells."""
         x0, y0, x1, y1 = self.atlas.plan.world.possible.polygon.bounds
         corners = (corner for area in revised.areas for corner in area.outline)
         return all(x0 - BEYOND_M <= x <= x1 + BEYOND_M and y0 - BEYOND_M <= y <= y1 + BEYOND_M for x, y in corners)
@@ -135,7 +137,8 @@ class TeamMap:
     def _build(self) -> Iterator[Effect]:
         closed = closed_areas(self._book.ledger)
         if self._building is None and (wanted := (self._latest, closed, self._added)) != self._built:
-            self._built, corrections = wanted, with_own_areas(*wanted)
+            self._built = wanted
+            corrections = with_own_areas(*wanted)
             if corrections != self.tables.corrections:
                 self._building = self._latest, self.atlas.tables(corrections)
                 yield Compute(BUILDING, object_to_tables, (self._building[1],))

@@ -1,4 +1,4 @@
-"""Tiles of cells as they travel."""
+"""Compresses tiles of cells for messages, and unpacks them."""
 
 from __future__ import annotations
 

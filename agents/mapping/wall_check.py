@@ -1,8 +1,9 @@
 """Notices when ranges contradict the walls of the plan.
 
-It follows the positions that agree with all ranges twice: once through the walls, and once as the walls allow, in sight
-of whoever ranges if radios need sight. When only the first are left, time after time, a wall is not where the plan has
-it. This is a test on samples, and no bound. It only decides when the feasible set stops relying on a wall.
+The check follows the positions that agree with all ranges twice. One set ignores the walls. The other keeps only what
+the walls allow, in sight of the ranging peers if radios need sight. If only the first set is left, time after time, a
+wall is not where the plan has it. This is a test on samples, and gives no bound. It only decides when the feasible set
+stops relying on a wall.
 
 Ranges cannot reveal a false wall if none is measured while the person crosses it, if they fit positions on both sides,
 or if the wall is displaced by less than the errors of ranges and poses.
@@ -22,17 +23,17 @@ from agents.sensing.latest_ranges import LATEST_S, ReadRange
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
 
-PITCH_M: Final = 0.12
-"""Between two samples."""
+SPACING_M: Final = 0.12
+"""Spacing of the samples."""
 
 STRIKES: Final = 3
-"""Batches of ranges in a row that the walls have to contradict. One may hold an outlier."""
+"""Number of successive batches of ranges that must contradict the walls. A single batch may hold an outlier."""
 
 DOUBTED_M: Final = 1.5
-"""Walls are doubted up to this far from where the ranges or the person have passed."""
+"""Distance from the ranges' lines or the person's path up to which walls are doubted."""
 
 GATHERS_S: Final = 0.04
-"""The ranges of a batch arrive within this time."""
+"""Time within which the ranges of one batch arrive."""
 
 NEIGHBOURS: Final = 4
 """Number of the nearest earlier samples from which a walk to a new sample is tried."""
@@ -54,18 +55,18 @@ class WallCheck:
         self._needs_sight = needs_sight
         self._eyes = _AROUND * pose_error_m if pose_error_m else _AROUND[:1]
         self._taken_s = self._allowed_s = -math.inf
-        """Time of the last batch, and of the last one that the walls allowed."""
+        """The time of the last batch, and of the last batch that the walls allowed."""
         self._allowed: Floats = np.empty((0, 2))
         self._strikes = 0
 
     def is_due(self, newest_s: float, now_s: float) -> bool:
-        """Whether there are new ranges, the newest from this time, and their batch has had time to arrive."""
+        """Whether ``newest_s`` is the time of a new range, and that range's batch has had time to arrive."""
         return self._taken_s < newest_s < now_s - GATHERS_S
 
     def look(
         self, walls: Environment, ranges: Sequence[ReadRange], *, stopped_by_walls: bool = False
     ) -> shapely.Polygon | None:
-        """Take the latest ranges; the area (metres, map frame) whose walls they contradict, or None.
+        """Take the latest ranges, and return the area (metres, map frame) whose walls they contradict, or None.
 
         Radios that were once found to be ``stopped_by_walls`` count as such from then on.
         """
@@ -73,12 +74,13 @@ class WallCheck:
         batch = [*{one.peer: one for one in ranges if one.time_s > self._taken_s}.values()]
         if not batch:
             return None
+
         self._taken_s = time_s = max(one.time_s for one in batch)
         agreeing = self._agreeing(batch, time_s)
         is_fresh = time_s > self._allowed_s + LATEST_S + self._strikes * 0.5 or not len(self._allowed)
         starts = agreeing[:, None]
         if not is_fresh and len(agreeing):
-            reach_m = self._speed_m_s * (time_s - self._allowed_s) + 2.0 * PITCH_M
+            reach_m = self._speed_m_s * (time_s - self._allowed_s) + 2.0 * SPACING_M
             away_m, rows = KDTree(self._allowed).query(agreeing, [*range(1, min(NEIGHBOURS, len(self._allowed)) + 1)])
             is_near = np.asarray(away_m)[:, 0] <= reach_m
             agreeing = agreeing[is_near]
@@ -86,12 +88,14 @@ class WallCheck:
         if not len(agreeing):
             self._strikes = 0
             return None
+
         allowed = self._are_allowed(walls, agreeing, starts, batch)
         if allowed.any():
             self._allowed = agreeing[allowed]
             self._allowed_s = time_s
             self._strikes = 0
             return None
+
         self._strikes += 1
         if self._strikes < STRIKES:
             return None
@@ -101,12 +105,12 @@ class WallCheck:
 
     def _agreeing(self, batch: Sequence[ReadRange], time_s: float) -> Floats:
         """Samples (n, 2) of the positions that agree with all ranges of a batch."""
-        slacks_m = [one.bound_m + self._speed_m_s * (time_s - one.time_s) + PITCH_M / 2.0 for one in batch]
+        slacks_m = [one.bound_m + self._speed_m_s * (time_s - one.time_s) + SPACING_M / 2.0 for one in batch]
         nearest = min(range(len(batch)), key=lambda row: batch[row].range_m)
         range_m = batch[nearest].range_m
         slack_m = slacks_m[nearest]
         radii_m = np.maximum(np.linspace(range_m - slack_m, range_m + slack_m, 5), 0.0)
-        angles = np.linspace(0.0, math.tau, math.ceil(math.tau * radii_m[-1] / PITCH_M), endpoint=False)
+        angles = np.linspace(0.0, math.tau, math.ceil(math.tau * radii_m[-1] / SPACING_M), endpoint=False)
         rays = np.column_stack([np.cos(angles), np.sin(angles)])
         samples: Floats = batch[nearest].anchor + (radii_m[:, None, None] * rays).reshape(-1, 2)
         for one, slack_m in zip(batch, slacks_m, strict=True):
@@ -128,7 +132,7 @@ class WallCheck:
     def _blame(
         self, walls: Environment, samples: Floats, starts: Floats, batch: Sequence[ReadRange]
     ) -> shapely.Polygon | None:
-        """The area around the walls on the walk to the sample that fits best, and between it and the anchors."""
+        """Return the area around the walls between the best-fitting sample and its start, or the anchors."""
         row = int(np.square([np.hypot(*(samples - one.anchor).T) - one.range_m for one in batch]).sum(axis=0).argmin())
         origins = [starts[row], *(np.array(one.anchor) for one in batch if self._needs_sight)]
         passed = shapely.MultiLineString([[origin, samples[row]] for origin in origins]).difference(walls.polygon)
