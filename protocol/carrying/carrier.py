@@ -1,8 +1,8 @@
-"""One peer's part in carrying users' data: it takes messages in, hands packets on, and delivers what is for it.
+"""One peer's carrier of users' data: it accepts messages, forwards packets, and delivers the messages for this peer.
 
-The base station sends to the person, or to the persons of a crew; every other peer sends to the base station. Each
-person has their own streams, so a person out of contact holds up no other. A pure core: it knows no clock, socket or
-thread. Times are mission time, seconds.
+The base station sends to the person, or to the persons of a crew. Every other peer sends to the base station. Each
+person has their own streams, so a person out of contact holds up no other. The carrier is a pure state machine, without
+a clock, a socket or a thread. Times are mission time, seconds.
 """
 
 from __future__ import annotations
@@ -41,24 +41,25 @@ from protocol.carrying.streams import HEAD_BYTES, Inflow, Outflow
 from protocol.keys import AGENT, is_name
 
 LOOK_S: Final = 0.05
-"""Time between two looks for a route, and for packets without an answer, while messages wait."""
+"""Time between two checks for a route, and for packets without an answer, while messages wait."""
 
 PROBE_S: Final = 1.0
 PROBE_BYTES: Final = 400
 """Period and padding of the probes between the two ends."""
 
 OVERTAKEN_S: Final = 0.02
-"""A piece is lost if one has arrived that was sent this much later."""
+"""Reordering window: a piece counts as lost once a piece has arrived that was sent this much later."""
 
 TEXT_WINDOW_BYTES: Final = PIECE_BYTES
-"""Length of the texts of one channel that may be under way."""
+"""Greatest total length of one channel's texts that may be in flight."""
 
 PAST_TEXTS: Final = 100
-"""Number of texts of each channel and person that a peer can tell a later program. So no flood hides a mayday."""
+"""Number of texts that a peer keeps for programs that connect later. It counts for each channel and person, so no flood
+of texts hides a mayday."""
 
 
 class Handover(NamedTuple):
-    """Send a packet to a neighbour. Where peers relay, that is its far end."""
+    """Send a packet to a neighbour. Where peers relay, the neighbour is the packet's destination."""
 
     neighbour: str
     payload: bytes
@@ -71,26 +72,26 @@ class Arrival(NamedTuple):
     datum: Datum
     kind: ChannelKind
     links: int
-    """Over how many its last piece has come."""
+    """Number of links that the message's last piece has crossed."""
     agent: str = ""
-    """At the base station of a crew: the person whose peer has sent it."""
+    """At the base station of a crew: the person whose peer has sent the message."""
 
     @property
     def caller(self) -> str:
-        """At the base station: the person whose mayday it is; empty if it is none."""
+        """At the base station: the person who has sent this mayday; empty if the message is not a mayday."""
         return (self.agent or AGENT) if self.datum.channel == channels.MAYDAY else ""
 
 
 class MaydayTaken(NamedTuple):
-    """Record that this peer has taken a text on the channel ``mayday``, because it may never arrive."""
+    """Record that this peer has accepted a text on the channel ``mayday``, because the text may never arrive."""
 
     datum: Datum
     agent: str
-    """At the base station of a crew: the person whom it is for; empty: it is for all."""
+    """At the base station of a crew: the person whom the text is for; empty: it is for all."""
 
 
 class KeepTexts(NamedTuple):
-    """Put this on the disk before the effects that follow, and give it to this peer's next process."""
+    """Store ``content`` on disk before the effects that follow, and give it to this peer's next process."""
 
     content: bytes
 
@@ -99,12 +100,12 @@ CarrierEffect: TypeAlias = Handover | Arrival | MaydayTaken | KeepTexts | Receip
 
 
 class _Texts(msgspec.Struct):
-    """What survives a restart."""
+    """The state of the texts, which survives a restart."""
 
     outflows: dict[str, Outflow] = {}
-    """By channel; those to a person of a crew by ``person/channel``."""
+    """Channel → its outflow. For a person of a crew, the key is ``person/channel``."""
     arrived: dict[str, tuple[int, int]] = {}
-    """Origin and channel, also of bulk → stream and number of the piece that begins the next message."""
+    """``origin/channel``, also for bulk → the stream, and the number of the piece that begins the next message."""
     past: list[PastText] = []
 
 
@@ -114,21 +115,21 @@ class _FarEnd:
 
     name: str
     agent: str
-    """The same name if it is a person of a crew; else empty."""
+    """The peer's name again if it is a person of a crew; else empty."""
     probes_s: float
     """When the next probe is due."""
     outflows: dict[str, Outflow] = field(default_factory=dict)
-    """By channel."""
+    """Channel → its outflow, for the kinds ``text`` and ``bulk``."""
     latest: dict[str, LatestOutflow] = field(default_factory=dict)
-    """The same for the channels of the kind ``latest``."""
+    """Channel → its outflow, for the kind ``latest``."""
     pacer: Pacer = field(default_factory=Pacer)
     sends_s: float = math.inf
     echo: tuple[Echo, float] | None = None
-    """The last one, and when it came."""
+    """The last echo of a probe, and the time at which it arrived."""
     confirmed_bytes: int = 0
-    """Since the last probe."""
+    """Number of bytes that have been confirmed since the last probe."""
     voice_until_s: float = -math.inf
-    """When the voice sent so far would have left at its greatest rate."""
+    """The time at which the voice sent so far would have left, at the greatest rate for voice."""
     voice_refused_s: float = -math.inf
 
 
@@ -136,12 +137,13 @@ class Carrier:
     """Carries the data of one peer.
 
     Args:
-        name, incarnation: of this peer.
-        to: the peer that it sends to, or the peers of a crew's persons; None: the person carries no device.
+        name, incarnation: this peer's name and incarnation.
+        to: the peer that this one sends to, or the peers of a crew's persons; None: the person carries no device.
         declared: the channels besides the built-in ones.
         links: returns what this peer knows of the links.
-        probes: whether it measures the capacity, as the two ends do.
-        kept: the content of the last :class:`KeepTexts` of the process before; empty or damaged: it begins anew.
+        probes: whether this peer measures the capacity, as the two ends do.
+        kept: the content of the previous process's last :class:`KeepTexts`. If it is empty or damaged, the carrier
+            begins anew.
     """
 
     def __init__(
@@ -159,10 +161,12 @@ class Carrier:
         self._incarnation = incarnation
         self._links = links
         self._kinds = {**declared, **BUILT_IN}
+
         try:
             self._texts = msgspec.msgpack.decode(kept, type=_Texts)
         except msgspec.DecodeError:
             self._texts = _Texts()
+
         self._has_crew = not (to is None or isinstance(to, str))
         self._ends = {
             end: _FarEnd(end, end if self._has_crew else "", -math.inf if probes else math.inf)
@@ -174,12 +178,13 @@ class Carrier:
                 if agent == end.agent:
                     end.outflows[channel] = outflow
                     end.sends_s = -math.inf
+
         self._inflows = {source: Inflow(*reached) for source, reached in self._texts.arrived.items()}
-        """By ``origin/channel``."""
+        """``origin/channel`` → its inflow."""
         self._latest: dict[tuple[str, str], LatestInflow] = {}
-        """By origin and channel."""
+        """Origin and channel → the inflow, for the kind ``latest``."""
         self._sounded_s: dict[tuple[str, str], float] = {}
-        """Origin and channel → when the latest sound was taken that has been delivered."""
+        """Origin and channel → the ``taken_s`` of the latest voice message that has been delivered."""
 
     @property
     def next_s(self) -> float:
@@ -192,14 +197,15 @@ class Carrier:
         return tuple(self._texts.past)
 
     def put(self, sender: str, channel: str, payload: bytes, encoding: str, now_s: float) -> list[CarrierEffect]:
-        """Take a program's message, or refuse it.
+        """Accept a program's message, or refuse it.
 
-        At the base station of a crew it is for all persons, and gets receipts for each. The channel ``text/anna``
-        stands for the channel ``text`` to that person alone.
+        At the base station of a crew the message is for all persons, and gets receipts for each. The channel
+        ``text/anna`` stands for the channel ``text`` to that person alone.
         """
         channel, _, agent = channel.partition("/") if self._has_crew else (channel, "", "")
         if reason := self._object_to(sender, channel, agent, len(payload)):
             return [_receipt(Datum(sender[:32], channel[:32], payload), agent[:32], "refused", reason)]
+
         datum = Datum(sender, channel, payload, encoding[:200], now_s)
         kind = self._kinds[channel]
         ends = [self._ends[agent]] if agent else list(self._ends.values())
@@ -209,6 +215,7 @@ class Carrier:
             for end in ends:
                 end.latest.setdefault(channel, LatestOutflow(self._incarnation)).put(datum)
             return [effect for end in ends for effect in self._send(end, now_s)]
+
         effects: list[CarrierEffect] = []
         takers = []
         for end in ends:
@@ -220,6 +227,7 @@ class Carrier:
             takers.append(end)
             if kind == "text":
                 self._texts.outflows[f"{end.agent}/{channel}" if end.agent else channel] = outflow
+
         if takers and kind == "text":
             self._remember(datum, "waiting", agent, tuple(end.agent for end in takers if end.agent))
             effects.append(self._keep())
@@ -230,7 +238,7 @@ class Carrier:
         return effects
 
     def hear(self, payload: bytes, now_s: float, over: Sequence[str] = ()) -> list[CarrierEffect]:
-        """Take a neighbour's packet, or one that the relays of some peers have passed on unread."""
+        """Take a neighbour's packet, or a packet that the relays of the peers in ``over`` have forwarded unread."""
         packet = decode_packet(payload)
         if packet is None or self._name in packet.passed:
             return []
@@ -238,6 +246,7 @@ class Carrier:
             packet = structs.replace(packet, passed=(*packet.passed, *over)[: MOST_PASSED - 1])
         if packet.to != self._name:
             return list(self._hand_on(structs.replace(packet, passed=(*packet.passed, self._name))))
+
         origin = packet.passed[0]
         cargo = packet.cargo
         end = self._ends.get(origin)
@@ -278,7 +287,7 @@ class Carrier:
         return effects
 
     def _object_to(self, sender: str, channel: str, agent: str, length: int) -> str:
-        """Why a message is refused, and what to do; empty if it is not."""
+        """Return why a message is refused, with a remedy; empty if it is accepted."""
         if not is_name(sender):
             return "the sender in the key is not a name; use up to 32 lower-case letters, digits and _, a letter first"
         if (kind := self._kinds.get(channel)) is None:
@@ -316,6 +325,7 @@ class Carrier:
         end.sends_s = now_s + LOOK_S if busy or latest else math.inf
         if not (busy or latest):
             return
+
         has_route = next_hop(self._links(), end.name) is not None
         for newest in latest:
             if (stale := newest.drop_stale(now_s)) is not None:
@@ -324,6 +334,7 @@ class Carrier:
                 end.pacer.lost(now_s)
         if not has_route:
             return
+
         pacer = end.pacer
         bulk = [channel for channel in busy if self._kinds.get(channel) == "bulk"]
         for channel, outflow in busy.items():
@@ -335,6 +346,7 @@ class Carrier:
             while outflow.flying_bytes < TEXT_WINDOW_BYTES and (piece := outflow.next_piece(now_s)):
                 yield from self._start(end.name, piece, now_s)
         yield from self._send_latest(end, now_s)
+
         flying_bytes = sum(busy[channel].flying_bytes for channel in bulk)
         room_bytes = pacer.window_bytes - sum(newest.flying_bytes for newest in latest)
         while bulk and (not flying_bytes or flying_bytes + PIECE_BYTES <= room_bytes):
@@ -351,7 +363,7 @@ class Carrier:
                 yield from self._start(end.name, piece, now_s, is_bulk=True)
 
     def _send_latest(self, end: _FarEnd, now_s: float) -> Iterator[Handover]:
-        """Send by turns of the channels. Each may have one piece under way, so a command waits for no picture."""
+        """Send the ``latest`` channels in turn. Each may always send one piece, so no command waits for a picture."""
         pacer = end.pacer
         turns = [channel for channel, outflow in end.latest.items() if outflow.is_busy]
         while turns:
@@ -455,7 +467,7 @@ def _lane(packet: Packet) -> Lane:
 
 
 def _lack_of_room(outflow: Outflow, kind: ChannelKind, length: int) -> str:
-    """Why a further message of ``length`` bytes cannot wait in a stream, and what to do; empty if it can."""
+    """Return why a further message of ``length`` bytes cannot wait in a stream, with a remedy; empty if it can."""
     if len(outflow.waiting) < channels.MOST_WAITING and outflow.waiting_bytes + length <= channels.WAITING_BYTES[kind]:
         return ""
     waits = f"{len(outflow.waiting)} messages with {outflow.waiting_bytes} bytes wait in this channel"
@@ -463,7 +475,7 @@ def _lack_of_room(outflow: Outflow, kind: ChannelKind, length: int) -> str:
 
 
 def _explain_stale(to: str, *, has_route: bool) -> str:
-    """Why a message of the kind ``latest`` has not been confirmed, and what to do."""
+    """Return why a message of the kind ``latest`` has not been confirmed, with a remedy."""
     if not has_route:
         return f"there is no route to {to}, and a message is kept for {channels.STALE_S:g} s only; go on sending"
     return f"{to} has confirmed neither it nor a newer one within {channels.STALE_S:g} s; send shorter messages"
@@ -474,8 +486,9 @@ def _capacity(end: _FarEnd, now_s: float) -> Capacity:
     waiting |= {channel: length for channel, outflow in end.latest.items() if (length := outflow.waiting_bytes)}
     if end.echo is None or now_s > end.echo[1] + 2.0 * PROBE_S:
         return Capacity(route=(), round_trip_s=None, at_least_bit_s=0, waiting_bytes=waiting, agent=end.agent)
-    echo = end.echo[0]
-    round_trip_s = end.echo[1] - end.echo[0].answers_s
+
+    echo, arrived_s = end.echo
+    round_trip_s = arrived_s - echo.answers_s
     lasted_s = PROBE_S + now_s - end.probes_s
     bit_s = min(8.0 * max(PROBE_BYTES / round_trip_s, end.confirmed_bytes / lasted_s), channels.BULK_BIT_S)
     return Capacity(

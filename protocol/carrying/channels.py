@@ -15,27 +15,27 @@ Lane: TypeAlias = Literal["mayday", "voice", "text", "latest", "bulk"]
 TEXT: Final = "text"
 VOICE: Final = "voice"
 MAYDAY: Final = "mayday"
-"""A channel of its own, so that a call for help waits behind no other text."""
+"""The channel for calls for help. It is separate, so that a call waits behind no other text."""
 
 BUILT_IN: Final[dict[str, ChannelKind]] = {TEXT: "text", MAYDAY: "text", VOICE: "voice"}
 
 LONGEST_BYTES: Final[dict[ChannelKind, int]] = {"text": 2_000, "voice": 4_000, "latest": 200_000, "bulk": 8_000_000}
-"""Length of one message."""
+"""Greatest length of one message of each kind."""
 
 WAITING_BYTES: Final[dict[ChannelKind, int]] = {"text": 250_000, "bulk": 32_000_000}
 MOST_WAITING: Final = 1000
-"""Length and number of the messages of one channel that a peer keeps until they have arrived."""
+"""Greatest total length and number of one channel's messages that a peer keeps until they have arrived."""
 
 VOICE_BIT_S: Final = 256_000
-"""Rate of all voice that one peer sends, with :data:`VOICE_HEAD_BYTES` for each message."""
+"""Greatest rate of all voice that one peer sends, counting :data:`VOICE_HEAD_BYTES` for each message."""
 
 VOICE_HEAD_BYTES: Final = 100
 
 VOICE_LATE_S: Final = 0.4
-"""Older voice is dropped. This is the limit for a conversation in ITU-T G.114."""
+"""Age at which voice is dropped. This is the limit for a conversation in ITU-T G.114."""
 
 STALE_S: Final = 1.0
-"""An older message of the kind ``latest`` is stale: it is neither sent nor delivered."""
+"""Age at which a message of the kind ``latest`` is stale. A stale message is neither sent nor delivered."""
 
 BULK_BIT_S: Final = 4_000_000
-"""Rate of all ``bulk`` and ``latest`` that one peer sends, if the chain has that much to spare."""
+"""Greatest rate of all ``bulk`` and ``latest`` that one peer sends, if the chain has that much to spare."""

@@ -22,10 +22,10 @@ from protocol.carrying.packets import PIECE_BYTES, Datum, LatestAnswer, LatestPi
 from protocol.carrying.streams import HEAD_BYTES, count_pieces
 
 MOST_UNFINISHED: Final = 32
-"""Most messages of which a receiver keeps some pieces. Beyond that, it drops the oldest."""
+"""Greatest number of unfinished messages whose pieces a receiver keeps. Beyond that, it drops the oldest."""
 
 LEAST_PATIENCE_S: Final = 0.1
-"""No piece counts as lost sooner for lack of an answer. Each link repeats lost frames itself within that time."""
+"""Least time after which a piece without an answer counts as lost. Each link repeats lost frames within that time."""
 
 
 class _Begun(NamedTuple):
@@ -39,15 +39,15 @@ class LatestOutflow:
 
     def __init__(self, stream: int) -> None:
         self.answered_s = -math.inf
-        """When the latest packet was sent that has had an answer."""
+        """The sending time of the latest packet that has had an answer."""
         self._round_trips_s = deque([LEAST_PATIENCE_S], maxlen=8)
         self._stream = stream
         self._number = 0
         self._waiting: Datum | None = None
         self._begun: dict[int, _Begun] = {}
-        """By number, the oldest first."""
+        """Number → each message whose sending has begun, the oldest first."""
         self._flying: dict[tuple[int, int], tuple[float, int]] = {}
-        """Number and index of a piece that is under way → when it was sent, and its length."""
+        """Number and index of a piece in flight → its sending time and its length."""
         self._unconfirmed: Datum | None = None
         """The oldest message that is not known to have arrived, or to be replaced by one that has."""
 
@@ -58,7 +58,7 @@ class LatestOutflow:
 
     @property
     def flying_bytes(self) -> int:
-        """Length of the packets that are under way."""
+        """Total length of the packets in flight."""
         return sum(length for _, length in self._flying.values())
 
     @property
@@ -72,7 +72,7 @@ class LatestOutflow:
         return min(max(2.0 * max(self._round_trips_s), LEAST_PATIENCE_S), STALE_S)
 
     def put(self, datum: Datum) -> None:
-        """Let a message wait, in the place of the one that waits."""
+        """Queue a message. It replaces the message that waits."""
         self._waiting = datum
         self._unconfirmed = self._unconfirmed or datum
 
@@ -89,14 +89,14 @@ class LatestOutflow:
         return failed
 
     def give_up(self, before_s: float) -> bool:
-        """Take the pieces for lost that were sent before a time. Return whether there are any."""
+        """Count the pieces sent before ``before_s`` as lost. Return whether there are any."""
         lost = [piece for piece, (sent_s, _) in self._flying.items() if sent_s < before_s]
         for piece in lost:
             del self._flying[piece]
         return bool(lost)
 
     def next_piece(self, room_bytes: float, now_s: float) -> LatestPiece | None:
-        """The piece whose turn it is, if its packet fits into ``room_bytes``; from now on it is under way."""
+        """Return the next piece and count it as in flight; None if there is none, or it exceeds ``room_bytes``."""
         number, index, datum = next(self._unsent(), (0, 0, None))
         if datum is None:
             return None
@@ -104,7 +104,9 @@ class LatestOutflow:
         if (length := len(payload) + HEAD_BYTES) > room_bytes:
             return None
         if number > self._number:
-            self._number, self._begun[number], self._waiting = number, _Begun(datum, set()), None
+            self._number = number
+            self._begun[number] = _Begun(datum, set())
+            self._waiting = None
         self._flying[number, index] = now_s, length
         return LatestPiece(self._stream, number, index, count_pieces(datum), structs.replace(datum, payload=payload))
 
@@ -131,11 +133,11 @@ class LatestOutflow:
             yield self._waiting
 
     def _unsent(self) -> Iterator[tuple[int, int, Datum]]:
-        """Number, index and message of each piece that has neither arrived nor is under way, in their turn."""
+        """Yield number, index and message of each piece that has not arrived and is not in flight, in sending order."""
         for number, (datum, arrived) in self._begun.items():
             count = count_pieces(datum)
             if count == 1 and (number < self._number or self._waiting is not None):
-                continue  # to repeat all of it would cost as much as to send the newer one
+                continue  # repeating the whole message would cost as much as sending the newer one
             for index in range(count):
                 if index not in arrived and (number, index) not in self._flying:
                     yield number, index, datum
@@ -167,7 +169,7 @@ class LatestInflow:
         return structs.replace(piece.datum, payload=b"".join(parts[index] for index in range(piece.count)))
 
     def answer(self, piece: LatestPiece, answers_s: float) -> LatestAnswer:
-        """The answer to a piece that it has taken, and whose packet was sent at this time."""
+        """Return the answer to a piece that has been taken in, and whose packet was sent at ``answers_s``."""
         is_whole = piece.number == self._delivered
         arrived = range(piece.count) if is_whole else self._parts.get(piece.number, ())
         return LatestAnswer(piece.datum.channel, self.stream, piece.number, tuple(arrived), self._delivered, answers_s)

@@ -1,7 +1,7 @@
 """The two texts with which an operator answers a mayday: one acknowledges it, and one ends it.
 
-Both travel on the channel ``mayday``, and name the call by the mission time at which its first peer took it. So an
-answer that a break has delayed never counts for a later call.
+Both travel on the channel ``mayday``. They name the call by the mission time at which the caller's peer accepted it.
+So an answer that a break has delayed never counts for a later call.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""What a peer tells the programs that send data through it. All of it is published as JSON (docs/reference/data.md)."""
+"""A peer's notices to the programs that send data through it. All are published as JSON (docs/reference/data.md)."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import msgspec
 
 
 class Receipt(msgspec.Struct, frozen=True, kw_only=True):
-    """What has become of one message."""
+    """The state of one message that a program has sent."""
 
     sender: str
     channel: str
@@ -18,13 +18,13 @@ class Receipt(msgspec.Struct, frozen=True, kw_only=True):
     state: Literal["accepted", "delivered", "refused"]
     """``delivered``: the peer at the other end has it. ``voice`` and ``latest`` get only refusals."""
     reason: str = ""
-    """Why it was refused, and what to do."""
+    """Why the message was refused, and what to do."""
     agent: str = ""
     """At the base station of a crew: the person whom this receipt is about."""
 
 
 class Capacity(msgspec.Struct, frozen=True, kw_only=True):
-    """What the chain carries from one end to the other at present."""
+    """The chain's present capacity from one end to the other."""
 
     route: tuple[str, ...]
     """The peers that the last probe has passed; empty: the other end does not answer."""
@@ -43,14 +43,14 @@ class PastText(msgspec.Struct, frozen=True, kw_only=True):
     sender: str
     channel: str
     text: str
-    """Its payload, read as UTF-8."""
+    """The message's payload, read as UTF-8."""
     at_s: float
-    """Mission time at which its first peer took it."""
+    """Mission time at which the sender's peer accepted the message."""
     state: Literal["waiting", "delivered", "received"]
     agent: str = ""
-    """At the base station of a crew: the person who has sent it, or whom it is for; empty: it is for all."""
+    """At the base station of a crew: the person who has sent the text, or whom it is for; empty: it is for all."""
     waits_for: tuple[str, ...] = ()
-    """The persons of a crew who do not have it yet."""
+    """The persons of a crew who do not have the text yet."""
 
 
 def digest_of(payload: bytes) -> str:

@@ -1,4 +1,4 @@
-"""Decides how much bulk may be under way, so that it takes only the capacity that votes, orders and voice leave.
+"""Limits the bulk in flight, so that it takes only the capacity that votes, orders and voice leave.
 
 A queue anywhere on the path shows as a longer round trip. The window grows while the round trip stays near its least,
 and shrinks when it does not (LEDBAT, RFC 6817). Times are seconds.
@@ -19,10 +19,10 @@ QUEUE_S: Final = 0.02
 MOST_BYTES: Final = 32 * PIECE_BYTES
 
 REMEMBERED_S: Final = 10.0
-"""The least round trip counts for this long. Robots move, so paths change."""
+"""Time for which the least round trip is remembered. Robots move, so routes change."""
 
 LATEST: Final = 4
-"""The least of this many round trips stands for the present one, as a busy host delays some by itself."""
+"""Number of recent round trips whose least stands for the present one, because a busy host delays some by itself."""
 
 PATIENCE_S: Final = (0.25, 2.0)
 """Least and greatest time after which a packet without an answer counts as lost."""
@@ -34,10 +34,11 @@ class Pacer:
     def __init__(self) -> None:
         self.window_bytes: float = PIECE_BYTES
         self.next_s = -math.inf
-        """When the rate allows the next piece."""
+        """The time from which the rate allows the next piece."""
         self._latest_s: deque[float] = deque(maxlen=LATEST)
         self._least: deque[tuple[float, float]] = deque()
-        """Times and rising round trips; the first is the least that is remembered."""
+        """Pairs of time and round trip, with rising round trips. The first has the least round trip that is
+        remembered."""
         self._hops = 0
         self._shrunk_s = -math.inf
 
@@ -47,12 +48,12 @@ class Pacer:
         return min(max(3.0 * max(self._latest_s, default=0.0), PATIENCE_S[0]), PATIENCE_S[1])
 
     def sent(self, length: int, now_s: float) -> None:
-        """A piece of ``length`` bytes has left."""
+        """Note that a piece of ``length`` bytes has been sent."""
         gap_s = 8.0 * length / BULK_BIT_S
         self.next_s = max(self.next_s, now_s - gap_s) + gap_s
 
     def answered(self, round_trip_s: float, confirmed_bytes: int, hops: int, now_s: float) -> None:
-        """An answer over ``hops`` links has confirmed some bytes."""
+        """Adapt the window to an answer over ``hops`` links that has confirmed some bytes."""
         if confirmed_bytes < PIECE_BYTES:
             return  # a short packet is quicker, so its round trip cannot be compared
         if hops != self._hops:
@@ -72,7 +73,7 @@ class Pacer:
         self.window_bytes = max(min(grown, useful, MOST_BYTES), PIECE_BYTES)
 
     def lost(self, now_s: float) -> None:
-        """A piece was lost."""
+        """Halve the window because a piece was lost, at most once in each :attr:`patience_s`."""
         if now_s > self._shrunk_s + self.patience_s:
             self._shrunk_s = now_s
             self.window_bytes = max(0.5 * self.window_bytes, PIECE_BYTES)

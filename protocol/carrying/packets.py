@@ -1,6 +1,6 @@
-"""What one peer hands to the next: a packet, as MessagePack behind its CRC-32 (4 bytes, big-endian).
+"""The packets that one peer hands to the next: MessagePack behind its CRC-32 (4 bytes, big-endian).
 
-Peers on the way read only the head, and keep nothing. So a relay or a leader that is lost takes no data with it.
+Peers on the route read only the header, and keep nothing. So a relay or a leader that is lost takes no data with it.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from protocol.carrying.channels import LONGEST_BYTES
 from protocol.messages import Count, Name
 
 PIECE_BYTES: Final = 8_000
-"""A longer message travels in several pieces."""
+"""Greatest payload of one piece. A longer message travels in several pieces."""
 
 MOST_PASSED: Final = 63
 
@@ -35,19 +35,19 @@ class Datum(msgspec.Struct, frozen=True, array_like=True):
     encoding: str = ""
     """zenoh's name for the format of the payload, as the sender gave it."""
     taken_s: MissionTime = 0.0
-    """When its first peer took it."""
+    """The time at which the sender's peer accepted the message."""
 
 
 class StreamPiece(msgspec.Struct, frozen=True, array_like=True, tag=0):
     """A part of a stream, which is repeated until it is acknowledged (:mod:`protocol.carrying.streams`)."""
 
     stream: Count
-    """Rises when the sender has lost its memory, and counts from 0 again."""
+    """The number of the stream. It rises when the sender has lost its state, and the pieces then count from 0 again."""
     number: Count
     first: Count
     """The number of the first piece of the oldest message that the sender still has."""
     is_last: bool
-    """Whether it ends a message."""
+    """Whether the piece ends a message."""
     datum: Datum
 
 
@@ -57,11 +57,11 @@ class Acknowledgement(msgspec.Struct, frozen=True, array_like=True, tag=1):
     channel: Name
     stream: Count
     below: Count
-    """All pieces with lower numbers …"""
+    """The number below which all pieces have arrived."""
     beyond: Annotated[tuple[Count, ...], msgspec.Meta(max_length=1024)]
-    """… and these."""
+    """The numbers of the further pieces that have arrived."""
     answers_s: MissionTime
-    """When the packet that it answers was sent."""
+    """The sending time of the packet that is answered."""
 
 
 class Sound(msgspec.Struct, frozen=True, array_like=True, tag=2):
@@ -88,12 +88,12 @@ class LatestPiece(msgspec.Struct, frozen=True, array_like=True, tag=5):
     """A part of a message of the kind ``latest`` (:mod:`protocol.carrying.latest`)."""
 
     stream: Count
-    """Rises with each process of the sender."""
+    """The number of the stream. It rises with each process of the sender."""
     number: Count
-    """The number of its message in the stream, from 1."""
+    """The number of the piece's message in the stream, from 1."""
     index: Count
     count: Annotated[int, msgspec.Meta(ge=1, le=_MOST_LATEST_PIECES)]
-    """The number of pieces of its message."""
+    """The number of pieces of that message."""
     datum: Datum
 
 
@@ -104,25 +104,25 @@ class LatestAnswer(msgspec.Struct, frozen=True, array_like=True, tag=6):
     stream: Count
     number: Count
     arrived: Annotated[tuple[Count, ...], msgspec.Meta(max_length=_MOST_LATEST_PIECES)]
-    """The indices of the pieces of that message that have arrived."""
+    """The indices of the pieces of message ``number`` that have arrived."""
     delivered: Count
     """The number of the last message that the receiver has delivered; 0: none."""
     answers_s: MissionTime
-    """When the packet that it answers was sent."""
+    """The sending time of the packet that is answered."""
 
 
 Cargo: TypeAlias = StreamPiece | Acknowledgement | Sound | Probe | Echo | LatestPiece | LatestAnswer
 
 
 class Packet(msgspec.Struct, frozen=True, array_like=True):
-    """Cargo on its way."""
+    """A cargo with the header that routes it."""
 
     passed: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=MOST_PASSED)]
-    """The peers that have sent it so far, its origin first. It visits none of them again."""
+    """The peers that have sent the packet so far, its origin first. It visits none of them again."""
     to: Name
     sent_s: MissionTime
     is_bulk: bool
-    """Whether it gives way to all other messages."""
+    """Whether the packet gives way to all other messages."""
     cargo: Cargo
 
 
@@ -137,7 +137,7 @@ def encode_packet(packet: Packet) -> bytes:
 
 
 def decode_packet(payload: bytes) -> Packet | None:
-    """The packet in an untrusted payload; None if there is none, or it was damaged on the way."""
+    """Return the packet in an untrusted payload; None if there is none, or it was damaged in transit."""
     content = memoryview(payload)[_CHECKSUM_BYTES:]
     if crc32(content) != int.from_bytes(payload[:_CHECKSUM_BYTES], "big"):
         return None

@@ -1,4 +1,4 @@
-"""Chooses the peer to hand a packet to: its far end, unless a fault has cut that link.
+"""Chooses a packet's next hop: its destination, unless a fault has cut that link.
 
 Where peers relay, they find the route themselves (:mod:`protocol.relaying`), and every peer that they reach counts as
 linked.
@@ -14,7 +14,7 @@ class KnownLinks(NamedTuple):
     """What a peer knows of the team's links."""
 
     linked: Collection[str]
-    """The peers that it reaches."""
+    """The peers that this peer reaches."""
     helpers: Collection[str] = ()
     """The peers that would pass a packet on."""
 
@@ -23,9 +23,9 @@ def next_hop(links: KnownLinks, to: str, passed: Collection[str] = ()) -> str | 
     """The peer that is to get a packet next; None if there is none.
 
     Args:
-        links: as this peer knows them.
-        to: where the packet is going.
-        passed: peers that it must not visit again.
+        links: the links as this peer knows them.
+        to: the packet's destination.
+        passed: the peers that the packet must not visit again.
     """
     if to in links.linked:
         return to

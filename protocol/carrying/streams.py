@@ -17,10 +17,10 @@ from msgspec import structs
 from protocol.carrying.packets import PIECE_BYTES, Acknowledgement, Datum, StreamPiece
 
 AHEAD: Final = 256
-"""No piece is sent, or kept, that is more than this many pieces beyond the first one that is missing."""
+"""The window: no piece is sent or kept that is more than this many pieces beyond the first missing one."""
 
 HEAD_BYTES: Final = 150
-"""About what a packet is longer than its payload."""
+"""Approximate length by which a packet exceeds its payload."""
 
 
 def count_pieces(datum: Datum) -> int:
@@ -37,11 +37,11 @@ class Outflow(msgspec.Struct):
     waiting: list[Datum] = []
     below: int = 0
     beyond: set[int] = set()
-    """The pieces that the latest acknowledgement names."""
+    """The pieces that the latest acknowledgement names: all below ``below``, and those in ``beyond``."""
     answered_s: float = -1e9
-    """When the packet was sent that this acknowledgement answers."""
+    """The sending time of the packet that the latest acknowledgement answers."""
     flying: dict[int, tuple[float, int]] = {}
-    """Piece that is under way → when it was sent, and its length."""
+    """Number of a piece in flight → its sending time and its length."""
 
     @property
     def waiting_bytes(self) -> int:
@@ -50,11 +50,11 @@ class Outflow(msgspec.Struct):
 
     @property
     def flying_bytes(self) -> int:
-        """Length of the packets that are under way."""
+        """Total length of the packets in flight."""
         return sum(length for _, length in self.flying.values())
 
     def next_piece(self, now_s: float) -> StreamPiece | None:
-        """The first piece that has neither arrived nor is under way; from now on it is under way."""
+        """Return the first piece that has not arrived and is not in flight, and count it as in flight."""
         start = self.first
         for datum in self.waiting:
             end = start + count_pieces(datum)
@@ -85,7 +85,7 @@ class Outflow(msgspec.Struct):
         return whole, confirmed_bytes
 
     def give_up(self, before_s: float) -> bool:
-        """Take the pieces for lost that were sent before a time. Return whether there are any."""
+        """Count the pieces sent before ``before_s`` as lost. Return whether there are any."""
         lost = [number for number, (sent_s, _) in self.flying.items() if sent_s < before_s]
         for number in lost:
             del self.flying[number]
