@@ -8,10 +8,10 @@ by walking along their edges.
    So the many lines through one reflex vertex meet in that vertex, not in a cloud of rounded points.
 2. All other crossings are computed. Points nearer than the tolerance are merged, e.g. where three lines meet.
 3. The points on a line cut it into edges. An edge that lies on two lines counts once.
-4. Every edge has two directed sides, sorted by angle around each vertex. In the face on its left, a side is followed by
-   the one clockwise of its opposite.
+4. Every edge has two directed sides, sorted by angle around each vertex. To walk round the face on the left of a side,
+   take the opposite side, and go on with the next side clockwise from it.
 5. The right side of a wall is an obstacle; a face without such a side is free. No other test is needed, so rounding
-   cannot misclassify a face by a point outside it.
+   cannot misclassify a face, as it could with a test point that falls outside the face.
 
 The graph is connected, as the extreme vertex of any group of holes sends a ray out of their hull. So a single cycle
 bounds every free face.

@@ -1,11 +1,13 @@
 """Inflection rays and bitangents: the lines at which the visible surroundings change.
 
-Thesis §3.2.2, with *reflex* corrected to an interior angle above π (the text says below; its Table 1 does not).
+Thesis §3.2.2, with one correction: a *reflex* vertex has an interior angle above π. The thesis' text says below π, but
+its Table 1 does not follow the text.
 
-Every ray starts at a reflex vertex and runs through free space to the first wall that stops it. A ray that only grazes
-a vertex, with both of its walls strictly on one side, goes on, as grazing is visible. A ray that meets the end of a
-wall, or runs along a wall, stops at that wall's vertex. A point within the tolerance of a line lies on it. So a ray
-that ends at a vertex ends exactly *in* it; the ray back from there is the same segment and counts once.
+Every ray starts at a reflex vertex and runs through free space to the first wall that stops it. A ray goes on if it
+only grazes a vertex, that is, if both walls of the vertex lie strictly on one side. A ray that meets the end of a wall,
+or runs along a wall, stops at that wall's vertex. A point within the tolerance of a line lies on the line. So a ray
+that ends near a vertex ends exactly *in* that vertex. The ray back from that vertex is the same segment, which counts
+once.
 
 Coordinates here are the environment's vertices in the arrangement's frame (about unit size); free space is on the left
 of the wall from a vertex to its successor.

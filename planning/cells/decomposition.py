@@ -146,8 +146,8 @@ def decompose(environment: Environment, kind: CellKind = "inflection", max_bitan
         environment: the map.
         kind: ``"inflection"`` or ``"aspect"``, as described above.
         max_bitangent_m: aspect only: leave out bitangents of vertices that are farther apart than this, in metres
-            (R-aspect). Which of them save relays depends on the map: long ones that look through several doors in
-            rooms, short ones among city blocks.
+            (R-aspect). Which bitangents save relays depends on the map. Among rooms, long bitangents through several
+            doors do. Among city blocks, short ones do.
 
     Raises:
         ValueError: an unknown kind, or a ``max_bitangent_m`` that is not positive or comes with ``"inflection"``.

@@ -21,13 +21,13 @@ from planning.cells.decomposition import CellKind, draw_lines
 from planning.environment import Environment
 
 PAIRS = 100_000
-"""Size of the sample: the number of crossings is then right to a few per cent."""
+"""Number of sampled pairs of lines. With this many, the number of crossings is right to a few per cent."""
 
 SECONDS_PER_PAIR_OF_CELLS = 2.5e-7
 """Time for mutual visibility, measured on maps of 50 to 820 vertices. It is half as much on some maps, and twice as
 much on others."""
 VERTICES_MEASURED = 800
-"""Number of vertices above which the time for mutual visibility grows in proportion."""
+"""Number of vertices above which the time for mutual visibility grows in proportion to the vertices."""
 
 SECONDS_PER_PAIR_OF_LINES = 4e-8
 SECONDS_PER_CELL = 1e-5

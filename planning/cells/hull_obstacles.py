@@ -2,9 +2,9 @@
 
 The hull's border consists of parts of both polygons and two *bridges*, the outer common tangents. A segment between the
 polygons that enters an obstacle crosses a wall whose front faces the segment's start: the start is strictly in front of
-the wall, the end strictly behind. So only walls matter with a corner of the first polygon in front and a corner of the
-second behind; without such walls the hull is free. A hole between the bridges has such a wall, and that wall ends
-between the bridges.
+the wall, the end strictly behind. So a wall matters only if a corner of the first polygon is in front of it, and a
+corner of the second is behind it. Without such walls, the hull is free. A hole between the bridges has such a wall, and
+that wall ends between the bridges.
 
 Walls (V, 4) are x, y of start and end; wall w starts at vertex w, ends at vertex after[w], and has free space on its
 left, its *front*. Polygons are counter-clockwise rows of one array of corners. A wall that only grazes the hull does
@@ -64,7 +64,7 @@ def crosses(walls: Floats, w: int, px: float, py: float, qx: float, qy: float) -
 @borrowing
 @kernel
 def find_bridges(corners: Floats, p: int, p_end: int, q: int, q_end: int) -> tuple[int, int, int, int]:
-    """Both bridges of two disjoint convex polygons: ends of the left one, first polygon first, then of the right.
+    """Return the ends of the left bridge, then those of the right. Each pair begins on the first polygon.
 
     The search for each bridge starts from the corners farthest to its side, which usually are its ends already.
     O(corners).

@@ -1,4 +1,4 @@
-"""The mutual visibility graph: which pairs of cells see each other completely, every point every point.
+"""The mutual visibility graph: the pairs of cells in which every point of one cell sees every point of the other.
 
 Two convex cells P and Q are mutually visible iff the hull of P ∪ Q lies in free space (thesis §3.2.1, and §4.1.1, steps
 2–5); see `planning.cells.hull_obstacles`. Two observations make this cheap:
@@ -6,10 +6,10 @@ Two convex cells P and Q are mutually visible iff the hull of P ∪ Q lies in fr
 - The wall that hides a cell usually hides its neighbours too. So it is tried first, on the segment between the
   centroids.
 - Every aspect cell lies in one inflection cell, its *parent*. Only what enters the hull of two parents can enter the
-  hull of their cells. If nothing enters, the cells see each other. If a wall separates the parents, they do not.
+  hull of their cells. If nothing enters, the cells see each other. If a wall separates the parents, the cells do not.
   Otherwise a few walls and their ends remain. Then the hull of the two cells is free iff none of these walls crosses
-  the segment between the centroids and none of these ends lies inside the hull: a wall that enters a hull without
-  ending there passes through it, between the cells.
+  the segment between the centroids and none of these ends lies inside the hull. The reason is that a wall that enters
+  the hull without ending inside must pass right through, between the cells.
 
 Cells touch walls, and their bridges run along walls and through vertices; such grazing lines are visible. So every cell
 is first shrunk about its centroid by the factor 1 − `SHRINKAGE`; then a bridge meets a wall only if it crosses it. An

@@ -8,25 +8,27 @@ A valid certificate guarantees the following from the schedule's start on, and a
 - *connection*: lines of sight join the whole team at all times, by any links. On request, this is checked for some
   members only, or for given links, each of which must hold throughout. Links may have a greatest length.
 
-For a schedule in stages, these guarantees hold *by progress*: they require only that no member begins stage n + 2
-before all have finished stage n. They hold however late or slow members are, and wherever the unscheduled ones are on
-their paths. Links that join the network must hold for all positions in two stages. The nominal times need only keep
-that rule, so that they are one of these cases. For a schedule without stages, the guarantees hold only for its clock.
+For a schedule in stages, these guarantees require only the *rule of progress*: no member begins stage n + 2 before all
+have finished stage n. They hold however late or slow members are, and wherever the unscheduled members are on their
+paths. Links that join the network must hold for all positions in two successive stages. The nominal times only have to
+keep the rule of progress, and are then covered too. For a schedule without stages, the guarantees hold only if the
+members keep its times.
 
 On request (``touching``), members may begin too near to a wall or to each other, and then only move apart. Until they
-are far enough apart for the first time, they are never nearer than they began. From then on the rules above hold, at
-the latest when the motion ends. Unscheduled members that stand are obstacles, and may be near to anything. The paths of
-other unscheduled members may be near to walls, because no planner has chosen them.
+are far enough apart for the first time, they are never nearer than at the start. They must be far enough apart when the
+motion ends, at the latest. From that first time on, the rules above hold. Unscheduled members that stand are obstacles,
+and may be near to anything. The paths of other unscheduled members may be near to walls, because no planner has chosen
+these paths.
 
-Sight is closed: a line may graze a wall. All checks extend free space into the walls by `depth_m`, twice the map's
-tolerance (about 10⁻⁷ m on a map of 100 m). The planners' sight lines may enter walls by this depth, and discs may
-overlap by as much; so the planners' rounding never causes a refusal. The check by the clock refuses cases nearer to the
-limit than an eighth of that depth. A piece of path may exceed the length that its member's speed allows by 10⁻⁹ of
-itself plus that depth.
+A line of sight may graze a wall. All checks extend free space into the walls by `depth_m`, twice the map's tolerance
+(about 10⁻⁷ m on a map of 100 m). The planners' sight lines may enter walls by this depth, and discs may overlap by as
+much. So the planners' rounding never causes a refusal. For a schedule without stages, a case that is nearer to the
+limit than an eighth of that depth is refused. A piece of path may be longer than its member's speed allows, by 10⁻⁹ of
+the allowed length plus that depth.
 
 Limits: if a member enters a wall, the certificate says nothing about its sight there. Nor does it cover members without
-a planned path. For an independent agent, certify the chain up to its last relay, and use
-`planning.paths.reach_in_sight` for how long that relay keeps the agent in sight.
+a planned path. For an independent agent, certify the chain up to its last relay. Then
+`planning.paths.reach_in_sight` tells how long that relay keeps the agent in sight.
 
 The code shares only the values in `planning.motion_plan` with the planners. Its methods are bounds over repeatedly
 halved intervals of time (`planning.certificate.sight`), lines that separate walls from hulls
@@ -115,9 +117,9 @@ def certify(
     Raises:
         InvalidSchedule: a link does not have two members, there are fewer than two ends, or radii or speeds do not fit.
 
-    Complexity: by the clock O(k² (m + w) + k m w) for k members, m waypoints each and w walls, if intervals of time
-    need few halvings; their number is bounded for each piece of motion. By progress O(k m w + n k² log k) for n stages,
-    and O(w + v m²) for each of O(n k) links with v walls nearby; O(n k²) links if the network is split.
+    Complexity: for k members with m waypoints each, and w walls. Without stages, O(k² (m + w) + k m w), if intervals of
+    time need few halvings. The halvings are bounded for each piece of motion. With n stages, O(k m w + n k² log k),
+    plus O(w + v m²) for each link with v walls nearby. O(n k) links are checked, or O(n k²) if the network is split.
     """
     if radius_m is not None or speed_m_s is not None:
         schedule = Schedule(

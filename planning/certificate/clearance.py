@@ -50,7 +50,10 @@ def _distance_to_segment(x: float, y: float, ax: float, ay: float, bx: float, by
 def _too_near(
     px: float, py: float, ux: float, uy: float, ax: float, ay: float, bx: float, by: float, reach: float
 ) -> tuple[float, float]:
-    """First and last share of a motion from p by u that is nearer than ``reach`` to a segment, given that some is."""
+    """First and last share of the motion from p to p + u that is nearer than ``reach`` to the segment a–b.
+
+    Some part of the motion must be that near.
+    """
     # Find the nearest share by ternary search.
     low, high = 0.0, 1.0
     for _ in range(80):

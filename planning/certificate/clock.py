@@ -69,7 +69,7 @@ def _until(schedule: Schedule, end_s: float) -> float:
 
 
 def _comes_clear(motion: tuple[Floats, Floats, Floats], until_s: float, depth: float) -> bool:
-    """Whether two members that begin too near to each other come no nearer until a time before the motion's end."""
+    """Whether two members that begin too near come no nearer until ``until_s``, and the motion ends after that."""
     times, p, q = motion
     nearest_m = float(np.hypot(*(p[0] - q[0])))
     nearer = find_collisions(times, p, q, nearest_m - depth)

@@ -1,8 +1,8 @@
 """Finds the times at which a network of changing lines of sight is split.
 
 Part of the certificate; independent of all planners. Links change only at the beginnings and ends of sight. At such an
-instant, the links of both neighbouring intervals hold, as sight is closed. So it suffices to check the intervals
-between.
+instant, the links of both neighbouring intervals hold, because an interval of sight includes its ends. So it suffices
+to check the intervals between these instants.
 """
 
 from __future__ import annotations
@@ -27,7 +27,8 @@ class Break:
     lost: tuple[tuple[int, int], ...]
     """Links between different components that end at the start."""
     between: tuple[int, int]
-    """Two of the ends that should be joined; for a whole team, a lost link or the lowest members of two components."""
+    """Two members that should be joined and are not. If the whole team is checked, they are the two members of a lost
+    link, or else the lowest members of two components."""
 
 
 def find_gaps(intervals: Floats, start_s: float, end_s: float) -> list[tuple[float, float]]:

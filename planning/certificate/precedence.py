@@ -4,12 +4,12 @@ Part of the certificate; independent of all planners. The rule makes every membe
 finished the last stage but one. That keeps all members within two successive stages, for which the certificate holds.
 But a member may leave another farther behind under two conditions:
 
-- *discs*: in its next stage it keeps clear of all positions of the other member, in all stages that the other lags
-  behind;
-- *connection*: the network is joined by links that hold wherever the members are, each from its known stage on.
+- *discs*: in its next stage, the member keeps clear of every position that the other has in the stages still left to
+  catch up;
+- *connection*: the network is joined by links that hold at all positions of each member, from its last known stage on.
 
-The member that goes ahead checks these conditions. So the members behind need not, and it does not matter what each
-knows of the others.
+The member that goes ahead checks these conditions. So the members behind it need not check them, and it does not matter
+what each member knows of the others.
 """
 
 from __future__ import annotations
@@ -59,7 +59,7 @@ class Precedence:
         self._joined: dict[tuple[int, ...], bool] = {}
 
     def keeps_clear(self, member: str, stage: int, other: str, first: int, last: int) -> bool:
-        """Whether a member in a stage keeps clear of another one, wherever that is in stages ``first`` to ``last``.
+        """Whether ``member`` in a stage keeps clear of all positions of ``other`` in stages ``first`` to ``last``.
 
         Complexity: O(m²) for pieces of m points each.
         """
@@ -74,7 +74,7 @@ class Precedence:
         return self._clear[key]
 
     def stays_joined(self, firsts: Mapping[str, int], last: int) -> bool:
-        """Whether the network holds wherever each member is from its stage in ``firsts`` to stage ``last``.
+        """Whether the network holds while each member is anywhere between its stage in ``firsts`` and stage ``last``.
 
         Complexity: O(k²) links for k members.
         """

@@ -7,12 +7,13 @@ its path, and may be anywhere on it, independent of the others. So in each windo
 - every point of one member's piece must keep its distance from every point of another's, if both have bodies;
 - links that hold for all places on both pieces must join the network.
 
-On request, members may begin too near to each other and move apart. In each window they may be as near as at its start,
-but no nearer, and in the end they are apart. So they keep the distance that they have gained, even if a member is late.
+On request, members may begin too near to each other and move apart. Within a window, they may not come nearer than they
+were at the window's start. At the end of the schedule they must be apart. So they keep the distance that they have
+gained, even if a member is late.
 
 An unscheduled member may be anywhere on its whole path in every window. Two unscheduled members are not checked against
 each other, as no schedule can keep them apart. The nominal times must keep the rule of progress too, so that the motion
-on the nominal clock is one of these cases.
+on the nominal clock is covered by these checks.
 """
 
 from __future__ import annotations

@@ -3,14 +3,15 @@
 Part of the certificate; independent of all planners. It computes no roots.
 
 Walls recede into the solid by a small depth. So a sight line that grazes a wall keeps clear of the receded wall, and
-one that touches the receded wall has gone too deep. Each wall is then judged separately, over an interval of time. It
-is clear of all sight lines if both of its ends stay on one side of the moving line, or both robots stay on one side of
-the wall or beyond one of its ends. It blocks all of them if its ends stay on different sides of the line, and the
-robots on different sides of the wall.
+a line that touches the receded wall has gone too deep. Each wall is then judged separately, over an interval of time. A
+wall is clear of all sight lines in three cases: both of its ends stay on one side of the moving line, both robots stay
+on one side of the wall, or both stay beyond one of its ends. A wall blocks all sight lines if its ends stay on
+different sides of the line, and the robots stay on different sides of the wall.
 
-The side of a fixed point from a line through two points with constant velocities is quadratic in time; it lies between
-the least and the greatest of its three Bernstein coefficients. If a wall neither blocks nor is clear, the interval is
-halved. It counts as blocked once nothing in it moves by more than an eighth of the depth.
+The side on which a fixed point lies of the moving line is the sign of a quadratic function of time. This function lies
+between the least and the greatest of its three Bernstein coefficients. If a wall neither blocks nor is clear, the
+interval is halved. An undecided interval counts as blocked once no robot moves by more than an eighth of the depth in
+it.
 """
 
 from __future__ import annotations
@@ -56,7 +57,7 @@ def recede_walls(walls: Floats, successors: Ints, depth_m: float) -> Floats:
     normals = np.stack([-along[:, 1], along[:, 0]], axis=1) / np.linalg.norm(along, axis=1, keepdims=True)
     sums = normals + normals[successors]
     squares = 0.5 * np.einsum("ij,ij->i", sums, sums)
-    # A corner too sharp to compute its mitre does not recede, which is the strict side.
+    # A corner that is too sharp to compute its mitre does not recede. This only makes the check stricter.
     mitres = np.where(squares[:, None] > 1e-12, sums / np.maximum(squares, 1e-12)[:, None], 0.0)
     lengths = np.linalg.norm(mitres, axis=1)
     mitres *= np.minimum(1.0, _LONGEST_MITRE / np.maximum(lengths, 1.0))[:, None]

@@ -1,4 +1,4 @@
-"""Distances and links in every window of two stages that hold wherever each member is on its piece of path.
+"""Finds the distances and links that hold in a window of two stages, wherever each member is on its piece of path.
 
 Part of the certificate; independent of all planners. Pieces are ranges of one list of points (p, 2): in window w,
 member i is between ``points[first[i, w]]`` and ``points[last[i, w]]``, which may be the same point.
@@ -27,7 +27,7 @@ def time_stages(times: Floats, points: Floats, stages: Ints, start: float) -> tu
 
     A stage begins when its member leaves the stage's first place, and is finished when the member reaches the last. So
     a stop between two stages belongs to neither. A stage without motion never begins. It is finished as soon as the
-    member has finished the previous stage, and all members the one before that.
+    member has finished the previous stage, and all members have finished the stage before that.
 
     Args:
         times: (p,) float, seconds: the times of all waypoints.

@@ -1,12 +1,13 @@
-"""Composes schedules, from pieces of path for each stage, or from two schedules, one after the other.
+"""Builds a schedule from a piece of path for each stage, or by appending one schedule to another.
 
 Symbols: f(i, n) is the time at which member i finishes stage n, l(i, n) the length of its piece. At full speed v, the
 earliest execution under the rule of progress (see `planning.motion_plan`) is
 
     f(i, n) = max(f(i, n − 1), max over j of f(j, n − 2)) + l(i, n) / v(i)
 
-If two schedules are certified by progress, so is their sequence, provided that a stage without motion separates them:
-then no new pairs of successive stages arise.
+Suppose that two schedules are each certified for any pace that this rule allows. Then their sequence is certified too,
+provided that a stage without motion separates them. That stage keeps a motion of the first schedule from overlapping
+with a motion of the second.
 """
 
 from __future__ import annotations
@@ -41,8 +42,8 @@ def assemble(
 
     Args:
         members: names of the scheduled members.
-        pieces: for each member n ≥ 1 pieces, each (m, 2) float, metres, map frame, m ≥ 1: its path in each stage, which
-            begins where the previous one ended. A single point is a stage in which it stands.
+        pieces: for each member, its path in each of n ≥ 1 stages: (m, 2) float, metres, map frame, m ≥ 1. Each piece
+            begins where the previous piece ended. A single point means that the member stands during that stage.
         radii_m: the radii of all members, unscheduled ones last in their order: one or (k,), metres.
         speeds_m_s: their speeds, likewise, metres per second; finite and positive for members that move.
         start_s: when the first stage begins, seconds.
@@ -92,8 +93,8 @@ def follow(first: Schedule, second: Schedule) -> Schedule:
     Args:
         first: a schedule in stages.
         second: a schedule of the same members, radii and speeds, in any order, which starts where the first one ends.
-            An unscheduled member may be anywhere on its path at any time, so it has a single path: that of the second
-            schedule.
+            An unscheduled member may be anywhere on its path at any time, so it cannot have two paths in a row. It gets
+            the path that it has in the second schedule.
 
     Raises:
         InvalidSchedule: a schedule has no stages, members, radii or speeds differ, or a member starts elsewhere.
@@ -185,7 +186,7 @@ def _earliest(takes: Floats, start_s: float) -> tuple[Floats, Floats]:
 
 
 def _lay(own: list[Places], begins: Floats, ends: Floats, speed: float, start_s: float) -> tuple[TimedPath, list[int]]:
-    """A member's path, timed by its stages, and the waypoints at which these begin and the last one ends."""
+    """Return a member's timed path, and the waypoints at which each stage begins and the last stage ends."""
     points = [own[0][0]]
     times = [start_s]
     row = [0]

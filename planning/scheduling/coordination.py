@@ -7,9 +7,9 @@ region is convex: part of an ellipse, or of a strip if the segments are parallel
 The box around this region can be computed without conics. A given κ_i collides with some κ_j exactly if the point p_i +
 κ_i v_i is nearer than S to the segment of j. So in κ_i the box spans the part of segment i inside the *stadium* around
 segment j: two discs of radius S at its ends and a rectangle between them. The discs give the roots on the edges κ_j = 0
-and 1 of the square, the long sides of the rectangle the ellipse's extrema, and the ends of segment i the edges κ_i = 0
-and 1. Segment i is clipped to each part separately, which is well conditioned even for parallel segments and those of
-length 0.
+and 1 of the square. The long sides of the rectangle give the ellipse's extrema. The ends of segment i give the edges
+κ_i = 0 and 1. Segment i is clipped to the discs and the rectangle separately. This is well conditioned even for
+parallel segments, and for segments of length 0.
 
 Boxes are never too small: S is enlarged by 1e-12 of the figure's size, which far exceeds all rounding.
 
@@ -100,7 +100,7 @@ def _check_separation(separation_m: float) -> None:
 
 def _read_points(points: ArrayLike) -> Floats:
     read = np.array(points, dtype=np.float64, order="C").reshape(-1, 2)
-    # A missing box would mean a collision, and comparisons with NaN would lose boxes silently.
+    # Comparisons with NaN would lose boxes silently, and a lost box would let robots collide.
     if not np.isfinite(read).all():
         raise ValueError("a path has a point that is not finite: give metres")
     return read

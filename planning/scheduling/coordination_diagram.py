@@ -1,18 +1,19 @@
 """The coordination diagram of a team: boxes as cylinders, the grid of their limits, and the free directions at a point.
 
 The places of k robots on their paths are a point (s_1, …, s_k), metres of path. Whether two robots collide does not
-depend on the others, so the boxes of each pair are cylinders in the diagram of the team (thesis §4.3.2). The limits on
-a path are its start, its end and the borders of all boxes (§4.3.3). They cut it into *elements*: element 2 a is limit
-a, element 2 a + 1 the open piece after it. A table over the elements of both robots tells what each pair may do.
+depend on the others, so the boxes of each pair are cylinders in the diagram of the team (thesis §4.3.2). The *limits*
+on a path are its start, its end and the borders of all boxes (§4.3.3). The limits cut the path into *pieces*. Limits
+and pieces together are its *elements*: element 2 a is limit a, and element 2 a + 1 is the open piece after that limit.
+Each pair of robots has a table that tells which combinations of their elements are allowed.
 
-The inside of a box is forbidden, its edge is not, as touching discs do not overlap. But there is no passage between two
-boxes that share an edge, nor between a box and the border of the diagram. So an element is blocked if all pieces that
-it borders are blocked. This corrects the rule of figure 67, which blocks every direction that is tangent to two boxes.
+The inside of a box is forbidden. Its edge is allowed, as touching discs do not overlap. But no passage leads between
+two boxes that share an edge, or between a box and the border of the diagram. So an element is blocked if all pieces
+next to it are. This corrects the rule of figure 67, which blocks every direction that is tangent to two boxes.
 Such a direction is blocked only if the boxes lie on different sides of it, or one lies at the border.
 
-Sight is a table of the same form. A required link blocks elements that do not see each other. The demand for a network
-by any links is checked for all its members together. If two pieces see each other throughout, so do their ends. Hence a
-robot that may pass through a piece may also stop at its ends.
+Sight is a table of the same form. A required link blocks elements that do not see each other. If robots must form one
+network by any links, this is checked for all of them together. If two pieces see each other throughout, so do their
+ends. Hence a robot that may pass through a piece may also stop at its ends.
 """
 
 from __future__ import annotations
@@ -33,8 +34,8 @@ from planning.scheduling.coordination import collision_boxes
 Pair = tuple[int, int]
 
 _OVERLAP: Final = 1e-9
-"""Overlap of discs that is allowed, as a share of the separation: touching is no collision, but boxes are slightly too
-large."""
+"""Allowed overlap of two discs, as a share of the separation. It is needed because the boxes are slightly too large,
+and touching must not count as a collision."""
 
 _MERGED: Final = 1e-11
 """Limits nearer to each other than this share of the longest path are merged. The limits of the two boxes at a bend
@@ -84,10 +85,10 @@ class CoordinationDiagram:
         Args:
             paths: k arrays (m, 2), metres, map frame; a single point for a robot that stands.
             radii_m: (k,) float, the radii of the discs; a robot of radius 0 has no body and blocks nobody.
-            cuts_m: additional limits on each path, metres of path. Boxes cover only the pieces between limits, and so
-                become smaller.
-            anywhere: robots that may be anywhere on their path at any time; two of these are not checked against each
-                other.
+            cuts_m: additional limits on each path, metres of path. A box is then computed for each pair of the shorter
+                pieces, so the boxes become smaller.
+            anywhere: robots that may be anywhere on their path at any time. Two such robots are not checked against
+                each other.
 
         Complexity: O(k² m²) for the boxes, plus the size of the tables.
         """
@@ -238,7 +239,7 @@ def _merge(places: Floats, length: float, nearest: float) -> Floats:
 
 
 def _cover(limits_i: Floats, limits_j: Floats, boxes: Floats) -> Bools:
-    """Pairs of pieces of i and j that exclude each other, i.e. that a box (b, 4) covers.
+    """Return which pairs of pieces of robots i and j are covered by one of the boxes (b, 4).
 
     A robot without pieces counts as one piece.
     """

@@ -15,7 +15,7 @@ from planning.arrays import Bools, Floats, Ints
 from planning.kernel import borrowing, callee
 
 _AT_ONCE: Final = 1e-12
-"""Robots reach limits together if the difference is at most this share of a line."""
+"""Robots count as reaching their limits together if they do so within this share of a line's length."""
 
 
 @borrowing
@@ -64,10 +64,10 @@ def line_is_free(
     elements: Ints,
     part: Ints,
 ) -> bool:
-    """Whether all robots may drive at constant speeds from their limits ``a`` (k,) to ``b``; the last two are scratch.
+    """Whether all robots may drive at constant speeds from their limits ``a`` (k,) to their limits ``b``.
 
-    The elements stay the same until the next robot crosses a limit. At a limit itself, the elements border those before
-    and after it, and are allowed if these are.
+    The robots' elements stay the same until the next robot crosses a limit. The instant of crossing needs no check: it
+    is allowed if the elements before and after it are. ``elements`` and ``part`` are scratch arrays.
     """
     k = a.shape[0]
     way = np.empty(k, np.int64)
@@ -92,7 +92,7 @@ def line_is_free(
 @borrowing
 @callee
 def _share(i: int, start: int, end: int, element: int, limits: Floats, firsts: Ints) -> float:
-    """The share, 0 to 1, of robot i's drive from one limit to another at which an even element's limit lies."""
+    """The share, 0 to 1, of robot i's drive from limit ``start`` to ``end`` at which it passes an even element."""
     first = limits[firsts[i] + start]
     return float((limits[firsts[i] + element // 2] - first) / (limits[firsts[i] + end] - first))
 

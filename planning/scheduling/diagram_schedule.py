@@ -21,7 +21,7 @@ from planning.scheduling.diagram_search import Route, search_diagram
 from planning.scheduling.no_schedule import NoSchedule
 
 _TRY: Final = 20
-"""If the end is known to be unreachable, the search for the best attempt gets the effort divided by this."""
+"""Divisor of the search effort when the end is known to be unreachable, and only the best attempt is sought."""
 
 _HASTE: Final = 1.0
 """The ``haste`` of the second search, which runs after the search for the earliest end has given up."""
@@ -87,7 +87,7 @@ def schedule_in(diagram: CoordinationDiagram, team: DiagramTeam, most_nodes: int
 def _refuse_at_once(
     diagram: CoordinationDiagram, team: DiagramTeam, parted: Pair | None
 ) -> tuple[str, tuple[str, str]] | None:
-    """Why no search can reach the end, in words, and the two robots to blame; None if one may."""
+    """The reason why no search can reach the end, and the two robots to blame; None if no reason is known."""
     goal = np.array([2 * len(limits) - 2 for limits in diagram.limits_m], dtype=np.int64)
     if (wrong := _find_trouble(diagram, team, goal)) is not None:
         return f"no schedule ends where {wrong[0]}", wrong[1]
@@ -135,7 +135,7 @@ def _size(diagram: CoordinationDiagram) -> str:
 
 
 def _blame(diagram: CoordinationDiagram, team: DiagramTeam, route: Route) -> tuple[str, tuple[str, str] | None]:
-    """Why a search failed, and the two robots that block a third, or each other, at the point that it reached."""
+    """The reason why a search failed, and the two robots that are to blame at the point that it reached."""
     if route.exhausted:
         text = f"no schedule exists on the grid of {_size(diagram)}"
     else:
@@ -152,7 +152,7 @@ def _blame(diagram: CoordinationDiagram, team: DiagramTeam, route: Route) -> tup
 
 
 def _execute(diagram: CoordinationDiagram, team: DiagramTeam, turns: Ints) -> Schedule:
-    """Drive all robots at constant speeds from turn to turn (n, k); the one that needs longest sets the time."""
+    """Drive all robots at constant speeds from turn to turn (n, k). The robot that needs longest sets the time."""
     covered = np.stack([limits[turn] for limits, turn in zip(diagram.limits_m, turns.T, strict=True)], axis=1)
     spans = np.abs(np.diff(covered, axis=0)) / team.speeds_m_s
     times = np.append(0.0, np.cumsum(spans.max(axis=1)))
@@ -181,7 +181,7 @@ def _drive(diagram: CoordinationDiagram, robot: int, times: Floats, covered: Flo
 
     at = np.concatenate(all_times)
     metres = np.concatenate(all_covered)
-    # Drop bends that rounding puts at the same instant, and instants within a stop or after the last.
+    # Drop bends that rounding puts at the same instant. Also drop instants within a stop, or after the last motion.
     kept = np.append(True, np.diff(at) > 0.0)
     at = at[kept]
     metres = metres[kept]

@@ -1,10 +1,10 @@
 """Any-angle A* in the coordination diagram of a team, on the grid of its limits.
 
-From a grid point, any set of robots may advance to their next limits together, or one may go back to its previous
-limit. Moves of single robots suffice to reach every reachable point; joint moves save time. But the pieces of the grid
-have different lengths, so robots that cross one piece at a time would wait for each other at every limit. So this is
-Theta*: for every new point, A* also tries the straight line in the diagram from its last turning point, on which all
-robots have constant speeds, and takes this line if it is free.
+From a grid point, any set of robots may advance to their next limits together, or a single robot may go back to its
+previous limit. Moves of single robots suffice to reach every reachable point; joint moves save time. But the pieces of
+the grid have different lengths, so robots that cross one piece at a time would wait for each other at every limit. The
+search therefore uses Theta*. For every new point, it also tries the straight line from the last turning point, and
+takes this line if it is free. On such a line, all robots have constant speeds.
 
 The cost of a line is the time of the robot that needs longest. The heuristic is the greatest remaining time of any
 robot, which never exceeds the true time. So a route that costs no more than the heuristic at the start is optimal.
@@ -44,8 +44,8 @@ class Route:
 
     Attributes:
         turns: (n, k) int: the limit of each robot at each of n ≥ 1 turns, the first at the start.
-        complete: whether it leads to the goal; else it leads to the visited point with the least sum of remaining
-            times.
+        complete: whether the route leads to the goal. If not, it leads to the visited point with the least sum of
+            remaining times.
         exhausted: whether the search visited all reachable points. If it then found no route, none exists.
     """
 
@@ -143,8 +143,8 @@ def _double(
 def _move(move: int, at: Ints, last: Ints, following: Ints, elements: Ints) -> bool:
     """Write the result of a move from ``at`` (k,), and the elements on the way; return whether the move exists.
 
-    Moves below 2^m are subsets of the m robots that are not at their last limits; these advance. Higher moves are
-    single robots that go back.
+    Let m robots be short of their last limits. A move below 2^m is a bit mask of those among them that advance. Each
+    higher move stands for a single robot that goes back.
     """
     going = 0
     for i in range(at.shape[0]):

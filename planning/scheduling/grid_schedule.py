@@ -1,4 +1,4 @@
-"""The thesis' scheduling by search on the grid of box limits, but with exact lines of sight.
+"""The thesis' scheduling by a search on the grid of the coordination diagram, but with exact lines of sight.
 
 The search of the coordination diagram's grid is complete (`planning.scheduling.diagram_search`): if it ends without a
 result, no schedule exists on the grid. The grid grows exponentially with the number of robots. So this method suits a
@@ -34,8 +34,8 @@ from planning.scheduling.no_schedule import NoSchedule
 from planning.scheduling.pair_sight import mark_sight
 
 LONGEST_PIECES_M: Final = (np.inf, 1.0)
-"""Greatest lengths of pieces, tried one after the other unless nobody has to wait; the schedule that ends first
-wins."""
+"""Greatest lengths of pieces. They are tried in turn, until a schedule is found in which nobody has to wait. The
+schedule that ends first is chosen."""
 
 MOST_NODES: Final = 1_000_000
 """Greatest number of successors in the search for each length of pieces."""
@@ -62,8 +62,8 @@ def grid_schedule(
         paths: k arrays (m, 2) float, metres, map frame; a single point for a robot that stands.
         radius_m: (k,) float; a robot of radius 0 is in nobody's way.
         env: the map as drawn, through which robots see each other. None: sight does not matter.
-        links: pairs of rows that must see each other throughout; empty: no connection is required. None, with a map and
-            without ``joined``: the whole team must be one network, by any links.
+        links: pairs of rows that must see each other throughout; empty: no connection is required. If a map is given,
+            and both this and ``joined`` are None, the whole team must be one network, by any links.
         joined: rows that must be in one network throughout, through any others.
         members: k names.
         speed_m_s: (k,) float, positive and finite.

@@ -6,11 +6,11 @@ for sight but far from necessary, as mutual visibility requires all points of bo
 method keeps chains that hold from cell to cell. If the topology must change on the way, no schedule with required links
 exists.
 
-Connection by any links avoids this: the cells that the team occupies must be connected in the mutual visibility graph
-at every instant. For adjacency paths, this is the visibility chain of §4.3.4.
+This problem does not arise if any links may connect the team. Then the cells that the team occupies must be connected
+in the mutual visibility graph at every instant. For adjacency paths, this is the visibility chain of §4.3.4.
 
-For both kinds of path, boxes model collisions. They cover single pieces, and so are smaller than those of whole
-segments.
+Collisions are modelled by boxes, for geodesics and for adjacency paths. Each box covers a pair of single pieces, and so
+is smaller than the box of two whole segments.
 
 Thesis §4.3.4–4.3.5, and §4.3.3 for the search.
 """
@@ -62,8 +62,8 @@ def hybrid_schedule(
         radius_m: the radii of the discs, one or (k,); a robot of radius 0 blocks nobody.
         cells: the cells of the map as drawn.
         seen: (N, N) bool, see `planning.cells.mutual_visibility.mutual_visibility`.
-        links: pairs of rows that must see each other throughout: the deployment's topology. None, without ``joined``:
-            the whole team must be one network, by any links.
+        links: pairs of rows that must see each other throughout: the deployment's topology. If both this and ``joined``
+            are None, the whole team must be one network, by any links.
         joined: rows that must be in one network throughout, over any others.
         members: k names.
         speed_m_s: the greatest speeds, one or (k,), positive and finite.
@@ -125,8 +125,8 @@ def adjacency_schedule(
         radius_m: the radii of the discs, one or (k,); at most the radii for which the paths were planned.
         cells: the cells of the map as drawn.
         seen: (N, N) bool, the mutual visibility graph.
-        links: pairs of rows, see `hybrid_schedule`. None, without ``joined``: the robots' cells must be connected in
-            that graph.
+        links: pairs of rows, see `hybrid_schedule`. If both this and ``joined`` are None, the robots' cells must be
+            connected in the mutual visibility graph.
         joined: rows that must be in one network throughout, over any others.
         members: k names.
         speed_m_s: the greatest speeds, one or (k,), positive and finite.

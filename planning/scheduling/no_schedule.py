@@ -10,12 +10,12 @@ class NoSchedule(ValueError):
 
     Attributes:
         text: one sentence with members and places.
-        between: names of two members that would have to part, or that are in each other's way; None if no two are to
-            blame.
-        best: the best attempt: a schedule that brings the members as far along their paths as the search got. It keeps
-            the rules as far as the starts do.
+        between: names of two members that would have to lose their connection, or that are in each other's way; None if
+            no two are to blame.
+        best: the best attempt: a schedule that brings the members as far along their paths as the search got. It breaks
+            no rule that the start positions do not break already.
         proven: whether the search was exhaustive, so that no schedule exists within its model (e.g. its grid). False if
-            it gave up.
+            the search gave up.
     """
 
     def __init__(

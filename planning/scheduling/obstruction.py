@@ -17,7 +17,7 @@ from planning.scheduling.step_rules import Demand
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Obstruction:
-    """Two members by row, or None if no two are to blame, and one sentence about them."""
+    """The rows of the two members to blame, or None, and one sentence that describes the obstruction."""
 
     between: tuple[int, int] | None
     text: str
@@ -121,7 +121,7 @@ def _find_in_the_way(scene: _Scene) -> Obstruction | None:
 
 
 def _find_isolated(scene: _Scene) -> Obstruction | None:
-    """A member that loses all links wherever the others are, and the member that saw it last."""
+    """Find a member that loses all links wherever the others are, and the last member that could see it."""
     seen = find_seen(scene.tables.bits, scene.tables.starts, scene.tables.sizes)
     i, element = find_isolation(seen, scene.tables.sizes, scene.demand.joined)
     if i < 0:
@@ -139,7 +139,7 @@ def _find_isolated(scene: _Scene) -> Obstruction | None:
 
 
 def _find_closed(scene: _Scene, closed: Ints) -> Obstruction | None:
-    """Two members that cannot stay connected through the others, wherever these are."""
+    """Find two members that cannot stay connected, wherever the other members are."""
     for i, j in closed.tolist():
         seen = scene.tables.table(j, i) & SEES != 0
         element = int(np.argmin(seen.any(axis=1)))
@@ -152,7 +152,7 @@ def _find_closed(scene: _Scene, closed: Ints) -> Obstruction | None:
 
 
 def _find_at_end(scene: _Scene, state: Ints) -> Obstruction:
-    """What stops a member at the end of an order: a member in its way, or one that it would part from."""
+    """Find what stops a member at the end of an order: another member in its way, or a link that it would lose."""
     k = len(scene.names)
     waiting = [i for i in range(k) if state[i] < scene.last[i]]
     at = 2 * state

@@ -1,8 +1,8 @@
 """Finds the order in which members advance, by a search in the product of their elements.
 
 `planning.scheduling.step_rules` defines the allowed steps. First, all advance together: each step has as many movers as
-possible, chosen by the longest remaining time. This usually succeeds and gives a short schedule. If it gets stuck, a
-depth-first search visits each state once. Three rules keep it small:
+possible, chosen by the longest remaining time. This usually succeeds and gives a short schedule. If the team gets
+stuck, a depth-first search visits each state once. Three rules keep that search small:
 
 - It never enters a state that is a dead end for some pair of members (`planning.scheduling.pair_prospects`).
 - A piece without conflicts is driven at once, without trying alternatives (`planning.scheduling.pair_conflicts`).
@@ -41,8 +41,8 @@ class FoundOrder:
     """The result of a search.
 
     Attributes:
-        states: (n + 1, k) int: the members' successive nodes, up to their last ones, or to the state with the least
-            remaining time.
+        states: (n + 1, k) int: the members' successive nodes. They end at the last nodes if the order is complete, and
+            otherwise at the state with the least remaining time.
         complete: whether all members end at their last nodes.
         proven: if not complete: whether it is proven that no complete order exists.
         closed: (m, 2) int: pairs of members that cannot reach their last nodes even without the others.
@@ -58,7 +58,7 @@ def search_order(tables: PairTables, demand: Demand, durations: Floats, last: In
     """Find steps that bring all members from their first to their last nodes.
 
     Args:
-        tables: the tables of all pairs; this function sets their bits for prospects.
+        tables: the tables of all pairs; this function sets the bit `OPEN` in them.
         demand: the connection that is required at all times.
         durations: (k, n) float, seconds: duration of each piece of each member; 0 beyond its last.
         last: (k,) int: each member's last node; 0 for one that stands, or may be anywhere on its path.
@@ -91,11 +91,11 @@ def search_order(tables: PairTables, demand: Demand, durations: Floats, last: In
 
 
 def order_in_time(tables: PairTables, demand: Demand, durations: Floats, last: Ints) -> Ints:
-    """Let all advance together in another way: a member joins a step only if it has reached its node in time.
+    """Let all advance together, but let a member join a step only if it has reached its node in time.
 
     In an order of :func:`search_order`, all pieces of a step are driven together, whatever their lengths. So robots on
-    short pieces around a corner are slowed down by those on long ones. Here they are not. If the members constrain each
-    other at every step, the order of :func:`search_order` is better.
+    short pieces around a corner are slowed down by robots on long pieces. This function avoids that. But if the members
+    constrain each other at every step, the order of :func:`search_order` is better.
 
     Args:
         tables: the tables of all pairs, as :func:`search_order` has marked them.
@@ -198,7 +198,10 @@ def _find_slot(state: Ints, known: Ints, slots: Ints) -> int:
 def _search(
     bits: Bytes, starts: Ints, sizes: Ints, joined: int, links: Ints, remaining: Floats, last: Ints, most_states: int
 ) -> tuple[Ints, bool]:
-    """Steps with single movers, or all without conflicts: states (n + 1, k), and whether the search was exhaustive."""
+    """Search depth first. Return the states (n + 1, k), and whether the search was exhaustive.
+
+    In each step, either a single member moves, or all members move whose next pieces have no conflicts.
+    """
     k = last.shape[0]
     known = np.zeros((most_states + 1, k), np.int64)
     before = np.full(most_states + 1, -1, np.int64)
@@ -289,7 +292,7 @@ def _hasten(states: Ints, bits: Bytes, starts: Ints, sizes: Ints, joined: int, l
 
     for t in range(1, states.shape[0] - 1):
         for i in range(k):
-            # A step with several movers stays allowed without one of them, so that one may move earlier.
+            # A step stays allowed if one of its movers is taken out. So each mover may be shifted to an earlier step.
             u = t
             while u > 0 and states[u, i] < states[u + 1, i] and states[u - 1, i] == states[u, i]:
                 state[:] = states[u - 1]

@@ -1,8 +1,9 @@
-"""Finds the elements of two paths on which robots are apart, wherever on its element each is.
+"""Finds the pairs of elements of two paths on which two robots are apart at all positions.
 
-The least distance between two straight ranges is that of two segments, in closed form. If it is at least the
-separation, all elements in the ranges are apart. If the greatest distance, which occurs between two ends, is less than
-the separation, none are. Otherwise the ranges are halved, as in `planning.scheduling.pair_sight`.
+A *range* is a straight run of elements. The least distance between two ranges is that of two segments, in closed form.
+If this distance is at least the separation, all elements in the ranges are apart. If even the greatest distance, which
+occurs between two ends, is less than the separation, no elements are apart. Otherwise the ranges are halved, as in
+`planning.scheduling.pair_sight`.
 """
 
 from __future__ import annotations

@@ -1,8 +1,9 @@
 """Conflicts between members: where the order of moves matters, and which moves need no search.
 
-The next piece of a member is in *conflict* with an element of another member in two cases: the robots are not apart
-there, or the member sees that element from its node but not throughout the piece. A piece without conflicts on the
-others' remaining paths can be driven at once: whatever the others do, it blocks nobody and breaks no line of sight.
+The next piece of a member is in *conflict* with an element of another member in two cases. In the first, robots on the
+piece and on the element could overlap. In the second, the member sees the element from its node, but not from the whole
+piece. A piece that has no conflict with the others' remaining paths can be driven at once. Whatever the others do, that
+move blocks nobody and breaks no line of sight.
 """
 
 from __future__ import annotations

@@ -1,9 +1,9 @@
 """The pairs of nodes from which two members can still reach their goals, if only these two matter.
 
-This relaxes the problem for every pair of members: the other members block nobody, and are always visible to any member
-that can see them from some position. What two members cannot do even then is impossible. So a state is a dead end if it
-is one for any of its pairs, wherever the others are. A pair that is at a dead end from its start proves that no
-schedule exists on these elements, and is reported as the cause.
+The problem is relaxed for every pair of members. The other members block nobody, and each of them counts as visible
+wherever some position on its path is visible. What a pair cannot do in the relaxed problem is impossible. So a state is
+a dead end for the team if it is a dead end for any pair, wherever the others are. If a pair starts at a dead end, no
+schedule exists on these elements, and that pair is reported as the cause.
 
 For two members, one pass over their table, backwards from their goals, finds all states that are no dead end.
 """
@@ -19,12 +19,12 @@ from planning.kernel import borrowing, callee, kernel
 from planning.scheduling.pair_tables import APART, SEES
 
 OPEN: Final = 4
-"""Bit for pairs of nodes: both members can reach their goals from there."""
+"""Bit that is set for a pair of nodes if both members can reach their goals from these nodes."""
 
 
 @kernel
 def find_seen(bits: Bytes, starts: Ints, sizes: Ints) -> Ints:
-    """Members that are visible from each element of each member, at any place, as bits: (k, most elements)."""
+    """For each element of each member, a bit mask of the members whose paths it sees in part: (k, most elements)."""
     k = sizes.shape[0]
     seen = np.zeros((k, sizes.max()), np.int64)
     for i in range(k):
@@ -57,7 +57,7 @@ def _spread(reached: int, whole: Ints, among: int) -> int:
 
 @callee
 def _join_all(seen: Ints) -> Ints:
-    """The members that each member can see from anywhere, (k,)."""
+    """For each member, a bit mask of the members that it sees from at least one of its elements: (k,)."""
     whole = np.zeros(seen.shape[0], np.int64)
     for i in range(seen.shape[0]):
         for e in range(seen.shape[1]):
@@ -75,7 +75,7 @@ def _may_be_joined(linked: bool, one: int, other: int, joined: int) -> bool:
 
 @kernel
 def find_isolation(seen: Ints, sizes: Ints, joined: int) -> tuple[int, int]:
-    """A member, and its first element that cannot be joined with the set, wherever the others are; else −1, −1.
+    """Find a member and its first element that is cut off from ``joined``, wherever the others are; else −1, −1.
 
     Args:
         seen: the result of `find_seen`.
@@ -164,7 +164,7 @@ def _leads_on(
     joined: int,
     required: bool,
 ) -> bool:
-    """Whether two members may be at nodes a and b, and either both are done or one can go on to an open state."""
+    """Whether two members may be at nodes a and b, and are at their goals or can advance to an `OPEN` state."""
     if not _is_free(bits, start, width, 2 * a, 2 * b, reach, joined, required):
         return False
     if a == last_a and b == last_b:

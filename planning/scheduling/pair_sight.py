@@ -1,14 +1,14 @@
-"""Finds the elements of two paths that see each other throughout: every point of one every point of the other.
+"""Finds the pairs of elements of two paths for which every point of one element sees every point of the other.
 
-The sight lines between two straight ranges fill their convex hull. If no wall enters it, all elements in the ranges see
-each other. If a single wall separates the ranges, none do. Otherwise the ranges are halved, down to pieces and nodes.
-So large blocks are decided at once. Single elements are checked only along the border between sight and no sight, a
-curve in the diagram of the two paths. A wall outside of a hull is also outside of the hulls of its parts, so it is
-checked once.
+A *range* is a straight run of elements. The sight lines between two ranges fill their convex hull. If no wall enters
+the hull, all elements in the ranges see each other. If a single wall separates the ranges, no elements do. Otherwise
+the ranges are halved, down to pieces and nodes. So large blocks are decided at once. Single elements are checked only
+along the border between sight and no sight, which is a curve in the diagram of the two paths. A wall that lies outside
+of a hull is not checked again for the halves.
 
-A wall is outside if some axis separates it from the hull, or they overlap on this axis by at most the tolerance: a
-sight line may graze a wall. If a wall grazes, `planning.environment.line_of_sight` also checks the lines between the
-ends of the ranges, as several grazing walls can block together.
+A wall is outside of a hull if, on some axis, the two overlap by at most the tolerance. So a sight line may graze a
+wall. If a wall is grazed, `planning.environment.line_of_sight` also checks the lines between the ends of the ranges, as
+several grazed walls can block together.
 """
 
 from __future__ import annotations
@@ -95,7 +95,10 @@ def _judge_wall(hull: Floats, ax: float, ay: float, bx: float, by: float, tolera
 @borrowing
 @callee
 def _judge_walls(hull: Floats, corners: Floats, tolerance: float, order: Ints, count: int) -> tuple[int, int]:
-    """The worst verdict on the first ``count`` walls in ``order``; number of those that enter, moved to its front."""
+    """Judge the first ``count`` walls in ``order``. Return the worst verdict, and how many walls touch the hull.
+
+    Those walls are moved to the front of ``order``.
+    """
     left, right = hull[0, 0], hull[0, 0]
     low, high = hull[0, 1], hull[0, 1]
     for k in range(1, 4):

@@ -61,7 +61,7 @@ def make_tables(
         separations_m: (k, k) float: required distance of two members; 0 if they cannot collide.
         anywhere: members that may be anywhere on their paths at any time; each counts as one element.
         environment: the link model, or the map alone; None if sight does not matter, and `SEES` is never set.
-        tolerance_m: the distance below which two discs touch.
+        tolerance_m: the overlap up to which two discs only touch.
 
     Complexity: O(k² n²) to fill the tables, and a few tests for each piece along the borders within them.
     """

@@ -41,15 +41,15 @@ MOST_STATES: Final = 20_000
 """Greatest number of states of the search for each length of pieces."""
 
 TOUCHING_M: Final = 1e-9
-"""Overlap up to which robots count as touching if there is no map, whose tolerance would apply."""
+"""Overlap up to which robots count as touching when no map is given. With a map, the map's tolerance is used."""
 
 WAITING: Final = 1.02
 """A schedule counts as good if it takes at most this many times as long as the slowest member alone; no further search
 tries to shorten it."""
 
 FEWEST_STAGES: Final = 3
-"""Least number of stages of a schedule in which not all members can drive at once. Two successive stages constrain no
-more than a single one."""
+"""Least number of stages of a schedule in which some member has to wait. Members may be in two successive stages at
+once, so a schedule of two stages makes nobody wait."""
 
 
 def schedule(
@@ -72,21 +72,23 @@ def schedule(
     Args:
         paths: k arrays (m, 2) float, metres, map frame; a single point for a member that stands.
         radius_m: the radii of the discs, one or (k,). A member of radius 0 blocks nobody.
-        env: the map as drawn, through which members see each other, or a link model, whose routers count only if they
-            are members. None: sight does not matter.
+        env: the map as drawn, through which members see each other, or a link model. The routers of a model count only
+            if they are members. None: sight does not matter.
         links: pairs of members, by name or row, that must see each other throughout; an empty list requires no
-            connection. None, with a map and without ``joined``: the whole team must be one network, by any links.
+            connection. If a map is given, and both this and ``joined`` are None, the whole team must be one network, by
+            any links.
         joined: members that must be in one network throughout, through any others.
         members: k distinct names; "0", "1", … by default.
         speed_m_s: the greatest speeds, one or (k,), positive and finite.
         unscheduled: members that move along their paths freely: they may be anywhere on them at any time.
-        search: "order", or "grid": the thesis' A* on the grid of box limits, which is complete on this grid and suits
-            few robots.
+        search: "order" or "grid". "grid" is the thesis' A* on a grid of the path positions at which collisions begin
+            and end. It is complete on this grid, and suits few robots.
         lag_s: the extra time that each synchronised step of the motion takes, because robots turn and accelerate
             slowly. A greater lag gives a schedule with fewer stages. With "order" only.
 
     Returns:
-        A schedule in stages from 0 s on, as early as these allow; for "grid" one that follows a clock.
+        A schedule in stages that starts at 0 s. Each member drives as early as the stages allow. With "grid", the
+        schedule has fixed times instead of stages.
 
     Raises:
         InvalidSchedule: an argument is invalid.
@@ -147,7 +149,10 @@ class _Attempt:
     order: FoundOrder
 
     def schedules(self) -> Iterator[Schedule]:
-        """Schedules that bring everybody to its goal. The second usually costs more time to find than it saves."""
+        """Yield up to two schedules that bring every member to its goal.
+
+        Finding the second schedule usually takes more time than that schedule saves.
+        """
         if self.order.complete:
             yield self.execute(self.order.states)
             states = order_in_time(self.tables, self.request.demand, self.durations, self.last)

@@ -1,8 +1,8 @@
 """Cuts long stages into short ones, so that robots always reach the end of a stage soon, where they can stand.
 
 Symbols: B(n) is the time at which the last member finishes stage n at full speed. Between B(n − 1) and B(n) the rule of
-progress keeps all members in stages n and n + 1. So whatever is certified for these two also holds for every cut in
-between. At B(n) itself, a stage without motion is inserted, so that the stages before and after it never overlap.
+progress keeps all members in stages n and n + 1. So the certificate of these two stages also holds for every shorter
+stage in that time. At B(n) itself, a stage without motion is inserted, so that its two neighbours never overlap.
 
 At full speed nobody waits at these cuts, so the schedule takes as long as before.
 """
@@ -21,8 +21,8 @@ def shorten(schedule: Schedule, longest_s: float, growth: float = 0.0) -> Schedu
     Args:
         schedule: a schedule in stages, timed as its earliest execution.
         longest_s: greatest duration of a stage at full speed, seconds.
-        growth: seconds by which a stage may be longer for each second that it begins after the start, as distant stages
-            will be replanned anyway.
+        growth: a stage that begins t seconds after the start may last ``growth`` · t, if that exceeds ``longest_s``.
+            Late stages may be long, as they will be replanned anyway.
 
     Raises:
         InvalidSchedule: the schedule has no stages.
@@ -62,7 +62,7 @@ def shorten(schedule: Schedule, longest_s: float, growth: float = 0.0) -> Schedu
 
 
 def _cut(since_s: float, until_s: float, longest_s: float, growth: float) -> Floats:
-    """The fewest times from one to another with no step longer than allowed."""
+    """Cut the time from ``since_s`` to ``until_s`` into the fewest steps of allowed length; return the cuts."""
     whole_s = until_s - since_s
     length_s = max(longest_s, growth * since_s)
     if growth * whole_s < 1e-3 * length_s:

@@ -2,8 +2,9 @@
 
 A schedule in stages is a sequence of *cuts*: the nodes at which each stage begins and the last one ends. Members are
 always within two successive stages. So the box of all places between the cuts c_n and c_(n+2) must be allowed, for
-every n. Cuts are chosen from the states of an order; the fewer there are, the less members wait for each other. If only
-the box of a single step is allowed, an empty stage follows it (a repeated cut), and all wait for all.
+every n. Cuts are chosen from the states of an order. The fewer cuts there are, the less members wait for each other.
+Where only the box of a single step is allowed, an empty stage (a repeated cut) follows that step. There, every member
+waits for all the others.
 """
 
 from __future__ import annotations
@@ -44,7 +45,7 @@ def choose_cuts(states: Ints, tables: PairTables, demand: Demand) -> Ints:
 
 @kernel
 def _count_faults(bits: Bytes, starts: Ints, sizes: Ints) -> Ints:
-    """Cumulative numbers of element pairs, along both axes, that are not apart, and that do not see each other.
+    """Count the pairs of elements that are too near, and those that lack sight, cumulatively along both axes.
 
     (n, 2) int, indexed like ``bits`` (n,); the sums are inclusive.
     """
@@ -105,7 +106,7 @@ def _box_is_free(
 
 @kernel
 def _choose(states: Ints, faults: Ints, starts: Ints, sizes: Ints, joined: int, links: Ints) -> Ints:
-    """Make each stage half as long as the box of two stages could be; the second of the two then usually fits in."""
+    """Choose the cuts. Each stage takes half of the longest allowed box, so that the next stage usually fits too."""
     n = states.shape[0] - 1
     adjacent = np.empty(states.shape[1], np.int64)
     cuts = np.empty(2 * n + 2, np.int64)

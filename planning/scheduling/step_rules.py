@@ -1,9 +1,9 @@
 """The rules for one step of a team, and the connection that it must keep at all times.
 
 A state holds the node of each member. In a *step*, some members, the *movers*, advance by one piece; the others stay at
-their nodes. A step is allowed if robots are apart in all combinations of places on the way, and links that hold
-throughout connect the team. Movers that may advance together may also advance one by one, in any order. So a search
-with single movers is complete.
+their nodes. A step is allowed under two conditions. The robots are apart in all combinations of places on the way, and
+the team is connected by links that hold during the whole step. Movers that may advance together may also advance one by
+one, in any order. So a search with single movers is complete.
 """
 
 from __future__ import annotations
@@ -58,7 +58,7 @@ def _is_connected(adjacent: Ints, joined: int, links: Ints) -> bool:
 def _look(bits: Bytes, starts: Ints, sizes: Ints, elements: Ints, state: Ints, i: int) -> int:
     """The members that member i sees, as bits, with all members on these elements.
 
-    −1 if it is too near to another, or if the resulting state is a dead end for it and another.
+    Returns −1 if member i is too near to another member, or if the new state is a dead end for i and another member.
     """
     seen = 0
     for j in range(elements.shape[0]):
