@@ -16,10 +16,11 @@ OFFSET_PA: Final = 60.0
 """Standard deviation of a barometer's offset. It corresponds to five metres of height."""
 
 ERROR_M = 0.29 / math.sqrt(2.0)
-"""Standard deviation of a barometer's error. The difference of two is then accurate to 0.29 m (arXiv 2601.02184)."""
+"""Standard deviation of a barometer's error. With this value, the difference of two barometers is accurate to 0.29 m
+(arXiv 2601.02184)."""
 
 WANDERS_S = 5.0
-"""Correlation time of a barometer's error. Chosen, not measured."""
+"""Correlation time of a barometer's error. The value is chosen, and not measured."""
 
 WEATHER_PA_S: Final = 0.05
 """Rate at which the pressure falls, as when a weather front passes."""

@@ -1,9 +1,11 @@
-"""The positions of a team's bodies, in a memory-mapped file that all processes share and that outlives them.
+"""The positions of a team's bodies, in a memory-mapped file. All processes share the file, and it outlives them.
 
 Each process writes the position of its own body. The launcher reads that position when it restarts the process, and
-simulated scanners see the bodies there. Messages cannot replace this file: they would be late, and an independent
-person does not publish their position. The launcher writes each body's pace, the share of the commanded speed that it
-drives, to test what happens when a body is slow or stuck. A simulated battery also keeps its charge here.
+simulated scanners see the bodies at these positions. Messages cannot replace this file: they would be late, and a
+person who does not announce publishes no position.
+
+A body's *pace* is its true speed divided by the commanded speed. The launcher writes the pace, to test what happens
+when a body is slow or stuck. A simulated battery also keeps its charge in this file.
 """
 
 from __future__ import annotations
@@ -59,7 +61,7 @@ class BodyPlaces:
         return None if math.isnan(x) else (x, y)
 
     def locate(self, name: str, carriers: Mapping[str, str]) -> Point | None:
-        """Return a position like :meth:`get`. A router that is still carried is at its entry in ``carriers``."""
+        """Return a position like :meth:`get`, but the position of its carrier for a router that is still carried."""
         return self.get(name) or self.get(carriers.get(name, name))
 
     def set_pace(self, name: str, pace: float) -> None:

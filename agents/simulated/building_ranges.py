@@ -6,7 +6,8 @@ for as long as both ends stand still. A table of quantiles turns the field's val
 Sources:
 
 - Errors in and out of sight: the university data of J. Fontaine et al., doi:10.1109/JIOT.2023.3299319.
-- The body: Sensors 23, 8289. A chest tag that faces away errs by 0.32 m in the median, and by 1.53 m at 99 %.
+- The body: Sensors 23, 8289. If a chest tag faces away from the other radio, the median error is 0.32 m, and the 99th
+  percentile is 1.53 m.
 - Lost answers: along a corridor, 43 % of packets arrive over 15 to 20 m (github.com/d3s-trento/selfloc). A wall costs 5
   to 6 dB, with a spread of at least 6 dB.
 """
@@ -37,16 +38,18 @@ SHADOW_SPREAD = 0.65
 logarithm."""
 
 SHADOW_RAD: Final = (math.radians(90.0), math.radians(135.0))
-"""The shadow begins and is complete at these angles between the person's heading and the other radio. Chosen."""
+"""Angles between the person's heading and the other radio. The body's shadow begins at the first angle, and is complete
+at the second. The values are chosen, and not measured."""
 
 REPEATS_M: Final = 0.03
 """A link whose ends stand still repeats its range within this distance."""
 
 CHANGES_M: Final = 1.2
-"""Length of a move after which the correlation has fallen to 1/e. Measured for signal strength in a flat."""
+"""Distance over which the correlation of the errors falls to 1/e. It was measured for signal strength in an
+apartment."""
 
 HALF_M = 15.5
-"""Distance in sight over which half of the answers arrive."""
+"""Distance at which half of the answers arrive, if the line of sight is free."""
 
 WALL_DB = 5.5
 """Loss by a wall, or by the wearer's body."""
@@ -61,8 +64,8 @@ STEP_M: Final = 0.1
 """The person faces in the direction of their last step of this length."""
 
 _APART_M: Final = 1000.0
-"""Distance at which a field's values are uncorrelated. With such offsets, one field serves for all effects and for both
-ends."""
+"""Distance at which a field's values are uncorrelated. Each effect and each end of a link reads the field at another
+multiple of this distance, so a single field is enough."""
 
 
 class BuildingRanges:

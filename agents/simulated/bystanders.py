@@ -1,7 +1,7 @@
 """Bystanders: simulated people who have nothing to do with the mission. They walk about, and stand now and then.
 
-Their positions are functions of seed and time, so every process and the review compute the same ones. For the same
-reason they give way to nobody. They keep clear of every position that a thing occupies at any time.
+Their positions are functions of seed and time, so every process and the review compute the same positions. Bystanders
+therefore cannot give way to anybody. They keep clear of every position that a thing occupies at any time.
 """
 
 from __future__ import annotations
@@ -23,7 +23,8 @@ STANDS_S: Final = (2.0, 8.0)
 """Least and greatest time for which a bystander stands between two walks."""
 
 APART_M: Final = 1.5
-"""Distance from the starts of the peers at which bystanders begin and stand, if the floor has room for that."""
+"""Least distance between the starts of the peers and the positions at which bystanders begin or stand. It applies only
+if the floor has enough room."""
 
 _DRAWS: Final = 64
 _TRIES: Final = 16
@@ -94,7 +95,7 @@ def bystanders_of(floor: ChangingFloor, scenery: Scenery, seed: int) -> tuple[By
 
     world = World(floor.among(range(len(floor.things))), scenery.starts[0])
     worlds = [world]
-    if world.free.building is not None:  # each stays on one storey
+    if world.free.building is not None:  # each bystander stays on one storey
         storeys = [one for one in world.free.layers if not world.free.space.are_on_stairs(one.outer[0])]
         inside = shapely.get_coordinates([shapely.maximum_inscribed_circle(one.polygon, 0.1) for one in storeys])[::2]
         worlds = [World(one, (x, y)) for one, (x, y) in zip(storeys, inside.tolist(), strict=True)]

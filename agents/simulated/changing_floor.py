@@ -1,8 +1,8 @@
-"""The true floor at each moment, with the things that are there then.
+"""The true floor at each moment, with the things that are present at that moment.
 
-A thing is cut out of the floor except for a thin gap along the walls. No body and hardly any line of sight passes that
-gap. So a shut door does not divide the floor: it remains one :class:`~planning.environment.Environment`, with all its
-rooms.
+A thing is cut out of the floor except for a thin gap along the walls. The gap is too narrow for any body, and for
+almost any line of sight. Because of the gap, a shut door does not divide the floor. The floor remains one
+:class:`~planning.environment.Environment`, with all its rooms.
 """
 
 from __future__ import annotations
@@ -68,7 +68,7 @@ class ChangingFloor:
         return self._sights[period]
 
     def cover(self, coverage: Coverage, time_s: float) -> Coverage:
-        """Return the same radios' coverage on the floor at a time. A thing with its own loss is not a wall."""
+        """Return ``coverage`` on the floor as it is at a time. A thing that has its own loss counts as no wall."""
         period = self.period(time_s)
         if period not in self._radio:
             present = [(index, self.things[index]) for index in sorted(self._present[period])]
@@ -116,7 +116,7 @@ def _cut_out(floor: Environment, shapes: shapely.Geometry, unwalled: Environment
         around = unwalled.layer if isinstance(unwalled, BuildingFloor) else lambda _: None
         return floor.remade(lambda layer, _: _cut_out(layer, both, around(floor.number_of(layer))))
 
-    # Growing joins shapes that touch in a point, which the rings of an environment must not do.
+    # The rings of an environment must not touch in a point. Growing the shapes joins those that do.
     grown = shapely.buffer(shapes, 0.1 * CHINK_M, join_style="mitre")
     holes = shapely.intersection(grown, shapely.buffer(floor.polygon, -CHINK_M, join_style="mitre"))
     free = shapely.difference(floor.polygon, holes)

@@ -20,11 +20,13 @@ from planning.world.world import World
 from protocol.messages import Point, State
 
 DRAWS: Final = 8
-"""Number of times that a behaviour which draws its goals is asked for a reachable one."""
+"""Greatest number of times that a random behaviour is asked for a goal, until it gives a reachable goal."""
 
 
 class ReachableGoals(Routine):
-    """Wraps a behaviour, and drops the goals that things cover or cut off. A script waits while things may still go.
+    """Wraps a behaviour, and drops the goals that things cover or cut off.
+
+    A script keeps a blocked goal, and waits for as long as the things may still change.
 
     Args:
         routine: the behaviour, on the floor without things.
@@ -62,8 +64,8 @@ class ReachableGoals(Routine):
 class Detours:
     """Gives the person a new floor whenever a thing comes or goes. It must run just before the walker.
 
-    The person knows of every change at once. A thing that appears on top of the person counts only after they have left
-    it.
+    The person knows of every change at once. If a thing appears on top of the person, it becomes an obstacle only after
+    the person has walked out of it.
 
     Args:
         radius_m: the person's radius.
@@ -123,7 +125,7 @@ class Detours:
 
     def _avoid(self, things: frozenset[int], position: Point, now_s: float) -> None:
         self._avoided = things
-        world = World(self._floor.among(things), position, (0, 1))  # as a revision, it stays out of the disk cache
+        world = World(self._floor.among(things), position, (0, 1))  # a revised map is not cached on disk
         space = world.space(self._radius_m, position)
         passing = self._passing_on(self._floor.sight(self._now_s()), space.free)
         for robot, (state, heard_s) in self._robots.items():

@@ -64,7 +64,8 @@ from planning.world.world import World
 from protocol.messages import Advice, Point, State
 
 SLOW_S: Final = 10.0
-"""Time after a late answer for which the built-in radio reads the true world directly, in a live run on one machine."""
+"""After a late answer, the built-in radio reads the true world directly for this time. This applies to a live run on
+one machine."""
 
 SEEDS_APART: Final = 1_000_003
 """Difference between the seeds of two consecutive persons of a crew."""
@@ -211,7 +212,7 @@ class GroundTruth:
         now_s: float,
         reach_m: float,
     ) -> Floats:
-        """The true ranges of a robot's scanner. The base station takes no room. Without legs, people are discs."""
+        """The true ranges of a robot's scanner. The base station is no obstacle. People are discs unless ``legs``."""
         team = briefing.team
         bodies = [(robot, one.radius_m) for robot, one in team.robots.items() if robot != name]
         discs = [(*place, radius_m) for body, radius_m in bodies if (place := self._place_of(team, body)) is not None]
@@ -255,15 +256,15 @@ class GroundTruth:
         shown: Callable[[], Advice | None] = lambda: None,
         has_kit: bool = False,
     ) -> list[Part]:
-        """The components of a simulated person: walking, talking, and answering ranges unless the person announces.
+        """The components by which a simulated person walks and talks, and answers ranges if they do not announce.
 
         Args:
             mission: says how the person behaves.
             name: the person's name.
             now_s: the present time.
-            advised: returns what the person's device says.
+            advised: returns the advice on the person's device: go on, slow down, wait or go back.
             is_first: whether no process has played the person before.
-            waits_at: returns the position at which the device says to wait, if it names one.
+            waits_at: returns the position at which the device says to wait; None if it names no position.
             shown: returns the whole advice on the device.
             has_kit: whether stand-ins provide the ranges, instead of the built-in radio.
         """
@@ -296,7 +297,7 @@ class GroundTruth:
     def barometer(
         self, mission: Mission, name: str, tell: Callable[[float, float], None] = lambda *_: None
     ) -> list[Part]:
-        """Return a peer's barometer, which also passes each reading to ``tell``. A single floor needs none."""
+        """Return a peer's barometer, which also passes each reading to ``tell``. With one storey, the list is empty."""
         if (building := self.floor.building) is None:
             return []
         return [Barometer(SimulatedBarometer(building, f"{mission.seed}/{name}/barometer").read, tell)]
@@ -366,7 +367,7 @@ class GroundTruth:
         return self._stage.put_down_at(router)
 
     def signal_strengths(self, mission: Mission, name: str, meter: LinkMeter) -> list[Part]:
-        """Return the component that feeds signals to a peer's meter; none if the radios are real or signals unused."""
+        """Return the component that feeds signal strengths to a peer's meter, if they are simulated and used."""
         if mission.radio.links == "sight" or mission.meeting or not self.scenery.gives_signal:
             return []
         others = [peer.name for peer in mission.processes if peer.name != name]
@@ -380,9 +381,10 @@ class GroundTruth:
         is_building = mission.ranging.simulated.model == "building"
 
         def last_place() -> Point | None:
-            """The person's position, if the range must not depend on messages."""
+            """The person's true position, if the range is read directly; None if it is requested by a message."""
             has_radios = self._stage.has_radio(name) and self._stage.has_radio(person.name)
-            # A real radio is not slowed by a busy host. Without ranges the set would grow, and load the host further.
+            # A busy host delays simulated answers, but would not delay a real radio. Without ranges the feasible set
+            # would grow, and load the host further.
             is_slow = self._stage.now_s() < ranger.answered_late_s + SLOW_S
             return self._stage.place_of(person.name) if is_building or is_slow or not has_radios else None
 

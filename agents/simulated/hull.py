@@ -1,4 +1,4 @@
-"""The true shape of a body as seen from above, for simulated bodies and for the judges. The guard does not use it."""
+"""The true shape of a body as seen from above. Simulated bodies and the judges use it, but the guard does not."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ class Hull:
     def gaps_m(self, shape: shapely.Geometry, positions: ArrayLike, headings_rad: ArrayLike, exact_m: float) -> Floats:
         """Return the hull's distances (n,) from a shape at the poses of :meth:`place`; at most 0 where they touch.
 
-        A result above ``exact_m`` is only a lower bound, the distance of the disc.
+        A result above ``exact_m`` is only a lower bound: it is the distance of the enclosing disc.
         """
         centres = np.asarray(positions)
         headings_rad = np.asarray(headings_rad, dtype=np.float64)

@@ -1,4 +1,4 @@
-"""Stops a simulated body where its footprint meets a wall or a thing, whether it drives or turns."""
+"""Stops a simulated body that drives or turns when its footprint meets a wall or a thing."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ HALVINGS: Final = 12
 class HullBumper:
     """Shortens the steps of a body at obstacles. An obstacle that already overlaps the body does not stop it.
 
-    The clearance is measured again only when a corner of the body may have moved by the last measured clearance.
+    The clearance is measured again only when a corner of the body may have moved as far as the last clearance.
 
     Args:
         hull: the body's shape. It must have a footprint.

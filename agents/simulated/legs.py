@@ -14,8 +14,8 @@ ASIDE = 0.5
 """Distance of a leg from the line of the walk, in radii of the person's disc."""
 
 SWING = 0.7
-"""Distance by which a leg swings ahead, in radii of the person's disc. At full stride, a leg reaches a fifth of that
-radius beyond the disc."""
+"""Distance by which a leg swings ahead, in radii of the person's disc. At full stride, a leg sticks out of the disc by
+a fifth of the disc's radius."""
 
 STRIDE_M: Final = 1.2
 """The length of two steps."""

@@ -14,14 +14,14 @@ from protocol.messages import Point
 
 
 class PersonRanges:
-    """Ranges the person whenever the ranger is about to ask. Only the reading reaches the ranger.
+    """Ranges the person whenever the ranger is about to ask. The ranger gets the reading, but no true position.
 
     Args:
         ranger: this peer's ranger.
         radio: answers as the person's radio would, on the true floor.
         name: this peer's name.
         person: the name of the person who is ranged.
-        is_there: says whether the person, at a position, is at the building.
+        is_there: says whether a person at a given position has arrived at the building, and not left it.
         last_place: returns the person's true position a moment ago; None if it is unknown. A live run reads the range
             from that position, so that the range does not depend on the radio that carries messages.
         age_s: the greatest age of that position.
@@ -49,7 +49,7 @@ class PersonRanges:
         self._age_s = age_s
         self.locate: Callable[[], tuple[Point, Point] | None] | None = None
         """Returns the true positions of this peer and the person (metres, map frame); None if the ranger has to ask
-        over the bus. It is set by a simulation that contains both."""
+        over the bus. A simulation that contains both peers sets this function."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Give the ranger a reading, or tell it that no answer came."""

@@ -33,7 +33,7 @@ class Physics:
         setup: the floor and the bodies that the simulator is given.
 
     Raises:
-        SimulatorFault: the simulator cannot be built. After its first failure, all methods raise this too.
+        SimulatorFault: the simulator cannot be built. Once the simulator has failed, all methods raise this too.
     """
 
     def __init__(self, choice: SimulatorChoice, setup: SimulatorSetup) -> None:
@@ -55,7 +55,7 @@ class Physics:
                 )
 
     def adopt(self, robot: str, body: SimulatorBody) -> SimulatorBody:
-        """Register a robot's body and return it. If an earlier process has registered one, return that instead."""
+        """Register a robot's body and return it. If an earlier process has registered a body, return the earlier body."""
         return self._bodies.setdefault(robot, body)
 
     def tick(self, now_s: float, people: Mapping[str, Point]) -> None:
@@ -110,7 +110,7 @@ class Physics:
         return contacts
 
     def _ask(self, method: str, call: Callable[[], AnswerT]) -> AnswerT:
-        """Return a call's result. A failure is kept for the next tick, because a peer survives its radio's errors."""
+        """Return a call's result. A failure is raised again at the next tick, since peers catch their radios' errors."""
         if self._fault is not None:
             raise self._fault
         try:

@@ -1,7 +1,7 @@
-"""Persons, bystanders, and things that come and go, as bodies that a live run moves in a simulator of ROS 2.
+"""The bodies that a live run moves in a simulator of ROS 2: persons, bystanders, and things that come and go.
 
-Each such *puppet* hangs on sliding joints. A joint's position is its offset from the puppet's start, so a lost message
-does no lasting harm, and the simulator needs no plug-in of ours.
+Such a body is a *puppet*, and hangs on sliding joints. A joint's position is its offset from the puppet's start. So a
+lost message does no lasting harm, and the simulator needs no plug-in from Sightline.
 """
 
 from __future__ import annotations
@@ -48,7 +48,8 @@ class Puppets:
     def joints(self, now_s: float, place_of: Callable[[str], Point | None] = lambda _: None) -> dict[str, float]:
         """Topic → the position of its joint at a mission time, metres along the map's axes.
 
-        ``place_of`` returns a person's true position; None means the start. The right leg mirrors the left one.
+        ``place_of`` returns a person's true position, or None for a person at their start. The right leg mirrors the
+        left leg.
         """
         bystanders = self._truth.bystanders_at(self._seed, now_s)
         joints: dict[str, float] = {}

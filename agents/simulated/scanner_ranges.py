@@ -1,4 +1,4 @@
-"""The true ranges of a simulated scanner. In a building, they end at steps, or go on over the ends of a flight."""
+"""The true ranges of a simulated scanner. In a building, rays end at steps, and may pass the gates of stairs."""
 
 from __future__ import annotations
 
@@ -16,7 +16,8 @@ from planning.environment.ray_cast import cast_rays
 from protocol.messages import Point
 
 LEVEL_M: Final = 1.8
-"""A scanner sees neither bodies in another layer nor through gates if they are this far above or below its robot."""
+"""A scanner does not see a body in another layer, and does not see through a gate, if that body or gate is this far
+above or below the robot."""
 
 
 def find_ranges(

@@ -22,7 +22,7 @@ class Thing(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """The corners of a simple polygon; metres, map frame. It may reach into walls."""
     from_s: float = 0.0
     until_s: float | None = None
-    """The mission times at which the thing appears and disappears; None if it stays."""
+    """The mission times at which the thing appears and disappears. ``until_s`` is None if the thing stays."""
     stops_sight: bool = True
     """Whether the thing also stops radio and ranges, as a wall does."""
     stops_scans: bool = True
@@ -53,13 +53,14 @@ class Scenery(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     bystanders: int = 0
     bystander_speed_m_s: float = BYSTANDER_SPEED_M_S
     starts: tuple[Point, ...] = ()
-    """The starts of the base station, and then of the other peers; metres, map frame. Bystanders begin away from all of
-    them, in the region of the floor that contains the first. They are kept here because a restarted peer's mission has
-    other starts."""
+    """The start of the base station, followed by the starts of the other peers; metres, map frame. Bystanders begin
+    away from all starts, in the base station's region of the floor. The starts are kept here because the mission of a
+    restarted peer has other starts."""
     simulator: SimulatorChoice | None = None
     """The third-party simulator; None if Sightline moves the robots itself."""
     radio: dict[str, float] = {}
-    """The fields of :class:`~planning.radio.radio_model.RadioModel` whose true values differ from the team's."""
+    """The fields of :class:`~planning.radio.radio_model.RadioModel` whose true values differ from what the team
+    believes."""
     gives_signal: bool = True
     """Whether the simulated radios tell their peers how strong each signal is."""
     traces_radio: bool = False

@@ -21,7 +21,8 @@ from protocol.messages import Point
 PERIOD_S: Final = 0.4
 
 NOISE_DB: Final = 3.0
-"""The standard deviation of a reading. Radios average over some packets, and so over most of the fading. Chosen."""
+"""The standard deviation of a reading. Radios average over several packets, which removes most of the fading. The value
+is chosen, and not measured."""
 
 WEAKEST_DBM: Final = -130.0
 """Weakest signal that a message can report."""
@@ -66,7 +67,7 @@ class SignalStrengths:
         self._noise = Random(f"{seed}/{name}/signals")
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Read the signals once a period. A peer that is not heard has none, even if its radio would reach."""
+        """Read the signals once a period. A peer that is not heard gives no signal, even if its radio is in reach."""
         if isinstance(event, Woken) and self._reading.due(now_s):
             here = self._stage.place_of(self._name)
             heard = event.delivery or {}

@@ -15,14 +15,14 @@ from protocol.messages import Point, State
 
 
 class TagReadings:
-    """Ranges the radios that the person's peer has chosen. It passes all events on to that peer's component.
+    """Ranges the radios that the person's peer has chosen. All events are passed on to ``side``.
 
     Args:
         briefing: gives the rates, and the traits of the radios.
         side: the component that receives the ranges.
         radio: reads the ranges from the true world.
-        place_of: returns a peer's true position within the last control period; None if it is unknown on this host.
-            The peer's last report is then used instead.
+        place_of: returns a peer's true position within the last control period. If this host does not know the
+            position, the function returns None, and the peer's last report is used.
     """
 
     hears = TagSide.hears | {"state"}

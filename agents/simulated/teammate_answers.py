@@ -1,4 +1,4 @@
-"""Finds which team members answer the built-in radio. An answer is evidence of a link where peers do not relay."""
+"""Finds which team members answer the built-in radio. If peers do not relay, an answer is evidence of a link."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The built-in radio's ranges to team members, by which a peer checks that radio."""
+"""The built-in radio's ranges to team members. A peer uses these ranges to check its radio."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from agents.simulated.transponder import Transponder
 
 
 class TeammateRanges:
-    """Ranges one team member whenever the ranger is about to ask for the person. Only the reading reaches the ranger.
+    """Ranges one team member whenever the ranger is about to ask for the person. The ranger gets only the reading.
 
     Args:
         ranger: this peer's ranger.

@@ -19,7 +19,7 @@ INSIDE_M: Final = 1e-6
 
 
 class ThingBumper:
-    """Says which steps of a disc are free of things. A thing that has appeared on top of the disc does not stop it.
+    """Says which steps of a disc are free of things. A disc may leave a thing that has appeared on top of it.
 
     Args:
         floor: the true floor with its things.

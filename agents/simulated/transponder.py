@@ -1,4 +1,4 @@
-"""The simulated ranging radio that answers (:mod:`agents.sensing.ranging`)."""
+"""The simulated radio that answers range requests (:mod:`agents.sensing.ranging`)."""
 
 from __future__ import annotations
 
@@ -31,8 +31,8 @@ class Transponder:
         mission: gives the bound, noise and faults of the ranges, and the seed of the noise.
         environment: the true floor. Its walls stop ranges, and its unexplored space does not.
         owner: the team member whose radio this is; empty for the person's tag.
-        asker: the only peer that this radio answers, so that each peer has its own noise; empty if it answers all.
-        sees: says whether nothing is between two positions now; if None, the walls of the floor decide.
+        asker: the only peer that this radio answers, so that each peer has its own noise. If empty, it answers all.
+        sees: says whether the line between two positions is free now. If None, the walls of the floor decide.
         person: the person whose ranges are simulated; the first person if empty.
         now_s: returns the mission time, which determines the person's posture.
     """
@@ -129,13 +129,13 @@ class Transponder:
         return RangeReply(asker=asker, correlation=request.correlation, range_m=range_m, bound_m=bound_m)
 
     def _draw_error_m(self, ranges: BuildingRanges, anchor: Point, position: Point) -> float | None:
-        """The error that the building adds. Across storeys, the position counts as being at its distance in space."""
+        """The error that the building adds. A position on another storey counts at its distance in three dimensions."""
         walls = self._walls(anchor, position)
         x, y = self._space.as_seen_from(anchor, np.array([position]))[0].tolist()
         return ranges.error_m(anchor, (x, y), walls)
 
     def _walls(self, anchor: Point, position: Point) -> int:
-        """The number of walls between two positions. Things that hide one from the other count as one."""
+        """The number of walls between two positions. If only things block the line of sight, they count as one wall."""
         if self._sees(anchor, position):
             return 0
         _, walls, floors, _ = trace_links(self._floor, anchor, position)

@@ -1,4 +1,4 @@
-"""Lets a simulated person come into the building and leave it, both at their start."""
+"""Lets a simulated person enter and leave the building. The person's start position is the door."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ DOOR_M: Final = 0.6
 """A person who leaves is out of the building when within this distance of their start."""
 
 ROOM_M: Final = 0.3
-"""A person comes in only when nobody is nearer to them than this."""
+"""A person enters only if the gap to every other body is at least this wide."""
 
 DOOR_CHECK_PERIOD_S: Final = 0.25
 
@@ -37,7 +37,7 @@ class Visit:
         rates: gives the rate of the heartbeats.
         name: the person's name.
         walking: the components that move the body.
-        radio: the components that answer ranges. They also answer at the door, so that robots make room there.
+        radio: the components that answer ranges. They also answer at the door, so that robots make room to enter.
         others: returns the positions of the robots and the other persons.
     """
 
@@ -80,7 +80,7 @@ class Visit:
         """Come in or leave when that is due, and pass the event on."""
         if isinstance(event, Woken):
             yield from self._pass_door(event.position, now_s)
-            if not self._is_inside and self._beats.due(now_s):  # else the others would warn of a silent peer
+            if not self._is_inside and self._beats.due(now_s):  # otherwise the team would warn of a silent peer
                 yield Publish(Heartbeat(role="tracked_agent", mode="waiting"))
         elif isinstance(event, Heard) and isinstance(goal := event.envelope.body, Goal):
             if (goal.agent or self._team.first_person.name) != self._name:

@@ -1,8 +1,8 @@
 """The component that runs election and membership: which leader this peer obeys, and which peers are present.
 
 A leader gets the warrant for each order from :meth:`Allegiance.warrant`. A peer that receives an order asks
-:meth:`Allegiance.take` whether the order is valid, and follows it only while :meth:`Allegiance.obeyed` returns its
-term.
+:meth:`Allegiance.take` whether the order is valid. The peer follows the order only while :meth:`Allegiance.obeyed`
+returns the order's term.
 """
 
 from __future__ import annotations
@@ -40,22 +40,24 @@ ELECTION_MESSAGES: Final = (Vote, VoteRequest)
 """The message types of elections."""
 
 INSTRUCTIONS: Final = 0
-"""Token of the writes that only add operators' instructions. The tokens of promises are greater."""
+"""Token of a disk write that only adds operators' instructions. A write that stores an election promise has a greater
+token."""
 
 WRITE_AGAIN_S: Final = 1.0
 """Instructions whose write has failed are written again after this time."""
 
 BRIEF_LAPSE_S: Final = 0.5
-"""Time for which a peer may be without a lease before it warns. A robot that turns a corner needs a new route."""
+"""Time for which a peer may be without a lease before it warns. Short lapses are normal: a robot that turns a corner
+needs a new route for its messages."""
 
 RARE_LAPSE_S: Final = 10.0
-"""A lease that expires again within this time is worth a warning at once."""
+"""If the lease expires twice within this time, the peer warns at once."""
 
 
 class Allegiance:
     """Runs this peer's election and membership, and says which leader it obeys.
 
-    Times are of this peer's own clock, in seconds.
+    Times are seconds on this peer's own clock.
 
     Args:
         roster: the team's voters and other peers.
@@ -65,11 +67,12 @@ class Allegiance:
         seed: seed of the waiting times.
         heartbeat_s: time between two heartbeats.
         now_s: the present time.
-        load: returns the share of the time for which this peer is busy; None if that is not measured.
+        load: returns the share of the time for which this peer is busy; None if the load is not measured.
     """
 
     hears = frozenset({"vote", "vote_request", "heartbeat", "state", "intent", "range_reply"})
-    """The last three kinds count only as signs of life: where messages are lost, heartbeats alone are too few."""
+    """The last three kinds count only as signs of life. On a network that loses messages, heartbeats alone are too
+    few."""
 
     def __init__(
         self,
@@ -113,7 +116,7 @@ class Allegiance:
         self._lapsed_s = -math.inf
         """The time at which this peer's lease last expired."""
         self._warns_s = math.inf
-        """The time at which this peer warns, unless it obeys a leader again before."""
+        """The time at which this peer warns of its expired lease, unless it has a leader again by then."""
         self._effects: list[Effect] = []
 
     @property
@@ -146,7 +149,7 @@ class Allegiance:
         return self.election.leads(now_s)
 
     def obeyed(self, now_s: float) -> Term | None:
-        """Return the term whose orders are in force; None if there is none, and the peer holds."""
+        """Return the term whose orders are in force. If there is no such term, return None: the peer must hold still."""
         return self.election.obedience.obeyed(now_s)
 
     def warrant(self, now_s: float) -> Warrant | None:
@@ -161,13 +164,14 @@ class Allegiance:
         Args:
             kind: kind of the message. Orders of one kind replace each other.
             authority: authority of the order.
-            sender: sender of its envelope.
+            sender: sender of the order's envelope.
             incarnation: incarnation of the sender.
             warrant: warrant of the order.
             now_s: the order's time of arrival.
 
         Returns:
-            The reason why the order is refused; empty if it is valid. It stays valid while its term is obeyed.
+            The reason why the order is refused; empty if the order is valid. A valid order stays valid while its term
+            is obeyed.
         """
         term = Term(epoch=authority.epoch, leader=sender, incarnation=incarnation)
         before = self.obeyed(now_s)
@@ -177,7 +181,9 @@ class Allegiance:
         return refusal
 
     def note_obeyed(self, until_s: float, now_s: float) -> Iterable[Effect]:
-        """Return a record if an order has changed the obeyed leader. On a busy host the next wake-up comes late.
+        """Return a record if an order has changed the obeyed leader.
+
+        The record does not wait for the next wake-up, because that comes late on a busy host.
 
         Args:
             until_s: :attr:`obeyed_until_s` before the order was taken.
@@ -207,7 +213,7 @@ class Allegiance:
         return self.membership.presence(peer)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Pass an event to election and membership if it concerns them or they are due. Return their effects."""
+        """Pass an event to the election and the membership, if either needs it or is due. Return the effects."""
         if now_s >= self._warns_s:
             self._warns_s = math.inf
             self._log("warning", f"no leader lease for more than {BRIEF_LAPSE_S:g} s")
@@ -240,7 +246,7 @@ class Allegiance:
             self._apply_membership(self.membership.handle(TICK, now_s))
 
         if election_event is not None or now_s >= self._election_s:
-            if self.term is None:  # the work of leading must not count against a leader whose lease lapses
+            if self.term is None:  # not while leading: that work must not count against this peer in the next election
                 self.election.load = self._load()
             ended_s = self.election.lease_until_s, self.obeyed_until_s
             self._apply_election(self.election.handle(election_event or TICK, now_s), now_s)
@@ -299,7 +305,8 @@ class Allegiance:
     def _note_terms(self, lease_until_s: float, obeyed_until_s: float, now_s: float) -> None:
         """Record who leads and who is obeyed if that has changed.
 
-        A peer that hung finds out late that a lease has expired. The record gives the true time of expiry.
+        A peer whose process was frozen finds out late that a lease has expired. The record gives the true time of
+        expiry.
         """
         before = self._recorded
         standing = self.election.standing.value

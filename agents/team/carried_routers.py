@@ -1,6 +1,6 @@
 """Tracks which routers are still carried, and which have been put down. A carried router is not a relay.
 
-Each carrier repeats ``router_down`` for the rest of the mission, so a peer that restarts learns it again.
+Each carrier repeats ``router_down`` for the rest of the mission, so a restarted peer learns again of each drop.
 """
 
 from __future__ import annotations
@@ -20,8 +20,8 @@ REPEAT_S = 3.0
 """Interval at which a carrier repeats an older report."""
 
 PAUSE_S: Final = 5.0
-"""A request that returns within this time counts as the same request. A request pauses if the link improves while the
-person walks to a wall, and that walk takes up to this time."""
+"""A request for a router that is repeated within this time counts as the same request. A request pauses if the link
+improves while the person walks to a wall. That walk takes up to this time."""
 
 
 class PutDown(NamedTuple):
@@ -32,7 +32,7 @@ class PutDown(NamedTuple):
 
 
 class Asked(NamedTuple):
-    """A request for a router: its time, the person's estimated position then, and the path that they had come."""
+    """A request for a router: its time, the person's estimated position at that time, and the path behind them."""
 
     time_s: float
     position: Point
@@ -52,7 +52,7 @@ class CarriedRouters:
         self.carriers |= {f"{robot}_node{number}": robot for robot in team.robots for number in numbers}
         self.down: dict[str, PutDown] = {}
         self.asked: dict[str, Asked] = {}
-        """Router → the beginning of this peer's last request for it."""
+        """Router → this peer's last request for that router, as it was first made."""
         self._repeated_s: dict[str, float] = {}
         """Router → the time at which this peer last repeated its request for that router."""
         self._reports_s: dict[str, float] = {}
@@ -77,7 +77,7 @@ class CarriedRouters:
         return max((one.time_s for name, one in self.down.items() if self.carriers[name] == carrier), default=-math.inf)
 
     def note_request(self, router: str, asked: Asked) -> None:
-        """Note an advice that asks for a router. The person chooses the spot from where they first read it."""
+        """Note an advice that asks for a router. The person chooses a spot near where they first read the advice."""
         if asked.time_s > self._repeated_s.get(router, -math.inf) + PAUSE_S:
             self.asked[router] = asked
         self._repeated_s[router] = asked.time_s
@@ -94,7 +94,7 @@ class CarriedRouters:
             body = event.envelope.body
             if isinstance(body, RouterDown) and self.carriers.get(body.router) == event.envelope.sender:
                 self.down.setdefault(body.router, PutDown(now_s - body.age_s, body.position))
-            for node in body.nodes if isinstance(body, DeploymentOrder) else ():  # its carrier may have failed since
+            for node in body.nodes if isinstance(body, DeploymentOrder) else ():  # the carrier may have failed
                 if node.name in self.carriers:
                     self.down.setdefault(node.name, PutDown(-math.inf, None if node.error_m else node.position))
             return

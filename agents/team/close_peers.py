@@ -1,8 +1,8 @@
-"""Chooses the peers that need every ``state`` of a voter. Where peers relay, the others get one now and then.
+"""Chooses the peers that need every ``state`` of a voter. If peers relay, other peers get only some states.
 
-Robots often drive in a crowd, where all are near each other. So in a team that has a leader and no gap, a robot gets
-every state only from its nearest teammates, and from those that it is about to meet. The number of these teammates does
-not grow with the team.
+Robots often drive in a crowd, where all are near each other. So, if the team has a leader and no gap, a robot gets
+every state only from its nearest teammates and from teammates that it is about to meet. The number of these teammates
+does not grow with the team.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from agents.team.direction import Direction
 
 NEAR_M: Final = 8.0
-"""Two robots that are farther apart do not meet within the time for which each plans its motion."""
+"""Two robots that are farther apart than this cannot meet within their planning horizon."""
 
 NEAREST: Final = 2
 """Number of nearest teammates from which a robot gets every state. In single file, these are the robots ahead and
@@ -49,7 +49,7 @@ def needs_states(hearer: str, sender: str, robots: Mapping[str, Disc], tasks: Se
     """Whether a robot needs every state of a nearby robot, in a team with a leader and no gap. O(n)."""
     escorts = {task.robot: task for task in tasks if task.escorts}
     if (task := escorts.get(hearer)) is not None:
-        # The first escort uses everybody's sightings of the person. Each other escort follows the one ahead.
+        # The first escort uses everybody's sightings of the person. Every further escort follows the escort ahead.
         ahead = escorts.get(sender)
         if not task.behind or (ahead is not None and (ahead.escorts, ahead.behind) == (task.escorts, task.behind - 1)):
             return True
@@ -68,9 +68,9 @@ def _least_gap_m(one: Disc, other: Disc) -> float:
 
 
 class ClosePeers:
-    """Keeps the names of the peers that lead a voter, are near it, or have a planned link to it.
+    """Keeps the names of a voter's close peers: its leader, the peers near it, and those with a planned link to it.
 
-    It needs no wake-ups of its own, because every body wakes its role often.
+    This component needs no wake-ups of its own, because a peer is woken often for its body anyway.
 
     Args:
         team: names the peers.
@@ -78,8 +78,8 @@ class ClosePeers:
         direction: knows which leader grants this voter its reserved area.
         orders: gives the planned links.
         reports: gives the other peers' positions.
-        is_near: each simulated person → whether they may be within a distance of a position at a time. Such a person
-            sees robots by their states.
+        is_near: each simulated person → a function that says whether the person may be within a distance of a position
+            at a time. A simulated person sees robots only through their ``state`` messages.
         space: the space in which the positions lie.
     """
 
@@ -145,7 +145,7 @@ class ClosePeers:
         since_s = now_s - self._updated_s
         velocity = (here[0] - x) / since_s, (here[1] - y) / since_s
         discs = {self._name: Disc(here, velocity, self._traits[self._name].radius_m)}
-        for robot in near:  # one on another level hides no teammate, and gets every state
+        for robot in near:  # a robot on another level is not counted among the nearest, and gets every state
             if (state := self._reports.state(robot)) is not None and space.share_level(here, state.position):
                 x, y = state.position
                 u, v = state.velocity

@@ -1,4 +1,4 @@
-"""Gives a peer's :class:`~protocol.carrying.carrier.Carrier` the peers that it can hand a packet to."""
+"""Tells a peer's :class:`~protocol.carrying.carrier.Carrier` to which peers it can hand a packet."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ class DataRoutes:
     Args:
         team: names the peers.
         radio: says whether peers relay.
-        channels: the channels for users' data, besides the built-in ones.
+        channels: the channels for users' data, besides the built-in channels.
         name: this peer's name.
     """
 
@@ -57,8 +57,8 @@ class DataRoutes:
         Args:
             incarnation: the incarnation of the process.
             kept: the data that the previous process has kept.
-            reached: returns the peers that this peer's relay reaches, which the role may learn only later; None if the
-                peer has no relay.
+            reached: returns the peers that this peer's relay reaches. The peer's components may learn of those peers
+                only later. It is None if this peer has no relay.
         """
         team = self._team
         to: str | list[str] | None = team.base
@@ -75,7 +75,7 @@ class DataRoutes:
 
 
 def describe_taken(taken: MaydayTaken) -> MaydaySent:
-    """The record of a mayday, or of an answer to one, at the peer that sends it."""
+    """The record of a mayday or of an answer to a mayday, written by the sending peer."""
     return MaydaySent(sender=taken.datum.sender, text=taken.datum.payload.decode(errors="replace"), agent=taken.agent)
 
 

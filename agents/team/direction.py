@@ -3,13 +3,13 @@
 While a voter obeys an elected leader, only that leader's tasks count. Otherwise, if the team may drive in partitions,
 one voter becomes the acting leader, without any vote:
 
-- A leader that loses its lease goes on as the acting leader. Otherwise the first voter of the roster that hears no
-  acting leader becomes one.
-- A voter follows only an acting leader whose tasks name it. So a link that works in one direction leaves nobody
-  waiting.
+- A leader that loses its lease goes on as the acting leader. Otherwise, among the voters that hear no acting leader,
+  the first in the roster becomes the acting leader.
+- A voter follows an acting leader only if that leader's message names the voter. So no voter waits for a leader that
+  cannot hear it.
 - A voter stays with its acting leader until that leader falls silent.
-- An acting leader yields to an elected leader at once. It yields to a voter that is earlier in the roster after they
-  have heard each other for a while.
+- An acting leader yields to an elected leader at once. It also yields to an acting leader that is earlier in the
+  roster, once the two have heard each other for a while.
 """
 
 from __future__ import annotations
@@ -33,10 +33,12 @@ KEPT_S: Final = 1.0
 """A voter stays with an acting leader until that leader has been silent for this time."""
 
 YIELDS_S: Final = 3.0
-"""Time after which an acting leader yields to an earlier voter. A link that comes and goes changes nothing."""
+"""Time after which an acting leader yields to a voter that is earlier in the roster. The delay keeps an intermittent
+link from changing the leader."""
 
 DEFERS_S: Final = 0.6
-"""Time that a voter waits for its last leader, or for an earlier voter, to begin acting."""
+"""Time that a voter waits before it acts. Its last leader, or a voter that is earlier in the roster, may begin to act
+in this time."""
 
 BEGINS_S: Final = 2.5
 """Time after a voter's start during which it does not act. An election takes less time."""
@@ -66,7 +68,7 @@ class _Offer(NamedTuple):
 class Direction:
     """Chooses between the leader's order and the tasks of acting leaders. Times are this peer's, in seconds.
 
-    It needs no wake-ups of its own, because every body wakes its role often.
+    This component needs no wake-ups of its own, because a peer is woken often for its body anyway.
 
     Args:
         team: gives the roster.
@@ -93,7 +95,7 @@ class Direction:
         self.drives_in_parts = drives_in_parts
         self.acts = False
         self.areas: tuple[MapArea, ...] = ()
-        """The obstacles that go out with this voter's tasks (:mod:`agents.mapping.part_map`)."""
+        """The obstacles that this voter publishes with its tasks (:mod:`agents.mapping.part_map`)."""
         self._allegiance = allegiance
         self._orders = orders
         self._silences = silences
@@ -132,7 +134,7 @@ class Direction:
         return self._orders.in_force(now_s) is not None
 
     def is_heard(self, now_s: float) -> bool:
-        """Whether this voter obeys a leader, or its partition shows that its radio sends. Acting alone does not."""
+        """Whether others hear this voter: it obeys a leader, or its partition answers it. To act alone is no proof."""
         if self._allegiance.obeyed(now_s) is not None:
             return True
         if self.acts:
@@ -140,7 +142,7 @@ class Direction:
         return any(self._is_offered(one, now_s) for one in self._offers)
 
     def current(self, now_s: float) -> tuple[Directive, float] | None:
-        """Return the tasks to follow, and the time for which they stay valid; None if this voter holds."""
+        """Return the tasks to follow, and the time for which they stay valid; None if this voter must hold still."""
         left_s = 0.0
         if (order := self._orders.in_force(now_s)) is not None:
             left_s = self._allegiance.obeyed_until_s - now_s
@@ -224,7 +226,7 @@ class Direction:
         return not defers or now_s >= self._directed_s + DEFERS_S
 
     def _yield(self, reason: str) -> Iterable[Effect]:
-        """Stop acting. The last message names no members, so that they turn to another leader at once."""
+        """Stop acting. The last message names no members, so that the followers turn to another leader at once."""
         self.acts = False
         return Publish(self._message((), (), None)), Record(LogLine(level="info", text=f"no longer acting: {reason}"))
 

@@ -11,9 +11,9 @@ from agents.team.direction import Direction
 
 
 class DirectionLog:
-    """Records each change of the acting role or of a gap's plan, but not a change of figures alone.
+    """Records when this voter begins or ceases to act, and each new plan for a gap. New numbers alone are not recorded.
 
-    It needs no wake-ups of its own, because every body wakes its role often.
+    This component needs no wake-ups of its own, because a peer is woken often for its body anyway.
 
     Args:
         direction: holds the tasks that this voter gives.
@@ -26,7 +26,7 @@ class DirectionLog:
         self._direction = direction
         self._recorded: object = (False, None)
 
-    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - any event may change it
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - any event may change the state
         """Record the state if it has changed."""
         direction = self._direction
         last = self._direction.last

@@ -1,7 +1,8 @@
 """One voter's radio map of the building, kept equal to the maps of the other voters.
 
 Only the leader learns (:mod:`agents.leading.radio_survey`). Of two maps, the one that rests on more readings wins. A
-voter publishes its own map if it has received none as good for a while. That is how a new leader gets the map.
+voter publishes its own map if, for a while, it has received no map that is at least as good. That is how a new leader
+gets the map.
 """
 
 from __future__ import annotations
@@ -20,13 +21,13 @@ from planning.radio.radio_map import RadioMap
 from protocol.messages import CoverageReport, LearnedRadio
 
 REPUBLISH_S: Final = 5.0
-"""A voter publishes its map if it has received none that is as good for this time."""
+"""A voter publishes its map after this time without receiving a map that is at least as good."""
 
 KEPT_MODELS: Final = 8
 
 
 class KnownRadio:
-    """Holds the radio map in force. It needs no wake-ups of its own, because every body wakes its role often.
+    """Holds the radio map in force. It needs no wake-ups of its own, because a peer is woken often for its body anyway.
 
     Args:
         radio: gives the map that is known when the mission begins.
@@ -44,7 +45,7 @@ class KnownRadio:
         self._models: dict[LinkModel, LinkModel] = {}
 
     def inform(self, links: LinkModel) -> LinkModel:
-        """Return a link model with this map. It is the same object each time, so that its tables are built once."""
+        """Return a link model with this map. Each call returns the same object, so that its tables are built once."""
         if links.radio is None or links.radio.known is self.map:
             return links
         if links not in self._models:

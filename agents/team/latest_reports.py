@@ -2,7 +2,7 @@
 
 Peers repeat everything that is still valid: ``state`` and ``intent`` at the control rate, and orders several times a
 second. So a peer that joins late or loses messages knows everything within a second, without asking. A silent peer
-repeats nothing, so the voters pass on its last report: the leader may have been cut off when that report was sent.
+repeats nothing, so the voters pass on its last report. The leader may have been cut off when that report was sent.
 """
 
 from __future__ import annotations
@@ -29,10 +29,11 @@ SILENT_S = 1.0
 """Time without a report after which a robot counts as silent."""
 
 UNHEARD_S: Final = 1.5
-"""An agent that is a robot is unheard if its last report is older than this. At rest it reports once a second."""
+"""An agent that is a robot counts as lost if its last report is older than this. Such an agent reports once a second
+while it stands."""
 
 MOST_PASSED: Final = 64
-"""Greatest number of silent peers that one ``state`` message sums up."""
+"""Greatest number of silent peers whose last reports one ``state`` message passes on."""
 
 PassOn: TypeAlias = Callable[[float], "tuple[LastReport, ...] | msgspec.UnsetType"]
 """Returns the field ``passed_on`` for a ``state`` at a time."""
@@ -52,11 +53,11 @@ class LatestReports:
     Args:
         allegiance: tells who is present.
         agent: name of the first person. Only a person's ``intent`` counts.
-        start: that person's assumed position until they are heard, if radio may not reach them there.
+        start: that person's assumed position until they are heard. It is given if the start may be out of radio reach.
         crew: the name of each person → their assumed start, like ``start``.
         space: the space in which the positions lie.
-        staged_robots: the robots of a team that drives in stages. Reserved areas keep other robots apart.
-        robot_agents: the agents that are robots. Without a pose, their peers stay present but report nothing.
+        staged_robots: the robots of a team that drives in stages. In other teams, reserved areas keep robots apart.
+        robot_agents: the agents that are robots. If such an agent has no pose, its peer is present but reports nothing.
     """
 
     hears = frozenset({"state", "intent"})
@@ -86,7 +87,7 @@ class LatestReports:
         self._reported_s: dict[str, float] = {}
         """The time of arrival of each peer's last report."""
         self._lost: set[str] = set()
-        """The robots that do not know where they are. Their present and earlier reports of their bodies do not
+        """The robots that do not know where they are. Neither their present nor their earlier reports of position
         count."""
         self._behind: dict[str, tuple[Point, ...]] = {}
         """Robot → its past path, the latest position first."""
@@ -151,7 +152,7 @@ class LatestReports:
         )
 
     def _take_passed(self, last: LastReport, now_s: float) -> None:
-        """Accept a report that another voter passes on, if it is newer and its peer is not heard here."""
+        """Accept a report that another voter passes on, if the report is newer and this peer cannot hear its author."""
         peer = last.peer
         known = self._known.get(last.peer)
         if peer == self._allegiance.name or self.body(peer) is not None:
@@ -179,7 +180,7 @@ class LatestReports:
         self._reported_s[peer] = now_s - last.age_s
 
     def _follow(self, robot: str, now: State) -> None:
-        """Update a robot's past path: the path that it reports now and then, and the waypoints passed since."""
+        """Update a robot's past path. The robot reports that path now and then; waypoints passed since are added."""
         if now.behind is not None:
             self._behind[robot] = now.behind
             return
@@ -193,7 +194,7 @@ class LatestReports:
             self._behind[robot] = (*reversed(passed), *self._behind.get(robot, ()))[:MOST_WAYPOINTS]
 
     def body(self, peer: str) -> State | Intent | None:
-        """The last report of a peer; None if it is absent or lost, or its present process has not reported yet."""
+        """The last report of a peer; None if the peer is absent or lost, or its present process has not reported."""
         known = self._known.get(peer)
         if known is None or peer in self._lost or not self._is_there(peer, known.incarnation):
             return None
@@ -213,12 +214,12 @@ class LatestReports:
         return max(self._reported_s.values(), default=-math.inf)
 
     def last_state(self, robot: str) -> State | None:
-        """The last report of a robot, even if it is absent now; None if it was never heard."""
+        """The last report of a robot, even if the robot is absent now; None if it was never heard."""
         known = self._known.get(robot)
         return known.body if known is not None and isinstance(known.body, State) else None
 
     def heard_at(self, robot: str) -> Point | None:
-        """Position in a robot's last report, even if it is absent now; None if it was never heard."""
+        """Position in a robot's last report, even if the robot is absent now; None if it was never heard."""
         known = self._known.get(robot)
         return None if known is None else known.body.position
 
@@ -255,7 +256,7 @@ class LatestReports:
 
 
 def _ahead(way: tuple[Point, ...], walked_m: float, space: Space) -> tuple[Point, ...]:
-    """Return the rest of a path after ``walked_m``, which is at least its end. O(n) for n waypoints."""
+    """Return the rest of a path after ``walked_m``. The last waypoint always remains. O(n) for n waypoints."""
     for number, (one, other) in enumerate(pairwise(way), 1):
         is_transition = not space.share_level(one, other) and space.find_transitions((one, other))
         length_m = 0.0 if is_transition else math.dist(one, other)

@@ -1,8 +1,8 @@
 """A voter's belief about the link between any two positions. Planners, leash, ladder and advice all use it.
 
-The model gives a first margin. The nearest reading corrects it, whether that reading is of a present link or of a
-failed one (after M. A. Hsieh et al., "Maintaining network connectivity and performance in robot teams"). The doubt is
-zero at a reading, and grows with the distance until it equals the model's doubt.
+The model gives a first margin. The nearest reading corrects that margin, after M. A. Hsieh et al., "Maintaining network
+connectivity and performance in robot teams". The reading may come from a present link or from a failed link. The doubt
+is zero at a reading, and grows with the distance until it equals the model's doubt.
 
 The evidence consists of positions and decibels, and every voter gathers it (:mod:`agents.team.margin_watch`). So the
 belief outlasts a change of planner, leader or map.
@@ -30,11 +30,12 @@ from planning.links.radio_links import NOTHING_DB
 from planning.radio.path_loss import path_loss_db
 
 SHADOW_M = 6.0
-"""Distance over which the gain that a reading adds to the model falls to 1/e, as shadowing does."""
+"""A reading above the model adds a gain to the links near it. The gain falls to 1/e over this distance, as shadowing
+does."""
 
 LOSS_FADE_M = 4.0
-"""Distance over which the loss that a reading adds to the model falls to 1/e. The loss may come from an unknown wall,
-so it stays almost whole for half of this distance."""
+"""A reading below the model adds a loss to the links near it. The loss falls to 1/e over this distance. An unknown wall
+may be the cause, so most of the loss remains over the first half of this distance."""
 
 FARTHEST_M = 12.0
 """Distance beyond which a reading has no effect."""
@@ -43,16 +44,18 @@ SAME_M: Final = 1.5
 """A link whose ends are within this distance of the ends of a failed link is not tried again."""
 
 WALL_DB: Final = 6.0
-"""A link that loses this much more than a measured link passes another wall. The reading does not reduce its doubt."""
+"""If the model gives a link this much more loss than a measured link, the link is taken to pass one more wall. The
+reading then does not reduce the link's doubt."""
 
 GRAZING_DB: Final = 9.0
-"""A link that just misses a wall counts as only this much better than one that passes it."""
+"""A link that just misses a wall counts as only this much better than a link through that wall."""
 
 WHOLE_DB: Final = GOOD_DB + 1.0
-"""Least margin assumed for a link that has no signal strength, and loses too few packets for an estimate."""
+"""Least margin assumed for a link without a signal strength, if it loses too few packets for an estimate of its
+margin."""
 
 SPREAD_DB = 3.0
-"""Gain of margin with which the odds of reaching a person grow by the factor e."""
+"""Each such gain of margin multiplies the odds of reaching a person by e."""
 
 SURE = 0.95
 """Greatest probability of reaching a person. It is below 1 because the model may be wrong."""
@@ -66,7 +69,7 @@ class Believed(NamedTuple):
 
     @property
     def sure_db(self) -> Floats:
-        """The margins minus their doubts, on which a plan may count."""
+        """The margins minus their doubts. A plan may count on these values."""
         return self.margins_db - self.doubts_db
 
     @property
@@ -113,7 +116,8 @@ class LinkBelief:
 
             likeness = np.exp(-away_m / SHADOW_M)
             lost_db = read_db[rows] - near_db
-            # A reading's gain may have come round a wall. For a link without that wall, the model has it already.
+            # A reading's gain may be due to a signal that goes round a wall. A link without that wall gets no such
+            # gain, because the model has not subtracted the wall's loss.
             credit_db = np.maximum(surprises_db[rows] + np.minimum(lost_db + WALL_DB, 0.0), 0.0) * likeness
             margins_db[is_near] += credit_db + np.minimum(surprises_db[rows], 0.0) * np.exp(
                 -((away_m / LOSS_FADE_M) ** 2)
@@ -123,9 +127,9 @@ class LinkBelief:
         return Believed(margins_db, doubts_db)
 
     def drop_failed(self, linked: Bools, stops: Floats) -> Bools:
-        """Return the links (n, n) among stops (n, 2), without those that fail by measurement against the model.
+        """Return the links (n, n) among stops (n, 2), without those that hold in the model but were measured to fail.
 
-        It costs little, and serves the planners that keep large tables of the model's links.
+        This method is cheap. It is meant for the planners that keep large tables of the model's links.
         """
         if not self.measured.readings:
             return linked
@@ -146,8 +150,9 @@ class LinkBelief:
     def cover(self, radios: Floats, spots: Floats) -> Floats:
         """Return the probability (m, n) that a radio at each position (m, 2) reaches a person at each spot (n, 2).
 
-        An even chance needs an ample margin. Most breaks are on this link, because the person's body shades it and
-        their position is uncertain. For the same reasons, no reading of this link corrects the model.
+        The probability is about one half at an ample margin. Most breaks are on the link to the person, because the
+        person's body shades the link and their position is uncertain. For the same reasons, no reading of this link
+        corrects the model.
         """
         margins_db = self.drawn.expected_margins_db(radios[:, None], spots)
         return np.asarray(SURE * expit((margins_db - AMPLE_DB) / SPREAD_DB) * (margins_db > NOTHING_DB))
@@ -160,12 +165,12 @@ class LinkBelief:
         return [routers[labels == label] for label in np.unique(labels)]
 
     def reach_routers_db(self, points: Floats) -> Floats:
-        """The sure margin (g, m) from each group of routers to each of some points (m, 2)."""
+        """The margin minus its doubt (g, m), from each group of routers to each of some points (m, 2)."""
         found = [self.between(group, points).sure_db.max(axis=0) for group in self.router_groups]
         return np.reshape(found, (-1, len(points)))
 
     def _doubt_model(self, points: Floats, others: Floats, model_db: Floats) -> Floats:
-        """The model's doubt. It grows with the number of walls, estimated from the loss beyond that of distance."""
+        """The model's doubt. It grows with the number of walls, estimated from the loss that distance cannot explain."""
         if (radio := self.links.radio) is None:
             return np.zeros_like(model_db)
         known = radio.known
@@ -183,7 +188,8 @@ class LinkBelief:
         p = ends[:, :, 0]
         q = ends[:, :, 1]
 
-        # A report is up to a second old, so it is no surprise if the model explains it anywhere on that stretch.
+        # A report is up to a second old. So a reading has no residual if the model explains it anywhere on the paths
+        # that the two ends have driven in that second.
         model_db = self.predict_db(p, q)
         most_db = self.drawn.expected_margins_db(p, q).max(axis=1)
         most_db = np.where(np.ptp(ends, axis=1).max(axis=(1, 2)) > MOVED_M, most_db, model_db.max(axis=1))
@@ -201,5 +207,5 @@ class LinkBelief:
 
 @lru_cache(8)
 def _on_floor(links: LinkModel, floor: Environment) -> LinkModel:
-    """The same object each time, so that its tables are built once."""
+    """Return the model on another floor. Each call returns the same object, so that its tables are built once."""
     return replace(links, sight=floor)

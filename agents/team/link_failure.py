@@ -1,4 +1,6 @@
-"""The single record of where a person's link has failed. A person who is sent back still wants to go there.
+"""The single record of where a person's link has failed.
+
+The record is needed because a person who is sent back from that place still wants to go there.
 
 Positions are metres in the map frame, and times are mission time. A link by sight has a margin of inf or -inf.
 """
@@ -21,10 +23,10 @@ GAINED_DB: Final = 3.0
 """Least gain of margin that counts. A smaller gain may be due to fading."""
 
 BREAK_S = 1.25
-"""Time after the beginning of a record from which a failing link counts as a break."""
+"""A link that is still failing this long after its record began counts as broken."""
 
 RESTS_S = 4.0
-"""Time after a break within which the person has stopped."""
+"""A person is assumed to have stopped within this time after a break."""
 
 KEPT_S = 60.0
 """A record is forgotten when the link has been ample for this time, because the building may have changed."""
@@ -36,15 +38,16 @@ SAME_M: Final = 4.0
 """Two breaks within this distance of each other are at the same place."""
 
 LEFT_M: Final = 6.0
-"""A person beyond this distance has left the place of a failure. Without a gain of margin the distance is doubled,
-because tracks jump."""
+"""A person who is farther than this from the place of a failure has left that place. If the margin has not improved,
+the distance is doubled, because tracks jump."""
 
 NEARER_M: Final = 2.0
-"""Earlier breaks no longer count when a radio has come nearer by this distance, or by two fifths of its distance."""
+"""Earlier breaks no longer count when a radio has come nearer to their place, either by this distance or by two fifths
+of its earlier distance."""
 
 
 def locate_particles(places: Floats, space: Space) -> tuple[Point, float]:
-    """The median of a track's particles (n, 2), and the distance as seen from above within which nine in ten lie."""
+    """The median of a track's particles (n, 2), and the horizontal radius around it that holds 90 % of them."""
     x, y = space.median(places).tolist()
     return (x, y), float(np.quantile(np.hypot(*space.offsets((x, y), places).T), 0.9))
 
@@ -69,8 +72,8 @@ def follow_failure(
         radios: the positions of the base station and the robots.
         space: measures distances.
         now_s: the present time.
-        is_seen: whether a member ranges the person, so that a break lies elsewhere in the chain.
-        error_m: the error of ``person``. An estimate that wanders within it does not show that the person has left.
+        is_seen: whether a member ranges the person. If so, a break lies elsewhere in the chain.
+        error_m: the error of ``person``. A move of the estimate by less than this does not show that the person left.
     """
 
     def apart_m(one: Point | None, other: Point | None) -> float:

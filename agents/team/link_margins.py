@@ -1,7 +1,7 @@
 """The margin of each measured link, and the position at which each robot last had a good route to the base station.
 
-A margin comes from the signal strength where the radios report it, and otherwise from the delivery rate. No model of
-the building is used.
+A margin comes from the signal strength if the radios report a strength, and otherwise from the delivery rate. No model
+of the building is used.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ AMPLE_DB: Final = 12.0
 """With this margin, a link stays good when one of its ends moves by a step or two."""
 
 WHOLE_SHARE: Final = 0.85
-"""Delivery rate above which a few packets cannot distinguish a link from a perfect one."""
+"""Above this delivery rate, a few packets are not enough to tell a link from a perfect link."""
 
 MOVED_M: Final = 0.2
 """A robot that has moved less than this since a link was good has not caused the link's failure."""
@@ -54,7 +54,10 @@ class GoodRoute(NamedTuple):
 
 
 class LinkFailure(NamedTuple):
-    """Where a person's link has become weak or has broken (:mod:`agents.team.link_failure`); metres, mission time."""
+    """Where a person's link has become weak or has broken (:mod:`agents.team.link_failure`).
+
+    Positions are metres, and times are mission time.
+    """
 
     place: Point | None
     """The person's position at the failure; None while it is unknown."""
@@ -68,7 +71,7 @@ class LinkFailure(NamedTuple):
     """The last time at which the link was failing."""
     state: Literal["weak", "failing", "holds"] = "weak"
     rested_db: float = -math.inf
-    """The best margin where the person has stopped."""
+    """The best margin at the position where the person has stopped."""
     breaks_s: tuple[float, ...] = ()
     """The times at which the last two long breaks at this place began."""
     lost_at: Point | None = None
@@ -95,18 +98,19 @@ class Margins:
 
     base: str = ""
     links_db: Mapping[frozenset[str], float] = field(default_factory=dict)
-    """Ends of a measured link → its margin; -inf if it carries nothing, and inf if it loses too little to tell."""
+    """Ends of a measured link → its margin. The margin is -inf if no packet arrives, and inf if too few packets are
+    lost for an estimate."""
     good_places: Mapping[str, Point] = field(default_factory=dict)
     """Robot → where it last had a good route to the base station; metres, map frame."""
     steady: frozenset[str] = frozenset()
     """The members whose routes have been good for some seconds."""
     good_routes: Mapping[str, GoodRoute] = field(default_factory=dict)
-    """The last good route of each robot and person that has had one by radio."""
+    """The last good route of each robot and person that has ever had a good route by radio."""
     readings: tuple[Reading, ...] = ()
     """The readings of the present links, of links that were lately weak or broken, and of silent members' last good
     links."""
     places: Mapping[str, Point] = field(default_factory=dict)
-    """The position of each robot that reports one. A robot that takes no part in plans still relays."""
+    """The position of each robot that reports its position. A robot that takes no part in plans still relays."""
     persons: frozenset[str] = frozenset()
     """The persons' peers, which do not relay."""
     failures: Mapping[str, LinkFailure] = field(default_factory=dict)
@@ -158,8 +162,9 @@ class Margins:
 def margin_db(link: MeasuredLink, sensitivity_dbm: float, *, has_routers: bool = False) -> float:
     """The margin of a link by the report of one end, as in :attr:`Margins.links_db`.
 
-    Retries keep a link's delivery high until it breaks, so a weak signal means a failing link at any delivery. That
-    does not hold for messages that may have come over a router, because the signal is that of the direct path.
+    Retries keep a link's delivery rate high until the link breaks. So a weak signal means a failing link, whatever the
+    delivery rate. This rule does not apply if the messages may have come over a router, because the signal strength
+    describes only the direct path.
     """
     if not link.delivery:
         return -math.inf

@@ -2,13 +2,14 @@
 
 Each link is judged by the first of these sources that covers it:
 
-1. A peer that is not heard directly has no link, where peers relay.
-2. The driver's report of the link's quality, once it has named that peer; else a sensor's table of direct neighbours.
-3. The messages that are heard directly, where peers relay.
-4. Ranges to that peer, if they need line of sight and the radio has measured them steadily.
+1. If peers relay: a peer that is not heard directly has no link.
+2. The driver's report of the link's quality, once the driver has named that peer. Otherwise a sensor's table of direct
+   neighbours.
+3. If peers relay: the messages that are heard directly.
+4. Ranges to that peer, if ranges need line of sight and the radio has measured them steadily.
 
 On a network that may route by itself, hearing a peer says nothing about the link, so sources 1 and 3 do not count.
-A link also has the strength of its signal, where the radio gives it.
+A link also has the strength of its signal, if the radio reports it.
 
 Ranges to the person need no report, because every peer has them (:mod:`agents.situation.agent_in_view`).
 """
@@ -31,11 +32,12 @@ REPEAT_S: Final = 1.5
 """Time between two reports while no link comes or goes."""
 
 AGAIN_S: Final = 0.3
-"""Time after which a change is repeated, since the first report may be lost. A new link may wait this long for its
-report; a lost one never waits."""
+"""Time after which a change is reported again, since the first report may be lost. The report of a new link may be
+delayed by this time. A lost link is reported at once."""
 
 STEADY: Final = 5
-"""Number of ranges in a row after which a radio measures a link steadily. From then on its silence is evidence."""
+"""After this many consecutive ranges, a link counts as measured steadily. From then on, missing ranges are evidence
+that the link has failed."""
 
 COUNTED: Final = 8
 """Number of periods over which the delivery rate of ranges is counted."""
@@ -52,7 +54,7 @@ LEAST_SHARE: Final = 0.01
 class LinkMeter:
     """Measures this peer's links, and publishes them.
 
-    It needs no wake-ups of its own, because every body wakes its role often.
+    This component needs no wake-ups of its own, because a peer is woken often for its body anyway.
 
     Args:
         team: names the peers.

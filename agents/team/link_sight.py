@@ -1,13 +1,13 @@
-"""Finds the stage of a motion from which two members see each other.
+"""Finds the first stage of a motion from which on two members see each other.
 
 A link of the team's tree holds from a stage on if the certificate of motions (:mod:`planning.certificate`) says so. The
-leader and the peers at both ends use the same test. It covers all positions that the two members can have within two
-successive stages. If one member gets farther ahead of the other, they may lose sight of each other; other links then
-keep the network connected.
+leader and the peers at both ends use the same test. The test covers all positions that the two members can have within
+two successive stages. If one member gets farther ahead than that, the two may lose sight of each other. Other links
+then keep the network connected.
 
-The person's motion has no certificate. A relay is linked with the person if it sees some position where the person may
-be, from where each stage of the relay begins and ends. Before the first range the person may be anywhere, so every
-relay is linked with them.
+The person's motion has no certificate. So a relay is checked at the beginning and the end of each of its stages. It is
+linked with the person if, from each of these points, it sees some position where the person may be. Before the first
+range the person may be anywhere, so every relay is linked with the person.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from planning.paths.polyline import length, walk
 from protocol.messages import LinkView, MemberWay, NamedEdge, NewLink, OrderedMotion, Point
 
 AHEAD_M: Final = 16.0
-"""Length of the first part of an announced path, on which the person may be."""
+"""The person may be anywhere on this length at the beginning of their announced path."""
 
 PIECE_M: Final = 0.5
 """Spacing of the positions that are checked on an announced path."""
@@ -43,12 +43,13 @@ class Scene:
     motion: OrderedMotion | None
     """The motion that is under way or proposed; None if everybody stands."""
     places: Mapping[str, Point]
-    """The positions of the base station and the robots. For its own members, the motion overrides them."""
+    """The positions of the base station and the robots. For a member that takes part in the motion, the motion's
+    positions are used instead."""
     agent: str
     """Name of the person."""
     may_be: Sequence[Point] | None = field(default=())
-    """Positions where the person may be, now or on their path; None: anywhere. Empty while a person who announces their
-    path has not been heard."""
+    """Positions where the person may be, now or on their path. None means that the person may be anywhere. The sequence
+    is empty while a person who announces their path has not been heard."""
     routers: Collection[str] = ()
     """Names of the routers among ``places``."""
     crew: Mapping[str, Sequence[Point] | None] = field(default_factory=dict)
@@ -72,7 +73,8 @@ def places_on(way: Sequence[Point]) -> tuple[Point, ...]:
 def stages_in_sight(scene: Scene, links: Sequence[NamedEdge]) -> list[int | None]:
     """The first stage from which on each link holds; None if it does not hold even at the end of the motion.
 
-    A link that holds only at the end has the number after the last stage. If everybody stands, a link has 0 or None.
+    A link that holds only at the end gets the last stage's number plus one. If everybody stands, each result is 0 or
+    None.
 
     Complexity: O(log n) certificates of two members for each link and n stages.
     """

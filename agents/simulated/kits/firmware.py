@@ -1,7 +1,7 @@
 """Models of the kits' firmware: their reports, and their answers to commands. They share no code with the parsers.
 
-Each model starts with its factory settings, and measures ranges only after the right commands. The kits at the far ends
-are assumed to be set up.
+Each model starts with its factory settings, and measures ranges only after the right commands. The kits at the other
+ends of the ranges are assumed to be configured already.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ class Firmware(ABC):
         self._typed = b""
 
     def receive(self, data: bytes) -> bytes:
-        """Take bytes from the host, and return the answers to the commands that they complete."""
+        """Take bytes from the host, and return the answer to each command that is now complete."""
         *lines, self._typed = (self._typed + data).replace(b"\n", b"").split(b"\r")
         return "".join(self.obey(line.decode("ascii", "replace")) for line in lines).encode()
 
@@ -43,7 +43,7 @@ class Firmware(ABC):
 
     @abstractmethod
     def report(self, ranges_m: Mapping[str, float]) -> bytes:
-        """Return one round's report, given the range to each address that answers. It is empty if the kit is silent."""
+        """Return one round's report, given the range to each address that answers. A silent kit returns no bytes."""
 
 
 class Dwm3001Firmware(Firmware):
@@ -82,7 +82,7 @@ class Dwm3001Firmware(Firmware):
 
 
 class Dwm1001Firmware(Firmware):
-    """Needs Enter twice, repeats its last command on Enter, and keeps four anchors for as long as they answer."""
+    """The shell opens after two Enters, and Enter repeats the last command. Four anchors are kept while they answer."""
 
     kit = "dwm1001"
     period_s = 0.1
@@ -117,7 +117,7 @@ class Dwm1001Firmware(Firmware):
 
 
 class MaUwbFirmware(Firmware):
-    """Adopts a role only after it is saved and the module restarts. A silent anchor has a clear bit, and reads 0."""
+    """Adopts a role only after saving it and restarting. For a silent anchor, the mask bit and the range are 0."""
 
     kit = "mauwb"
     period_s = 0.1
@@ -161,7 +161,7 @@ class LinkTrackFirmware(Firmware):
         super().__init__(role)
         self._last: dict[str, tuple[int, float]] = {}
 
-    def obey(self, command: str) -> str:  # noqa: ARG002 - it takes none
+    def obey(self, command: str) -> str:  # noqa: ARG002 - the kit takes no commands
         """Ignore the command."""
         return ""
 

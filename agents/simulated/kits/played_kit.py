@@ -23,7 +23,8 @@ JITTER_M: Final = 0.01
 class PlayedKit:
     """One peer's kit, played by a stand-in. As a component of the peer, it draws the errors of the ranges.
 
-    The walls are not thread-safe. So the stand-in's thread only adds those errors to the present distances.
+    The walls are not thread-safe, so the stand-in's thread does not use them. That thread only adds the drawn errors to
+    the present distances.
 
     Args:
         mission: gives the heights of the antennas, and the times at which a cable is unplugged.
@@ -52,11 +53,11 @@ class PlayedKit:
             address: (far, role.peer) if role.is_tag else (role.peer, far)
             for far, address in (role.anchors if role.is_tag else role.tags).items()
         }
-        """The address of each far end → the radio and the person between which that range lies."""
+        """The address of each other kit → the names of the radio and the person at the two ends of that range."""
         self._radios = {person: radio_of(person) for _, person in self._pairs.values()}
         self._errors_m: Mapping[str, float] = {}
-        """The range error of each address that answers. It is replaced as a whole, because the stand-in's thread reads
-        it."""
+        """The range error of each address that answers. The mapping is replaced as a whole, because the stand-in's
+        thread reads it."""
         self._rhythm = Rhythm(1.0 / mission.ranging.rate_hz, 0.0)
         self._is_logged = False
         self._role = role
@@ -70,7 +71,7 @@ class PlayedKit:
         return self._rhythm.next_s
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Find out which far ends answer, and with what error."""
+        """Find out which other kits answer, and with what error."""
         if not isinstance(event, Woken) or not self._rhythm.due(now_s):
             return ()
 
@@ -93,7 +94,7 @@ class PlayedKit:
         return FIRMWARE[self._kit](self._role)
 
     def is_plugged(self) -> bool:
-        """Whether the kit's cable is in."""
+        """Whether the kit's cable is plugged in."""
         return not self._unplugged_s[0] <= self._now_s() < self._unplugged_s[1]
 
     def ranges_m(self) -> dict[str, float]:

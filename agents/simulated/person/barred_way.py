@@ -1,7 +1,7 @@
 """Decides when a hold-up of the simulated person begins and ends.
 
-It begins when the person has to wait for a robot. It ends when the person has got past the robots, or could get past. A
-person who steps back, gives up their goal, or shuffles along behind a slow robot is thus still held up.
+A hold-up begins when the person has to wait for a robot. It ends when the person has got past the robots, or could get
+past. So the hold-up goes on while the person steps back, gives up their goal, or walks slowly behind a slow robot.
 """
 
 from __future__ import annotations
@@ -20,14 +20,14 @@ from planning.paths.polyline import length, walk
 from protocol.messages import Point
 
 BEYOND_M: Final[Floats] = np.array([3.2, 2.8, 2.4, 2.0])
-"""The path on which the person was stopped is clear if they can get to one of these distances along it. One robot
-cannot cover all of them."""
+"""Distances along the path on which the person was stopped. The path is clear if the person can reach the point at any
+of these distances. A single robot cannot cover all of these points."""
 
 DETOUR_M: Final = 2.0
 """A detour round the robots has to stay within this distance of the shortest path."""
 
 SPARE_M: Final = 0.05
-"""A gap counts as passable only if it has this much room to spare. The person's own search may miss a narrower one."""
+"""A gap counts as passable only if it has this much room to spare. The person's own search may miss a narrower gap."""
 
 SEARCH_PERIOD_S: Final = 0.2
 """Time between two searches for a detour round the robots."""
@@ -47,7 +47,8 @@ class BarredWay:
         self._beyond: list[Point] = []
         """Positions behind the robot, the farthest first. The list is empty while the person is not held up."""
         self._left_m = math.inf
-        """The path length from the farthest position at which the person has waited to the first of ``_beyond``."""
+        """The path length to the first position of ``_beyond``, from the farthest position at which the person has
+        waited."""
         self._next_search_s = -math.inf
 
     @property
@@ -69,7 +70,7 @@ class BarredWay:
             self._beyond = [(x, y) for x, y in walk(path, np.minimum(BEYOND_M, self._left_m)).tolist()]
 
     def look(self, position: Point, robots: Sequence[Point], apart_m: float, now_s: float) -> None:
-        """End the hold-up of a person who does not wait, if it is over. They keep ``apart_m`` from robots' centres."""
+        """End the hold-up if it is over. The person is not waiting, and keeps ``apart_m`` from robots' centres."""
         if not self._beyond or now_s < self._next_search_s:
             return
         self._next_search_s = now_s + SEARCH_PERIOD_S

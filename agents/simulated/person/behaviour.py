@@ -16,7 +16,7 @@ from protocol.messages import Point
 
 
 class Script(Routine):
-    """Visits goals in order, and resumes an interrupted one."""
+    """Visits goals in order. After an interruption, it resumes the same goal."""
 
     def __init__(self, goals: tuple[Point, ...]) -> None:
         self._ahead = list(reversed(goals))
@@ -31,7 +31,7 @@ class Script(Routine):
 
 
 class Exploration(Routine):
-    """Takes goals from a :class:`~agents.simulated.person.wander.Wanderer`, and abandons an interrupted one."""
+    """Takes goals from a :class:`~agents.simulated.person.wander.Wanderer`. An interrupted goal is abandoned."""
 
     def __init__(self, wanderer: Wanderer) -> None:
         self._wanderer = wanderer

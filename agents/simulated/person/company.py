@@ -1,4 +1,4 @@
-"""The behaviour of a person who stays with another, as the second of a pair does."""
+"""The behaviour of a person who accompanies another person."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ class Company(Routine):
         self._other = other
 
     def choose(self, position: Point) -> Point | None:
-        """Return the position just behind the other person on the shortest path to them; None if it is very near."""
+        """Return the position just behind the other person on the shortest path to them; None if already near it."""
         if (other := self._other()) is None:
             return None
         path = self._geodesics.path(self._geodesics.nearest(position), self._geodesics.nearest(other))

@@ -20,7 +20,7 @@ PITCH_M = 0.5
 """Spacing of the positions that the person considers."""
 
 MOST_PLACES = 4000
-"""Greatest number of positions that the person considers. On large maps their spacing grows instead."""
+"""Greatest number of positions that the person considers. On a large map, the spacing grows to keep this limit."""
 
 _AT_ONCE = 128
 
@@ -42,7 +42,9 @@ class Evasion(Routine):
         self._places = _grid(geodesics.environment)
 
     def choose(self, position: Point) -> Point | None:
-        """Return the hidden position with the shortest path to it; None if the person is hidden, or no position is.
+        """Return the hidden position with the shortest path to it.
+
+        The result is None if the person is hidden already, or if no position is hidden.
 
         Complexity: O(m k) lines of sight and O(m) shortest paths, for k observers and the m positions nearer than the
         result.
@@ -71,7 +73,7 @@ class Evasion(Routine):
         return self._goal
 
     def reconsider(self, position: Point) -> Point | None:
-        """Return another hiding place if somebody sees the one to which the person is walking."""
+        """Return another hiding place if a member of the team sees the person's present goal."""
         if self._goal is None or self._hidden(self._team(), np.array([self._goal])).all():
             return None
         return self.choose(position)

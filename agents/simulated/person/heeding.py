@@ -22,7 +22,7 @@ class Heeding:
 
     Args:
         advised: returns what the person's device says now.
-        waits_at: returns the position at which the advice says to wait, in metres; None means where the person is.
+        waits_at: returns the position at which the advice says to wait, in metres; None to wait on the spot.
         shown: returns the whole advice on the device.
         reacts_s: the person's reaction time.
         puts_routers_down: whether the person puts a router down when asked, instead of turning back.
@@ -42,11 +42,12 @@ class Heeding:
         self._reacts_s = reacts_s
         self._puts_routers_down = puts_routers_down
         self.steps_back = False
-        """Whether the last advice to go back was to let a robot out of a door, and not to retrace their steps."""
+        """Whether the last advice to go back only lets a robot out of a door. Otherwise the person retraces their
+        steps."""
         self.leaves = False
         """Whether the person has been told to take the shortest path out, and has not walked on since."""
         self.returns_to: Point | None = None
-        """The position that the last advice to go back named, in metres."""
+        """The position named in the last advice to go back, in metres."""
         self._has_turned = False
         self.counsel: Counsel = "wait"
         """The advice that the person follows now."""
@@ -83,15 +84,18 @@ class Heeding:
 
     @property
     def expects_robot(self) -> bool:
-        """Whether the device names a time for the wait."""
+        """Whether the device says how long the wait will last."""
         return (shown := self._shown()) is not None and shown.for_s is not None
 
     def waits_at(self) -> Point | None:
-        """Return the position to which the advice sends the person, in metres; None if none, or before they react."""
+        """Return the position to which the advice sends the person, in metres.
+
+        The result is None if the advice names no position, or if the person has yet to react to an advice to go back.
+        """
         return None if self._latest == "back" and self.counsel != "back" else self._waits_at()
 
     def turn_back(self) -> None:
-        """Note that the person turns away from the team's limit. The advice at that limit allows it."""
+        """Note that the person turns back because the team is at its limit. The advice allows such a turn."""
         self._has_turned = True
 
     def listen(self, now_s: float) -> None:
@@ -113,7 +117,7 @@ class Heeding:
             self.counsel = self._coming.popleft()[1]
 
     def record(self, *, has_goal: bool) -> list[Effect]:
-        """Return a record of the advice that the person follows, if it has changed."""
+        """Return a record of the advice that the person follows, if that advice has changed."""
         heeded = Heeded(what=self.counsel if has_goal else None)
         before = self._recorded
         self._recorded = heeded

@@ -1,4 +1,4 @@
-"""How the simulated person differs from one who walks shortest paths at a steady pace."""
+"""The habits that make a simulated person deviate from shortest paths and from a steady pace."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ Spacing = Annotated[float, Meta(ge=1, le=10_000)]
 class Manners(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """By default, the simulated person walks shortest paths at a steady pace.
 
-    ``[agent.manners]`` changes that, except on a recorded track.
+    ``[agent.manners]`` changes this behaviour, unless the person replays a recorded track.
     """
 
     stops_every_m: Spacing | None = None
     """The mean distance between two stops on the way. Default: no stops."""
     stop_s: Annotated[float, Meta(gt=0, le=3600)] = 3.0
-    """The mean length of a stop. Each stop lasts from half to one and a half times as long."""
+    """The mean duration of a stop. Each stop lasts from 0.5 to 1.5 times this value."""
     turns_every_m: Spacing | None = None
     """The mean distance after which the person turns round. Default: no turns."""
     turn_back_m: Annotated[float, Meta(ge=0.5, le=100)] = 3.0
@@ -29,10 +29,11 @@ class Manners(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     strays_m: Annotated[float, Meta(ge=0, le=10)] = 0.0
     """The person's greatest deviation from the shortest path."""
     personal_distance_m: Annotated[float, Meta(ge=0, le=1)] = 0.0
-    """The smallest gap that the person leaves to a robot. They do not squeeze through a smaller one."""
+    """The smallest gap that the person leaves to a robot. The person does not squeeze past with less room."""
     steps_aside: bool = True
     """Whether the person steps aside for a robot that blocks the path, instead of waiting."""
     puts_routers_down: bool = True
-    """Whether the person puts down a router that they carry when the phone asks for it, even if ``heeds`` is false."""
+    """Whether the person puts down a carried router when the phone asks them to. This applies even if ``heeds`` is
+    false."""
     postures: Annotated[tuple[Posture, ...], Meta(max_length=1000)] = ()
     """The times at which the person kneels, crawls or lies."""

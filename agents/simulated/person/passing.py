@@ -1,9 +1,9 @@
 """Steers the simulated person round robots that stand in the way, as people do.
 
-The simulated person knows only what a real one would: the positions of the robots that are near and in sight. These
-come from the robots' ``state`` messages. The person takes no step that ends in a robot. If there is no detour, the
-person waits, and after a while steps aside and tries again. With other manners, the person keeps a distance from
-robots, or waits without stepping aside.
+The simulated person knows only what a real person would know: the positions of the robots that are near and in sight.
+These positions come from the robots' ``state`` messages. The person takes no step that ends in a robot. If there is no
+detour, the person waits, and after a while steps aside and tries again. The person's manners can make them keep a
+distance from robots, or wait without stepping aside.
 """
 
 from __future__ import annotations
@@ -54,10 +54,10 @@ class Passing:
 
     Args:
         person: gives the radius and the manners.
-        team: gives the robots' size, and the name of the base station, which takes no room.
+        team: gives the robots' size and the name of the base station. The base station is no obstacle.
         environment: the map as drawn; walls hide robots.
         free: where the centre of the person can be.
-        crew: returns where the other persons in the building are. The person avoids them like robots.
+        crew: returns the positions of the other persons in the building. The person avoids them like robots.
     """
 
     def __init__(
@@ -98,7 +98,7 @@ class Passing:
         self._robots[robot] = state, now_s
 
     def steer(self, follower: PathFollower, position: Point, now_s: float) -> Leg:
-        """Return the next leg of the person's path, which may become a detour; ``STANDING`` if they must wait."""
+        """Return the next leg of the person's path; ``STANDING`` if they must wait. A blocked path gets a detour."""
         leg = follower.steer(position)
         others = self._seen(position, now_s) if leg != STANDING else []
         if others and now_s >= self._next_search_s and self._is_barred(follower.remaining(position), others):
@@ -115,7 +115,7 @@ class Passing:
         return STANDING
 
     def step_aside(self, position: Point, now_s: float) -> Point | None:
-        """Return a position away from the robots if the person has waited too long; None if they go on as before."""
+        """Return a position away from the robots if the person has waited too long, and None otherwise."""
         if now_s < self._waits_since_s + PATIENCE_S or (self.waits_for_robot and not self._manners.steps_aside):
             return None
         self._waits_since_s = math.inf
@@ -156,7 +156,7 @@ class Passing:
         return places
 
     def _as_met(self, other: Point, position: Point) -> Point:
-        """The position of another body; on the person's own level if it is just beyond a gate."""
+        """The position of another body. A body just beyond a gate is mapped onto the person's own layer."""
         x, y = self._free.space.mirror(np.array(other), position).tolist()
         return x, y
 
@@ -166,7 +166,7 @@ class Passing:
         return any(distance_off(a, b, other) < self._apart_m(other) for a, b in pairwise(way) for other in others)
 
     def _detour(self, way: Sequence[Point], others: Sequence[Point]) -> Sequence[Point]:
-        """Return the path with its first part replaced by the shortest detour round the others, if there is one."""
+        """Return the path with its first part replaced by the shortest detour round ``others``, if a detour exists."""
         here = shapely.Point(way[0])
         near = shapely.get_parts(self._free.free_part(shapely.buffer(here, NOTICE_RADIUS_M)))
         region = near[np.argmin(shapely.distance(near, here))]
@@ -192,7 +192,7 @@ class Passing:
         return way
 
     def _step_back(self, position: Point, others: Sequence[Point]) -> list[Point]:
-        """The nearest position at the personal distance, if a robot has come nearer than that and there is one."""
+        """A position to step back to if a robot is within the personal distance; else, or without room, no position."""
         lacks_m = max(self._apart_m(other) - math.dist(position, other) for other in others)
         if lacks_m <= 0.0 or not self._manners.personal_distance_m:
             return []
@@ -210,7 +210,7 @@ class Passing:
 
 
 def _nears(position: Point, leg: Leg, other: Point, apart_m: float, for_s: float = STEP_S) -> bool:
-    """Whether a step leads into a robot. A step away from a robot that is already too near does not."""
+    """Whether a step leads into a robot. A step away from the robot is allowed, even if the robot is too near."""
     x, y = position
     u, v = leg.velocity
     step_s = min(leg.lasts_s, for_s)

@@ -1,10 +1,14 @@
-"""The steps that a simulated person's phone counts. Its errors are those of real phones, and not the filter's model.
+"""The steps that a simulated person's phone counts. The errors follow real phones, and not the filter's model.
 
 The errors are fitted to surveyors' walks with a phone in the hand
-(location-competition/indoor-location-competition-20). For legs of 5 m or more, the median error is 5 to 7 % in length,
-5 to 12° in turns, and 6 to 11° in the direction by the compass. The 95th percentiles are 20 to 32 %, 26 to 30°, and 20
-to 31°. These figures include the errors of the surveyors' marks. The rates of missed steps, false steps and turns in
-the hand are chosen, not measured.
+(location-competition/indoor-location-competition-20). For legs of 5 m or more, the errors are:
+
+- Length: 5 to 7 % in the median, and 20 to 32 % at the 95th percentile.
+- Turns: 5 to 12° in the median, and 26 to 30° at the 95th percentile.
+- Direction by the compass: 6 to 11° in the median, and 20 to 31° at the 95th percentile.
+
+These figures include the errors of the surveyors' marks. The rates of missed steps, false steps and turns of the phone
+in the hand are chosen, and not measured.
 """
 
 from __future__ import annotations
@@ -47,13 +51,14 @@ CORRELATION_M: Final = 5.0
 """Correlation distance of the errors of length, direction and compass."""
 
 COURSE_TAIL: Final = 1.5
-"""The direction's error is a normal variable to this power: a phone mostly points ahead, and now and then far aside."""
+"""The direction's error is a normal variable raised to this power. A phone mostly points ahead, but sometimes far to
+one side."""
 
 SWINGS_M: Final = 1.5
-"""Distance that the hand takes to follow a change of the direction's error."""
+"""Walked distance over which the hand follows a change of the direction's error."""
 
 BIAS_RAD: Final = math.radians(3.5)
-"""The standard deviation of the compass's error that lasts for a whole walk."""
+"""The standard deviation of the compass's bias, which is constant during a walk."""
 
 WOBBLES_RAD: Final = math.radians(5.0)
 """The standard deviation of the direction from one step to the next."""
@@ -75,7 +80,8 @@ MISSED_SHARE: Final = 0.03
 """Share of the steps that the phone misses."""
 
 FIDGETS_S: Final = 20.0
-"""Mean time between two shakes of the phone. A shake gives one to three false steps, or one while the person walks."""
+"""Mean time between two shakes of the phone. A shake gives one to three false steps while the person stands, and one
+while they walk."""
 
 TURNED_S: Final = 120.0
 """Mean time between two turns of the phone in the hand."""
@@ -84,7 +90,8 @@ TURNED_RAD: Final = (math.radians(30.0), math.radians(180.0))
 """Least and greatest angle of a turn in the hand."""
 
 NOTICED_SHARE: Final = 0.5
-"""Share of the turns in the hand that the phone notices. It notices a turn only if it is also tilted."""
+"""Share of the turns in the hand that the phone notices. The phone notices a turn only if the hand also tilts the
+phone."""
 
 CONFIRMS_S: Final = 0.3
 """Delay with which the phone confirms a step."""
@@ -95,7 +102,7 @@ class SimulatedPhone:
 
     Args:
         seed: determines the phone's errors.
-        north_rad: the true direction of north, counter-clockwise from the map's x axis; None draws one from the seed.
+        north_rad: the true direction of north, counter-clockwise from the map's x axis. If None, it is drawn at random.
         space: the space in which the positions lie.
     """
 
@@ -113,8 +120,8 @@ class SimulatedPhone:
         self._errors = [rng.gauss(0.0, 1.0) for _ in range(3)]
         """The present errors of the length, the direction and the compass, in standard deviations."""
         self._course_rad = self._held_rad = self._aside_rad = self._steel_rad = 0.0
-        """The direction in which the person faces, and the angles that are added to it in a reading. None is
-        wrapped."""
+        """The direction in which the person faces, and the angles that a reading adds to that direction. These angles
+        are not wrapped."""
         self._zero_rad = rng.uniform(-math.pi, math.pi)
         self._is_regripped = False
 

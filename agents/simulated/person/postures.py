@@ -1,7 +1,7 @@
 """A simulated person's speed, tag height and body while they kneel, crawl or lie.
 
-The person's position is the position of the tag. A body on the floor trails behind the tag, along the path that the
-person has come.
+The person's position is the position of the tag. A body on the floor trails behind the tag, along the path by which the
+person came.
 """
 
 from __future__ import annotations
@@ -49,7 +49,7 @@ class Posture(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
 
 def posture_at(postures: Sequence[Posture], now_s: float) -> Posture | None:
-    """Return the current posture that began last; None if the person is upright."""
+    """Return the present posture; None if the person is upright. If several overlap, the latest to begin counts."""
     return max((one for one in postures if one.at_s <= now_s < one.until_s), key=lambda one: one.at_s, default=None)
 
 
@@ -85,7 +85,7 @@ class TrailingBody:
         self._trail: list[Point] = []
 
     def follow(self, position: Point, now_s: float) -> list[Point]:
-        """Note where the tag is. Return points along the body behind it; none unless the person crawls or lies."""
+        """Note where the tag is, and return points along the body of a person who crawls or lies; else no points."""
         if not is_on_floor(self._postures, now_s):
             self._trail = []
         elif not self._trail or math.dist(self._trail[-1], position) >= 0.1:

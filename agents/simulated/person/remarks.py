@@ -17,7 +17,7 @@ class Remarks:
 
     Args:
         remarks: the texts and their times.
-        since_s: texts before this time are skipped, because an earlier process had to send them.
+        since_s: texts before this time are skipped, because sending them was the task of an earlier process.
         leave: is called when the person says that they are leaving (True) or staying (False).
     """
 

@@ -1,7 +1,7 @@
-"""A person who walks a recorded track: at each moment they are where the recording was, or on their way there.
+"""A person who walks a recorded track. At each moment they are at the recorded position, or on their way to it.
 
-The person never leaves the track. If their process was late, they catch up at their greatest speed. If they heed
-advice, the rest of the track is delayed by the time that this costs.
+The person never leaves the track. If their process was late, they catch up at their greatest speed. If they lose time
+by heeding advice, the rest of the track is delayed by that time.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ class ReplayedAgent:
         rates: the rates of the reports.
         replay: the recorded track.
         now_s: the present time by the person's clock.
-        heeding: follows the advice; None: the person ignores advice.
+        heeding: makes the person follow the advice. If None, the person ignores advice.
     """
 
     hears = frozenset({"goal"})
@@ -129,7 +129,7 @@ class ReplayedAgent:
         return (x, y), math.dist(position, (x, y)) / self._speed_m_s
 
     def _resume(self, position: Point, now_s: float) -> int:
-        """Return the index of the next position for a new process: the end of the nearest past segment of the track."""
+        """Return the index of the position at which a new process resumes: the end of the nearest past segment."""
         until = max(1, sum(time_s <= now_s for time_s, _, _ in self._track))
         places = [(x, y) for _, x, y in self._track[:until]]
         pieces = list(pairwise(places))

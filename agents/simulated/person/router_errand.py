@@ -26,10 +26,10 @@ REACH_M = 0.7
 """Distance from which the person can reach the router's spot."""
 
 BENDS_S: Final = 2.0
-"""Time that it takes to put a router down and tap the phone. Chosen, not measured."""
+"""Time that it takes to put a router down and tap the phone. The value is chosen, and not measured."""
 
 AHEAD_M: Final = np.arange(1.0, 20.0)
-"""Distances along the path ahead. The person wants the points at these distances in sight of the router."""
+"""Distances along the path ahead. The person tries to place the router in sight of the points at these distances."""
 
 WALKS_S: Final = 8.0
 """A person who has not reached the wall after this time puts the router at their feet."""
@@ -41,7 +41,7 @@ class RouterErrand:
     Args:
         floor: the true floor.
         shown: returns the advice on the person's device.
-        walker: moves the person; None for one who replays a track, and drops the router without stopping.
+        walker: moves the person. It is None if the person replays a track; they then drop routers without stopping.
     """
 
     hears = frozenset[str]()

@@ -13,8 +13,8 @@ class Routine(Protocol):
     def choose(self, position: Point) -> Point | None:
         """Return the next goal of an idle person at this position; None if there is none for now."""
 
-    def reconsider(self, position: Point) -> Point | None:  # noqa: ARG002 - most go on wherever the person is
-        """Return a new goal for a person who is walking to the last one; None if they walk on."""
+    def reconsider(self, position: Point) -> Point | None:  # noqa: ARG002 - most behaviours ignore the position
+        """Return a new goal for a person who is walking; None if they keep their present goal."""
         return None
 
     def reached(self) -> None:

@@ -12,7 +12,7 @@ from planning.space import Space
 from protocol.messages import Point
 
 RIDE_S: Final = 12.0
-"""Time for which a person stands in a lift. Chosen, not measured."""
+"""Time for which a person stands in a lift. The value is chosen, and not measured."""
 
 LONGEST_LEG_S: Final = 0.25
 """Longest duration of a leg in a building, so that the person slows down soon after a gate."""

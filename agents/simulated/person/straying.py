@@ -17,13 +17,14 @@ SWERVE_M: Final = 3.0
 """Longest distance that the person walks without a change of direction."""
 
 _STREAM: Final = 2
-"""Number of this module's random stream. It keeps these draws independent of the goals, which have the same seed."""
+"""Number of this module's random stream. The goals are drawn with the same seed, so this number keeps the two streams
+independent."""
 
 _DRAWS: Final = 8
 
 
 class Straying:
-    """Routes that stay near the shortest ones. Equal seeds and equal ends give equal paths.
+    """Paths that stay near the shortest paths. Equal seeds and equal ends give equal paths.
 
     Args:
         shortest: shortest paths in ``free``.

@@ -11,7 +11,7 @@ from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point
 
 FAR = 0.5
-"""Least distance of a goal, as a share of the path length to the farthest position drawn."""
+"""Least path length to a goal, as a share of the path length to the farthest of the drawn positions."""
 
 _DRAWS = 64
 _TRIES = 64

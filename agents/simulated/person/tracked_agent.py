@@ -3,14 +3,15 @@
 The team does not direct the person, but they may heed advice (:mod:`agents.simulated.person.heeding`). They walk round
 robots that they see (:mod:`agents.simulated.person.passing`). Depending on their manners, they stop, turn round
 (:mod:`agents.simulated.person.whims`) and stray (:mod:`agents.simulated.person.straying`). A person who announces
-publishes position, goal and path; a simulated robot may publish its position alone. An *independent* person publishes
-only heartbeats and answers ranging (:mod:`agents.sensing.ranging`); their position goes only into the recording.
+publishes position, goal and path. If the agent is a simulated robot, it may publish only its position. A person who
+does not announce publishes only heartbeats, and answers ranging (:mod:`agents.sensing.ranging`). That person's position
+goes only into the recording.
 
 The person has three modes:
 
 =======  ====================================================
 waiting  has had no goal yet
-moving   on the way to their goal, even if they stop there
+moving   on the way to their goal, also during a stop
 arrived  rests at their goal
 =======  ====================================================
 """
@@ -56,7 +57,8 @@ WATCHES_S: Final = 0.2
 """Time until the behaviour of a person who accompanies another is asked again."""
 
 GIVES_UP_S: Final = 30.0
-"""The person gives up a goal of their own if advice has kept them from it for this time, and no robot is promised."""
+"""The person gives up a goal of their own if advice has held them for this time. They go on waiting if the advice says
+how long the wait will last."""
 
 SECOND_THOUGHT_S: Final = 0.5
 """While the person walks to a goal of their own, the behaviour is asked for another goal at this interval."""
@@ -74,7 +76,7 @@ class TrackedAgent:
         routine: the source of the person's own goals.
         passing: steers the person past robots.
         now_s: the present time by the person's clock.
-        heeding: follows the advice; None: the person ignores advice.
+        heeding: makes the person follow the advice. If None, the person ignores advice.
         name: the person's name.
     """
 
@@ -114,11 +116,11 @@ class TrackedAgent:
         self._ordered: Point | None = None
         """An operator's goal that the person has yet to begin."""
         self._errand: Literal["own", "ordered", "aside"] = "own"
-        """Whether the present goal is the person's own, an operator's, or only out of a robot's way."""
+        """The kind of the present goal: the person's own, an operator's, or a step out of a robot's way."""
         self._goal: Point | None = None
         """The goal that was recorded last."""
         self._postponed: Point | None = None
-        """The operator's goal that the person goes on to after stepping aside."""
+        """The operator's goal that the person resumes after stepping aside."""
         self._answers: dict[tuple[str, str], GoalReply] = {}
 
         self._patience_s = patience_s(rates.control_hz)
@@ -145,7 +147,7 @@ class TrackedAgent:
         """Whether the last record says that robots hold the person up."""
 
         self.called_to: Point | None = None
-        """A position at which the person has to stand for a moment, whatever their goal and the advice; or None."""
+        """A position at which the person has to stand for a moment, or None. It overrides their goal and the advice."""
         self._aside = PathFollower(routes, person.speed_m_s, free.building)
         self._called: Point | None = None
         self._is_leaving = False
@@ -153,7 +155,7 @@ class TrackedAgent:
 
     @property
     def next_s(self) -> float:
-        """The time at which a report is due, or a leg or rest ends; at once after an operator's goal."""
+        """The time at which a report is due, or a leg or a rest ends. An operator's new goal is due at once."""
         if self._ordered is not None:
             return -math.inf
         wake_s = self._report.next_s if self._heeding is None else min(self._report.next_s, self._heeding.next_s)
@@ -175,7 +177,7 @@ class TrackedAgent:
                 return ()
 
     def send(self, goal: Point) -> None:
-        """Let the person walk to a goal, as an operator's goal would, unless they are on their way there already."""
+        """Send the person to a goal as an operator would, unless they already walk to a goal that is not their own."""
         if self._errand == "own" or self._mode != "moving":
             self._ordered = goal
 
@@ -286,7 +288,7 @@ class TrackedAgent:
         return effects
 
     def _step(self, position: Point, now_s: float) -> Leg:
-        """Return the next leg towards the goal at the advised pace, or back along the path that the person came."""
+        """Return the next leg: towards the goal at the advised pace, or back along the path that the person walked."""
         heeding = self._heeding
         before = self._called
         self._called = self.called_to
@@ -328,7 +330,7 @@ class TrackedAgent:
         return Leg((heeding.pace * leg.velocity[0], heeding.pace * leg.velocity[1]), leg.lasts_s / heeding.pace)
 
     def _turn_back(self, heeding: Heeding, position: Point, now_s: float) -> None:
-        """Go on if the goal lies back along the path that the person came. Otherwise give up a goal of their own."""
+        """Go on if the goal lies back along the walked path. Otherwise give up the goal, if it is the person's own."""
         if self._trail.leads_back(position, self._follower.remaining(position)):
             heeding.turn_back()
             self._trail.left_limit = self._trail.left_limit or position
@@ -351,7 +353,7 @@ class TrackedAgent:
             self._logs.append(Record(Hindered(waits=self._is_held_up, position=position)))
 
     def _decide(self, now_s: float, position: Point) -> None:
-        """Begin an operator's goal at once, and the next goal when the person is idle and has rested.
+        """Begin an operator's goal at once. Begin any other goal when the person is idle and has rested.
 
         If a robot blocks the path for long, the person steps aside. They then resume an operator's goal, or a goal of
         their script.

@@ -9,7 +9,7 @@ from planning.environment import Environment
 from protocol.messages import Point
 
 AROUND_CORNER_M = (0.5, 3.0)
-"""Least and greatest distance from a corner to a goal around it."""
+"""Least and greatest distance from a corner to a goal behind that corner."""
 
 NEAREST_GOAL_M = 0.5
 """Least distance of a goal."""
@@ -24,7 +24,7 @@ class Wanderer:
     Args:
         free: where the person's centre can be; its reflex vertices are the corners.
         seed: seed of all draws.
-        around_corner_share: share of the goals that lie around a corner, if one is in sight.
+        around_corner_share: share of the goals that lie around a corner, if a corner is in sight.
     """
 
     def __init__(self, free: Environment, seed: int, around_corner_share: float) -> None:
@@ -58,7 +58,7 @@ class Wanderer:
         return None
 
     def _in_sight(self, position: Point) -> Point | None:
-        """Draw a position in sight of the person, uniformly by area; None if no draw hits one."""
+        """Draw a position in sight of the person, uniformly by area; None if no draw is in sight."""
         here = np.asarray(position, dtype=np.float64)
         west, south, east, north = self._free.layer_at(position).bounds
         for _ in range(_TRIES):

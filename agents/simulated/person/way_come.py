@@ -20,7 +20,7 @@ STEPS: Final = 200
 """Spacing and number of the positions that the person remembers."""
 
 BEHIND_M: Final = 2.0
-"""Least distance of the earlier position that gives the person the direction back."""
+"""The direction back is the direction to an earlier position. That position is at least this far away."""
 
 
 class WayCome:
@@ -40,7 +40,8 @@ class WayCome:
         self.entrance: Point | None = None
         """The position at which the person came in."""
         self.left_limit: Point | None = None
-        """The position at which the person turned back from the team's limit; None once they are told to go on."""
+        """The position at which the person turned back because the team was at its limit; None after they are told to
+        go on."""
 
     def forward(self, position: Point) -> bool:
         """Note a position at which the person is not going back. Return whether they were going back until now."""
@@ -54,8 +55,8 @@ class WayCome:
     def leads_back(self, position: Point, path: Sequence[Point]) -> bool:
         """Whether a path sets off towards where the person came from, and avoids the position of their last turn.
 
-        A person who has begun to walk back has last come from the team's limit. So any path that leads away from that
-        limit counts.
+        A person who has turned back last came from the position at which the team was at its limit. For that person,
+        any path that leads away from this position counts as leading back.
         """
         behind = next((one for one in reversed(self._places) if math.dist(one, position) >= BEHIND_M), None)
         ahead = walk(np.array([position, *path]), STEP_M * np.arange(1.0, 8.0, 0.5))
@@ -80,7 +81,7 @@ class WayCome:
         return self._follower
 
     def back(self, position: Point, place: Point | None = None) -> PathFollower:
-        """Return the follower that leads the person back: straight to ``place``, or else along the remembered path."""
+        """Return the follower that leads the person back to ``place``, or along the remembered path if it is None."""
         self._turned_at = position if self._follower.target is None else self._turned_at
         if place is not None:
             while self._places and math.dist(position, self._places[-1]) < BEHIND_M:

@@ -15,14 +15,15 @@ STEP_M: Final = 0.25
 """Spacing of the positions that the person remembers."""
 
 _STREAM: Final = 1
-"""Number of this module's random stream. It keeps these draws independent of the goals, which have the same seed."""
+"""Number of this module's random stream. The goals are drawn with the same seed, so this number keeps the two streams
+independent."""
 
 
 class Whims:
     """Draws stops and turns. Equal seeds and equal walks give equal stops and turns.
 
     Args:
-        manners: give their frequency and their length.
+        manners: gives the frequency and the length of stops and turns.
         seed: determines all draws.
     """
 
@@ -30,7 +31,7 @@ class Whims:
         self._manners = manners
         self._rng = np.random.default_rng([seed, _STREAM])
         self._trail: deque[tuple[float, Point]] = deque(maxlen=math.ceil(manners.turn_back_m / STEP_M) + 1)
-        """The last positions, oldest first, each with the distance walked until there."""
+        """The last positions, oldest first. Each comes with the distance that the person had walked on reaching it."""
         self._walked_m = 0.0
         self._stands_until_s = -math.inf
         self._stops_at_m = self._draw_m(manners.stops_every_m)
@@ -56,7 +57,7 @@ class Whims:
         if self._walked_m <= self._turns_at_m:
             return None
         back_m = self._manners.turn_back_m
-        # The walk back and forth does not count, or frequent turns would keep the person from every goal.
+        # The walk back and forth does not count. Otherwise frequent turns would keep the person from every goal.
         self._turns_at_m = self._walked_m + 2.0 * back_m + self._draw_m(self._manners.turns_every_m)
         return min(self._trail, key=lambda one: abs(self._walked_m - one[0] - back_m))[1]
 
