@@ -1,7 +1,7 @@
-"""Chooses posts for a few robots that stay joined to a base station, and cover most of a demand.
+"""Chooses posts for a few robots, so that they stay joined to a base station and cover as many spots as possible.
 
-That is a connected maximum coverage problem, which is NP-hard. The search moves one pair of robots at a time to its
-best two posts, so it is exact for one or two robots, and finds a local optimum for more.
+Each spot has a weight. This is a connected maximum coverage problem, which is NP-hard. The search moves one pair of
+robots at a time to its best two posts. So it is exact for one or two robots, and finds a local optimum for more.
 """
 
 from __future__ import annotations
@@ -61,7 +61,10 @@ def _pair_up(problem: CoverProblem, posts: Sequence[int]) -> list[tuple[int, ...
 
 
 def _choice_costs(problem: CoverProblem, posts: Sequence[int], robots: Sequence[int]) -> tuple[Floats, list[Ints]]:
-    """Return the cost of each choice for one or two robots while the others stay, and the posts along its axes."""
+    """Return the cost of each choice of posts for one or two robots, while the other robots stay.
+
+    The second result lists the candidate posts along each axis of the costs.
+    """
     linked = problem.linked
     weights = problem.weights
     taken = [0]

@@ -17,8 +17,8 @@ from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
 
 POINTS: Final = 1600
-"""Approximate number of points at which the bounding box of the floor is sampled. A building of n storeys gets √n times
-as many for the boxes of all its layers, so that its strips fit into a message."""
+"""Approximate number of points at which the bounding box of the floor is sampled. A building of n storeys gets only √n
+times as many points for all its layers together, so that its strips fit into a message."""
 
 MOST_STRIPS: Final = 1024
 
@@ -35,8 +35,8 @@ class Strips(NamedTuple):
 def find_covered(links: LinkModel, members: ArrayLike, reached: ArrayLike = ()) -> Strips:
     """Return the floor that is linked with the first of ``members`` (k, 2), metres, directly or over the others.
 
-    ``reached`` (r, 2) has relays that are measured to be joined to that first member. They count even where the model
-    would not plan their links, as on a line that grazes a door frame.
+    ``reached`` (r, 2) has relays that measurements show to be joined to that first member. They count even where the
+    model would not plan their links, such as on a line that grazes a door frame.
     """
     reached = np.reshape(np.asarray(reached, dtype=np.float64), (-1, 2))
     team = np.vstack([reached, np.asarray(members, dtype=np.float64)])

@@ -14,25 +14,25 @@ from planning.links.radio_links import Caution
 from planning.radio.coverage import LIVE_SHARE, PLANNED_SHARE
 
 WORST_WALLS: Final = 3.0
-"""Extra loss in walls and floors, in standard deviations, that a link between routers has to bear.
+"""Extra loss in walls and floors, in standard deviations, with which a link between routers must still work.
 
-A robot moves when its link turns out weak, and a router cannot. With this reserve, walls that were never measured may
-lose nearly twice as much as stated, as concrete does in the place of an office wall.
+A robot moves when its link turns out weak, but a router cannot. With this reserve, walls that were never measured may
+lose nearly twice as much as stated. That happens if an assumed office wall is really concrete.
 """
 
 AT_WORST: Final = Caution(PLANNED_SHARE, 1.0)
-"""The caution for links through such walls. They still need a reserve for shadowing, because the team does not plan
-over a link that it finds weak."""
+"""The caution for links through walls with that extra loss. These links still need a reserve for shadowing, because the
+team does not plan over a link that it finds weak."""
 
 _HOPELESS_DB: Final = 30.0
-"""A link that lacks this much margin has no chance. The kernels give exact margins only above zero, so this value is
-added before they run."""
+"""A link that is this far short of its margin has no chance. The kernels give exact margins only above zero, so this
+value is added to all margins before they run."""
 
 
 def find_trunk_links(links: LinkModel, sites: Floats, shut_doors: int = 0) -> Bools:
     """Return which sites (s, 2) have a planned link that also holds through much worse walls: (s, s) bool.
 
-    Each link has to pass ``shut_doors`` besides the walls of the map. A shut door counts as a wall.
+    Each link must also work through ``shut_doors`` shut doors, besides the map's walls. A shut door counts as a wall.
     """
     if links.radio is None:
         return links.matrix(sites) & (shut_doors == 0)

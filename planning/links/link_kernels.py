@@ -1,12 +1,13 @@
 """The kernels that decide whether two positions are linked. :class:`~planning.links.link_model.LinkModel` calls them.
 
-Two positions are linked *directly* if they see each other and the link *carries*: it is not too long, and it is not
-like a dead link. With links by radio, a margin takes the place of sight (:mod:`planning.links.radio_links`). Two
-positions are *linked* if they are linked directly, or if each is linked directly to one group of routers.
+Two positions are linked *directly* if they see each other and the link *carries*. A link carries if it is not too long,
+and does not run along a dead link. With links by radio, a sufficient margin takes the place of sight
+(:mod:`planning.links.radio_links`). Two positions are *linked* if they are linked directly, or if both are linked
+directly to the same group of routers.
 
-A dead link was expected to hold, and was measured to carry nothing. Either it is too long, or an obstacle at an unknown
-point blocks it. So a link that runs along the middle of a dead link counts as dead, too. Two links that meet in that
-middle are still worth a try.
+A *dead* link was expected to hold, and was measured to carry nothing. Either it is too long, or an obstacle at an
+unknown point blocks it. So a link that runs along the middle of a dead link counts as dead, too. Two shorter links that
+meet at a relay in that middle are still worth a try.
 
 All positions are metres in the map frame.
 """
@@ -38,7 +39,8 @@ LinkTables: TypeAlias = tuple[Triangulation, float, Floats, Floats, Floats, Floa
 """
 
 ALONG: Final = 1.0 / 3.0
-"""A link counts as dead if it runs along this share of a dead link, in the middle of the dead link."""
+"""Length of the middle part of a dead link, as a share of its length. A link that runs along this whole part counts as
+dead."""
 
 BESIDE_M: Final = 2.0
 """Greatest distance at which a link still runs along a dead link. It is about the width of a corridor."""
@@ -78,7 +80,7 @@ def carries(px: float, py: float, qx: float, qy: float, max_length: float, dead:
 @borrowing
 @callee
 def _carries_across(px: float, py: float, qx: float, qy: float, max_length: float, dead: Floats) -> bool:
-    """:func:`carries` for two layers. A link counts as dead there if both its ends are near those of a dead one."""
+    """:func:`carries` between two layers. Such a link counts as dead if its ends are near the ends of a dead link."""
     if (qx - px - PITCH_M * round((qx - px) / PITCH_M)) ** 2 + (qy - py) ** 2 > max_length * max_length:
         return False
 

@@ -1,4 +1,4 @@
-"""The link model, by which planners, motion, tree, reports and figures all decide whether two positions are linked.
+"""The link model, which decides whether two positions are linked. Planners, tree, reports and figures all use it.
 
 The motion certificate does not use it. The certificate takes the greatest length as a number, and checks walls and
 lengths by its own code (:mod:`planning.certificate`).
@@ -88,7 +88,7 @@ class LinkModel:
 
     @property
     def strained(self) -> LinkModel:
-        """The same model with no more margin than the team needs to keep a link by radio."""
+        """The same model with the smaller margin that suffices to keep an existing link by radio."""
         return self if self.radio is None or self.radio.caution == KEPT else self._strained
 
     @cached_property
@@ -135,7 +135,10 @@ class LinkModel:
         return np.asarray(np.hypot(arms[..., 0], arms[..., 1]))
 
     def spare_db(self, p: ArrayLike, q: ArrayLike) -> Floats:
-        """Return the surplus of radio links from p to q over their margin, dB; below 0 if short. Shapes broadcast."""
+        """Return the margin of radio links from p to q beyond the required margin, dB. Shapes broadcast.
+
+        The result is negative for a link that lacks the required margin.
+        """
         starts, ends = np.broadcast_arrays(np.asarray(p, dtype=np.float64), np.asarray(q, dtype=np.float64))
         assert self.radio is not None
         found: Floats = pairs_spare_db(_read(starts), _read(ends), *self._radio_tables)
@@ -144,7 +147,8 @@ class LinkModel:
     def expected_margins_db(self, p: ArrayLike, q: ArrayLike) -> Floats:
         """The median power above the sensitivity of links from p to q, dB. Shapes broadcast.
 
-        The least margin, about -4 dB, stands for no link. A link by sight has that margin, or 30 dB.
+        The least margin, about -4 dB, stands for no link. With links by sight, the result is 30 dB for a link, and
+        otherwise that least margin.
         """
         if self.radio is None:
             starts, ends = np.broadcast_arrays(np.asarray(p, dtype=np.float64), np.asarray(q, dtype=np.float64))
@@ -156,7 +160,7 @@ class LinkModel:
         return replace(self, radio=self.radio and replace(self.radio, caution=AUDIBLE))
 
     def sure_share(self, p: ArrayLike, q: ArrayLike) -> Floats:
-        """Return the share of packets that radio links from p to q deliver at the worst loss that the margin covers."""
+        """Return the share of packets that radio links from p to q deliver at the worst loss that the model allows for."""
         assert self.radio is not None
         return surviving_share(np.maximum(self.spare_db(p, q), 0.0) + fading_margin_db(self.radio.caution.share))
 

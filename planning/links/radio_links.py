@@ -1,4 +1,4 @@
-"""Links by radio: two positions are linked if the radio carries between them with a margin, in sight or not.
+"""Links by radio: two positions are linked if the signal between them has enough margin, even through walls.
 
 The required margin depends on the uncertainty of the radio map (:mod:`planning.radio.radio_map`). It grows with each
 wall whose loss is uncertain, and shrinks as the team measures its building.
@@ -54,8 +54,8 @@ NOTHING_DB: Final = fading_margin_db(LEAST_SHARE)
 """The margin below which a link carries nothing."""
 
 MOST_CELLS: Final = 10_000_000
-"""Largest number of cells in the grid of places. The largest building has fewer, so only a peer that lies can ask for
-more."""
+"""Largest number of cells in the grid of places. Even the largest building has fewer, so only a false message from a
+peer can exceed it."""
 
 _ALLOWED, _WALL, _DEVIATIONS, _A, _B, _C, _FLOOR, _FLOOR_DOUBT, _X, _Y, _COLUMNS, _ROWS, _HEAD = range(13)
 
@@ -134,7 +134,7 @@ def _spare_in_sight_db(length_m: float, table: Floats) -> float:
 @borrowing
 @callee
 def spare_db(px: float, py: float, qx: float, qy: float, walls: Floats, table: Floats) -> float:
-    """Return the surplus of the link from p to q over its required margin, dB. Below 0, only the sign is right.
+    """Return the margin of the link from p to q beyond the required one, dB. A negative result is not exact.
 
     Positions are metres in the map frame. ``walls`` is the :attr:`~planning.environment.Environment.wall_grid` of the
     map, and ``table`` comes from :meth:`RadioLinks.table`.

@@ -1,8 +1,8 @@
 """Chooses sites for routers that are joined to a base station, and serve a floor best.
 
-Each spot of the floor has the value that its best site gives it. To maximise the mean is a connected facility location
-problem, which is NP-hard. A beam search adds one router at a time, and then moves single routers while that helps.
-The result is exact for one router, and otherwise a choice that no move of one router improves.
+Each spot of the floor takes its value from the chosen site that serves it best. Maximising the mean value is a
+connected facility location problem, which is NP-hard. A beam search adds one router at a time, and then moves single
+routers while that helps. The result is exact for one router. For more routers, no move of a single router improves it.
 
 There are s sites, of which site 0 is the base station, and n spots.
 """

@@ -32,5 +32,5 @@ def separating_nodes(linked: Bools, source: int, target: int) -> list[int] | Non
     if not reach(0) >> target & 1:
         return None
     before = {node: reach(1 << node) for node in range(len(linked)) if node not in (source, target)}
-    # The part before a separating node contains the parts before all earlier ones.
+    # Sort by the set that is reached without each node. The set of a later node contains the sets of all earlier nodes.
     return sorted((node for node, part in before.items() if not part >> target & 1), key=before.__getitem__)

@@ -41,7 +41,7 @@ OTHER_SCHEDULES: Final = 2
 
 
 WORTHWHILE: Final = 0.2
-"""A member with at least this share of all detours is tried as the only one that makes a detour."""
+"""Least share of the team's total detour length at which a member is tried as the only one to make a detour."""
 
 
 class Attempts:
@@ -112,7 +112,7 @@ class Attempts:
         return self._stage(steps, self._search(steps, level).places, level) or self._stand()
 
     def patch(self, level: Level) -> Schedule | None:
-        """Return a motion with one break: connected for as long as possible, and again as early as possible."""
+        """Return a motion with a single break in the connection, which begins as late and ends as early as possible."""
         task = self._task
         if not (task.movers and task.shares_space):
             return None
@@ -139,7 +139,7 @@ class Attempts:
     def _by_size(self, level: Level) -> Schedule:
         """A motion in which movers of one size move at a time, each size on its own roadmap; cached.
 
-        It ends as near to the goals as the better of two orders of the sizes gets.
+        The sizes are tried in two opposite orders, and the motion that ends nearer to the goals is returned.
         """
         task = self._task
         sizes = list(self._task.sizes.values())
@@ -192,7 +192,7 @@ class Attempts:
             self.between = between
 
     def _crews(self) -> Iterator[Steps]:
-        """The members that must move; then also those that may step aside."""
+        """Yield the team of the members that must move, and then that team plus the members that may step aside."""
         yield self._crew
         if self._yielding:
             yield self._larger_crew

@@ -1,10 +1,10 @@
 """Intermediate deployments: the team contracts, and deploys anew from there.
 
-If no direct motion between two deployments is found, there often is one through a *bridge*, a deployment that both can
-reach. The team contracts towards one position as far as possible, both from its start and from its goal. Moves are
-reversible, so the second contraction, reversed, leads to the goal. The more the team contracts on both sides, the
-easier is the part between, but the longer are the paths. So a third of the contraction is tried first, then two thirds,
-then all of it.
+If no direct motion between two deployments is found, a motion often exists through a *bridge*: a deployment that can be
+reached from both. The team contracts towards one position as far as possible, both from its start and from its goal.
+Moves are reversible, so the second contraction, reversed, leads to the goal. The more the team contracts on both sides,
+the easier it is to join the two contractions, but the longer the paths become. So a third of the contraction is tried
+first, then two thirds, then all of it.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ def cross_bridge(steps: Steps, level: Level, effort: int) -> Ints | None:
 
     Args:
         steps: the team on its roadmap.
-        level: the members that must be joined; they are at the start and at the goals.
+        level: the members that must be joined. They must be joined at the start and at the goals.
         effort: greatest number of deployments to expand, in total.
     """
     each = max(1, effort // (2 + len(SHARES)))

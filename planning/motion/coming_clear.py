@@ -1,9 +1,9 @@
-"""Moves discs apart that stand too near to each other or to walls: by short straight moves of one at a time.
+"""Moves discs apart that stand too near to each other or to walls, by short straight moves of one disc at a time.
 
 First, positions are found at which all discs are clear. Two discs that are too near push each other apart along the
 line between them, and a wall pushes a disc back into free space. This repeats until nothing is left to push. Then the
-moves to these positions are put into an order in which no disc ever comes nearer to another than it is. So the moves
-pass the certificate (`planning.certificate`), which lets discs that touch move apart.
+moves to these positions are put into an order in which two discs that are too near never come nearer. So the moves pass
+the certificate (`planning.certificate`), which lets discs that touch move apart.
 
 Pushing is not proven to find the shortest moves. For two discs without others around them, it does.
 """
@@ -25,8 +25,8 @@ from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import distance
 
 GAP: Final = 1.01
-"""Distance between discs that have come clear, in sums of their radii. Paths around a disc lead around a polygon that
-contains it, so without the excess over 1 no robot could start."""
+"""Distance between discs that have come clear, in sums of their radii. It must exceed 1, because paths avoid a polygon
+that is slightly larger than the disc. A robot inside that polygon could not start."""
 
 ROUNDING_M: Final = 1e-6
 """A move shorter than this only corrects rounding, and is not driven."""
@@ -170,7 +170,7 @@ def _push(room: _Room, places: Floats, fixed: Collection[int]) -> Floats:
 
 
 def _order(room: _Room, places: Floats, targets: Floats) -> tuple[list[int], set[int]]:
-    """An order of the moves in which no disc comes nearer to another; and the rows for which there is none."""
+    """Return an order of the moves in which no disc comes nearer to another, and the rows that fit in no order."""
     at = places.copy()
     ahead = {row for row in range(len(places)) if math.dist(places[row], targets[row]) > ROUNDING_M}
     moves: list[int] = []
@@ -185,7 +185,7 @@ def _order(room: _Room, places: Floats, targets: Floats) -> tuple[list[int], set
 
 
 def _leaves_others(room: _Room, row: int, at: Floats, target: Floats) -> bool:
-    """Whether a straight move is nowhere nearer to another disc than where it begins, unless it is clear of it."""
+    """Whether a straight move keeps its distance from each other disc: the required one, or the initial one if less."""
     leg = np.array([at[row], target])
     for column, other in enumerate([*at[:, None], *room.obstacles]):
         least_m = min(room.apart_m[row][column], distance(other, [at[row]]))

@@ -1,4 +1,4 @@
-"""Alternatives to geodesics: around standing members, and on other sides of walls and of these members.
+"""Alternatives to geodesics: paths around standing members, and paths that pass an obstacle on its other side.
 
 A member that starts at its goal stays there, and no geodesic may lead through its disc. If one does, the discs of all
 standing members are cut out of the free space, and the shortest paths lead around them. If two members still block each

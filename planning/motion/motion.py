@@ -8,7 +8,7 @@ Methods, in the order in which they are tried, each with bounded effort:
 - *stepwise*: moves of one robot at a time on a roadmap, turned into stages in which as many as possible drive together
   (`planning.motion.stepwise`);
 - *bridge*: the same through intermediate deployments (`planning.motion.bridge`);
-- *parted*: the required connection breaks, as briefly as the search achieves (`planning.motion.parting`).
+- *parted*: the required connection breaks, for the shortest time that the search finds (`planning.motion.parting`).
 
 All but the last keep the connection throughout, even if a member is late (see `planning.motion_plan`). Thesis §4.3.5
 has only the first, and names the others as future work (chapter 5).
@@ -63,7 +63,8 @@ class Motion:
     """The members that stay in one network throughout, through any others, even if a member is late. Pass them to
     ``certify`` as ``ends``. With fewer than two, no connection is kept."""
     proven: bool
-    """If the motion is parted or does not arrive: whether it is proven that none arrives and keeps the connection."""
+    """Whether it is proven that no motion both arrives and keeps the connection. This applies only if the motion is
+    parted or does not arrive."""
 
 
 def plan_motion(
@@ -99,15 +100,16 @@ def plan_motion(
             all, including unscheduled ones; empty: none.
         unscheduled: members that move freely, without a body: name → (m, 2) float, metres, the path on which the member
             may be anywhere at any time.
-        obstacles: discs that are not part of the network: each a point (2,), or a path (m, 2) anywhere on which it may
-            be, metres, and its radius. Members avoid them like walls; the schedule does not contain them.
-        geodesics: the shortest paths in the map inflated by the radius of the movers; or those of each member, by name,
-            where the space of a wider member lies within that of a narrower one. None: computed here.
+        obstacles: discs that are not part of the network. Each has a position in metres and a radius. The position is
+            a point (2,), or a path (m, 2) on which the disc may be anywhere. Members avoid obstacles like walls; the
+            schedule does not contain them.
+        geodesics: the shortest paths in the map inflated by the radius of the movers, or such paths for each member, by
+            name. A wider member's space must lie within a narrower member's space. None: computed here.
         placements: places for intermediate stops if geodesics do not suffice. None: chosen here if needed. Reuse the
             same map, geodesics and placements for all calls: shared results are cached.
         yielding: members that start at their goals, but may step aside for others and return.
-        may_part: whether the connection may break so that everybody reaches its goal; else the result is the best
-            attempt that keeps it.
+        may_part: whether the connection may break so that everybody reaches its goal. If not, the result is the best
+            attempt that keeps the connection.
         effort: the greatest number of team configurations that each search expands.
         lag_s: the extra time that each synchronised step of the motion takes, because robots turn and accelerate
             slowly.
@@ -153,7 +155,7 @@ def _part(task: TeamTask, attempts: Attempts, proof: str, between: tuple[str, st
         not (proof or task.links.dead)
         and certify(schedule, task.environment, links=[], ends=rows, max_link_m=reach_m).valid
     ):
-        # The searches require more of steps than a certificate does.
+        # The searches are stricter than the certificate, so this motion keeps the connection after all.
         return _report(task, schedule, "stepwise", task.level, attempts.reason, attempts.between)
     reason = f"not possible: {proof}" if proof else f"no connected motion was found: {parting.text}"
     return _report(

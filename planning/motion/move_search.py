@@ -1,13 +1,14 @@
 """Searches over whole deployments, moving one robot at a time, and never disconnects the team or lets robots touch.
 
 Here, a deployment is the place of each robot on a `planning.motion.team_roadmap`. A move takes one robot along one
-edge. It is allowed under two conditions. The mover's disc must keep clear of all others on the way. And the required
-members must stay joined by the others' links and those of the mover's links that hold on the whole edge. So a robot may
-move if it is no articulation point of the network, or if it is one but stays in sight of all parts that it joins.
+edge. A move is allowed under two conditions. First, the mover's disc must keep clear of all others on the way. Second,
+the required members must stay joined. For this, a link of the mover counts only if it holds on the whole edge. So a
+robot may move if it is no articulation point of the network. An articulation point may move if it stays in sight of all
+components that it joins.
 
 The search is best first, by the distance covered plus, with more weight, the remaining distances. It ends at the goals,
-or after a given number of deployments, with the one nearest to the goals. Moves are reversible, so a bad one only costs
-time.
+or after a given number of deployments. In that case it returns the deployment that is nearest to the goals. Moves are
+reversible, so a bad move only costs time.
 
 E. Stump, N. Michael, V. Kumar, V. Isler, Visibility-based deployment of robot formations for communication maintenance,
 2011, doi:10.1109/ICRA.2011.5980179, for searching deployments; the rule on articulation points is folklore.
@@ -42,8 +43,8 @@ class Crew:
     Attributes:
         at: (k,) int: start of each member, as a place on the roadmap; movers come first.
         radii_m: (k,) float, metres; 0 for one without a body.
-        joined: members, by number, that must be in one component, through any others; members on free paths count from
-            k on. Fewer than two: no connection is required.
+        joined: members, by number, that must be in one component, through any others. The members on ``paths`` have the
+            numbers from k on. With fewer than two members, no connection is required.
         paths: the paths of members that may be anywhere on them at any time, each (m, 2) float, metres. These members
             have no bodies.
     """

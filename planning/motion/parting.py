@@ -35,7 +35,7 @@ class Parting:
 
 
 def find_parting(task: TeamTask, schedule: Schedule) -> Parting:
-    """Find the break of the task's level in a schedule. It costs as much as a certificate by the clock."""
+    """Find where a schedule breaks the required connection. This costs as much as certifying it without stages."""
     judged = _certify_connection(task, schedule)
     breaks = [
         (violation.time_s, violation.until_s) for violation in judged.violations if violation.kind == "connection"
@@ -65,7 +65,7 @@ def _certify_connection(task: TeamTask, schedule: Schedule) -> Certificate:
 
 
 def prove_parting(task: TeamTask) -> tuple[str, tuple[str, str] | None]:
-    """Return why no motion can keep the task's level, and which two members part; an empty sentence without a proof.
+    """Return why no motion can keep the required connection, and which two members part; no text without a proof.
 
     Tries each corner of each unscheduled member's path, with the other unscheduled members at their first positions.
     """

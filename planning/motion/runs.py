@@ -1,8 +1,8 @@
 """Shortens the runs of single robots, and combines them into stages in which as many as possible drive together.
 
 A *run* is the path of one robot while all others stand. Bends are removed where a straight leg is allowed. The leg must
-keep clear of the others' discs. And the required members must stay joined by the others' links and those of the mover's
-links that hold on the whole leg.
+keep clear of the others' discs. The required members must also stay joined. For this, a link of the mover counts only
+if it holds on the whole leg.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from planning.scheduling.path_elements import cut_path
 from planning.scheduling.staging import choose_cuts, time_stages
 
 LONGEST_PIECE_M: Final = 1.0
-"""Length of the pieces between which stages begin and end, metres."""
+"""Greatest length of the pieces into which runs are cut, metres. Stages begin and end only between pieces."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -39,7 +39,7 @@ class StraightRun:
 
 
 def make_runs(rows: Sequence[int], places: Floats) -> list[StraightRun]:
-    """The runs of robots, given by their rows, from successive places (n, m, 2), of which one changes each time."""
+    """Turn successive places (n, m, 2) of the robots in ``rows`` into runs. One robot moves in each step."""
     runs: list[StraightRun] = []
     for before, after in pairwise(places):
         for i in np.flatnonzero(np.any(before != after, axis=1)).tolist():

@@ -76,7 +76,7 @@ class Steps:
         return search_moves(self.roadmap, crew, goal, effort)
 
     def hub(self) -> int:
-        """The place on the roadmap where the team can contract with the shortest paths from starts and goals."""
+        """The place on the roadmap with the least sum of path lengths from all starts and goals."""
         ends = np.concatenate([self.starts, self.goals])
         ways = self.roadmap.lengths_to([*ends.tolist(), *self._standing.tolist()])
         # A member outside of the movers' free space has no path, and is ignored.
@@ -109,7 +109,10 @@ def _join_placements(
 
 
 def _number(places: Floats, known: Floats) -> tuple[Floats, Ints]:
-    """Places (n, 2) that are not known yet, each once; and the numbers of all, with new ones after the known ones."""
+    """Return the distinct places (n, 2) that are not in ``known``, and the number of each given place.
+
+    New places are numbered after the known ones.
+    """
     new: list[Floats] = []
     numbers = []
     for place in places:

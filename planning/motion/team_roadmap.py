@@ -3,10 +3,10 @@
 A *move* takes one robot along an edge while all others stand at places. A standing robot sees the mover throughout if
 no wall enters the triangle of its place and the edge. This is computed once for each place and edge.
 
-There are three kinds of places. The first are placements. The second are the *mitres* of corners: the points where the
-walls on both sides of a corner, grown by the robot's radius, would meet, so that a robot there sees along both. The
-third are added by a task: starts, goals, and a ring around each disc that may be in the way. Two places that see each
-other in the robots' free space are joined unless a third place w is almost on the way,
+There are three kinds of places. The first are placements. The second are the *mitres* of corners. A mitre is the point
+where the two walls of a corner would meet if they were grown by the robot's radius. A robot there sees along both
+walls. The third are added by a task: starts, goals, and a ring around each disc that may be in the way. Two places that
+see each other in the robots' free space are joined unless a third place w is almost on the way,
 
     |u w|² + |w v|² < 0.6 |u v|².
 
@@ -132,7 +132,8 @@ def see_throughout(environment: Environment | LinkModel, path: Floats, other: Fl
 def find_mitres(environment: Environment, free: Environment, radius_m: float) -> Floats:
     """Places (n, 2), metres, at the map's reflex vertices, from which a robot can drive along both walls.
 
-    One for a turn of up to 100°, else two that share the turn; none without room. O(r w) for r reflex vertices.
+    A corner that turns by up to 100° gets one place. A sharper corner gets two places, which share the turn. Places
+    without room for the robot are left out. O(r w) for r reflex vertices.
     """
     vertices = environment.vertices
     after = environment.walls[:, 1]
@@ -246,8 +247,8 @@ def watches(
 ) -> bool:
     """Whether a place sees an edge throughout; cached in ``watched``. O(1), but O(w) the first time.
 
-    The ends of the edge see each other. So the triangle is free if both see the place, and no wall ends in the triangle
-    deeper than the tolerance.
+    The ends of the edge see each other. So the triangle of edge and place is free if both ends see the place, and no
+    vertex of a wall lies deeper in the triangle than the tolerance.
     """
     if watched[edge, place] < 0:
         u, v = edges[edge, 0], edges[edge, 1]

@@ -22,7 +22,7 @@ from planning.scheduling.schedule import schedule
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Level:
-    """The members that must be in one network of sight; fewer than two: no requirement.
+    """A level of connection: the members that must be in one network. With fewer than two, nothing is required.
 
     Attributes:
         rows: the rows of these members, unscheduled ones last.
@@ -54,8 +54,8 @@ class TeamTask:
         unscheduled: paths (m, 2), metres, of members without a body that may be anywhere on them at any time.
         level: the required connection.
         unreachable: members that cannot reach their goals even without the others.
-        lag_s: time that each stage takes longer than at full speed.
-        narrower: row of each mover that has more room than the widest → the geodesics of its own space.
+        lag_s: extra time that each stage takes, beyond its duration at full speed.
+        narrower: the geodesics of each mover that has more room than the widest mover, by its row.
     """
 
     links: LinkModel
@@ -88,7 +88,7 @@ class TeamTask:
 
     @cached_property
     def sizes(self) -> dict[GeodesicMap, list[int]]:
-        """Each space → the rows of the movers that have it."""
+        """The rows of the movers, grouped by the free space that they drive in."""
         rows: dict[GeodesicMap, list[int]] = {}
         for row in self.movers:
             rows.setdefault(self.geodesics_of(row), []).append(row)
@@ -96,7 +96,7 @@ class TeamTask:
 
     @cached_property
     def shares_space(self) -> bool:
-        """Whether all movers start and end where the widest could."""
+        """Whether all movers start and end within the free space of the widest mover."""
         rows = list(self.narrower)
         return not rows or bool(self.free.contains(np.concatenate([self.starts[rows], self.goals[rows]])).all())
 
@@ -161,7 +161,7 @@ class TeamTask:
         return np.append(self.speeds_m_s, np.ones(len(self.unscheduled)))
 
     def keeps(self, places: Floats, level: Level) -> bool:
-        """Whether a level holds with members at these places (k, 2), wherever unscheduled ones are on their paths."""
+        """Whether a level holds with the members at ``places`` (k, 2), wherever the unscheduled members are."""
         labels = component_labels(self.network(places))
         return len({int(labels[row]) for row in level.rows}) <= 1
 

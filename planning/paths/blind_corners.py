@@ -38,8 +38,8 @@ def find_blind_corners(x: float, y: float, reach_m: float, corners: Floats, tria
 def measure_walks(ends: Floats, places: Floats, reach_m: float, corners: Floats, triangles: Triangulation) -> Floats:
     """Return a lower bound (e,) on the walk from any of ``places`` (n, 2) to each of ``ends`` (e, 2), up to the reach.
 
-    A walk is straight, or makes its last bend at a blind corner of its end. ``corners`` is as in
-    :func:`find_blind_corners`.
+    A walk is straight, or makes its last bend at a corner that is blind as seen from the walk's end. ``corners`` is as
+    in :func:`find_blind_corners`.
     """
     walks_m = np.full(len(ends), reach_m)
     for end in range(len(ends)):

@@ -34,8 +34,8 @@ def carve(
 
     Args:
         geodesics: the shortest paths in the space where the robots' centres can be.
-        discs: for each disc, its position (2,) or a path (m, 2) anywhere on which it may be, and its radius, all in
-            metres. A disc that would cover a start shrinks until it does not.
+        discs: for each disc, its position and its radius, in metres. The position is a point (2,), or a path (m, 2) on
+            which the disc may be anywhere. A disc that would cover a start shrinks until the start is free.
         radius_m: the radius of the robots, metres.
         starts: (n, 2) float, metres: where the robots are. If several components remain, the one with the most robots
             is taken. In a building, only the layer of the first robot remains.

@@ -21,15 +21,16 @@ CornerPaths: TypeAlias = tuple[Floats, Int32s, Floats, Int32s, Bools, Ints, Ints
 """A plain tuple, for kernels, of r reflex vertices among the V vertices of a map.
 
 - ``corners`` (r, 3, 2) float, metres: each reflex vertex between its neighbours. In a building, both ends of each
-  portal follow, each three times, and count as reflex vertices at which every path is tangent.
+  portal follow, each as its own two neighbours. They count as reflex vertices at which every path is tangent.
 - ``numbers`` (V,) int: which reflex vertex a vertex is, or -1.
 - ``lengths`` (r, r) float, metres, and ``before`` (r, r) int: the length of each shortest path, and the predecessor of
   its last vertex.
 - ``known`` (r,) bool: which rows of ``lengths`` and ``before`` have been computed.
 - ``starts`` (r + 1,), ``ends`` (e,) int, ``spans`` (e,) float, metres: the tangent segments from vertex i are entries
   ``starts[i]`` to ``starts[i + 1]`` of the other two.
-- ``possible`` int: first the index in this same array at which each triangle's list starts, and one more index. Then
-  the lists of reflex vertices. A list holds all legs of positions in its triangle, and some other vertices.
+- ``possible`` int: a list of reflex vertices for each triangle. The array begins with the index at which each list
+  starts, and the index at which the last one ends. The lists follow. A triangle's list holds every vertex at which a
+  path from within the triangle can make its first bend, and some other vertices.
 """
 
 
@@ -119,7 +120,7 @@ def search_from(
             _sift_up(legs[k], bends[k], keys, nodes, size)
             size += 1
 
-    # The nearest of the vertices found last waits outside the heap: on an arc of corners it is the next one.
+    # The nearest newly found vertex is kept outside the heap, because along an arc of corners it is expanded next.
     key = np.inf
     node = -1
     while size > 0 or node >= 0:

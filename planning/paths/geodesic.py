@@ -1,9 +1,9 @@
 """Exact shortest paths among walls (thesis §4.2.1, algorithm 8).
 
-A shortest path is straight, or leads from its start to a reflex vertex, from vertex to vertex, and to its end. So a
-query takes the best pair of *legs* of both ends (`planning.paths.legs`), by the lengths between vertices
-(`planning.paths.corner_paths`). The candidate legs are known for each triangle of the map. A candidate's visibility is
-tested only if the path over it would be the shortest so far.
+A shortest path is straight, or leads from its start to a reflex vertex, from vertex to vertex, and to its end. Its
+first and last segments are its *legs* (`planning.paths.legs`). A query takes the best pair of legs, using the known
+lengths between vertices (`planning.paths.corner_paths`). The candidate legs are known for each triangle of the map. A
+candidate's visibility is tested only if the path over it would be the shortest so far.
 
 In a building, a path also bends at the ends of portals, and jumps from one to the other (:mod:`planning.plane`).
 """
@@ -90,7 +90,7 @@ class GeodesicMap:
         return float(found)
 
     def joins(self, p: ArrayLike, q: ArrayLike) -> bool:
-        """Whether a path leads from the free point nearest to p to that nearest to q, each (2,), metres."""
+        """Whether a path joins p and q, each (2,), metres. Each is first moved to its nearest free point."""
         if self.environment.building is None:
             return True
         return self.length(self.nearest(p), self.nearest(q)) < math.inf

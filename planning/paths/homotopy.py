@@ -11,7 +11,7 @@ So a best-first search over pairs of reflex vertex and word finds one path for e
 shortest path of any class bounds the remaining length from below.
 
 S. Bhattacharya, M. Likhachev, V. Kumar, Topological constraints in search-based robot path planning, 2012,
-doi:10.1007/s10514-012-9304-1; with words instead of their complex integrals, which do not distinguish all classes.
+doi:10.1007/s10514-012-9304-1. Words replace that paper's complex integrals, which do not distinguish all classes.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The legs of a place: reflex vertices that it sees, and past which a shortest path can go on.
+"""The legs of a place: the segments to the visible reflex vertices past which a shortest path can go on.
 
 A shortest path is *tangent* at each vertex where it bends: it could continue straight without immediately entering a
 wall. So only a few of the vertices in sight are ends of legs.
@@ -76,7 +76,7 @@ def find_legs(px: float, py: float, corners: Floats, numbers: Int32s, triangles:
         i = int(numbers[triangles[1][seen[k], 1]])
         if i >= 0 and (n == 0 or seen[n - 1] != i):
             length = math.hypot(corners[i, 1, 0] - px, corners[i, 1, 1] - py)
-            # `find_doors` takes a place next to a vertex to be on it, from where no line past the vertex is tangent.
+            # `find_doors` treats a place next to a vertex as lying on it. The test of tangency would fail there.
             if length <= _NEXT_TO * tolerance or is_tangent(px, py, corners, i, tolerance):
                 seen[n] = i
                 lengths[n] = length
@@ -147,7 +147,7 @@ def list_legs(
         lengths: (n,) metres: the length of each leg.
         least: (n,) metres: a lower bound on the length of a path over each leg.
 
-    Complexity: O(n). It is O(s) for the s triangles that p sees, if p is on a side of a triangle or sees very many.
+    Complexity: O(n). If p is on a side of a triangle or sees very many vertices, O(s) for the s triangles that p sees.
     """
     size = possible[t + 1] - possible[t] if t >= 0 else 0
     sure = size == 0 or is_on_side(t, px, py, triangles)

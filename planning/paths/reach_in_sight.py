@@ -10,9 +10,9 @@ reflex vertices. Each of its ends is the end of a segment, or the foot of a perp
 shortened.
 
 When the watcher moves, its windows sweep over sectors. The borders of these sectors are the windows at certain
-positions of the watcher: the ends of its path, and the lines through two vertices, where windows appear, vanish or
-jump. A target must pass one of these windows to enter a sector. So these windows suffice, and the result is exact for a
-moving watcher too.
+positions of the watcher. These positions are the ends of its path, and the points where the path crosses a line through
+two vertices. There, windows appear, vanish or jump. A target must pass one of these windows to enter a sector. So these
+windows suffice, and the result is exact for a moving watcher too.
 
 This goes beyond the thesis, whose agent announces its path (§4.3.5 and chapter 5).
 """
@@ -116,7 +116,10 @@ def _bound_target(environment: Environment, places: Floats, radius: float) -> tu
 def _find_windows(
     piece: Floats, vertices: Floats, before: Ints, after: Ints, reflex: Ints, triangles: Triangulation
 ) -> Floats:
-    """Windows (n, 2, 2) of a watcher at the ends of a segment (2, 2), and where lines through two vertices cross it."""
+    """Windows (n, 2, 2) of a watcher that moves along a segment (2, 2).
+
+    They are taken at the segment's ends, and wherever a line through two vertices crosses the segment.
+    """
     tolerance = triangles[4]
     x, y = piece[0]
     ux, uy = piece[1, 0] - x, piece[1, 1] - y
@@ -163,7 +166,7 @@ def _find_windows(
 
 @callee
 def _follow_ray(x: float, y: float, ux: float, uy: float, triangles: Triangulation) -> Floats:
-    """Pieces (n, 2, 2) of a ray from a point in a unit direction that are no walls, until it leaves free space."""
+    """Follow a ray in a unit direction until it leaves free space. Return its pieces (n, 2, 2) that are no walls."""
     corners = triangles[0]
     grid = triangles[3]
     tolerance = triangles[4]
@@ -262,7 +265,7 @@ def _measure_straight(borders: Floats, windows: Floats, triangles: Triangulation
 
 @callee
 def _drop_far(bends: Floats, borders: Floats, way: float) -> Floats:
-    """The bends (n, 2) without most of those that are farther than ``way``, metres, from all borders (b, 2, 2)."""
+    """Drop most of the bends (n, 2) that are farther than ``way``, metres, from all borders (b, 2, 2)."""
     X, Y = borders[0, 0]
     size = 0.0
     for border in borders:

@@ -1,7 +1,8 @@
 """Finds the tangent segments between the reflex vertices of a map, and the triangles that each vertex sees.
 
-Sight widens from each vertex as in `planning.environment.expansion`, but only in directions from which a path can bend
-there. So one expansion finds its tangent segments, and all triangles from which it may be a leg.
+Sight is expanded from each vertex as in `planning.environment.expansion`, but only in directions from which a path can
+bend at the vertex. So one expansion finds the vertex's tangent segments, and all triangles from which a leg may lead to
+the vertex.
 """
 
 from __future__ import annotations
@@ -18,7 +19,8 @@ from planning.kernel import callee, kernel
 from planning.paths.legs import Legs, is_tangent
 
 _MOST_LISTED: Final = 200
-"""A triangle that more vertices than this may see gets no list. Expanding sight from a point in it is faster."""
+"""Greatest number of vertices in a triangle's list. A triangle that more vertices may see gets no list, because
+expanding sight from a point in it is then faster."""
 
 
 @kernel
@@ -151,7 +153,10 @@ def _look_past(i: int, corners: Floats, triangles: Triangulation, latest: Int32s
 
 @callee
 def _sort_by_triangle(entries: Int32s, starts: Ints, number: int) -> Int32s:
-    """Invert the lists: from the triangles of vertex i, ``starts[i]`` to ``starts[i + 1]``, to those of triangles."""
+    """Turn the list of triangles of each vertex into a list of vertices for each triangle.
+
+    The triangles of vertex i are the entries ``starts[i]`` to ``starts[i + 1]``.
+    """
     places = np.zeros(number + 1, np.int64)
     for k in range(starts[-1]):
         places[entries[k]] += 1

@@ -36,8 +36,8 @@ def walk_on(
     """Let each of n walkers take the shortest path to the first of its goals that lies roughly ahead.
 
     Args:
-        tracks: (n, t, 2) float, metres, map frame: the positions at ``times``. They are overwritten, from the first on,
-            for each walker who finds a goal.
+        tracks: (n, t, 2) float, metres, map frame: the positions at ``times``. If a walker finds a goal, its track is
+            overwritten by a prediction that starts at the track's first position.
         velocities: (n, 2) float, m/s: the velocities at the first time; overwritten with those at the last.
         goals: (n, g) int: rows of the table's goals.
         least: (n, g) float: a goal lies ahead if the cosine between heading and path is at least this.
@@ -90,7 +90,7 @@ def walk_on(
                 for t in range(len(times)):
                     tracks[i, t, k] = places[t, k]
             now = math.sqrt(velocities[i, 0] ** 2 + velocities[i, 1] ** 2)
-            for k in range(2):  # restore the speed, as a chord cuts its bend; a walker who has arrived stands still
+            for k in range(2):  # a chord across a bend is too short, so restore the speed, or stop at the goal
                 velocities[i, k] *= speed / now if now > 0.5 * speed else 0.0
             found[i] = True
             break

@@ -5,12 +5,13 @@ between the centroids of its cells. A shortest path in the graph is a sequence o
 paths with fewer jumps from cell to cell. Adjacent cells see each other completely (theorem 3.2.1). So while one robot
 moves along such a sequence and the others keep their cells, lines of sight change only at the borders.
 
-The polyline of a path leads from stop to stop, through the middle of each border between them. Cells are convex, so it
-stays in the cells of the sequence; a straight line between two centroids might not.
+Each cell has a *stop*, normally its centroid. The polyline of a path leads from stop to stop, through the middle of
+each border between them. Cells are convex, so the polyline stays in the cells of the sequence. A straight line between
+two centroids might leave them.
 
-A disc does not reach every centroid and does not fit through every border. So in the free space of its centre, a stop
-is the point of the cell nearest to the centroid, and the passage is the middle of the border's free part. Geodesics
-join them, which leave a cell only to round a wall.
+A disc does not reach every centroid and does not fit through every border. So for a disc, the stop is the reachable
+point of the cell that is nearest to the centroid. The disc crosses a border in the middle of the border's free part.
+These points are joined by geodesics, which leave a cell only to round a wall.
 """
 
 from __future__ import annotations

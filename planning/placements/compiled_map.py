@@ -56,12 +56,12 @@ class CompiledMap:
     """Greatest length of a bitangent, as in `decompose`."""
     least_area_m2: float = 0.0
     """Least area of a cell that is a placement. The agent can still be in smaller cells, so no part of the map is lost,
-    but chains may need more relays. On room3, office, maze and cityblocks, leaving out cells below 0.01 m² costs no
-    relay between the worst two cells. From 0.1 m² on, it does on some maps."""
+    but chains may need more relays. On room3, office, maze and cityblocks, a limit of 0.01 m² adds no relay to the
+    chain between the worst two cells. A limit of 0.1 m² or more adds relays on some maps."""
     containing: tuple[float, float] | None = None
     """Point of the free space's component that holds the robots, metres, as in `Environment.inflated`."""
     announce: Callable[[str], None] = _say_nothing
-    """Receives messages on cache files that are damaged or cannot be written, which is no error."""
+    """Receives a message if a cache file is damaged or cannot be written. Neither case is an error."""
     drivable: Environment | None = None
     """The part of the map in which robots can be, if some obstacles block wheels but not sight."""
     is_passing: bool = False

@@ -6,13 +6,13 @@ robots (a constant penalty Z, eq. 23–24). The normalised form (eq. 25–26) di
 values, takes their mean, and sets Z = 1.01.
 
 What Z guarantees: with Z above every other edge cost (eq. 24), two hops never beat one. So the shortest path between
-two cells that see each other is their edge. But not every shortest path has the fewest hops, as the text suggests:
-three hops of cost near 0 beat two of cost near 1 (3 Z < 2 Z + 2). ``robot_penalty="fewest"`` guarantees that too. Let s
-be the greatest edge cost: a path of h hops costs at most h (Z + s), one of h + 1 hops at least (h + 1) Z, and Z > h s
-for every h ≤ N − 1.
+two cells that see each other is their edge. The thesis suggests that every shortest path has the fewest hops, but that
+is not so: three hops of cost near 0 beat two of cost near 1 (3 Z < 2 Z + 2). ``robot_penalty="fewest"`` does guarantee
+the fewest hops. Let s be the greatest edge cost. A path of h hops costs at most h (Z + s), and a path of h + 1 hops at
+least (h + 1) Z. With this penalty, Z > h s for every h ≤ N − 1.
 
-The negative exponential exp(−area) takes the area in m². Where all cells are rooms of many square metres it is 0 for
-all of them, and where all are slivers it is 1 for all: then only the distance counts.
+The negative exponential exp(−area) takes the area in m². If all cells are rooms of many square metres, it is 0 for all
+of them. If all cells are slivers, it is 1 for all. In both cases only the distance counts.
 """
 
 from __future__ import annotations
@@ -51,8 +51,9 @@ def virtual_weights(
     """Weights of the mutual visibility graph (thesis §3.3.1, eq. 19–26).
 
     ``"normalised"`` is ½ (a / max a + b / max b) + 1.01 with a the distance and b the area cost. The maxima are taken
-    over pairs of different cells that see each other, as in the thesis' histograms. (With the text's max over all i, j,
-    two distant cells that never see each other would set the scale.) ``"combined"`` is k_a a + k_b b + Z.
+    over pairs of different cells that see each other, as in the thesis' histograms. (The thesis' text takes the maximum
+    over all i, j. Then two distant cells that never see each other would set the scale.) ``"combined"`` is k_a a + k_b
+    b + Z.
 
     Args:
         cells: the N cells; areas in square metres, centroids in metres.
@@ -70,7 +71,7 @@ def virtual_weights(
         (N, N) float, symmetric, without unit: inf if two cells do not see each other, 0 on the diagonal.
 
     Raises:
-        ValueError: a coefficient or penalty is negative or not finite, or the normalised form does not have it.
+        ValueError: a coefficient or penalty is negative or not finite, or the normalised form is given a coefficient.
     """
     if form not in ("normalised", "combined"):
         raise ValueError(f"unknown form of virtual weights {form!r}: use 'normalised' or 'combined'")

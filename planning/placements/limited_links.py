@@ -14,7 +14,7 @@ from planning.placements.placement_sight import PlacementSight, PointSight
 
 @dataclass(frozen=True, eq=False)
 class CarryingSight:
-    """Links of N placements without those that carry nothing. L is the number of dead links."""
+    """The links of N placements by sight, without those that are too long or dead. L is the number of dead links."""
 
     sight: PlacementSight
     positions: Floats
@@ -31,7 +31,10 @@ class CarryingSight:
         return seen
 
     def first_to_see(self, points: Floats, order: Ints) -> Ints:
-        """The first linked placement for each point. O(L m) more, and N lines of sight for each refused first link."""
+        """The first linked placement for each point.
+
+        This adds O(L m), and N lines of sight for each point whose first link by sight is too long or dead.
+        """
         found = self.sight.first_to_see(points, order)
         gone = ~self.links.carries(points, self.positions[found])
         for row in np.flatnonzero(gone & (found >= 0)):

@@ -9,8 +9,9 @@ Weights of the links. Cells: the normalised virtual weights, ½ (a / max a + b /
 
     W(u, v) = ½ |u − v| / max |u − v| + 1.01
 
-the same without the area cost b, as a point has no area. The maximum is taken over the pairs that see each other. So a
-link costs between 1.01 and 1.51, and one link is always cheaper than two shorter ones, as with cells (eq. 24).
+This is the same formula without the area cost b, as a point has no area. The maximum is taken over the pairs that see
+each other. So a link costs between 1.01 and 1.51, and one link is always cheaper than two shorter ones, as with cells
+(eq. 24).
 
 The ends of a chain, base station and agent, need not be at placements: :meth:`PlacementGraph.link_weights` links any
 point to the placements that see it.
@@ -75,7 +76,7 @@ class PlacementGraph:
     sight: PlacementSight
     """Decides which placements see an arbitrary point."""
     known_table: Callable[[], GeodesicTable] | None = None
-    """Gives geodesics to the placements that are already known. It is called when they are first needed."""
+    """Returns an existing table of geodesics to the placements. It is called when the table is first needed."""
 
     def __len__(self) -> int:
         return len(self.positions)
@@ -276,7 +277,7 @@ class PlacementGraph:
         )
 
     def relays_from(self, point: ArrayLike, among: Bools | bool = True) -> Ints:
-        """For each placement, the fewest relays of a chain from a point (2,), metres, that ends there: (N,) int.
+        """The fewest relays of a chain that starts at a point (2,), metres, and ends at each placement: (N,) int.
 
         1 if the placement sees the point; :data:`NO_CHAIN` if no chain reaches it. O(N²), breadth first.
         Relays stand only at the placements ``among`` (N,).

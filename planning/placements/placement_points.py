@@ -1,9 +1,9 @@
 """Chooses points as placements: the corners of the free space of a robot's centre, and a grid over the rest of it.
 
-A robot at a corner sees both sides of it. Shortest paths bend at corners, so every place of the space sees a corner (or
-all of the space, if it has none). Around each reflex vertex of the map, the space has an arc of many corners with
-almost the same view; the middle one represents its arc. A hexagonal grid adds places with a wide view. The points move
-and scale with the map.
+A robot at a corner sees both sides of the corner. Shortest paths bend at corners, so every place of the space sees a
+corner. (In a space without corners, every place sees everything.) Around each reflex vertex of the map, the space has
+an arc of many corners with almost the same view. The middle corner represents its arc. A hexagonal grid adds places
+with a wide view. The points move and scale with the map.
 """
 
 from __future__ import annotations
@@ -44,8 +44,8 @@ SECONDS_PER_SIGHT: Final = 4e-7
 
 
 LANDING: Final = ((1.0, 0.0), (1.0, -0.35), (1.0, 0.35), (2.0, 0.0))
-"""The placements in front of a gate, which see along its flight. Each has its distance from the gate in metres, and its
-offset to the left in widths of the gate."""
+"""The placements in front of a gate, which see along its flight. Each is a pair: the distance from the gate in metres,
+and the offset to the left in widths of the gate."""
 
 STEPS_M: Final = 1.5
 """Greatest distance between two placements on a flight."""
@@ -76,9 +76,9 @@ def choose_points(environment: Environment, free: Environment, spacing_m: float)
         spacing_m: the spacing of the grid, metres.
 
     Returns:
-        points: (N, 2) float, metres, map frame, N ≥ 1, all in ``free``. visible: (N, N) bool, by lines of sight through
-        the map as drawn. If the middles of arcs are not connected, all corners are taken, as long as they are
-        at most :data:`MOST`.
+        points: (N, 2) float, metres, map frame, N ≥ 1, all in ``free``.
+        visible: (N, N) bool, by lines of sight through the map as drawn. If the points do not form one network, all
+            corners of each arc are taken, provided that there are at most :data:`MOST`.
 
     Raises:
         UnfitSpacing: the spacing is not positive and finite, or makes more than :data:`MOST` points.
@@ -165,7 +165,7 @@ def _thin(points: Floats, least_m: float) -> Floats:
 
 
 def with_grid(corners: Floats, free: Environment, spacing_m: float) -> Floats:
-    """Corners, and the grid points away from them; a single point in the middle if there are none."""
+    """The corners, and the grid points that are not near them. If both are missing, a single point in the middle."""
     grid = _hexagons(free, spacing_m)
     if len(corners) and len(grid):
         apart, _ = KDTree(corners).query(grid)

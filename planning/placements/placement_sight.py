@@ -171,7 +171,7 @@ def view_points(weights: Floats, shares: Floats) -> tuple[Floats, Floats, Bools]
 
 @kernel
 def _first_to_see(positions: Floats, points: Floats, order: Ints, triangles: Triangulation) -> Ints:
-    """For each point, the first of the positions in this order, all known to be free, that sees it; -1 if none does."""
+    """For each point, the first position in ``order`` that sees it, or -1. All positions must be free."""
     found = np.full(len(points), -1, np.int64)
     for p in range(len(points)):
         x, y = points[p, 0], points[p, 1]

@@ -44,7 +44,7 @@ def weighed_by_radio(graph: PlacementGraph, radio: RadioModel) -> PlacementGraph
     """The same placements on points, whose links cost :func:`transmissions`. O(N²).
 
     Raises:
-        ValueError: the placements are cells, whose relays stand anywhere in them.
+        ValueError: the placements are cells. A link between cells has no definite length.
     """
     known = graph.sight
     if not isinstance(known, PointSight):

@@ -1,8 +1,9 @@
 """Adds links over routers to a graph of placements. A chain can run over a router, and needs no robot there.
 
-Two positions that a row of routers joins get a link. Its weight is the sum over all lines of sight on the route,
-without the penalty that each of them contains for a robot at its end. A search on such a graph uses routers without
-knowing of them. Afterwards, :meth:`RoutedSight.between` returns the routers over which a link runs.
+Two positions get a link if a row of routers joins them. The weight of a line of sight contains a penalty for the robot
+at its end. The weight of the new link is the sum over all lines of sight on the route, without the penalties at the
+routers. So a search on such a graph uses routers without knowing of them. Afterwards, :meth:`RoutedSight.between`
+returns the routers over which a link runs.
 """
 
 from __future__ import annotations
@@ -27,8 +28,9 @@ class RoutedSight:
     routers: Floats
     """(R, 2) float, metres: the positions of the routers."""
     among: Floats
-    """(R, R) float: least weight of a route from one router to another, over others; 0 on the diagonal. This and
-    ``reach`` exclude the penalty for robots, half of which belongs to each end of a line of sight."""
+    """(R, R) float: least weight of a route from one router to another, over other routers; 0 on the diagonal. In this
+    table and in ``reach``, the penalty for robots is left out at each router. Each end of a line of sight bears half of
+    that penalty."""
     before: Ints
     """(R, R) int: the predecessor of the last router on each route of ``among``."""
     reach: Floats
@@ -36,7 +38,7 @@ class RoutedSight:
     robot: float
     """The penalty for a robot that the weight of each line of sight contains."""
     served: Floats | None
-    """(2,) metres: the only point besides placements that routers serve; None: they serve all."""
+    """(2,) metres: the only point, besides the placements, that may link to routers. None: every point may."""
 
     def _to_routers(self, points: Floats) -> Floats:
         """Weights of the routes from points (m, 2) to routers, over other routers: (R, m)."""
@@ -119,7 +121,7 @@ def link_over_routers(
         graph: N placements.
         routers: (R, 2) float, metres, R ≥ 1.
         robot: the penalty in each link's weight for the robot at its end, which favours fewer robots.
-        served: (2,) metres: the only point besides placements that routers serve; None: they serve all.
+        served: (2,) metres: the only point, besides the placements, that may link to routers. None: every point may.
 
     Complexity: O(R N (N + s) + R³) for the s triangles that a line of sight passes.
     """

@@ -1,7 +1,7 @@
-"""The placements of a graph for robots that are wider than those that the graph was made for.
+"""Adapts the placements of a graph to robots that are wider than the graph's own robots.
 
 Each placement keeps its number, so the tables of robots of several sizes have the same columns. A placement beside a
-wall moves away from it, and one behind a door that is too narrow is infinitely far.
+wall moves away from the wall. A placement behind a door that is too narrow counts as infinitely far away.
 """
 
 from __future__ import annotations
@@ -21,7 +21,8 @@ from planning.paths.geodesic_table import GeodesicTable
 from planning.placements.placement_graph import PlacementGraph
 
 FARTHEST: Final = 1.5
-"""A placement moves by at most this many times the difference of the radii: out of a right-angled corner it is √2."""
+"""A placement moves by at most this many times the difference of the radii. Leaving a right-angled corner takes √2
+times the difference."""
 
 ALIKE: Final = 0.9
 """A moved placement replaces its original if it still sees this share of what the original sees."""
@@ -29,7 +30,9 @@ ALIKE: Final = 0.9
 
 @dataclass(frozen=True, eq=False, repr=False, kw_only=True)
 class WiderPlacements(PlacementGraph):
-    """N placements, some of which wider robots reach. ``visible``, ``weights`` and ``sight`` belong to the originals.
+    """N placements, of which the wider robots reach some.
+
+    ``visible``, ``weights`` and ``sight`` are those of the original placements, before any was moved.
 
     Attributes:
         reached: (r,) int: the placements whose positions are in ``free``.
@@ -67,7 +70,7 @@ def widen(
         more_m: metres, at least 0.
         containing: (2,) metres, map frame: the robots are in the part of their space that is nearest to this point.
         lanes: additional space for the robots' centres in narrow doors.
-        wheels_m: the clear radius of robots that take no stairs, in a building; None if they do.
+        wheels_m: in a building, the clear radius of robots that cannot take stairs; None if the robots can.
 
     Raises:
         NothingLeft: there is no room for such a robot in sight of that point.

@@ -39,7 +39,7 @@ class Coverage:
         radio: the model.
         environment: the map as drawn. Unexplored space stops no radio.
         seed: the seed of the shadowing; None: there is no shadowing, and each loss is its median.
-        sees: says for the model ``sight`` whether two positions see each other; None: the walls decide.
+        sees: decides whether two positions see each other, for the model ``sight``; None: the walls decide.
     """
 
     def __init__(
@@ -146,7 +146,7 @@ class Coverage:
         return self._radio.budget_db - self.losses_db(p, q)
 
     def signals_dbm(self, p: ArrayLike, q: ArrayLike) -> Floats:
-        """The power that arrives straight from ``p[i]`` at ``q[i]``: (n,) dBm; minus infinity if it is too little."""
+        """The power that arrives straight from ``p[i]`` at ``q[i]``: (n,) dBm; minus infinity if too weak for a link."""
         losses_db = self.losses_db(p, q)
         is_heard = self.delivery(self._radio.budget_db - losses_db) >= LEAST_SHARE
         return np.where(is_heard, self._radio.power_dbm - losses_db, -np.inf)

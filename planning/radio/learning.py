@@ -27,18 +27,19 @@ from planning.radio.radio_map import MOST_PLACES, PLACE_M, STEPS_PER_PLACE, Radi
 from planning.radio.radio_model import RadioModel
 
 NOISE_DB: Final = 3.5
-"""The standard deviation of a reading about the loss of its link. It is mostly fading."""
+"""The standard deviation of a reading around the true loss of its link. It is mostly due to fading."""
 
 SHADOW_DB = 4.0
 """Standard deviation by which furniture shadows a link."""
 
 SHADOW_M = 4.0
-"""Correlation length of the shadowing: two links share 1/e of it if the distances between their ends add up to this.
-Without this correlation, many readings of nearly the same link would count as independent evidence on walls and
-places."""
+"""Correlation length of the shadowing. The correlation of two links is 1/e if the distances between their ends add up
+to this length. Without this correlation, many readings of nearly the same link would count as independent evidence on
+walls and places."""
 
 ASTRAY_M: Final = 0.4
-"""Distance that a robot may have driven since it measured. Near a corner, the link then had more or fewer walls."""
+"""Distance that a robot may have driven since it took a reading. Near a corner, the measured link may therefore have
+crossed more or fewer walls than the reported positions suggest."""
 
 PLACE_DB: Final = 1.0
 """The scale of a usual place's loss."""
@@ -49,8 +50,8 @@ FREEDOM: Final = 1.0
 ROUNDS: Final = 8
 
 OTHER_LINKS_WEIGHT: Final = 0.02
-"""Weight for leaving the other links unchanged, when the loss of a weak link is assigned to the places that it
-passes."""
+"""Weight of the other links in the fit that assigns the loss of a weak link to the places that it passes. It keeps the
+other links' losses from changing much."""
 
 LEAST_PLACE_DB: Final = 0.3
 """A place with less loss or gain is left out of the map."""
@@ -64,8 +65,8 @@ SPREAD_READINGS: Final = 60
 shadowing."""
 
 ODD_SPREADS: Final = 2.5
-"""A reading that is more than this many spreads off the building's loss is attributed to a place, and its error is
-clipped."""
+"""A reading that differs from the building's loss by more than this many spreads is attributed to a place. Its error is
+clipped when the spread is estimated."""
 
 MOST_COUNTED: Final = 2**40
 """Largest number of readings that a message can state."""
@@ -161,7 +162,7 @@ def expected_loss_db(radio: RadioModel, floor: Environment, known: RadioMap, p: 
 
 
 def _count_walls_nearby(floor: Environment, p: Floats, q: Floats) -> tuple[Floats, Floats]:
-    """Mean (n,) and variance (n,) of the number of walls of each link, if one of its ends is moved across it.
+    """Mean (n,) and variance (n,) of the number of walls that each link crosses, when its ends are shifted sideways.
 
     A fit to the count at the reported positions alone would underestimate the loss of a wall.
     """
@@ -174,7 +175,10 @@ def _count_walls_nearby(floor: Environment, p: Floats, q: Floats) -> tuple[Float
 
 
 def _pass_places(pieces: Floats) -> tuple[Ints, Floats]:
-    """Column and row (k, 2) of the places that n links pass, and each link's length in each place, in sides: (n, k)."""
+    """Return column and row (k, 2) of the places that n links pass, and each link's length in each place, (n, k).
+
+    The lengths are in units of :data:`PLACE_M`.
+    """
     p, q = pieces.reshape(-1, 2, 2).transpose(1, 0, 2)
     lengths_m = np.hypot(*(q - p).T)
     steps = 1 + (STEPS_PER_PLACE * lengths_m / PLACE_M).astype(np.int64)
@@ -241,14 +245,17 @@ def _regress(
 
 
 def _spread_along_links(passes: Floats, excess_db: Floats) -> Floats:
-    """Small losses of places (k,) that give each link its excess (n,), and add little to the links that have none."""
+    """Small losses of places (k,) that give each link its excess loss (n,), and add little to the other links."""
     weights = np.where(excess_db > 0.0, 1.0, OTHER_LINKS_WEIGHT)
     shares = np.linalg.solve(passes @ passes.T + np.diag(0.1 / weights), excess_db)
     return np.asarray(shares @ passes)
 
 
 def _as_readings(fitted_db: Floats, least_db: Floats, most_db: Floats) -> tuple[Floats, Floats]:
-    """Readings (n,) and their variances (n,) whose likelihoods have the slope and the curvature of the true ones."""
+    """Replace bounds by equivalent normal readings: their values (n,) and variances (n,).
+
+    At ``fitted_db``, the log-likelihood of each reading has the same slope and curvature as that of its bound.
+    """
     side = np.where(np.isfinite(least_db), 1.0, -1.0)
     beyond = np.minimum(side * (fitted_db - np.where(side > 0.0, least_db, most_db)) / NOISE_DB, 5.0)
     slope = np.exp(-0.5 * beyond**2 - 0.5 * math.log(2.0 * math.pi) - log_ndtr(beyond))

@@ -38,7 +38,8 @@ DRAWN_WALL_M = 0.15
 
 FURNITURE_M = (0.3, 2.5)
 FURNITURE_DB_M = 2.0
-"""A free-standing obstacle with sides in `FURNITURE_M` is furniture, and has this loss per metre. Both are chosen."""
+"""A free-standing obstacle is furniture if the lengths of its sides are within `FURNITURE_M`. Furniture has this loss
+per metre. Both values are chosen, and not measured."""
 
 NEIGHBOURS: Final = 6
 LIGHT_M_NS: Final = 0.2998
@@ -70,7 +71,7 @@ class LossTable:
 
             receivers = np.full(len(pixels), -1)
             nearest = np.asarray(KDTree(positions).query(pixels[clear])[1])
-            # A position receives over the pixels that it sees, so that no power leaks through a wall.
+            # A position collects power only from the pixels that it sees, so that no power leaks through a wall.
             receivers[clear] = np.where(floor.line_of_sight(pixels[clear], positions[nearest]), nearest, -1)
 
             is_furnished = shapely.contains_xy(shapely.MultiPolygon([*filter(_is_furniture, holes)]), *pixels.T)
@@ -127,7 +128,7 @@ def _share(loss_db: float) -> float:
 
 
 def _is_furniture(obstacle: shapely.Polygon) -> bool:
-    """Whether an obstacle is furniture. A short piece of wall is not: it is thin, or fills little of its rectangle."""
+    """Whether an obstacle is furniture. Short pieces of wall are thin or fill little of their box, so they are not."""
     box = shapely.oriented_envelope(obstacle)
     sides_m = np.hypot(*np.diff(shapely.get_coordinates(box), axis=0).T)
     return bool(FURNITURE_M[0] <= sides_m.min() <= sides_m.max() <= FURNITURE_M[1] and obstacle.area > 0.6 * box.area)

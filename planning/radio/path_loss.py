@@ -1,8 +1,8 @@
 """The loss of a radio indoors, and how many packets survive it.
 
 The loss is that of the enterprise scenario by which IEEE 802.11ax was judged (TGax Simulation Scenarios, document
-11-14/0980): free space up to 10 m, power 3.5 of the distance beyond, and a loss for each wall. It is made for 2.4 and
-5 GHz on one floor of an office.
+11-14/0980). Up to 10 m, the loss is that of free space. Beyond, it grows with the distance to the power of 3.5. Each
+wall adds a fixed loss. The model is made for 2.4 and 5 GHz on one floor of an office.
 """
 
 from __future__ import annotations

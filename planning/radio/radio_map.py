@@ -4,7 +4,7 @@ The loss between two positions with W walls between them is taken to be
 
     loss by distance + offset + W · loss of a wall + the losses of the places on the way + a normal error.
 
-A *place* is a square of :data:`PLACE_M`. Its loss is that of a link which runs through it for this length.
+A *place* is a square with sides of :data:`PLACE_M`. Its loss is what a link loses over one side length within it.
 
 Between two storeys at the same elevation, the model misses some walls.
 """
@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from typing import Final
 
 PLACE_M: Final = 1.5
-"""The side of a place. Its corners are multiples of this in the map frame."""
+"""The side of a place. The coordinates of its corners are multiples of this length in the map frame."""
 
 STEPS_PER_PLACE: Final = 3
 """Number of points per :data:`PLACE_M` of a link at which the losses of places are sampled."""
@@ -24,13 +24,14 @@ STEPS_PER_PLACE: Final = 3
 MOST_PLACES: Final = 128
 
 LOSSY_DB: Final = 12.0
-"""A place is reported if it loses this much together with its neighbours. Links seldom tell neighbours apart."""
+"""A place is reported if it loses this much together with its neighbours. The sum is used because measurements seldom
+show which of two neighbouring places causes a loss."""
 
 OFFSET_DOUBT_DB: Final = 2.0
 """Prior standard deviation of the loss that antennas, bodies and furniture add to every link."""
 
 WALL_DOUBT: Final = 0.3
-"""Prior standard deviation of a wall's loss, as a share of the assumed loss. Chosen, not measured."""
+"""Prior standard deviation of a wall's loss, as a share of the assumed loss. The value is chosen, and not measured."""
 
 
 FLOOR_DB: Final = 16.0
@@ -48,7 +49,7 @@ class RadioMap:
     correlation: float = 0.0
     """The correlation between the errors of the offset and of a wall's loss."""
     spread_db: float
-    """The standard deviation of a link's loss about the building's."""
+    """The standard deviation of a link's loss around the loss that the building's model predicts."""
     floor_db: float = FLOOR_DB
     floor_doubt_db: float = WALL_DOUBT * FLOOR_DB
     """The loss in each floor between two storeys, and its standard deviation."""

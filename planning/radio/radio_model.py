@@ -26,11 +26,11 @@ class RadioModel:
     floor_db: float = FLOOR_DB
     """Loss in each floor between two storeys."""
     shadowing_db: float = 5.0
-    """Standard deviation of the loss by furniture, people and pipes. Chosen, not measured."""
+    """Standard deviation of the loss by furniture, people and pipes. The default is chosen, and not measured."""
     routers: tuple[tuple[float, float], ...] = ()
-    """Positions of the routers, metres, map frame. They forward packets with every model."""
+    """Positions of the routers, metres, map frame. They forward packets whichever model is used."""
     max_link_m: float | None = None
-    """Greatest length of a link, metres; with every model. None: only the model limits it."""
+    """Greatest length of a link, metres, whichever model is used. None: only the model limits the length."""
     links: Literal["sight", "radio"] = "sight"
     """The condition for a link. ``sight``: a line of sight. ``radio``: packets get through; only with ``path-loss``."""
     learned: RadioMap | None = None

@@ -1,7 +1,8 @@
 """Follows the rays of one transmitter over a floor, and adds up the power that reaches each receiver.
 
-A ray splits at a wall into a reflected and a transmitted part. After :data:`SPLITS` walls, it takes one of the two at
-random, with the power of both. That keeps the mean, and bounds the work however thin the walls are.
+A ray splits at a wall into a reflected and a transmitted part. After :data:`SPLITS` walls, the ray no longer splits. It
+takes one of the two directions at random, with the power of both parts. That keeps the mean power, and bounds the work
+however thin the walls are.
 """
 
 from __future__ import annotations

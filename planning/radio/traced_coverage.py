@@ -1,4 +1,4 @@
-"""The traced radio, a ground truth that differs from the formula: rays, persons' bodies, and a steep packet loss."""
+"""The traced radio, a ground truth for simulations. Unlike the formula, it has rays, bodies and a steep packet loss."""
 
 from __future__ import annotations
 

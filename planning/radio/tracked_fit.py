@@ -1,9 +1,10 @@
-"""Fits the offset and the loss of a wall to links of which one end is only tracked.
+"""Fits the offset and the loss of a wall to links that end at the person, whose position is only estimated.
 
-A metre of error can put a wall into a link, and a track can be wrong for a whole corridor. A regression on the mean
-track greatly underestimates the loss of a wall. So the track enters as a set of equally likely paths for each *leg* of
-a few seconds, and the likelihood of a leg's signals is the mean over its paths. With a small probability, no path is
-right, and the person was anywhere. The posterior is evaluated on a grid, so it needs no first guess.
+An error of one metre can put a wall into a link, and a track can be wrong for a whole corridor. A regression on the
+mean track greatly underestimates the loss of a wall. So the walk is cut into *legs* of a few seconds, and each leg has
+a set of equally likely paths. The likelihood of a leg's signals is the mean over its paths. With a small probability,
+no path is right, and the person may have been anywhere. The posterior is evaluated on a grid, so it needs no first
+guess.
 """
 
 from __future__ import annotations
@@ -43,8 +44,9 @@ LEG_SHARE: Final = 0.5
 
 WALL_SHARE: Final = 0.1
 FIXED_END_DB: Final = 3.0
-"""Standard deviations of errors that a longer walk does not reduce: that of a wall's loss, as a share, and that of the
-offset, from the shadowing at the few fixed ends."""
+"""Standard deviations of two errors that a longer walk does not reduce. `WALL_SHARE` is the error of a wall's loss, as
+a share of that loss. `FIXED_END_DB` is the error of the offset, which comes from the shadowing at the few fixed
+ends."""
 
 
 class Leg(NamedTuple):
@@ -116,7 +118,10 @@ def fit_legs(radio: RadioModel, floor: Environment, before: RadioMap, legs: Sequ
 
 
 def _trace_leg(radio: RadioModel, floor: Environment, before: RadioMap, leg: Leg) -> tuple[Floats, Floats]:
-    """Return the losses beyond distance, floors and places, and the wall counts. Each is (s + r, n), strays last."""
+    """Return the measured losses minus those of distance, floors and places, and the numbers of walls.
+
+    Each is (s + r, n), with the paths of ``strays`` last.
+    """
     ends = np.concatenate([leg.ends, leg.strays])
     p = ends[:, :, 0].reshape(-1, 2)
     q = ends[:, :, 1].reshape(-1, 2)
@@ -148,5 +153,5 @@ def _chances(leg: Leg) -> Floats:
 
 
 def _find_spread_db(errors_db: Floats) -> float:
-    """The spread of some measured losses about the building's, without the noise of the readings."""
+    """The spread of measured losses around the building's model, without the noise of the readings."""
     return float(np.sqrt(max(np.square(errors_db).sum() / max(len(errors_db), 1) - NOISE_DB**2, 0.0)))
