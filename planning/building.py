@@ -34,8 +34,8 @@ CLEAR_M: Final = 0.5 * APART_M
 """A shape that reaches this far beyond a layer's floor stays clear of all other layers."""
 
 FIRST_STEPS_M: Final = 2.0
-"""No robot enters a flight while a person may be on this first length of it. A turn of the flight shortens the
-length."""
+"""Length of the first part of a flight. No robot enters the flight while a person may be on this part. If the flight
+turns earlier, the part ends at the turn."""
 
 ASTRAY_M = 0.5
 """Greatest distance by which the pose of a body on a flight may lie beside the flight."""
@@ -46,7 +46,7 @@ JUMPS_M = 4.0
 
 @dataclass(frozen=True)
 class Storey:
-    """A storey's name, and the height of its floor in metres above any level that the building's storeys share."""
+    """A storey's name, and the height of its floor in metres. All storeys of a building use the same zero height."""
 
     name: str
     elevation_m: float
@@ -60,7 +60,8 @@ class Flight:
         path: the centre line from the first step over any turns to the last step; metres, building's frame.
         foot, head: the numbers of the lower and the upper storey.
         width_m: the width between the walls or the rails.
-        landings_m: where each level stretch begins and ends, along the path and in its order. The rest rises evenly.
+        landings_m: the distances along the path at which each landing begins and ends, in rising order. The rest of
+            the flight rises evenly.
         is_ramp: whether the flight has no steps, so that wheeled robots can use it too.
     """
 
@@ -82,7 +83,7 @@ class Flight:
         return self.length_m - sum(end_m - start_m for start_m, end_m in self.landings_m)
 
     def along_m(self, points: Floats) -> Floats:
-        """Return how far along the path points (n, 2) of the building's frame lie: (n,), metres."""
+        """Return the distance along the path (n,), metres, of each point (n, 2) in the building's frame."""
         if len(self.path) > 2:
             return np.asarray(shapely.line_locate_point(shapely.LineString(self.path), shapely.points(points)))
         heading = np.subtract(self.path[1], self.path[0]) / self.length_m
@@ -123,7 +124,7 @@ class Lift:
     Attributes:
         outline: the outline of the *cabin*, which includes the doorway; metres, building's frame.
         storeys: the numbers of the storeys that the lift joins.
-        kind: the word for it in messages.
+        kind: the word that messages use for this connection.
     """
 
     outline: tuple[Position, ...]
@@ -152,19 +153,19 @@ class Gate(NamedTuple):
     width_m: float
 
     def at(self, layer: int, inside_m: float = 0.0, left_m: float = 0.0) -> Position:
-        """The position in a layer that lies ``inside_m`` onto the flight, and ``left_m`` left of its middle line."""
+        """Return the position in a layer that is ``inside_m`` past the gate and ``left_m`` left of the centre line."""
         x, y = self.middle
         u, v = self.inward
         return x + inside_m * u - left_m * v + layer * PITCH_M, y + inside_m * v + left_m * u
 
     def strip(self, layer: int, from_m: float, to_m: float, wider_m: float = 0.0) -> shapely.Polygon:
-        """The rectangle in a layer that is as wide as the flight, between two distances onto the flight."""
+        """Return a rectangle in a layer, as wide as the flight, that runs from ``from_m`` to ``to_m`` past the gate."""
         half_m = 0.5 * self.width_m + wider_m
         corners = (from_m, -half_m), (to_m, -half_m), (to_m, half_m), (from_m, half_m)
         return shapely.Polygon([self.at(layer, *corner) for corner in corners])
 
     def measure(self, position: Position, layer: int) -> tuple[float, float]:
-        """Return how far a position of a layer lies onto the flight, and to the left of its centre line; metres."""
+        """Return how far a position in a layer lies past the gate, and how far left of the centre line; metres."""
         x = position[0] - layer * PITCH_M - self.middle[0]
         y = position[1] - self.middle[1]
         return x * self.inward[0] + y * self.inward[1], y * self.inward[0] - x * self.inward[1]
@@ -176,7 +177,8 @@ class Gate(NamedTuple):
     def leaving_m(self, layer: int, starts: Floats, angles_rad: Floats) -> Floats:
         """Return the distance at which each of n rays leaves a layer over this gate: (n,), infinite if it does not.
 
-        The rays begin at (n, 2) or (2,), metres, in that layer. A pose just beyond the gate counts as being on it.
+        The rays start at the points ``starts``, (n, 2) or (2,), metres, in that layer. A start just beyond the gate
+        counts as being on the gate.
         """
         u, v = self.inward
         sign = 1.0 if layer == self.storey else -1.0
@@ -266,9 +268,10 @@ class Building:
         return self.storeys[low].elevation_m, self.storeys[high].elevation_m
 
     def turning_ends_m(self, position: Position, others: Sequence[Position]) -> tuple[float, float] | None:
-        """Return the elevations of both ends of the flight that a position is on, first the end where ``others`` are.
+        """Return the elevations of both ends of the flight that a position is on.
 
-        Returns None unless that flight turns, and ``others`` are all at the same end.
+        The end at which ``others`` are comes first. The result is None if the flight does not turn, or if ``others``
+        are not all at the same end.
         """
         layer = self.layer_of(position)
         if (flight := self.flight_of(layer)) is None or len(flight.path) == 2:
@@ -306,7 +309,7 @@ class Building:
         return sum(flight.length_m for flight in self.flights) / float(sum(rises_m) or 1.0)
 
     def storey_of(self, position: Position) -> int:
-        """The storey that a position is on. On a flight, it is the one at the nearer end."""
+        """The storey that a position is on. For a position on a flight, this is the storey at the nearer end."""
         layer = self.layer_of(position)
         if (flight := self.flight_of(layer)) is None:
             return layer
@@ -354,8 +357,9 @@ class Building:
     def follow(self, before: Position, position: Position) -> Position:
         """Return a body's new position in its true layer, even if the pose has jumped.
 
-        ``position`` is given in the layer of ``before``. A body that has left its flight is on the storey at the end
-        that it was nearer to. A body that was in front of a flight, and is now within its steps, is on that flight.
+        ``position`` is given in the layer of ``before``. A body that has left its flight is put on the storey at the
+        nearer end of the flight. A body that was in front of a flight, and is now within the area of the steps, is put
+        on that flight.
         """
         if (settled := self.settle(position)) != position:
             return settled
@@ -401,9 +405,9 @@ class Building:
         return settled
 
     def mirror(self, points: Floats, layer: int) -> Floats:
-        """Return points (..., 2) as a body in a layer meets them: points just beyond a gate are moved into the layer.
+        """Return points (..., 2), with those just beyond a gate of ``layer`` moved into that layer.
 
-        Returns the same array if no point lies in a neighbouring layer.
+        A body in the layer meets the points there. Returns the same array if no point lies in a neighbouring layer.
         """
         mirrored = points
         layers = self.layers_of(points)
@@ -426,7 +430,11 @@ class Building:
         return moved
 
     def as_seen_from(self, anchor: Position, positions: Floats) -> Floats:
-        """Positions (n, 2) moved into the layer of an anchor, and away from it to their distance in space; metres."""
+        """Return positions (n, 2) moved into the layer of an anchor; metres.
+
+        Each position keeps its direction from the anchor. It is shifted outwards until its distance in the plane equals
+        its true distance in space.
+        """
         arms = all_beside(positions, anchor) - anchor
         level_m = np.maximum(np.hypot(*arms.T), 1e-9)
         rises_m = self.elevations_m(positions) - self.elevations_m([anchor])

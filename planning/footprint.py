@@ -1,4 +1,7 @@
-"""A robot's outline as seen from above. Metres in its own frame: x ahead, y to the left, from its turning centre."""
+"""A robot's outline as seen from above.
+
+Coordinates are metres in the robot's frame: the origin is the turning centre, x points ahead, and y to the left.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +9,7 @@ import math
 from typing import NamedTuple, TypeAlias
 
 Footprint: TypeAlias = tuple[tuple[float, float], ...]
-"""The corners of a polygon, as Nav2 states them. It is empty for a robot that is a disc."""
+"""The corners of a polygon, as Nav2 states them. The tuple is empty for a robot that is a disc."""
 
 
 class Box(NamedTuple):

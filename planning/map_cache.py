@@ -1,10 +1,11 @@
 """Caches results that are computed from a map on disk: named groups of arrays, npz, never pickle.
 
-The name of a file follows from the input of the computation. The file itself records the code that made it: a digest of
+The name of a file follows from the input of the computation. The file also records which code made it, as a digest of
 this package's sources, including its sub-packages, and of the geometry libraries. A file that is damaged, cut short or
-made by other code is computed again and replaced, so nobody ever has to clear the folder. (An npz file is a zip
-archive. Zip has a checksum for each array, but can lose whole arrays unnoticed. So the archive's comment holds a
-checksum of everything.)
+made by other code is computed again and replaced, so nobody ever has to clear the folder.
+
+An npz file is a zip archive. Zip has a checksum for each array, but does not notice if a whole array is lost. So the
+archive's comment holds a checksum of the whole file.
 
 Writes are atomic: a file is written under another name and then renamed. So concurrent readers and writers see the old
 file or a new one. A failure to write is no error; the result is just not cached.
@@ -33,7 +34,7 @@ Arrays: TypeAlias = dict[str, NDArray[Any]]
 Announce: TypeAlias = Callable[[str], None]
 
 FORMAT: Final = 1
-"""Version of the file format. It must rise when the same names change their meaning."""
+"""Version of the file format. Increase it whenever a stored array keeps its name but changes its meaning."""
 
 SEAL_BYTES: Final = 8
 """Length of the checksum."""
@@ -43,7 +44,10 @@ MOST_BYTES: Final = 1 << 30
 
 
 def digest(*content: object) -> str:
-    """Digest, 32 hexadecimal digits, of arrays (type, shape, bytes), of bytes, and of other values' text."""
+    """Return a digest of 32 hexadecimal digits. Arrays enter with type, shape and bytes, other objects as text.
+
+    Values of the type ``bytes`` enter unchanged.
+    """
     found = hashlib.blake2b(digest_size=16)
     for value in content:
         if isinstance(value, np.ndarray):
@@ -61,7 +65,7 @@ def fetch(part: str, key: str, compute: Callable[[], Mapping[str, NDArray[Any]]]
         part: kind of the arrays: a short word, the first half of the file's name.
         key: `digest` of the input of the computation.
         compute: computes the arrays.
-        announce: receives a message if a file is damaged or cannot be written, which is never an error.
+        announce: receives a message if a file is damaged or cannot be written. Neither case raises an error.
     """
     file = None if (folder := _folder()) is None else folder / f"{part}-{key}.npz"
     found = None if file is None else _read(file, announce)
@@ -136,7 +140,7 @@ def _write(file: Path, arrays: Arrays) -> None:
 
 
 def _seal(content: bytes | memoryview) -> bytes:
-    """Return the checksum of an archive's other bytes, which becomes its comment."""
+    """Return the checksum of an archive without its comment. The checksum is then stored as the comment."""
     return f"{zlib.crc32(content):0{SEAL_BYTES}x}".encode()
 
 

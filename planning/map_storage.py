@@ -1,6 +1,7 @@
 """The interface through which a map is loaded and saved.
 
-The file formats build maps, so the map's class must not import them. The package registers them here instead.
+The modules for file formats import the map's class, so that class must not import them. Instead, ``planning`` registers
+those modules here.
 """
 
 from __future__ import annotations
@@ -26,4 +27,4 @@ class MapStorage(Protocol[Map]):
 
 
 provider: Callable[[], MapStorage[Any]]
-"""Returns the storage. ``planning/__init__.py`` sets it, so it is there before any map is."""
+"""A function that returns the storage. ``planning/__init__.py`` sets it, before any map can be created."""

@@ -1,4 +1,4 @@
-"""A cache of a method's results that lets its object be freed as soon as nobody needs it."""
+"""A cache of a method's results that does not keep the method's object alive."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ Result = TypeVar("Result")
 
 
 def cache_method(method: Callable[Arguments, Result], most: int | None) -> Callable[Arguments, Result]:
-    """Return a bound method with a cache of its ``most`` recently used results, or of all results for None.
+    """Return a bound method with a cache of its ``most`` recently used results. If ``most`` is None, all are kept.
 
-    Only the method's own object may keep the cached method.
+    Store the returned function only in the object that the method belongs to.
 
     ``lru_cache`` around a bound method makes a reference cycle, which only a full run of the garbage collector frees.
     The collector counts objects and not bytes, so the large tables of hundreds of map revisions would pile up.

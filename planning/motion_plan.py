@@ -1,16 +1,16 @@
 """The plan of a team's motion: for each member a path that is piecewise linear in time, and who waits for whom.
 
-A path has nominal times, which hold if all members drive at full speed and none is late. But robots are late. So a
-schedule is cut into *stages*, and robots advance by their own progress, under one rule:
+A path has nominal times, which hold if all members drive at full speed and none is late. But real robots are late. So
+a schedule is cut into *stages*. Each robot advances at its own pace, under one rule:
 
     no member begins stage n + 2 before all members have finished stage n.
 
 So at every instant all members are within two successive stages, whatever their speeds. If that is not strict enough, a
-planner inserts a stage in which no member moves. A certificate by progress shows that the motion is safe wherever each
-member is within two such stages; then no clock is needed. :mod:`planning.certificate.precedence` finds where the rule
-is stricter than necessary.
+planner inserts a stage in which no member moves. The certificate checks the motion for all positions that the members
+can have within two successive stages. So a certified motion is safe without a clock.
+:mod:`planning.certificate.precedence` finds where the rule is stricter than necessary.
 
-This module defines only values. Other modules create and judge them; it is the only code that the certificate shares
+This module defines only data types. Other modules create and check the schedules. The certificate shares no other code
 with the planners.
 """
 
@@ -114,9 +114,10 @@ class Schedule:
         radii_m: the radius of each member's disc, or one for all, metres. A member of radius 0 has no body: only its
             centre needs free space, and it obstructs no other member.
         speeds_m_s: greatest speed of each member, or one for all.
-        stages: (k, n + 1) int: for each member, the waypoints at which each of n ≥ 1 stages begins and the last one
-            ends: from 0 to the last waypoint, never falling. A stage that begins and ends at the same waypoint is a
-            stop. None: the schedule follows a clock instead of stages.
+        stages: (k, n + 1) int, for n ≥ 1 stages. A member's row lists the waypoint at which each stage begins, and
+            then the waypoint at which the last stage ends. It runs from 0 to the last waypoint, and never decreases.
+            A stage that begins and ends at the same waypoint is a stop. If ``stages`` is None, the schedule follows
+            a clock.
         unscheduled: members that move along their paths freely: they wait for nobody, and nobody waits for them.
 
     Raises:

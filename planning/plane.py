@@ -1,8 +1,8 @@
 """The plane in which the layers of a building lie side by side, so that a position needs no third coordinate.
 
 A *layer* is a storey or a flight of stairs. Layer k is drawn in the building's frame, and then moved along x by k times
-:data:`PITCH_M`. So a step from one layer to another is a *jump* by a multiple of the pitch, which has no length. A
-single floor is layer 0, and is not moved.
+:data:`PITCH_M`. So a step from one layer to another is a *jump* by a multiple of that distance. A jump adds nothing to
+the length of a path. A single floor is layer 0, and is not moved.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ PITCH_M: Final = 1009.0
 """Distance between two layers. It is not a round number, so no straight path on a long floor looks like a jump."""
 
 APART_M: Final = 0.5 * PITCH_M
-"""In a building, two positions are in different layers if their x differ by more."""
+"""In a building, two positions are in different layers if their x coordinates differ by more than this."""
 
 JUMP_M: Final = 1e-6
 """Tolerance within which the two ends of a jump count as the same point."""
@@ -28,7 +28,7 @@ _ALONG_X: Final = np.array([PITCH_M, 0.0])
 
 
 def shift_m(from_x: float, to_x: float) -> float:
-    """Return the shift, in metres, that brings the first x into the layer of the second."""
+    """Return the shift along x, in metres, that brings ``from_x`` into the layer of ``to_x``."""
     return PITCH_M * math.floor((to_x - from_x) / PITCH_M + 0.5)
 
 
@@ -45,7 +45,7 @@ def all_beside(points: ArrayLike, others: ArrayLike) -> Floats:
 
 
 def into_layer_of(capsules: Floats, x_m: float) -> Floats:
-    """Capsules (n, 5) moved into the layer that has this x, metres."""
+    """Return capsules (n, 5) moved into the layer that contains the x coordinate ``x_m``; metres."""
     shifts_m = PITCH_M * np.floor((x_m - capsules[:, :1]) / PITCH_M + 0.5)
     return capsules + shifts_m * (1.0, 0.0, 1.0, 0.0, 0.0) if shifts_m.any() else capsules
 
@@ -56,7 +56,10 @@ def step_m(start: tuple[float, float], end: tuple[float, float]) -> float:
 
 
 def between(start: ArrayLike, end: ArrayLike, share: ArrayLike) -> Floats:
-    """Return positions (..., 2) at shares (...) of short steps. A step that changes the layer does so half way."""
+    """Interpolate along short steps: return the positions (..., 2) at the fractions ``share`` (...) of the steps.
+
+    If a step leads into another layer, the layer changes half way.
+    """
     first = np.asarray(start, dtype=np.float64)
     last = np.asarray(end, dtype=np.float64)
     shares = np.asarray(share, dtype=np.float64)[..., None]
@@ -84,7 +87,7 @@ def find_jumps(path: ArrayLike) -> list[int]:
 
 
 def split_at_layers(track: ArrayLike) -> list[Floats]:
-    """The pieces (k, 2) of a path or of a track of short steps (m, 2), metres, that each lie in one layer."""
+    """Split a path, or a track of short steps, (m, 2), metres, into pieces (k, 2) that each lie in one layer."""
     points = np.asarray(track, dtype=np.float64).reshape(-1, 2)
     steps = np.diff(points, axis=0)
     layers = np.round(steps[:, 0] / PITCH_M)

@@ -1,9 +1,10 @@
 """Distances, directions and storeys of positions, for all code outside ``planning``.
 
 A position is a pair of floats. On a single floor, that is (x, y) in the map frame, and plain geometry applies.
-In a building, the pair also says on which *level* the position is: on which storey, or on which flight between two.
-Its difference from a position on another level then means nothing, and it is not for people to read. :class:`Space`
-hides that, so that the same code serves both. :mod:`planning.plane` says how the level is kept in the pair.
+In a building, the pair also encodes the *level* of the position: a storey, or a flight between two storeys.
+Subtracting two pairs from different levels then gives nothing useful, and a pair should not be shown to people.
+:class:`Space` hides this encoding, so that the same code serves single floors and buildings. :mod:`planning.plane`
+describes the encoding.
 """
 
 # ruff: noqa: ARG002 - on a single floor, many methods do not need their positions
@@ -37,7 +38,7 @@ class Location:
     elevation_m: float = 0.0
     """The elevation of the floor or the step."""
     storey: str = ""
-    """The name of the storey. On stairs, it is the storey at the nearer end. It is empty on a single floor."""
+    """The name of the storey; empty on a single floor. On stairs, this is the storey at the nearer end."""
     stairs: str = ""
     """The name of the flight or the ramp, such as ``stairs from ground to first``; empty on a storey."""
 
@@ -90,17 +91,17 @@ class Space:
         return capsules
 
     def mirror(self, positions: Floats, observer: Position) -> Floats:
-        """Return positions (..., 2), with those just beyond an end of the observer's level projected onto it."""
+        """Return positions (..., 2). Those just beyond an end of the observer's level are moved onto that level."""
         return positions
 
     def as_seen_from(self, anchor: Position, positions: Floats) -> Floats:
-        """Positions (n, 2) on the level of an anchor, each in its direction and at its :meth:`distance_m`."""
+        """Move positions (n, 2) onto an anchor's level, keeping their direction and :meth:`distance_m` from it."""
         return positions
 
     # Tracks and clouds of positions
 
     def between(self, starts: ArrayLike, ends: ArrayLike, shares: ArrayLike) -> Floats:
-        """The positions at some shares (...) of short steps. A step that changes the level does so half way."""
+        """Return the positions at the fractions ``shares`` (...) of short steps. The level changes half way."""
         first = np.asarray(starts, dtype=np.float64)
         last = np.asarray(ends, dtype=np.float64)
         return np.asarray(first + np.asarray(shares, dtype=np.float64)[..., None] * (last - first))
@@ -129,13 +130,13 @@ class Space:
         return []
 
     def split(self, track: ArrayLike) -> list[Floats]:
-        """The pieces (k, 2) of a path, or of a track of short steps (m, 2), that each stay on one level."""
+        """Split a path, or a track of short steps, (m, 2), into pieces (k, 2) that each stay on one level."""
         return [np.asarray(track, dtype=np.float64).reshape(-1, 2)]
 
     # Levels and their names
 
     def missing_layer(self, position: Position) -> int | None:
-        """The number of the layer that a message has given a position, if the building has no such layer."""
+        """Return the layer number of a position from a message if the building lacks that layer; otherwise None."""
         return None
 
     def share_level(self, one: Position, other: Position) -> bool:

@@ -1,8 +1,9 @@
 """Unfolds the layers of a building around one position. Only this module turns layers into true distances again.
 
-Layers lie side by side in the plane (:mod:`planning.plane`), so a distance between two of them means nothing. Points
-within a short walk of a position, over any gates, are moved into that position's layer. Points that lie above or below
-it, but are far on foot, are left out. The guard's scene and the book of reserved areas both rely on this.
+Layers lie side by side in the plane (:mod:`planning.plane`), so a distance between two layers means nothing. This
+module takes the points within a short walk of a position, also across gates, and moves them into that position's layer.
+Points that lie above or below the position, but are far away on foot, are left out. The guard's scene and the book of
+reserved areas both rely on this.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from planning.building import Building, Gate, Position
 from planning.plane import APART_M, PITCH_M, all_beside, into_layer_of
 
 ON_GATE_M: Final = 0.1
-"""The part of a region that lies beyond a gate may begin this far before it."""
+"""Tolerance at a gate: a point of the layer behind the gate may lie this far in front of the gate."""
 
 
 class Unfolding:
@@ -73,8 +74,8 @@ class Unfolding:
     def beyond(self, points: Floats, reach_m: float, *, is_straight: bool = False) -> Floats:
         """Return the points (n, 2) of other layers that are within a walk of ``reach_m``, moved into this layer.
 
-        With ``is_straight``, only points count to which a straight line leads over gates. That leaves out the floor
-        beside a flight.
+        With ``is_straight``, a point counts only if the straight line to it passes through the gates between the
+        layers. That leaves out the floor beside a flight.
         """
         if not self.gates_within(reach_m):
             return points[:0]
@@ -89,9 +90,10 @@ class Unfolding:
         return np.asarray(brought[layers == self.building.layers_of(others)])
 
     def soon_met(self, points: Floats, reach_m: float, stairs_pace: float) -> Floats:
-        """Return a person's positions (n, 2), moved into this layer if within a walk of ``reach_m``, else far away.
+        """Return a person's positions (n, 2), with those within a walk of ``reach_m`` moved into this layer.
 
-        On stairs, the reach is multiplied by ``stairs_pace``, because people are slower there.
+        All other positions are moved far away. On stairs, the reach is multiplied by ``stairs_pace``, because people
+        are slower there.
         """
         building = self.building
         layers = self.building.layers_of(points)
@@ -118,10 +120,10 @@ class Unfolding:
         return layers
 
     def met(self, ground: Floats, reach_m: float) -> Floats:
-        """Return a robot's ground, capsules (g, 5), moved into this layer if it is within a walk of ``reach_m``.
+        """Return a robot's reserved area, capsules (g, 5), moved into this layer if within a walk of ``reach_m``.
 
-        A robot holds all its ground in its own layer, also where that reaches beyond a gate. So either all of it is
-        brought into this layer, or none. Ground that cannot be met stays where it is, hundreds of metres away.
+        The whole area is stored in the layer of its robot, even a part that reaches beyond a gate. So the area is moved
+        as a whole, or not at all. An area that is out of reach stays in its own layer, hundreds of metres away.
         """
         ends = ground[:, :4].reshape(-1, 2)
         if not len(ground) or (self.building.layers_of(ends) == self.layer).all():
@@ -139,7 +141,7 @@ def _from_gate_m(building: Building, gate: Gate, layer: int, points: Floats) -> 
     straight_m: Floats = np.hypot(arms @ (u, v), np.maximum(np.abs(arms @ (-v, u)) - 0.5 * gate.width_m, 0.0))
     if (flight := building.flight_of(layer)) is None or len(flight.path) == 2:
         return straight_m
-    # The runs of a flight that turns lie side by side. Its inner edge is shorter by a width at each right angle.
+    # The runs of a turning flight lie side by side. At each right angle, the inner edge saves one flight width.
     along_m = np.abs(building.along_m(layer, points) - (0.0 if gate.storey == flight.foot else flight.length_m))
     return np.maximum(straight_m, along_m - max(len(flight.path) - 2, 2) * flight.width_m)
 

@@ -65,7 +65,7 @@ def measure_paths() -> None:
 
 
 def pass_walls() -> None:
-    """Count the walls on some links, and find which of them a radio carries."""
+    """Count the walls on some links, and find which of these links work by radio."""
     from planning.environment.walls_crossed import walls_crossed
     from planning.links.link_model import LinkModel
     from planning.links.nearest_links import find_nearest_links
@@ -468,7 +468,7 @@ PARTS: Final = {
     "storeys": (cross_layers,),
     # for a world whose radio is traced
     "rays": (trace_radio,),
-    # for the reference policies, and for what a policy of your own may ask of its site
+    # for the reference policies, and for the queries that a custom policy may make about its site
     "references": (propose_chains, hold_chains),
     # for the fast world, and for learned policies
     "training": (step_quickly,),
@@ -477,5 +477,5 @@ PARTS: Final = {
     # for studies and single functions only
     "others": (certify_by_the_clock, coordinate, find_intervals, read_grid),
 }
-"""The steps of each part. Steps have few kernels in common, because several processes run them side by side.
-The short ones come last, so that these processes end together."""
+"""The warm-up functions for each use of the package. Several processes run them in parallel, so the functions have few
+kernels in common. The short functions come last, so that the processes finish together."""

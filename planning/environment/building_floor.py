@@ -24,7 +24,7 @@ RIDE_M: Final = 20.0
 """A path counts a ride in a lift like a walk of this length."""
 
 LANDING_M: Final = 0.6
-"""Distance from a layer's first gate to the point that selects which connected part is the layer's floor."""
+"""Distance from a layer's first gate to a test point. The connected part at that point becomes the layer's floor."""
 
 
 HELD_BACK_M: Final = 0.3
@@ -32,7 +32,7 @@ HELD_BACK_M: Final = 0.3
 
 
 class BuildingRooms(tuple[Room, ...]):
-    """The named rooms of all storeys, with their building, so that the name of a position can include its storey."""
+    """The named rooms of all storeys. They refer to their building, so that a position's name can include a storey."""
 
     building: Building
 
@@ -40,15 +40,15 @@ class BuildingRooms(tuple[Room, ...]):
 class BuildingFloor(Environment):
     """Free space in several parts, one for each layer. Paths pass from one to another through :attr:`portals`.
 
-    :meth:`line_of_sight` is true only within one layer, where a body can also go straight. :meth:`sees` includes what
-    is seen along a flight. ``outer`` is the outer ring of the first layer, and ``holes`` has all other rings.
-    ``polygon`` is a MultiPolygon.
+    :meth:`line_of_sight` is true only within one layer, so a body can also move along such a line. :meth:`sees` also
+    includes lines of sight along a flight. ``outer`` is the outer ring of the first layer, and ``holes`` has all other
+    rings. ``polygon`` is a MultiPolygon.
 
     Args:
         layers: the map of each layer that has any free space, in the plane.
         building: says which storey or flight each layer is.
         name: the name of the building.
-        drawn: the map of each storey as its file has it, in the building's frame; none if this floor is derived.
+        drawn: the map of each storey as in its file, in the building's frame. Empty for a floor derived from another.
         assumptions: as in :class:`Environment`.
     """
 
@@ -113,9 +113,10 @@ class BuildingFloor(Environment):
         """Return another floor of the same building, with a function applied to each layer.
 
         Args:
-            make: takes the map of a layer and a position in the part of it that counts, or None if the largest part
-                counts. It returns the new map, or None if nothing is left.
-            containing: (2,) metres: that position for its own layer. The other layers get one at their first gate.
+            make: takes the map of a layer, and a position that selects the connected part to keep. If the position is
+                None, the largest part is kept. The function returns the new map, or None if nothing is left.
+            containing: (2,) metres: the position that is passed for the layer that contains it. Every other layer
+                gets a position at its first gate.
         """
         building = self.building
         made = []
@@ -134,12 +135,13 @@ class BuildingFloor(Environment):
     def inflate_layers(
         self, containing: Floats | None, shrink: Callable[[Environment, Floats | None], Environment]
     ) -> BuildingFloor:
-        """The same building with each layer inflated by a function that takes a map and a point (2,) of it.
+        """Return the same building with each layer inflated by ``shrink``, which takes a map and a point (2,) in it.
 
-        A layer that has no room at its stairs keeps its largest part, and one that has no room at all is left out.
+        A layer without free space at its stairs keeps its largest part. A layer without any free space is left out.
 
         Raises:
-            NothingLeft: there is no room at ``containing`` (2,), metres; without it, on the first storey.
+            NothingLeft: no free space is left at ``containing`` (2,), metres. If ``containing`` is None, this applies
+                to the first storey.
         """
         own = 0 if containing is None else self.building.layer_of((float(containing[0]), 0.0))
 
@@ -161,7 +163,7 @@ class BuildingFloor(Environment):
         return floor._with(margin_m=self.margin_m + radius_m)
 
     def without(self, areas: Sequence[shapely.Geometry], containing: ArrayLike | None = None) -> BuildingFloor:
-        """Return the building without some areas of the plane. Of a split layer, :meth:`remade` selects the part."""
+        """Return the building without some areas of the plane. If a layer splits, :meth:`remade` selects one part."""
         cut = shapely.union_all(areas)
 
         def make(layer: Environment, anchor: Position | None) -> Environment | None:
@@ -176,12 +178,15 @@ class BuildingFloor(Environment):
         return self.remade(make, containing)
 
     def without_lifts(self) -> BuildingFloor:
-        """Return the floor without the lift cabins, which is where climbing robots may be."""
+        """Return the floor for robots that climb stairs: the whole floor except the lift cabins."""
         cabins = [cabin for lift in self.building.lifts for cabin in self.building.cabins(lift)]
         return self.without(cabins) if cabins else self
 
     def without_flights(self, radius_m: float = 0.0) -> BuildingFloor:
-        """Return the floor for wheeled robots: storeys and ramps, ``radius_m`` + :data:`HELD_BACK_M` from steps."""
+        """Return the floor for wheeled robots: the storeys and the ramps.
+
+        The floor ends ``radius_m`` + :data:`HELD_BACK_M` before any steps.
+        """
         storeys = [layer for layer in self.layers if not self.building.has_steps[self.number_of(layer)]]
         steps = [
             gate.strip(gate.storey, -HELD_BACK_M - radius_m, OVERLAP_M + 0.01, 0.01 + radius_m)

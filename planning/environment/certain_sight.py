@@ -1,8 +1,8 @@
 """Lines of sight that hold although the positions of bodies are uncertain.
 
-Shrink free space by a margin, and take a segment in the rest. Move each of its ends by at most the margin. Then every
-point of the new segment is within the margin of the old segment, and so lies in free space. So a team whose bodies are
-within a margin of their positions plans lines of sight in the map with walls grown by the margin.
+Shrink free space by a margin, and take a segment in the space that remains. Move each end of the segment by at most the
+margin. Then every point of the new segment is within the margin of the old segment, and so lies in free space. A team
+whose position errors stay within a margin therefore plans its lines of sight in a map with walls grown by that margin.
 """
 
 from __future__ import annotations
@@ -40,8 +40,8 @@ def certain_sight(environment: Environment, margin_m: float, containing: ArrayLi
 def pulled_inside(environment: Environment, points: ArrayLike) -> Floats:
     """Return points (n, 2), metres, with each point outside free space replaced by the nearest free point.
 
-    A body that is nearer to a wall than the margin usually has a position of :func:`certain_sight` within the margin.
-    An observer that sees this position sees the body too. O(n) for points near free space.
+    A body may be nearer to a wall than the margin. Usually the map of :func:`certain_sight` still has a free point
+    within the margin of the body. An observer that sees this point sees the body too. O(n) for points near free space.
     """
     places = np.array(points, dtype=np.float64, order="C").reshape(-1, 2)
     _pull_inside(places, environment.triangles)
@@ -51,7 +51,10 @@ def pulled_inside(environment: Environment, points: ArrayLike) -> Floats:
 @borrowing
 @kernel
 def _pull_inside(places: Floats, triangles: Triangulation) -> None:
-    """Pull points into free space, in place. The searched square of cells grows until no wall beyond can be nearer."""
+    """Move points into free space, in place.
+
+    The search covers a square of grid cells, which grows until no wall outside it can be nearer.
+    """
     corners, links, cells, grid, _ = triangles
     columns = int(grid[3])
     rows = int(grid[4])

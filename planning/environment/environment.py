@@ -38,7 +38,7 @@ from planning.environment.wall_grid import sort_walls
 from planning.space import Space
 
 _SEAM_M = 1e-6
-"""See-through areas overlap the floor by this much, or rounding would leave a wall between them."""
+"""See-through areas overlap the floor by this much. Otherwise rounding would leave a wall between area and floor."""
 
 
 @dataclass(frozen=True, init=False, eq=False, repr=False)
@@ -60,7 +60,7 @@ class Environment:
         assumptions: what had to be assumed when the map file was read, as one readable line for each assumption.
         unwalled: the same free space together with unexplored space; None if no unexplored space borders on it.
         cut_off: free space in the map file that is not connected to this free space. It is not saved.
-        validate: False only for rings known to be simple and disjoint; they are still cleaned and oriented.
+        validate: pass False only for rings known to be simple and disjoint. They are still cleaned and oriented.
 
     Raises:
         InvalidEnvironment: a ring is invalid, touches or crosses itself or another, or a hole lies outside the outer
@@ -75,7 +75,8 @@ class Environment:
     source: str
     assumptions: tuple[str, ...]
     unwalled: Environment | None
-    """The map of everything but known walls. No body can be in unexplored space, but sight and ranges may pass it."""
+    """The free space together with unexplored space. Bodies cannot enter unexplored space, but lines of sight and range
+    measurements may pass through it."""
     cut_off: tuple[shapely.Polygon, ...]
     tolerance_m: float
     """Distance below which two things touch: 1e-9 of the map's diagonal, or more if the coordinates are coarser."""
@@ -88,7 +89,7 @@ class Environment:
     see_through: tuple[shapely.Polygon, ...]
     """The obstacles that stop wheels and feet but not sight, such as stairs, voids and glass. See :attr:`in_sight`."""
     walkable: Environment | None
-    """On a map for lines of sight, the part in which bodies can be. None if that is the whole map."""
+    """If this is a map for lines of sight, the part of it that bodies can enter. None if they can enter all of it."""
     building: Building | None = None
     """The building, if the map has storeys (:class:`planning.environment.building_floor.BuildingFloor`); else None."""
     drawn: tuple[Environment, ...] = ()
@@ -150,7 +151,7 @@ class Environment:
         return self._with(walkable=walkable)
 
     def describe_doubts(self) -> list[str]:
-        """Return a readable line for each of the first :attr:`doubts`; in a building, for those of each storey."""
+        """Return a readable line for each of the first few :attr:`doubts`. A building gets lines for each storey."""
         if self.building is None:
             return describe_doubts(self.doubts)
         storeys = zip(self.building.storeys, self.drawn, strict=False)  # a derived floor has no drawn storeys
@@ -164,7 +165,7 @@ class Environment:
 
     @property
     def in_sight(self) -> Environment:
-        """The map for lines of sight, in which see-through areas are free space. Without such areas, it is this map."""
+        """The map for lines of sight, in which see-through areas are free space. If there are none, this map itself."""
         return self._widened if self.see_through else self
 
     @cached_property
@@ -411,9 +412,10 @@ class Environment:
 
         Args:
             radius_m: metres, at least 0.
-            containing: (2,) metres: if several components remain, take the one that holds this point, else the nearest
-                one that the point sees. None: the largest.
-            pieces_per_quarter: straight pieces in a quarter circle around a reflex vertex; None: as suits the map.
+            containing: (2,) metres: selects one of several remaining components. The component that contains this
+                point is taken, or else the nearest component that the point sees. If None, the largest is taken.
+            pieces_per_quarter: number of straight pieces in a quarter circle around a reflex vertex. If None, the
+                number is chosen to suit the map.
             lanes: polygons that stay free space even where they are near walls (:mod:`planning.world.door_lanes`).
 
         Raises:
@@ -445,8 +447,8 @@ class Environment:
 
         Args:
             path: the file.
-            containing: (2,) metres: if the free space has several components, take the one that holds this point; the
-                largest if none does, or without a point.
+            containing: (2,) metres: if the free space has several components, the one that contains this point is
+                taken. If no component contains the point, or no point is given, the largest is taken.
 
         Raises:
             UnreadableMap: the file is absent or is not a map.

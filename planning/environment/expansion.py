@@ -1,11 +1,13 @@
 """Finds everything that is visible from a point, by triangular expansion.
 
-From the triangle of the point, sight widens through each half-edge into the next triangle. The far corner there divides
-the cone of sight into two narrower ones, until walls stop them. So only visible triangles are visited.
+The expansion starts in the triangle that contains the point. A cone of sight passes through each half-edge into the
+next triangle. The far corner of that triangle divides the cone into two narrower cones. This repeats until walls stop
+all cones. So only visible triangles are visited.
 
 F. Bungiu et al., Efficient computation of visibility polygons, 2014, arXiv:1403.3905.
 
-A point within a few tolerances of a side of a triangle is on that side, and looks out of the triangles on both sides.
+A point within a few tolerances of a triangle's side counts as lying on that side. The expansion then starts from both
+triangles that share the side.
 """
 
 from __future__ import annotations
@@ -65,7 +67,7 @@ def is_on_side(t: int, px: float, py: float, triangles: Triangulation) -> bool:
 def find_doors(t: int, px: float, py: float, triangles: Triangulation) -> Ints:
     """Return the half-edges around a point, metres, in triangle t, through which the point looks into the map.
 
-    The result is (d,) int, counter-clockwise. An entry -1 - h stands for a wall h that the point is on.
+    The result is (d,) int, counter-clockwise. If the point lies on the wall h, the entry for that wall is -1 - h.
     """
     corners = triangles[0]
     links = triangles[1]
@@ -168,7 +170,8 @@ def look_through(px: float, py: float, doors: Ints, triangles: Triangulation) ->
     corners = triangles[0]
     links = triangles[1]
 
-    # One entry for each vertex in sight, and so for each wall. Allocating less than 1 kB takes half the time.
+    # The arrays hold one entry for each visible vertex or wall. They start below 1 kB, which is allocated twice as
+    # fast.
     seen = np.empty(28, np.int64)
     walls = np.empty(28, np.int64)
     cones = np.empty((28, 4))
@@ -183,7 +186,7 @@ def look_through(px: float, py: float, doors: Ints, triangles: Triangulation) ->
     ly = 0.0
 
     while True:
-        while n < len(seen):  # no array is replaced in here, or it would take half as long again
+        while n < len(seen):  # replacing an array inside this loop would make it 50 % slower
             if edge < 0:
                 if passed == len(doors):
                     return seen[:n], walls[:m], cones[:m]

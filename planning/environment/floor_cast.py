@@ -1,4 +1,4 @@
-"""Where the rays of a simulated scanner meet the steps of a flight, or the floor at its foot."""
+"""Finds where the rays of a simulated scanner hit the steps of a flight, or the floor at the foot of the flight."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 """Draws a floor, or one storey of a building, on matplotlib's axes.
 
-matplotlib is imported only when something is drawn. The floor lies below all that a caller adds in matplotlib's
-default order, images included. Walls and the names of rooms lie above that.
+matplotlib is imported only when something is drawn. With matplotlib's default z-order, everything that a caller adds,
+even an image, appears above the floor. Walls and the names of rooms appear above the caller's additions.
 """
 
 from __future__ import annotations
@@ -150,7 +150,7 @@ def paint_floor(axes: Axes, floor: Environment, space: Space, inches_per_m: floa
 
 
 def _find_unexplored(free: shapely.Geometry, unwalled: shapely.Geometry) -> list[shapely.Polygon]:
-    """Unexplored space beside the floor, without the strips along walls that the outline of the floor leaves out."""
+    """Return the unexplored space beside the floor. Thin strips between the floor and the walls are left out."""
     rest = shapely.difference(unwalled, free)
     core = shapely.buffer(rest, -_STRIP_M, join_style="mitre")
     parts = shapely.get_parts(shapely.intersection(shapely.buffer(core, 2 * _STRIP_M, join_style="mitre"), rest))
@@ -158,7 +158,7 @@ def _find_unexplored(free: shapely.Geometry, unwalled: shapely.Geometry) -> list
 
 
 def paint_joints(axes: Axes, building: Building, storey: int) -> None:
-    """Paint the lifts of a storey, and its flights, each with an arrow at the end at which a person steps onto it."""
+    """Paint the lifts and the flights of a storey. An arrow marks where a person steps onto each flight."""
     for lift in building.lifts:
         if storey in lift.storeys:
             paint_shape(axes, shapely.Polygon(lift.outline), facecolor=(LIFT, 0.5))

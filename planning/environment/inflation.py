@@ -1,11 +1,13 @@
 """Grows walls by the radius of a robot; the remaining free space is where its centre can be (thesis §4.2.1).
 
 Every wall grows by the radius. Around a reflex vertex it grows by a *circumscribed* arc of straight pieces, each
-tangent to the circle. So no remaining point is nearer to a wall than the radius. No point is lost that is farther than
-radius / cos(π/32), which is 0.5 % more: one millimetre for a robot of 0.2 m. A quarter circle has 8 pieces. Fewer would
-make geodesics longer (4: 1.3 % of the arc, 8: 0.3 %). More would add reflex vertices, and the cost of the visibility
-graph grows with their square. Convex corners stay sharp. Maps with more than a thousand reflex vertices get fewer
-pieces: a robot then keeps up to 1.4 radii away from a corner.
+tangent to the circle. So no remaining point is nearer to a wall than the radius. Every point remains whose distance
+from the walls exceeds radius / cos(π/32). That is 0.5 % more than the radius: one millimetre for a robot of 0.2 m.
+
+A quarter circle has 8 pieces. Fewer would make geodesics longer: 4 pieces add 1.3 % to the arc, and 8 add 0.3 %. More
+would add reflex vertices, and the cost of the visibility graph grows with the square of their number. Convex corners
+stay sharp. Maps with more than a thousand reflex vertices get fewer pieces: a robot then keeps up to 1.4 radii away
+from a corner.
 """
 
 from __future__ import annotations
@@ -26,14 +28,14 @@ PIECES_PER_QUARTER = 8
 """Straight pieces in a quarter circle around a reflex vertex."""
 
 _ROUND_UP_TO = 1000
-"""Greatest number of reflex vertices with which a map gets all pieces of a quarter circle."""
+"""A map with at most this many reflex vertices gets the full number of pieces per quarter circle."""
 
 _MOST_CORNERS = 4000
 """Approximate number of corners in all, on a map with more than `_ROUND_UP_TO` reflex vertices."""
 
 _MARGINS = (2.0, 16.0, 128.0, 1024.0, 8192.0)
-"""Margins, in tolerances, that are added to the radius in turn until the result has no pinches. The first margin covers
-all rounding."""
+"""Margins, in tolerances, that are added to the radius in turn until the rings no longer touch in single points. The
+first margin covers all rounding errors."""
 
 
 class NothingLeft(ValueError):
@@ -68,13 +70,14 @@ def inflated_outlines(
 ) -> Iterator[tuple[ArrayLike, list[ArrayLike]]]:
     """The outer ring and the holes of one component of the free space that is at least ``radius_m`` from every wall.
 
-    Grown walls may meet in a single point, and then the rings are not simple. So each further item has a larger radius,
-    by up to a few millionths of the map's size. The arguments are those of ``Environment.inflated``.
+    Grown walls may meet in a single point, and then the rings are not simple. So the function yields several attempts.
+    Each has a larger radius than the last, by up to a few millionths of the map's size. The arguments are those of
+    ``Environment.inflated``.
 
     Raises:
         NothingLeft: a disc of this radius fits nowhere, or nowhere in sight of the point.
 
-    Complexity: for each item, one overlay of w convex pieces, O(w log w) when few of them overlap.
+    Complexity: for each attempt, one overlay of w convex pieces, O(w log w) when few of them overlap.
     """
     for margin in _MARGINS:
         grown = shapely.union_all(_grow_walls(environment, radius_m + margin * environment.tolerance_m, per_quarter))
@@ -89,8 +92,8 @@ def inflated_outlines(
 def _grow_walls(environment: _Walled, radius: float, per_quarter: int) -> NDArray[np.object_]:
     """A convex piece for each wall: the strip at its left, and the arcs around its reflex ends.
 
-    Neighbours share whole arcs, and strips reach behind their walls, so that rounding leaves no slivers between them.
-    The strips' parts behind walls are nearer to a wall than the radius anyway.
+    Neighbouring pieces share whole arcs, and each strip reaches behind its wall, so that rounding leaves no slivers
+    between the pieces. This removes no extra space: the part behind a wall is within the radius of that wall.
     """
     walls = environment.walls
     along = walls[:, 1] - walls[:, 0]
@@ -149,5 +152,5 @@ def _choose_component(
 
 
 def _is_sliver(part: shapely.Polygon, environment: _Walled) -> bool:
-    """Whether rounding alone explains the width of a part."""
+    """Whether a part is so thin that it may be only a rounding error."""
     return bool(part.area <= environment.tolerance_m * part.length)

@@ -5,15 +5,15 @@ before it meets a wall. A segment that comes within the map's tolerance of a ver
 walls near it.
 
 Symbols: the segment runs from p to q, a wall from a to b with free space on its left. d is the signed distance of a
-wall's end from the line pq, e that of a segment's end from the line ab. Everything nearer than the tolerance
-(`Environment.tolerance_m`) counts as touching.
+wall's end from the line pq. e is the signed distance of a segment's end from the line ab. Everything nearer than the
+tolerance (`Environment.tolerance_m`) counts as touching.
 
 A wall blocks the segment if a and b lie clearly on different sides of pq, and p and q clearly on different sides of ab.
-A segment that touches something is cut into pieces at its touches. No piece changes sides, so the middle of each
-decides for the whole piece. The answer is exact for a segment that keeps clear of all walls or crosses one clearly. A
-segment that enters a wall by less than twice the tolerance counts as grazing.
+A segment that touches walls is cut into pieces at the points of contact. Each piece is either wholly free or wholly
+inside a wall, so only its middle is tested. The answer is exact for a segment that keeps clear of all walls or crosses
+one clearly. A segment that enters a wall by less than twice the tolerance counts as grazing.
 
-Thesis §3.1 (the function L(x, y)) and §4.2.1, with the degenerate cases that it leaves open.
+This is the function L(x, y) of thesis §3.1 and §4.2.1. It also settles the degenerate cases that the thesis omits.
 """
 
 from __future__ import annotations
@@ -40,8 +40,8 @@ _AT_CORNERS: Final = -2
 def _leave(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangulation) -> int:
     """Return the half-edge through which the segment leaves triangle t, which contains p, or `_NEAR`.
 
-    Returns `_AT_CORNERS` if the segment ends at a corner of the triangle. If p is itself a corner, the half-edge
-    belongs to the triangle at that corner into which the segment leads.
+    Returns `_AT_CORNERS` if the segment ends at a corner of the triangle. If p is itself a corner, several triangles
+    meet at p. The half-edge then belongs to the triangle that the segment enters.
     """
     corners, _, cells, grid, tolerance = triangles
     vx = qx - px
@@ -137,7 +137,7 @@ def _touch(
     """Return whether a segment clearly misses a wall (`_SEEN`), is clearly blocked (`_HIDDEN`), or touches (`_NEAR`).
 
     For a touch, the other three values say where to cut the segment, as shares of its length: beside either end of the
-    wall, and where the two cross. A cut that does not apply is NaN.
+    wall, and where the segment crosses the wall. A cut that does not apply is NaN.
     """
     end = wall + 1 if wall % 3 < 2 else wall - 2
     ax = corners[wall, 0]
@@ -257,7 +257,7 @@ def points_see(px: float, py: float, qx: float, qy: float, triangles: Triangulat
 
     O(s) for the s triangles that the segment passes.
     """
-    # This does not call `sees_from`, because one more call that passes the map on takes a quarter of the time.
+    # This does not call `sees_from`, because passing the map through one more call would cost a quarter of the time.
     t = find_triangle(px, py, triangles[0], triangles[2], triangles[3])
     found = _walk(t, px, py, qx, qy, triangles) if t >= 0 else _NEAR
     return found == _SEEN or (found == _NEAR and _grazes(px, py, qx, qy, triangles))

@@ -16,11 +16,12 @@ from shapely.geometry.base import BaseGeometry
 from planning.arrays import Floats
 
 LONGEST_NAME: Final = 48
-"""Greatest number of characters in a room's name. An alarm must have room for a name beside its own text."""
+"""Greatest number of characters in a room's name. The name must fit into an alarm, beside the alarm's own text."""
 MOST_ROOMS: Final = 2000
 
 _DOORWAY_M: Final = 0.15
-"""A position within this distance of a room counts as in it. No body's centre gets this near from behind a wall."""
+"""A position within this distance of a room counts as inside the room. The centre of a body on the other side of a wall
+is always farther away."""
 _JOINERS: Final = "\u200c\u200d"
 """The invisible characters that Persian and Indic words need."""
 
@@ -78,10 +79,10 @@ class Room:
         return max(parts, key=lambda part: part.area, default=shapely.Polygon())
 
     def middle(self, floor: BaseGeometry) -> tuple[float, float, float] | None:
-        """The room's most open position on a floor, and its clearance: (x, y, radius), metres, map frame.
+        """The room's position with the most clearance, and that clearance: (x, y, radius), metres, map frame.
 
-        Of positions that are nearly as open, as along a corridor, the one nearest to the centroid is taken. None if no
-        floor lies in the room.
+        Several positions may have nearly the same clearance, as along a corridor. Then the position nearest to the
+        centroid is taken. Returns None if no floor lies in the room.
         """
         free = self.floor_in(floor)
         if free.is_empty:
@@ -95,7 +96,10 @@ class Room:
 
 
 def room_at(rooms: Sequence[Room], position: Sequence[float]) -> Room | None:
-    """The smallest room that holds a position (x, y), metres, map frame; None if no room does. O(corners of all)."""
+    """The smallest room that contains a position (x, y), metres, map frame; None if no room does.
+
+    O(n) for n corners of all rooms together.
+    """
     if not rooms:
         return None
     distances_m = shapely.distance([room.polygon for room in rooms], shapely.Point(position[0], position[1]))

@@ -1,7 +1,8 @@
 """Finds the part of a floor that a disc cannot reach, and the doors that stop it.
 
-The disc sweeps the floor around the space of its centre. Where the swept floor ends in the open, it ends in an arc from
-wall to wall: there the disc is stuck, and the door is the narrowest gap between these two walls nearby.
+The *swept floor* is the area that the disc covers while its centre visits every position that it can reach. Where the
+swept floor does not end at a wall, it ends in an arc between two walls. The disc is stuck at that arc. The door is the
+narrowest gap between these two walls near the arc.
 """
 
 from __future__ import annotations
@@ -16,7 +17,7 @@ LEAST_M2: Final = 1.0
 """Least area of unreached floor that counts. A smaller piece is a corner or a niche, and counts as reached."""
 
 OVERLAP_M: Final = 0.005
-"""The disc sweeps this much farther, so that the swept floor meets the walls despite rounding and polygonal arcs."""
+"""Length added to the disc's radius, so that the swept floor meets the walls despite rounding and polygonal arcs."""
 
 
 class NarrowDoor(NamedTuple):
@@ -51,7 +52,8 @@ def find_reach(
         floor: the map as drawn.
         space: where the centre of the disc can go.
         radius_m: the radius of the disc.
-        least_radius_m: floor on which no disc of this radius fits counts as reached, such as a gap behind a cupboard.
+        least_radius_m: a part of the floor counts as reached if it is too narrow for a disc of this radius. An example
+            is the gap behind a cupboard.
         towards: if given, only the doors on the way to this position are listed; metres, map frame.
 
     Complexity: two overlays of the map.
@@ -77,7 +79,7 @@ def find_reach(
 
 
 def _narrowest(floor: Environment, chord: shapely.LineString, radius_m: float) -> shapely.LineString:
-    """The shortest line between the walls at the two ends of a chord, within the disc's radius of it."""
+    """The shortest line between the walls at the two ends of a chord. Only walls within ``radius_m`` of it count."""
     walls = shapely.get_parts(shapely.line_merge(floor.polygon.boundary.intersection(chord.buffer(radius_m))))
     one, other = (int(shapely.distance(walls, shapely.Point(end)).argmin()) for end in chord.coords)
     gap: shapely.LineString = chord if one == other else shapely.shortest_line(walls[one], walls[other])

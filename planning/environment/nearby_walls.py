@@ -21,8 +21,8 @@ def find_walls_near(points: Floats, triangles: Triangulation) -> Ints:
     Returns:
         (n,) int: the walls as half-edges, free space on their left; each once.
 
-    Complexity: O(k² c + m) for c columns of the map's grid that the hull passes and m triangles near it, and a bit for
-    each triangle of the map.
+    Complexity: O(k² c + m), where the hull spans c columns of the map's grid and m triangles are near the hull. There
+    is also a small cost for each triangle of the map.
     """
     corners, links, cells, grid, _ = triangles
     side = 1.0 / grid[2]
@@ -62,7 +62,10 @@ def find_walls_near(points: Floats, triangles: Triangulation) -> Ints:
 @borrowing
 @callee
 def _find_heights(points: Floats, start: float, stop: float) -> tuple[float, float]:
-    """Return the least and the greatest y of the convex hull of points (k, 2) between two x that the hull reaches."""
+    """Return the least and the greatest y of the convex hull of points (k, 2), for x from ``start`` to ``stop``.
+
+    The hull must reach into that range of x.
+    """
     low = np.inf
     high = -np.inf
     for i in range(len(points)):

@@ -12,7 +12,7 @@ from planning.environment.triangulation import Triangulation, point_is_free
 from planning.kernel import kernel
 
 _SIDES = 16
-"""Number of sides of the polygon around the region, besides the two that run from the point past the region."""
+"""Number of sides of the polygon around the region. Two further sides run from the point past the region."""
 
 
 @kernel
@@ -28,7 +28,7 @@ def is_view_open(x: float, y: float, corners: Floats, reach: float, triangles: T
         reach: metres, more than the tolerance of the map.
         triangles: the map.
 
-    Complexity: O(n + w) for w walls in the box around point and region, and a bit for each triangle of the map.
+    Complexity: O(n + w) for w walls in the box around point and region, plus a small cost per triangle of the map.
     """
     if not point_is_free(x, y, triangles):
         return False

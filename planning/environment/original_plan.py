@@ -10,7 +10,7 @@ from pathlib import Path
 class OriginalPlan:
     """A picture of a plan, and where it lies. :mod:`planning.map_files.pictures.underlay` opens it.
 
-    The map frame has the axes of the picture, also if the building is drawn askew in it.
+    The axes of the map frame are those of the picture, even if the building is drawn at an angle to them.
     """
 
     file: Path

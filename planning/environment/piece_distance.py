@@ -30,10 +30,11 @@ def distances_to_view(
 
     Args:
         environment: the walls.
-        place: the point (x, y); with an error, it may lie in a wall.
+        place: the point (x, y). If ``error_m`` is above 0, the point may lie in a wall.
         error_m: the error of the point, at least 0. With 0 the distances are exact.
         pieces: m polygons.
-        enough_m: if some piece is in sight, other distances up to this one may come out as any value up to it.
+        enough_m: saves time once some piece is in sight. Any other distance of at most ``enough_m`` may then be
+            returned as any value of at most ``enough_m``.
 
     Returns:
         (m,) float, metres; inf if nothing is seen.
@@ -49,7 +50,10 @@ def distances_to_view(
 @borrowing
 @kernel
 def shortest_line(corners: Floats, starts: Ints, ring: Floats) -> tuple[float, float, float, float]:
-    """Ends of a shortest line from some pieces to a polygon (k, 2); one point twice where they overlap. O(n k)."""
+    """Return both ends of a shortest line from some pieces to a polygon (k, 2). O(n k).
+
+    If a piece overlaps the polygon, both ends are the same point.
+    """
     best = (np.inf, 0.0, 0.0, 0.0, 0.0)
     for i in range(len(starts) - 1):
         found = _closest(corners[starts[i] : starts[i + 1]], ring)
@@ -86,7 +90,7 @@ def _to_view(eyes: Floats, corners: Floats, starts: Ints, enough: float, triangl
 @borrowing
 @callee
 def _closest(one: Floats, other: Floats) -> tuple[float, float, float, float, float]:
-    """The squared distance between two polygons, and the point of each at which it is taken."""
+    """Return the squared distance between two polygons, and the closest point of each polygon."""
     if _holds(other, one[0, 0], one[0, 1]):
         return 0.0, one[0, 0], one[0, 1], one[0, 0], one[0, 1]
     if _holds(one, other[0, 0], other[0, 1]):

@@ -1,9 +1,9 @@
 """Finds which of many fixed positions a point may see, by one expansion instead of a line of sight to each.
 
-The positions, called *places* here, are sorted by the triangles that contain them. From the point, sight widens from
-triangle to triangle as in `planning.environment.expansion`, but a little too far at every corner. The reason is that a
-line of sight may graze walls, and then passes a corner on its wrong side by up to three tolerances. So no visible place
-is left out, and `planning.environment.line_of_sight` has to test only a few others.
+The positions, called *places* here, are sorted by the triangles that contain them. Cones of sight spread from the point
+as in `planning.environment.expansion`, but each cone is made slightly too wide at every corner. The reason is that a
+line of sight may graze a wall, and so may cut a corner by up to three tolerances. The result includes every visible
+place and only a few hidden ones, which `planning.environment.line_of_sight` then rules out.
 """
 
 from __future__ import annotations
@@ -20,11 +20,11 @@ from planning.environment.triangulation import Triangulation, find_cell, find_tr
 from planning.kernel import callee, kernel
 
 SortedPlaces: TypeAlias = tuple[int, Ints, Ints]
-"""The number of places; the index at which each triangle's list starts, and the end of the last list; the lists of the
-places in or near each triangle."""
+"""A tuple of three parts. The first is the number of places. The third joins one list for each triangle, with the
+places in or near that triangle. The second has the index at which each list starts, and the end of the last list."""
 
 _PAST_CORNER_TOLERANCES: Final = 4.0
-"""Distance, in tolerances, by which sight passes corners on their wrong side."""
+"""Distance, in tolerances, by which a cone of sight is widened at a corner."""
 
 _IN_TRIANGLE_TOLERANCES: Final = 16.0
 """Distance, in tolerances, within which a point counts as in a triangle. It must not exceed the margin with which the
@@ -164,7 +164,7 @@ def may_see(px: float, py: float, places: SortedPlaces, triangles: Triangulation
             edges = grow(edges)
             views = grow_views(views)
 
-        # The corner is beyond both bounds only if it is behind the point, which then looks along a thin triangle.
+        # The corner is outside the cone on both sides only if it is behind the point. That happens in thin triangles.
         doubtful = beyond_left > aside and beyond_right > aside
         share = aside / math.hypot(cx, cy)
         if doubtful or beyond_right <= aside:

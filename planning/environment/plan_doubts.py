@@ -62,11 +62,11 @@ class PlanDoubt:
     """A question about an area of a map, such as "wall or not?".
 
     Attributes:
-        kind: what the reader saw there.
-        shape: the area that the answer turns into wall or into floor; metres, map frame. For a room without a door,
-            it is the likeliest position of that door.
+        kind: what the map reader found in the area.
+        shape: the area that becomes wall or floor, depending on the answer; metres, map frame. For a room without a
+            door, this is the area where a door is most likely.
         size: the size of the doubtful object: metres for the kinds ``line`` and ``obstacle``, else square metres.
-        detail: the name or the reason that the sentence of some kinds includes.
+        detail: a name or a reason, which some kinds of doubt insert into their sentence.
     """
 
     kind: DoubtKind
@@ -76,7 +76,7 @@ class PlanDoubt:
 
     @property
     def is_floor(self) -> bool:
-        """Whether the reader has taken the area for floor."""
+        """Whether the map reader has treated the area as floor."""
         return self.kind in ("line", "stairs", "shade", "swing", "thin", "unsupported", "element", "storey")
 
     @property

@@ -11,8 +11,8 @@ from planning.kernel import borrowing, kernel
 def rings_hold(x: float, y: float, walls: Floats, tolerance: float) -> bool:
     """Whether a point lies in the closed space that walls (w, 2, 2) bound, metres, or within the tolerance of them.
 
-    O(w): counts crossings of the ray to the right, and measures the distance from each wall, as rounding could put a
-    point on a wall to either side.
+    O(w). Counts the walls that a ray to the right crosses. Also measures the distance from each wall, because a point
+    that lies on a wall could be rounded to either side.
     """
     inside = False
     squared = tolerance * tolerance

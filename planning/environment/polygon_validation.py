@@ -28,7 +28,7 @@ class InvalidEnvironment(ValueError):
 
 
 class RingsMeet(InvalidEnvironment):
-    """Rings that touch or cross each other, or holes in holes: together they may still bound a free space."""
+    """Rings touch or cross each other, or a hole lies in a hole. Merged, the rings may still bound a free space."""
 
 
 def name_ring(index: int) -> str:
@@ -82,7 +82,7 @@ def read_ring(points: ArrayLike, index: int) -> Floats:
 def find_tolerance(outer: Floats) -> float:
     """Length in metres below which two things touch, on the map with this outer ring (n, 2).
 
-    It is a share of the diagonal, but never finer than the coordinates themselves resolve far from the origin.
+    The length is a share of the map's diagonal. Far from the origin, it is raised to the precision of the coordinates.
     """
     size = math.hypot(*np.ptp(outer, axis=0))
     return max(RELATIVE_TOLERANCE * size, 16.0 * float(np.spacing(np.abs(outer).max())))
@@ -91,8 +91,8 @@ def find_tolerance(outer: Floats) -> float:
 def clean_ring(ring: Floats, tolerance: float) -> Floats:
     """The ring (n, 2) without points that repeat their predecessor or lie on the straight line between neighbours.
 
-    Both within ``tolerance`` metres. A closing point that repeats the first is removed too. The tip of a spike stays,
-    as it does not lie *between* its neighbours. Empty if fewer than 3 points remain. O(n).
+    Both tests allow ``tolerance`` metres. A closing point that repeats the first is removed too. The tip of a spike
+    stays, as it does not lie *between* its neighbours. The result is empty if fewer than 3 points remain. O(n).
     """
     from planning.environment.ring_conflicts import find_corners
 
@@ -123,9 +123,10 @@ def check_rings(walls: Floats, ring_starts: Ints, tolerance: float) -> None:
 
     Raises:
         InvalidEnvironment: a ring touches or crosses itself or another, or a hole lies outside or in another hole.
-            `RingsMeet`, if each ring may be right by itself.
+            The subclass `RingsMeet` is raised if each ring may be valid by itself.
 
-    Complexity: O(w²) box tests at worst, a nanosecond each. Rings whose successive walls lie together need a thirtieth.
+    Complexity: O(w²) box tests at worst, a nanosecond each. If successive walls lie close together, only a thirtieth
+    of the tests is needed.
     """
     from planning.environment.ring_conflicts import CROSSES, NOTHING, find_conflict
 
@@ -142,7 +143,7 @@ def bound_rings(given: Sequence[ArrayLike], *, validate: bool = True) -> tuple[l
 
     Args:
         given: (n, 2) points each, metres; the outer ring first.
-        validate: False only for rings known to be simple and disjoint.
+        validate: pass False only for rings known to be simple and disjoint.
 
     Raises:
         InvalidEnvironment: as :func:`read_ring` and :func:`check_rings`, or a ring encloses no area.
@@ -203,7 +204,7 @@ def _refuse_conflict(crosses: bool, first: int, second: int, place: str) -> None
 
 
 def _check_nesting(rings: Sequence[Floats], tolerance: float) -> None:
-    """Refuse wrongly nested rings. As rings touch nowhere, one point of each decides."""
+    """Refuse wrongly nested rings. The rings do not touch, so it is enough to test one point of each."""
     from planning.environment.point_in_rings import rings_hold
 
     starts = [ring[0, 0] for ring in rings]

@@ -22,7 +22,8 @@ def cast_rays(
 ) -> Floats:
     """The distance along each ray to the first wall or disc: (count,) float, metres; infinite beyond the reach.
 
-    A wall is seen only from its left, where free space is. So rays leave an obstacle that holds the origin.
+    A wall is seen only from its left, where free space is. So if the origin lies inside an obstacle, the rays pass out
+    of that obstacle without a hit.
 
     Args:
         origin: metres, map frame.
@@ -33,7 +34,7 @@ def cast_rays(
         discs: (d, 3): x, y and radius, metres.
         after_m: (count,): each ray ignores all hits that are nearer than this; None: no hit is ignored.
 
-    Complexity: O(w + d + h) for h pairs of a ray and a wall or disc within reach that it meets.
+    Complexity: O(w + d + h), where h is the number of hits of a ray on a wall or a disc within reach.
     """
     ranges_m: Floats = cast_among(
         float(origin[0]),
@@ -72,7 +73,7 @@ def cast_among(
             continue
         begins = (math.atan2(ay, ax) - first) / step
         ends = begins + math.atan2(area, ax * bx + ay * by) / step
-        # Neighbours overlap by a hair, so that rounding lets no ray slip through their common corner.
+        # Neighbouring walls overlap slightly, so that rounding lets no ray slip through their common corner.
         for turn in range(math.ceil(begins - 1e-9), math.floor(ends + 1e-9) + 1):
             ray = turn % count
             across = us[ray] * (by - ay) - vs[ray] * (bx - ax)

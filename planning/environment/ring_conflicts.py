@@ -15,7 +15,8 @@ CROSSES = 2
 """How two walls meet."""
 
 _RUN = 32
-"""Number of successive walls in a run. They lie together, so they are tested only if their common box is near."""
+"""Number of successive walls that share one bounding box, called a run. The walls of a run are tested only if their box
+is near."""
 
 
 @kernel
@@ -81,7 +82,8 @@ def _distance_squared(px: float, py: float, ax: float, ay: float, bx: float, by:
 def _meet(a: Floats, b: Floats, shared: int, tolerance: float) -> tuple[int, float, float]:
     """Return how two walls (2, 2) meet, and where. ``shared`` counts the ends that they share by construction.
 
-    If ``shared`` is 1, b starts where a ends. They then meet nowhere else unless one lies on the other (a spike).
+    If ``shared`` is 1, b starts where a ends. That point is ignored, so the walls meet only if one folds back onto the
+    other (a spike).
     """
     squared = tolerance * tolerance
     ax = a[0, 0]
@@ -118,7 +120,7 @@ def _meet(a: Floats, b: Floats, shared: int, tolerance: float) -> tuple[int, flo
 def find_conflict(
     walls: Floats, ring_of_wall: Ints, ring_starts: Ints, tolerance: float
 ) -> tuple[int, int, int, float, float]:
-    """Return the first pair of walls that meet wrongly, crossings before touches: kind, both walls, x and y."""
+    """Return the first pair of walls that cross, or else the first that touch: kind, both walls, x and y."""
     found = (NOTHING, 0, 0, 0.0, 0.0)
     w = walls.shape[0]
     boxes = _find_boxes(walls)

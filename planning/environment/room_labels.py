@@ -24,7 +24,7 @@ class RoomSpace:
 
     name: str
     position: tuple[float, float]
-    """The room's most open position."""
+    """The position in the room that has the most clearance."""
     width_m: float
     height_m: float
     """The floor of the room reaches half of these lengths to either side of the position."""
@@ -57,7 +57,7 @@ def find_spaces(rooms: Sequence[Room], floor: BaseGeometry) -> list[RoomSpace]:
 
 
 def fit_labels(spaces: Sequence[RoomSpace], letter_m: float) -> Iterator[RoomLabel]:
-    """The names that fit into their rooms with letters of some height, and cover no other name."""
+    """Yield the names that fit into their rooms, with letters ``letter_m`` high, and that cover no other name."""
     taken: list[shapely.Polygon] = []
     for space in sorted(spaces, key=lambda space: space.width_m * space.height_m):
         x, y = space.position

@@ -2,7 +2,8 @@
 
 The floor is cut into Delaunay triangles between points along its walls. An edge between two triangles is then about as
 long as the floor is wide there. Triangles are merged across their edges, the longest edge first, as in Kruskal's
-algorithm. An edge is a door, and is not merged across, if it is short and the floor is wider on both of its sides.
+algorithm. An edge counts as a door if it is short and the floor is wider on both of its sides. Triangles are not merged
+across a door.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ _SPACING_M: Final = 0.25
 _MOST_POINTS: Final = 100_000
 _WIDER: Final = (1.15, 1.6)
 """Least width of the floor on a door's narrower side and on its wider side, as multiples of the door's width. A
-corridor is only √2 times as wide at its crossings, so it stays one room."""
+crossing of corridors is only √2 times as wide as a corridor, so a corridor is not divided there."""
 _LEAST_ROOM_M2: Final = 1.5
 _LARGEST_FURNITURE_M2: Final = 10.0
 _SLIT_M: Final = 0.005
@@ -34,8 +35,8 @@ class RoomOutlines:
 
     Args:
         floor: free space, metres, map frame, such as ``Environment.polygon``.
-        apart: (k, 2) metres: positions that lie in different rooms. Where no door separates two of them, the narrowest
-            passage between them does.
+        apart: (k, 2) metres: positions that must lie in different rooms. If no door separates two of these positions,
+            the floor is divided at the narrowest passage between them.
     """
 
     def __init__(self, floor: BaseGeometry, apart: ArrayLike = ()) -> None:
@@ -86,8 +87,8 @@ class RoomOutlines:
 def outline_of(room: BaseGeometry, floor: BaseGeometry) -> Floats:
     """One open ring (n, 2) around the largest part of a room, rounded to millimetres.
 
-    The ring includes pillars and furniture. It leaves out larger obstacles that the room surrounds, such as the core
-    within a circular corridor, by means of a slit.
+    The ring encloses pillars and furniture. A larger obstacle, such as the core within a circular corridor, stays
+    outside the ring: a thin slit connects that obstacle to the outside.
     """
     room = _largest(room)
     holes = [

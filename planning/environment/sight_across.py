@@ -1,8 +1,9 @@
 """Traces the straight line between two layers of a building, along a flight or through floors.
 
-A line runs *along* a flight if it passes the flight's gates, and its ends are on the flight or near its landings. From
-farther back, the top step or the ceiling is in the way. Any other line passes floors. Its walls are those of the first
-storey up to half way, and those of the second from there on.
+A line runs *along* a flight if it passes the flight's gates, and its ends are on the flight or near its landings. For
+an end that is farther from the flight, the top step or the ceiling is in the way. Any other line between layers passes
+through floors. The first half of such a line meets the walls of the first storey, and the second half meets the walls
+of the second storey.
 
 Positions are metres in the plane (:mod:`planning.plane`). ``table`` comes from :func:`tabulate`.
 """
@@ -24,15 +25,16 @@ from planning.kernel import borrowing, callee, kernel
 from planning.plane import APART_M, PITCH_M
 
 LANDING_M: Final = 2.5
-"""A position on a storey sees beyond the first metre of a flight only within this distance. Chosen, not measured."""
+"""Greatest distance from a gate at which a position on a storey sees more than the first metre of the flight. The value
+is chosen, and not measured."""
 
 LOWEST_STOREY_M: Final = 2.4
-"""Least height between storeys that counts as a whole floor. Closer storeys lie side by side, as on a split level, and
-count as a part of a floor."""
+"""Least height difference between storeys that counts as a whole floor. Storeys with a smaller difference lie side by
+side, as on a split level. A line between them passes only a fraction of a floor."""
 
 Line: TypeAlias = tuple[float, float, bool, tuple[float, float, float, float], tuple[float, float, float, float]]
-"""A traced line: its length in space, metres; the floors that it passes; whether it runs along a flight; its two
-pieces."""
+"""A traced line: its length in space, metres; the number of floors that it passes; whether it runs along a flight; and
+its two pieces in the plane, one at each end."""
 
 _POINTS, _FOOT, _HEAD, _LOW, _HIGH, _LOW_LEVEL, _HIGH_LEVEL, _WIDTH, _RUN, _MARGIN, _PATH = range(11)
 _LANDINGS: Final = _PATH + 2 * (MOST_TURNS + 2)
@@ -42,10 +44,15 @@ _ROW: Final = _LANDINGS + 2 * MOST_LANDINGS
 def tabulate(building: Building, margin_m: float = 0.0) -> Floats:
     """A building as one flat array: the middle of its frame along x, and then a row for each layer.
 
-    A row has the number of points of a flight's path, or 0; its lower and its upper storey, their elevations, and their
-    levels, which count the floors from below; its width, its run, the margin, its path and its landings. The
-    margin, metres, is that by which the walls of the map have grown; the limits of sight along a flight shrink by
-    as much.
+    A row holds, in this order:
+
+    - the number of points of the flight's path, or 0 for a storey;
+    - the lower and the upper storey, then their elevations, then the number of floors below each;
+    - the flight's width, and its length without landings;
+    - the margin, metres, by which the walls of the map have grown;
+    - the flight's path and its landings.
+
+    The limits of sight along a flight shrink by the margin.
     """
     elevations_m = [storey.elevation_m for storey in building.storeys]
     ordered_m = np.sort(elevations_m)
@@ -102,7 +109,10 @@ def _find_share(x: float, y: float, row: int, table: Floats) -> float:
 @borrowing
 @callee
 def _pass_gate(ax: float, ay: float, bx: float, by: float, row: int, storey: int, table: Floats) -> float:
-    """Return the share of a line from a, on a storey, to b at which it passes the flight's gate there; else -1."""
+    """Return the share of the line from a to b at which it passes a flight's gate, or -1 if it does not.
+
+    The point a lies on ``storey``, and only the flight's gate on that storey is tested.
+    """
     if storey != int(table[row + _FOOT]) and storey != int(table[row + _HEAD]):
         return -1.0
     is_foot = storey == int(table[row + _FOOT])

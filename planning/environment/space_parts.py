@@ -1,4 +1,4 @@
-"""Finds the rings of one part of a space, as overlays of polygons leave it."""
+"""Selects one connected part from the result of a polygon overlay, and returns the rings of that part."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from planning.arrays import Floats
 from planning.environment.polygon_validation import InvalidEnvironment, bound_rings
 
 MARGINS_M: Final = (0.0, 0.001, 0.003, 0.01, 0.03)
-"""Margins by which a space shrinks, one after the other, until it does not touch itself in single points."""
+"""Margins by which a space is shrunk. They are tried in turn until the boundary no longer touches itself."""
 
 _THINNEST_M: Final = 1e-6
 """Least width of a part. Thinner parts are artefacts of rounding."""
@@ -35,7 +35,7 @@ class SpacePart:
     """The other parts of the space."""
 
 
-@np.errstate(invalid="ignore")  # raised within buffers whose result is right
+@np.errstate(invalid="ignore")  # shapely's buffer may warn although its result is right
 def find_part(
     space: shapely.Geometry, containing: ArrayLike | None, *, widen: bool = False, least_width_m: float = 0.0
 ) -> SpacePart:
@@ -44,7 +44,7 @@ def find_part(
     Args:
         space: the polygons, metres.
         containing: the point (2,), metres, or None.
-        widen: whether the space grows instead of shrinking, if it touches itself.
+        widen: if True, a space whose boundary touches itself is grown. Otherwise it is shrunk.
         least_width_m: a part that is nowhere this wide counts as no space.
 
     Raises:

@@ -4,8 +4,8 @@ The triangles are those of a constrained Delaunay triangulation without further 
 and all corners are vertices of the map. *Half-edge* 3 t + k runs from corner k of triangle t to the next,
 counter-clockwise. Its *twin* is the half-edge of the neighbour that runs back. A wall has no twin.
 
-A grid of *cells* finds triangles: each cell lists those that may reach into it, or nearly so. So it also finds all
-walls that are near to a point.
+A grid of *cells* speeds up the search for triangles. Each cell lists the triangles that may reach into the cell or come
+very near to it. So the grid also finds all walls that are near to a point.
 
 Everything nearer than the map's tolerance counts as touching, as in `planning.environment.line_of_sight`.
 """
@@ -27,8 +27,9 @@ Triangulation: TypeAlias = tuple[Floats, Int32s, Int32s, Floats, float]
 
 - ``corners`` (3 t, 2) float, metres, map frame: where each half-edge starts.
 - ``links`` (3 t, 2) int: the twin of each half-edge, or -1 for a wall; the vertex of the map where it starts.
-- ``cells`` int: where the list of each cell starts in this same array, row by row from below, and one more; the lists.
-- ``grid`` (5,) float: x and y of its lower left corner, metres; cells per metre; number of columns and of rows.
+- ``cells`` int: first the index at which each cell's list starts in this same array, row by row from below; then the
+  end of the last list; then the lists of triangles.
+- ``grid`` (5,) float: x and y of the lower left corner, metres; cells per metre; number of columns and of rows.
 - ``tolerance`` float, metres.
 """
 
@@ -36,7 +37,7 @@ _MARGIN: Final = 16.0
 """A cell lists the triangles that come within this many tolerances of it."""
 
 _CELL: Final = 0.7
-"""Side of a cell, as a multiple of the side of a square of a triangle's mean area."""
+"""Side of a cell, as a multiple of the square root of the triangles' mean area."""
 
 
 def triangulate(
@@ -83,7 +84,7 @@ def _as_numbers(points: Floats) -> np.ndarray[tuple[int], np.dtype[np.complex128
 
 
 def _find_twins(indices: Ints, number: int) -> Ints:
-    """The twin of each half-edge (n,), or -1, by the vertices from and to which they run."""
+    """Return the twin of each half-edge (n,), or -1. A twin joins the same two vertices in the opposite direction."""
     ends = indices.reshape(-1, 3)[:, [1, 2, 0]].ravel()
     there = indices * number + ends
     back = ends * number + indices
@@ -103,7 +104,7 @@ def _lay_grid(vertices: Floats, number: int, tolerance: float, covered_m2: float
 @borrowing
 @callee
 def _may_meet(corners: Floats, t: int, x0: float, y0: float, x1: float, y1: float) -> bool:
-    """Whether a triangle may reach into a box: no side has all of the box beyond it."""
+    """Whether a triangle may reach into a box. False if the whole box lies outside one side of the triangle."""
     for k in range(3):
         ax, ay = corners[3 * t + k]
         bx, by = corners[3 * t + (k + 1) % 3]
@@ -189,7 +190,7 @@ def find_triangle(x: float, y: float, corners: Floats, cells: Int32s, grid: Floa
 @borrowing
 @callee
 def find_share(x: float, y: float, a: Floats, b: Floats) -> float:
-    """Where a point is nearest to the segment from a (2,) to b (2,), as a share of its length."""
+    """Return where the segment from a (2,) to b (2,) is nearest to a point, as a share of the segment's length."""
     wx = b[0] - a[0]
     wy = b[1] - a[1]
     share = ((x - a[0]) * wx + (y - a[1]) * wy) / (wx * wx + wy * wy)

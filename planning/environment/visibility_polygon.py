@@ -28,7 +28,8 @@ def visibility_polygon(environment: Environment, point: ArrayLike, range_m: floa
     Args:
         environment: the map.
         point: (2,) float, metres, map frame. It may lie on a wall or at a corner.
-        range_m: the greatest distance that is seen. Chords stand for its circle, at most 0.01 % of the range inside it.
+        range_m: the greatest distance that is seen. The circle of this radius is approximated by chords, which lie
+            inside the circle by at most 0.01 % of the range.
 
     Raises:
         ValueError: the point is not two finite numbers or lies outside the floor, or the range is not above 0.

@@ -7,9 +7,9 @@ cross product ×,
     e_p(t) = (b − a) × (p(t) − a)       the side of p from the wall: linear in t
 
 and f_b, e_q likewise. The wall blocks at t if f_a f_b < 0 and e_p e_q < 0. This can change only at a root of one of the
-four. These roots are the critical path values: there a wall's end crosses the sight line, or p or q crosses the wall's
-line. Time is cut at the roots and at the extrema of f_a and f_b. The middle of each piece then decides for the whole
-piece.
+four functions. These roots are the critical path values: at such a time a wall's end crosses the sight line, or p or q
+crosses the wall's line. Time is cut into pieces at the roots and at the extrema of f_a and f_b. It is then enough to
+test the middle of each piece.
 
 Visibility is closed, as in `planning.environment.line_of_sight`: a sight line may graze a wall, but not cross it. A
 wall grazes if it reaches over the sight line by less than the tolerance throughout a piece. Two walls that graze for
@@ -18,7 +18,8 @@ longer than an instant may block together (a sight line through the corner betwe
 left out.
 
 In a coordination diagram, each of two points has a path coordinate. If one point is held still, the intervals of the
-other are a section of the diagram. `sees_throughout` tells whether the whole diagram is visible.
+other point form one line of the diagram. `sees_throughout` tells whether the points see each other in the whole
+diagram.
 
 These tests apply where cells are too conservative (thesis §4.3.5). They are not part of the thesis.
 """
@@ -43,8 +44,8 @@ _SHORTEST: Final = 1e-9
 """Shortest useful interval, as a share of the motion."""
 
 _CLEAR: Final = 0.25
-"""Share of the tolerance that is checked in the middle of a piece: elsewhere in it, a monotone quadratic is at most
-four times as large."""
+"""Share of the tolerance that applies in the middle of a piece of time. A monotone quadratic is at most four times as
+large anywhere in the piece as in its middle."""
 
 
 def visible_intervals(environment: Environment, p: ArrayLike, q: ArrayLike) -> Floats:
@@ -56,11 +57,11 @@ def visible_intervals(environment: Environment, p: ArrayLike, q: ArrayLike) -> F
         q: the same for the other point.
 
     Returns:
-        (n, 2) float: first and last t of each interval, closed, in order, in [0, 1]. A point in a wall sees nothing; if
-        both enter walls at the same instant, the interval before it may be missing too.
+        (n, 2) float: first and last t of each interval, closed, in order, in [0, 1]. A point in a wall sees nothing. If
+        both points enter walls at the same instant, the interval before that instant may be missing too.
 
-    Complexity: O(w log w + n s) for w walls near the sight lines and s triangles that one passes; O(w s) if sight lines
-    graze walls for longer than an instant.
+    Complexity: O(w log w + n s), where w walls are near the sight lines and a sight line passes s triangles. It is
+    O(w s) if sight lines graze walls for longer than an instant.
     """
     moved_p, moved_q = (np.array(points, dtype=np.float64).reshape(2, 2) for points in (p, q))
     found: Floats = _find_intervals(moved_p, moved_q, environment.triangles)
@@ -186,7 +187,7 @@ def _judge_wall(
 
 @callee
 def _find_blocks(p: Floats, q: Floats, triangles: Triangulation) -> tuple[Floats, Floats]:
-    """Intervals (n, 2), unordered, in which single walls clearly block the sight line; cuts (m,) of grazing walls."""
+    """Return the unordered intervals (n, 2) in which one wall clearly blocks, and the cuts (m,) of grazing walls."""
     corners = triangles[0]
     tolerance = triangles[4]
     walls = find_walls_near(np.concatenate((p, q)), triangles)
@@ -247,7 +248,7 @@ def _find_intervals(p: Floats, q: Floats, triangles: Triangulation) -> Floats:
     seen_until = 0.0
     g = 0
     for i in range(blocks.shape[0] + 1):
-        # A gap between blocks, or a piece of a gap between grazing walls' cuts: its middle decides.
+        # Test the middle of each gap between blocked intervals. The cuts of grazing walls divide a gap further.
         gap_end = blocks[i, 0] if i < blocks.shape[0] else 1.0
         start = seen_until
         while gap_end - start > _SHORTEST:

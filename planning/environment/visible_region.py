@@ -35,7 +35,7 @@ def visible_region(environment: Environment, place: tuple[float, float]) -> shap
     ring, simple = find_ring(float(place[0]), float(place[1]), environment.triangles)
     if len(ring) < 4:
         return shapely.Polygon()
-    # As well-known binary, since shapely takes four times as long to make a polygon of an array.
+    # Build the polygon from well-known binary (WKB), because shapely takes four times as long with an array.
     written = _WKB_HEADER.pack(sys.byteorder == "little", 3, 1, len(ring)) + ring.tobytes()
     region = cast(shapely.Polygon, shapely.from_wkb(written))
     return region if simple or region.is_valid else shapely.buffer(region, 0.0)
@@ -44,10 +44,10 @@ def visible_region(environment: Environment, place: tuple[float, float]) -> shap
 def seen_from_near(environment: Environment, place: tuple[float, float], distance_m: float) -> shapely.Geometry:
     """Return a region that contains everything visible from any free point within a distance of ``place``.
 
-    Seven viewpoints are chosen so that each point within the distance is within half the distance of one of them. Take
-    a sight line from such a point, and shift it so that it starts at the nearest viewpoint. It then lies in the map
-    whose walls have shrunk by half the distance. So the views of the seven in that map, widened by half the distance,
-    contain the end of the sight line.
+    Seven viewpoints are chosen so that each point within ``distance_m`` of ``place`` is within half that distance of a
+    viewpoint. Take a sight line from such a point, and shift the line so that it starts at the nearest viewpoint. The
+    shifted line is free in a map whose walls have shrunk by half the distance. So the regions that the seven viewpoints
+    see in that map, widened by half the distance, contain the end of the original line.
 
     Args:
         environment: the walls.
@@ -55,7 +55,7 @@ def seen_from_near(environment: Environment, place: tuple[float, float], distanc
         distance_m: above 0.
 
     Returns:
-        The region, metres, map frame; it reaches into walls, and through those thinner than the distance.
+        The region, metres, map frame. It reaches into walls, and passes through walls thinner than the distance.
 
     Complexity: that of seven regions in sight.
     """
@@ -74,12 +74,13 @@ def look_from_near(
 def seen_from_lines(environment: Environment, lines: shapely.Geometry, distance_m: float) -> shapely.Geometry:
     """Return a region that contains everything visible from any point on some lines.
 
-    Each point on the lines is within the distance of a viewpoint. :func:`seen_from_near` has the rest of the argument.
+    Viewpoints are placed along the lines, so that each point on the lines is within ``distance_m`` of a viewpoint.
+    :func:`seen_from_near` explains why that is enough.
 
     Args:
         environment: the walls.
         lines: lines in free space, metres, map frame; whatever else the geometry has is left out.
-        distance_m: above 0. A shorter distance makes the region exceed the visible area by less.
+        distance_m: above 0. The shorter this distance is, the closer the region is to the truly visible area.
 
     Returns:
         The region, metres, map frame, within free space; it reaches through walls thinner than twice the distance.
@@ -94,7 +95,10 @@ def seen_from_lines(environment: Environment, lines: shapely.Geometry, distance_
 
 
 def place_along(lines: shapely.Geometry, spacing_m: float) -> Floats:
-    """Return points (n, 2), metres, along each line of a geometry. No point of a line is over half a spacing away."""
+    """Return points (n, 2), metres, along each line of a geometry, at most ``spacing_m`` apart.
+
+    Every position on a line is within half a spacing of a returned point.
+    """
     parts = [part for part in shapely.get_parts(lines) if isinstance(part, shapely.LineString) and part.length > 0.0]
     places = [np.empty((0, 2))]
     for part in parts:
@@ -214,9 +218,9 @@ def _drop_repeated(ring: Floats, n: int, tolerance: float) -> int:
 def _is_simple(px: float, py: float, ring: Floats, n: int, tolerance: float) -> bool:
     """Return whether the ring of n corners around a point surely does not cross itself. Shapely's test is far slower.
 
-    Seen from the point, a side either turns left, or is radial: it leads straight away or back, up to rounding. Sides
-    that turn cover separate directions. But where a radial side joins two of them, rounding may let them overlap. Then
-    one has to be clearly beyond the other.
+    Seen from the point, each side of the ring either turns left or is radial. A radial side leads straight away from
+    the point or towards it, up to rounding. Sides that turn cover separate directions. But two turning sides that a
+    radial side joins may overlap through rounding. So one of the two must lie clearly behind the other.
     """
     for k in range(n):
         ax = ring[k, 0] - px

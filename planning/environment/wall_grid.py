@@ -12,15 +12,15 @@ from planning.arrays import Floats, Ints
 from planning.kernel import borrowing, callee, kernel
 
 ROOM_M: Final = 3.0
-"""Assumed depth of a room. A longer solid stretch stands for rooms that the map does not show, and counts as one more
-wall for each such length."""
+"""Assumed depth of a room. A longer stretch outside free space probably contains rooms that the map does not show. So
+one more wall is counted for each such length."""
 
 THINNEST_M: Final = 1e-4
 """Shortest stretch inside a wall that counts. A shorter one only grazes the wall."""
 
 ASIDE_X_M = 7.31e-7
 ASIDE_Y_M = 4.57e-7
-"""Offset by which each line is moved, so that it meets no vertex, and no two walls at the same point."""
+"""Offset by which each line is moved. The line then meets no vertex, and never meets two walls at the same point."""
 
 _HEAD: Final = 5
 
@@ -76,8 +76,8 @@ def _count_stretch(length_m: float) -> int:
 def count_walls(px: float, py: float, qx: float, qy: float, grid: Floats, enough: int) -> int:
     """Count the walls between p and q, metres; the same in both directions. Counting stops at ``enough``.
 
-    Each stretch outside free space is a wall, and one more for each full :data:`ROOM_M` of its length. The line may
-    begin or end in a wall. O(c) for the c cells that it passes.
+    Each stretch outside free space counts as one wall, plus one for each full :data:`ROOM_M` of its length. The line
+    may begin or end in a wall. O(c) for the c cells that the line passes.
     """
     if (qx, qy) < (px, py):
         px, py, qx, qy = qx, qy, px, py

@@ -16,7 +16,7 @@ from planning.environment.wall_grid import count_walls_between
 def walls_crossed(environment: Environment, p: ArrayLike, q: ArrayLike) -> Ints:
     """Number of walls between ``p[i]`` and ``q[i]``: (n,) int; on one floor, 0 exactly where they see each other.
 
-    Each stretch of the segment outside free space is a wall, and a long one is several
+    Each stretch of the segment outside free space counts as one wall, and a long stretch counts as several
     (:func:`planning.environment.wall_grid.count_walls`).
 
     Args:
@@ -65,5 +65,5 @@ def _count_walls(environment: Environment, starts: Floats, ends: Floats) -> Ints
     hidden = np.flatnonzero(~np.atleast_1d(environment.line_of_sight(starts, ends)))
     if len(hidden):
         stretches = count_walls_between(starts[hidden], ends[hidden], environment.wall_grid)
-        counts[hidden] = np.maximum(stretches, 1)  # a wall entered by hardly more than the tolerance
+        counts[hidden] = np.maximum(stretches, 1)  # a blocked line has one wall, even if it barely enters the wall
     return counts
