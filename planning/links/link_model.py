@@ -160,7 +160,7 @@ class LinkModel:
         return replace(self, radio=self.radio and replace(self.radio, caution=AUDIBLE))
 
     def sure_share(self, p: ArrayLike, q: ArrayLike) -> Floats:
-        """Return the share of packets that radio links from p to q deliver at the worst loss that the model allows for."""
+        """Return the share of packets that radio links from p to q deliver at the worst loss that is allowed for."""
         assert self.radio is not None
         return surviving_share(np.maximum(self.spare_db(p, q), 0.0) + fading_margin_db(self.radio.caution.share))
 

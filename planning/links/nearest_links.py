@@ -1,4 +1,4 @@
-"""Finds, for many links at once, the most similar one among a few that were measured."""
+"""Finds the most similar measured link for each of many links."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Interprets rays without an echo, which show free floor or are failures. Metres and radians, map frame."""
+"""Decides whether *blank* rays, which have no echo, show free floor or have failed. Metres, radians, map frame."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ WIDE_RAD: Final = math.radians(35.0)
 """Widest run of blank rays that grazing angles can explain."""
 
 LEG_M: Final = 0.12
-"""Width of a leg: a narrower gap between two rays hides nobody. A wider gap is sampled at this spacing."""
+"""Width of a leg. A narrower gap between two rays hides nobody. A wider gap is sampled at this spacing."""
 
 BODY_M: Final = 0.3
 """A gap that is this wide may hide both legs of a walker."""
@@ -75,7 +75,10 @@ def _explain(angles_rad: Floats, ranges_m: Floats, plan_m: Floats, reach_m: floa
 
 
 def find_cover(origin: tuple[float, float], angles_rad: Floats, fails: Bools, walls: Floats, reach_m: float) -> Floats:
-    """Positions (c, 2) within a reach and before all walls (w, 5), where a run of failed rays (r,) hides a walker."""
+    """Return the positions (c, 2) at which a run of failed rays could hide a walker.
+
+    ``fails`` (r,) marks the failed rays. Only positions within ``reach_m`` and in front of all walls (w, 5) count.
+    """
     if not fails.any():
         return np.empty((0, 2))
     order = np.roll(np.arange(len(fails)), -int(fails.argmin()))  # a run may go on over the end of the scan
@@ -95,7 +98,10 @@ def find_cover(origin: tuple[float, float], angles_rad: Floats, fails: Bools, wa
 def sample_gaps(
     origin: tuple[float, float], angles_rad: Floats, from_m: float, until_m: float, least_rad: float = 0.0
 ) -> Floats:
-    """Points (p, 2) between two distances, all over the gaps of at least some angle that rays (r,) leave."""
+    """Return points (p, 2) that fill the gaps between rays (r,), from ``from_m`` to ``until_m`` away.
+
+    Gaps narrower than ``least_rad`` are left out.
+    """
     in_turn = np.sort(angles_rad % math.tau) if len(angles_rad) else np.zeros(1)
     return np.asarray(origin + _sample_gaps(in_turn, from_m, until_m, least_rad))
 

@@ -11,8 +11,9 @@ from planning.arrays import Floats
 from planning.kernel import borrowing, kernel
 
 FREE, HIT, SINCE, PASSES = range(4)
-"""The values of a cell: the time at which a ray last passed it; the time of the last hit in it; the time since which it
-is occupied; and the number of scans with echoes from well behind it, while it was not known to be occupied."""
+"""The indices of a cell's four values. `FREE` is the time at which a ray last passed the cell. `HIT` is the time of its
+last hit. `SINCE` is the time since which it is occupied. `PASSES` counts the scans that had echoes from well behind the
+cell while it was not known to be occupied."""
 
 BLANK: Final = (-math.inf, -math.inf, math.inf, 0.0)
 
@@ -20,7 +21,8 @@ GONE_S = 3.0
 FADES_S = 6.0
 KEPT_S = 30.0
 """Thin and dark obstacles are missed in many scans in a row. So an obstacle is forgotten only after a time without
-hits: `GONE_S` while echoes come from behind it, `FADES_S` while any rays pass it, and `KEPT_S` while it is hidden."""
+hits. This time is `GONE_S` while echoes come from behind the obstacle, `FADES_S` while any rays pass it, and `KEPT_S`
+while it is hidden."""
 
 STAYS_S: Final = 0.75
 """An obstacle that is hit at one position for this long counts as stationary."""
@@ -31,7 +33,7 @@ STAYS_S: Final = 0.75
 def mark_rays(
     cells: Floats, starts: Floats, angles_rad: Floats, first: Floats, free: Floats, proven: Floats, time_s: float
 ) -> None:
-    """Enter r rays. Each shows the cells free from ``first`` to ``free`` (r,), and proves them empty to ``proven``."""
+    """Enter r rays. Each marks the cells from ``first`` to ``free`` (r,) as passed, and up to ``proven`` as empty."""
     size = len(cells)
     for ray in range(len(starts)):
         dx, dy = math.cos(angles_rad[ray]), math.sin(angles_rad[ray])
@@ -55,9 +57,10 @@ def mark_rays(
 
 @kernel
 def find_proven(angles_rad: Floats, echoes: Floats, margin: float) -> Floats:
-    """How far (r,) each ray proves the floor empty: all rays within a margin of it have echoes from farther away.
+    """Return how far (r,) each ray proves the floor empty.
 
-    ``echoes`` (r,) are the ranges, and 0 for a ray without an echo. A single such ray is left out.
+    The floor is proved empty as far as all rays within ``margin`` of this ray have echoes from farther away. ``echoes``
+    (r,) are the ranges, and 0 for a ray without an echo. A lone neighbouring ray without an echo is ignored.
     """
     rays = len(echoes)
     proven = np.zeros(rays)
@@ -119,7 +122,10 @@ def read_cells(cells: Floats, points: Floats, time_s: float) -> Floats:
 
 @kernel
 def find_edge(cells: Floats, x: float, y: float, reach: float, since_s: float) -> Floats:
-    """The middles (e, 2) of the patches of 2 × 2 cells that no ray has passed since a time, beside a passed cell."""
+    """Return the middles (e, 2) of the patches of 2 × 2 cells at the edge of the floor seen since ``since_s``.
+
+    No ray has passed such a patch since that time, but a ray has passed a cell beside it.
+    """
     found = np.empty((int(2.0 * reach + 2.0) ** 2, 2))
     count = 0
     size = len(cells)

@@ -1,8 +1,8 @@
-"""The local grid: for each cell around a robot, when it was last free, and when and since when it was occupied.
+"""The local grid: when each cell around a robot was last free and last hit, and since when it has been occupied.
 
-It is filled from the scans alone, and is what Nav2's local costmap and the occupancy grid of leg_tracker are (A. Leigh
-et al., "Person tracking and following with 2D laser scanners", ICRA 2015). Positions are metres in the map frame, and
-times are those at which rays were measured.
+The grid is filled from the scans alone. It corresponds to Nav2's local costmap, and to the occupancy grid of
+leg_tracker (A. Leigh et al., "Person tracking and following with 2D laser scanners", ICRA 2015). Positions are metres
+in the map frame, and times are those at which rays were measured.
 
 A hit that the map lacks is remembered for 0.35 s, or for 2 s while no ray passes it. A hit counts as fixed once it has
 stayed for 0.75 s, or for 1.5 s on floor that was empty.
@@ -30,7 +30,8 @@ from planning.local_grid.cells import (
 )
 
 CELL_M: Final = 0.1
-"""A ray shows a whole cell free, so a gap between rays that is narrower than a leg does not count."""
+"""The side of a cell. A ray marks a whole cell as free, so a gap between rays that is narrower than a leg does not
+count."""
 
 SIZE = 220
 ROAMS = 20
@@ -43,8 +44,8 @@ SKEW_RAD: Final = 0.025
 
 EMPTY_SCANS = 2
 SETTLES_S = 1.5
-"""Floor was empty if `EMPTY_SCANS` scans have proved it. An obstacle on such floor counts as fixed only after
-`SETTLES_S`, which tells it from a person who moves at 0.1 m/s."""
+"""Floor counts as having been empty once `EMPTY_SCANS` scans have proved it empty. An obstacle on such floor counts as
+fixed only after `SETTLES_S`. That time is long enough to tell an obstacle from a person who moves at 0.1 m/s."""
 
 
 class Cells(NamedTuple):
@@ -106,7 +107,7 @@ class LocalGrid:
         return Cells(free_s, hit_s, is_fixed, was_empty & ~is_fixed)
 
     def find_hiding_places(self, origin: tuple[float, float], reach_m: float, since_s: float) -> Floats:
-        """The nearest positions (e, 2) within a reach at which no ray since a time would have hit a body."""
+        """The nearest positions (e, 2) within ``reach_m`` at which a body could have escaped all rays since a time."""
         x, y = self._in_cells(np.array(origin)).tolist()
         return np.asarray(self._corner + CELL_M * find_edge(self._cells, x, y, min(reach_m, REACH_M) / CELL_M, since_s))
 
@@ -115,7 +116,10 @@ class LocalGrid:
         return self._in_cells(points) + self._scrolled
 
     def find_passed(self, first: Ints, size: int, since_s: float) -> Bools:
-        """Which cells (size, size) a ray has passed since a time, from the located cell (2,) on."""
+        """Which cells of a square (size, size) a ray has passed since a time.
+
+        ``first`` (2,) is the square's first cell, in the coordinates of :meth:`locate`.
+        """
         passed = np.zeros((size, size), np.bool_)
         i, j = (first - self._scrolled).tolist()
         if min(i, j) >= 0 and max(i, j) + size <= len(self._cells):

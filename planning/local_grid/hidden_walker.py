@@ -1,8 +1,9 @@
-"""The region in which a walker can be whom no scan has shown. A walker cannot cross watched floor, or a wall.
+"""The region in which an unseen walker may be. A walker cannot cross a wall, or floor that the scanner watches.
 
-This is the contaminated region of pursuit and evasion, for an evader of bounded speed. It lives on the corners of the
-local grid's cells, the *nodes*. With each scan it grows by the distance walked, and loses the nodes beside which a ray
-has passed. A walker may always be near a hit on a body, and beyond the window. Positions are metres in the map frame.
+This is the contaminated region of pursuit and evasion, for an evader of bounded speed. The region is stored on the
+corners of the local grid's cells, the *nodes*, within a square window around the robot. With each scan it grows by the
+distance walked, and loses the nodes beside which a ray has passed. A walker may always be near a hit on a body, and
+beyond the window. Positions are metres in the map frame.
 """
 
 from __future__ import annotations
@@ -20,7 +21,8 @@ from planning.segments import distance_to_segment
 
 NODES = 128
 BLOCK = 4
-"""The number of nodes along the window, and along one of the blocks that other evidence rules out as a whole."""
+"""The number of nodes along a side of the window, and along a side of a block. Other evidence than scans rules out
+whole blocks."""
 
 FORGETS_S: Final = 0.6
 """After a longer time than this without a scan, the walker may be anywhere."""
@@ -28,8 +30,8 @@ FORGETS_S: Final = 0.6
 BESIDE_WALL = 1.5
 BESIDE_HIT = 4
 BESIDE_NODE = 3
-"""Distances from a walker's centre, in cells: the least to a wall, the greatest to a hit on the walker, and the
-greatest to the walker's node."""
+"""Distances from a walker's centre, in cells. They are the least distance to a wall, the greatest distance to a hit on
+the walker, and the greatest distance to the node that stands for the walker."""
 
 STRAIGHT = 0.92
 DIAGONAL = 1.3
@@ -56,7 +58,7 @@ class HiddenWalker:
         """The number of cells beyond each node that the walker can have reached; below 0 if the node is ruled out."""
 
     def follow(self, origin: tuple[float, float], bodies: Floats, walls: Floats, time_s: float) -> None:
-        """Follow the scan that the grid has last taken, given its hits (b, 2) that lie on none of the walls (w, 5)."""
+        """Update the region with the grid's last scan. ``bodies`` (b, 2) are its hits that lie on no wall (w, 5)."""
         first = self._grid.locate(np.array(origin)).astype(np.int64) - NODES // 2
         passed_s = time_s - self.time_s
         di, dj = (first - self._first).tolist() if passed_s <= FORGETS_S else (NODES, NODES)
@@ -89,7 +91,10 @@ class HiddenWalker:
 
 @kernel
 def _walk(before: Floats, di: int, dj: int, walked: float, passed: Bools, bodies: Floats, walls: Floats) -> Floats:
-    """The window after it has moved by (di, dj). ``passed`` has the cells around its nodes; lengths are in cells."""
+    """Return the region after one scan, in a window that has moved by (di, dj). Lengths are in cells.
+
+    ``passed`` says which cells around the nodes a ray has passed.
+    """
     spare = np.full((NODES, NODES), DIAGONAL + walked)
     is_open = np.ones((NODES, NODES), np.bool_)
     for wall in range(len(walls)):

@@ -1,8 +1,9 @@
 """Chooses lookouts: places from which robots see all of the ground, joined to the base station by lines of sight.
 
-To find the fewest is NP-hard (the connected art gallery problem). The search is greedy. It adds the place that shows
-the most new ground per robot, counting the robots that connect it, and finally drops places that are not needed. Sample
-points, the *witnesses*, represent the ground. Each unseen piece adds a witness, until all is seen.
+Finding the fewest lookouts is NP-hard (the connected art gallery problem). The search is greedy. It adds the place that
+shows the most new ground per robot, counting the robots that connect the place. Finally it drops places that are not
+needed. The ground is represented by sample points, the *witnesses*. Each piece of ground that is still unseen gets a
+new witness, and the search repeats until all ground is seen.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The parts of the agent's ground that a base station and robots at the placements see."""
+"""The parts of the *ground*, the floor on which the agent can be, that the base station and each placement see."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ class Overview:
         self.near: Bools = np.hypot(*(self.places[:, None] - self.places).transpose(2, 0, 1)) < 2.0 * graph.radius_m
         """(n, n): where two robots would touch."""
         self.spread = _keep_apart(self.near)
-        """(n,): places so far apart that a robot can stand at each."""
+        """(n,): marks a subset of the places that are far enough apart for a robot to stand at each."""
 
         self.regions = [visible_region(self.environment, (x, y)) for x, y in self.places.tolist()]
         """The visible region of each place."""
@@ -47,7 +47,8 @@ class Overview:
         self.base_region = visible_region(self.environment, base)
 
         self.witnesses: Bools = np.empty((len(graph), 0), np.bool_)
-        """(n, w): which places see each of w points that stand for the ground that the base station does not see."""
+        """(n, w): which places see each of w *witnesses*. These are sample points of the ground that the base station
+        does not see."""
         self.add_witnesses(graph.probes)
 
     def add_witnesses(self, points: Floats) -> None:

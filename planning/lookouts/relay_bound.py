@@ -2,9 +2,9 @@
 
 Think of the base station as a lamp that lights what it sees. A relay in the light lights what it sees in turn. Ground
 that is dark after i relays cannot be connected by i relays. Lines of sight leave the lit region only across its
-*windows*, the pieces of its border that are no wall, so it suffices to look from there. The lit region is always a
-little too large, never too small (:func:`~planning.environment.visible_region.seen_from_lines`). So the bound holds for
-all positions, and not only for a sample.
+*windows*, the pieces of its border that are no wall. So it suffices to look from the windows. The lit region is always
+a little too large, never too small (:func:`~planning.environment.visible_region.seen_from_lines`). So the bound holds
+for all positions, and not only for a sample.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ def count_surely_needed(
         views: number of viewpoints for each relay. More make the bound sharper, above all with thin walls.
 
     Returns:
-        A lower bound. With many views it is the least number, unless that depends on a few centimetres.
+        A lower bound. With many views it equals the true minimum, unless the minimum depends on a few centimetres.
 
     Complexity: one visible region for each view and each relay.
     """

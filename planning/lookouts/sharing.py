@@ -1,15 +1,16 @@
 """Decides which lookouts one robot can occupy in turn, so that it is always there before the agent.
 
-A robot drives ρ times as fast as the agent walks. It is to stand at lookout p while the agent is in a region U_p, for
-several lookouts p. It only uses the paths of one tree, on which the lookouts are d(p, q) apart. It can do so if and
-only if, for all pairs of lookouts,
+A robot drives ρ times as fast as the agent walks. The robot serves several lookouts p, and must stand at p while the
+agent is in the region U_p. It drives only on the paths of one tree, on which the lookouts are d(p, q) apart. It is
+always in time if and only if, for all pairs of lookouts,
 
     d(p, q) ≤ ρ · D(U_p, U_q)
 
 where D is how far the agent has to walk from one region to the other. "Only if" is clear. For "if", let the agent be at
-x. The robot is in time if it is within ρ · D(x, U_p) of each p. These balls meet pairwise, by the triangle inequality,
-and balls in a tree that meet pairwise have a point in common. When the agent walks on by a step s, the ball of ρ · s
-about the robot meets all the new ones, too, by the same inequality. So the robot always finds a place that it reaches.
+x. The robot is in time if it is in the ball of radius ρ · D(x, U_p) around each p. These balls meet pairwise, by the
+triangle inequality. Balls in a tree that meet pairwise have a point in common. Now let the agent walk on by a step s.
+By the same inequality, the ball of radius ρ · s around the robot meets each of the new balls. So the robot can always
+reach a point that lies in all of them.
 
 Lookouts that are needed at the same time conflict, because their regions overlap. The fewest robots are found by
 colouring the graph of conflicts.
@@ -34,7 +35,7 @@ _ROUNDS = 2
 
 
 def draw_nearer(overview: Overview, zones: Zones, ratio: float) -> Ints:
-    """Move lookouts to places that do the same, and that robots reach in time from more of the others.
+    """Move lookouts to places that cover the same zone, but that robots reach in time from more of the other lookouts.
 
     Args:
         overview: the places.
@@ -68,8 +69,8 @@ class Shifts:
 
     Args:
         distances: (m, m) metres: the lengths of the shortest paths between lookouts.
-        limits: (m, m) metres: how far a robot drives while the agent walks from where it needs one lookout to where it
-            needs the other.
+        limits: (m, m) metres: how far a robot can drive while the agent walks from the region that needs one lookout to
+            the region that needs the other.
     """
 
     def __init__(self, distances: Floats, limits: Floats) -> None:

@@ -18,13 +18,15 @@ from planning.lookouts.zones import Zones, part_ground
 from planning.placements.placement_graph import PlacementGraph
 
 TRIES: Final = 12
-"""Number of choices of lookouts that are compared on a floor of up to :data:`FEW` lookouts; fewer on larger ones."""
+"""Number of choices of lookouts that are compared on a floor of up to :data:`FEW` lookouts. Larger floors get fewer
+tries."""
 
 FEW: Final = 20
 
 SECONDS: Final = 3.0
 SECONDS_PER_PAIR: Final = 1.3e-5
-"""The run time: a fixed part, and a part for each pair of reflex vertices. Measured in a hospital with 907 of them."""
+"""The run time: a fixed part, and a part for each pair of reflex vertices. It was measured on a hospital with 907
+reflex vertices."""
 
 KEPT_SHARE: Final = 0.6
 """Share of the best choice's lookouts that the next choice keeps."""
@@ -42,8 +44,8 @@ class TeamSizes:
         lookouts: (m, 2) float, metres: the positions that ``enough`` robots occupy in turn.
         zones: the region that each lookout watches, metres; the base station sees the rest.
         robots: (m,) int, from 0: the robot of each lookout.
-        left_out: for each number of robots from ``needed`` to ``enough`` - 1, the lookouts that they cannot reach in
-            time while they serve the others.
+        left_out: for each team size from ``needed`` to ``enough`` - 1, the lookouts that such a team cannot reach in
+            time while it serves the other lookouts.
     """
 
     needed: int

@@ -1,8 +1,8 @@
-"""Divides the ground among lookouts. While the agent is in a lookout's *zone*, that lookout watches it.
+"""Divides the ground among lookouts. While the agent is in a lookout's *zone*, that lookout watches the agent.
 
-Ground that the base station sees needs no lookout. Of the rest, a lookout gets the ground that it sees, unless a
-lookout with a shorter chain sees it too. So the zones are small and far apart, and robots have time to get from one
-lookout to another.
+Ground that the base station sees needs no lookout. Each remaining piece of ground goes to the lookout with the shortest
+chain among those that see the piece. So the zones are small and far apart, and robots have time to get from one lookout
+to another.
 """
 
 from __future__ import annotations
@@ -20,16 +20,16 @@ from planning.lookouts.overview import Overview
 from planning.paths.geodesic_table import GeodesicTable
 
 SPACING_M: Final = 0.25
-"""Spacing of the points on the zones' borders between which distances are measured. Distances are too short by this at
-most."""
+"""Spacing of the points on the zones' borders between which distances are measured. The distances come out too short by
+at most this spacing."""
 
 _TOUCHING_M: Final = 1e-6
 
 _NEAR_M: Final = 1e-3
-"""A point within this distance of a zone counts as on its border, whatever overlays have rounded."""
+"""A point within this distance of a zone counts as on its border. This allows for rounding in polygon operations."""
 
 _SMALL_M2: Final = 3.0
-"""A piece that is smaller than this goes to a neighbour that also sees it."""
+"""A piece of ground that is smaller than this goes to a neighbouring zone whose lookout also sees it."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -39,9 +39,9 @@ class Zones:
     Attributes:
         lookouts: (m,) int: places of an :class:`~planning.lookouts.overview.Overview`.
         parents: (m,) int: the lookout before each one on its chain from the base station, -1 if there is none.
-        polygons: the zone of each lookout, metres, map frame; empty if it only connects others.
-        apart: (m, m) float, metres: the agent walks at least this far from where it needs one lookout to where it needs
-            the other. The agent needs all lookouts on the chain to the lookout that watches it.
+        polygons: the zone of each lookout, metres, map frame; empty for a lookout that only connects others.
+        apart: (m, m) float, metres: the least distance that the agent walks from the region that needs one lookout to
+            the region that needs the other. A zone needs its own lookout, and all lookouts on the chain to it.
     """
 
     lookouts: Ints

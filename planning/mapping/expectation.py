@@ -15,20 +15,22 @@ EXPLAINED = 2
 PLAN_WALL = 4
 FRONTIER = 8
 THIN = 16
-"""Flags of a cell, in this order: it is floor; a hit in it is a known wall or obstacle; it is in a wall of the plan; it
-is at the border of unexplored space; it is at a thin obstacle that far rays miss."""
+"""Flags of a cell. `FLOOR`: the cell is floor. `EXPLAINED`: a hit in the cell belongs to a known wall or obstacle.
+`PLAN_WALL`: the cell is in a wall of the plan. `FRONTIER`: the cell is at the border of unexplored space. `THIN`: the
+cell is at a thin obstacle that far rays miss."""
 
 PLAN_GATE_M: Final = 0.14
-"""A hit this near to a wall of the plan is that wall: four standard deviations of pose and range, and half a cell."""
+"""A hit this near to a wall of the plan belongs to that wall. The value is four standard deviations of pose and range,
+plus half a cell."""
 
 SEEN_GATE_M: Final = 0.09
-"""A hit this near to a wall or obstacle that scanners have seen before belongs to it. Its outline was drawn around such
-hits."""
+"""A hit this near to a wall or obstacle that scanners have seen before belongs to that wall or obstacle, whose outline
+was drawn around such hits."""
 
 
 FRONTIER_GATE_M: Final = 0.3
-"""A hit this near to the frontier shows that the frontier is a wall. From afar, rays end well before a wall that they
-graze."""
+"""A hit this near to the frontier shows that the frontier is a wall. The distance is large because far rays that graze
+a wall end well before it."""
 
 
 @dataclass(frozen=True, eq=False)

@@ -27,21 +27,22 @@ NARROWEST: Final = 7
 """Width of the narrowest floor, in cells. Anything narrower is the streak of a ray through a crack."""
 
 SHADOW: Final = 3
-"""An unseen streak of fewer cells than this counts as floor, such as the shadow of a leg. A wider one may be a thin
-wall."""
+"""An unseen streak that is narrower than this many cells, such as the shadow of a leg, counts as floor. A wider streak
+may be a thin wall."""
 
 POCKET: Final = 240
-"""Size, in cells, of the largest unseen pocket that counts as floor if nothing was hit at its rim. Somebody probably
-stood there."""
+"""Size, in cells, of the largest unseen pocket that counts as floor if nothing was hit at its rim. Such a pocket is
+probably where a person stood."""
 
 LEG: Final = 20
-"""Size, in cells, of the largest pocket that is a thin obstacle on the floor, and no hole in it."""
+"""Size, in cells, of the largest pocket that counts as a thin obstacle on the floor, instead of a hole in the floor."""
 
 SMOOTHED_M: Final = 0.07
 """Greatest distance between the smoothed outline and the cells."""
 
 AT_WALL: Final = 7
-"""An edge is a wall if most of it has occupied cells within a square of this many cells around it."""
+"""Side of a square, in cells. An edge is a wall if this square holds an occupied cell around most points of the
+edge."""
 
 
 class FloorPiece(NamedTuple):
@@ -50,7 +51,7 @@ class FloorPiece(NamedTuple):
     shape: shapely.Polygon
     """The outline; metres, map frame."""
     walls: tuple[int, ...]
-    """The edges along which walls were seen, counted through all its rings."""
+    """The indices of the edges along which walls were seen. The edges are numbered through all rings of the outline."""
 
 
 def block_of(tile: Index) -> Index:

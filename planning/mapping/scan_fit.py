@@ -1,9 +1,9 @@
-"""Checks a pose by a scan: across which walls it is certain, how far it may be off along them, and if it is wrong.
+"""Checks a pose by a scan: in which directions walls fix it, how far it may be off in others, and if it is wrong.
 
 A hit that falls short of a wall says little, since the map may lack a cart or a shut door. A ray that passes through a
-wall speaks against the pose. So do rays without an echo where a wall should be near, but only in comparison with
-another pose, since that wall may be dark. Positions are metres in the map frame. Walls are (w, 2, 2), with the floor on
-their left.
+wall is evidence against the pose. A ray without an echo where a wall should be near is such evidence too. But the wall
+may be dark, so these rays count only when two poses are compared. Positions are metres in the map frame. Walls are (w,
+2, 2), with the floor on their left.
 """
 
 from __future__ import annotations
@@ -25,15 +25,15 @@ RAYS: Final = 360
 hits that are used."""
 
 GATE_M: Final = 0.15
-"""A range may differ by this much from those that the walls and their error explain."""
+"""A measured range may differ by this much from the ranges that the walls and their error explain."""
 
 LEAST_HITS: Final = 20
 """A scan with fewer hits shows nothing."""
 
 HOLDS: Final = 10.0
 HOLDS_SHARE: Final = 0.04
-"""Walls constrain a pose in a direction if the hits on walls that face this direction are at least `HOLDS`, and at
-least `HOLDS_SHARE` of all hits on walls."""
+"""Walls constrain a pose in a direction if enough hits lie on walls that face this direction. There must be at least
+`HOLDS` such hits, and they must be at least `HOLDS_SHARE` of all hits on walls."""
 
 FOLLOWS_M: Final = 0.25
 FOLLOWS_RAD: Final = 0.08
@@ -74,7 +74,8 @@ class ScanFit(NamedTuple):
     on_walls: int
     through_walls: int
     against: int
-    """Number of rays against this pose: hits behind walls, and rays without an echo that a wall should have stopped."""
+    """Number of rays that contradict this pose: hits behind walls, and rays without an echo that a wall should have
+    stopped."""
     wall_error: WallError
     """The error of the walls, as this scan and the earlier ones show it. The counts allow for that error."""
 
@@ -90,7 +91,7 @@ class ScanFit(NamedTuple):
 
     @property
     def is_open(self) -> bool:
-        """Whether the hits that fall short could be a wall that would constrain the pose along a corridor."""
+        """Whether the pose is free along a corridor, but enough hits miss the walls to be a wall that would fix it."""
         return self.held < 2 and self.hits - self.on_walls >= LEAST_HITS
 
     def explains_more(self, other: ScanFit) -> bool:
@@ -142,7 +143,10 @@ class ScanOnMap:
         return len(self._arms) >= LEAST_HITS
 
     def fit(self, position: Floats, turn_rad: float) -> ScanFit:
-        """Align the scan with the walls, from a position (2,) and a turn. It moves only where walls constrain it."""
+        """Align the scan with the walls, starting from a position (2,) and a turn.
+
+        The pose moves only in the directions in which walls constrain it.
+        """
         found = position
         found_rad = turn_rad
         walls = walls_near(self._walls, tuple(position), self._reach_m)
@@ -175,7 +179,7 @@ class ScanOnMap:
         )
 
     def rules_out(self, position: Floats, fit: ScanFit) -> bool:
-        """Whether the scan rules out a position (2,) beside a fit. If it does not, the fit may lie on furniture."""
+        """Whether the scan fits a position (2,) clearly worse than ``fit``. If not, the fit may rest on furniture."""
         return bool(self._count(position[None], fit.turn_rad, fit.wall_error)[2][0] >= fit.against + 2 * STRAY_RAYS)
 
     def slide(self, fit: ScanFit, most_m: float) -> tuple[float, float]:
@@ -236,7 +240,7 @@ class ScanOnMap:
         """The shortest and the longest range (p, RAYS) that the walls explain, if a ray may be some degrees off."""
         near_m = self._cast(positions, self._walls)
         size = 2 * aside + 1
-        # A grazing ray runs for metres within a wall that is drawn too thick, so no gate on its range would do.
+        # A grazing ray runs for metres within a wall that is drawn too thick. No range gate could allow for that.
         far_m = self._cast(positions, set_back(self._walls, error.depth_m)) if error.depth_m else near_m
         least_m = ndimage.minimum_filter1d(near_m, size, axis=1, mode="wrap")
         return least_m - gate_m, ndimage.maximum_filter1d(far_m, size, axis=1, mode="wrap") + gate_m

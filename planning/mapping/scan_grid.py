@@ -1,10 +1,11 @@
 """One robot's occupancy grid of its own scans, and the cells in which it contradicts the map.
 
 Each cell has odds, which hits raise and passing rays lower. Three hits in a row make a cell occupied, so a passer-by
-marks none. Two rays make an unknown cell free. A cell that was hit needs eight, so furniture that echoes only now and
-then stays. The grid moves with the robot, and forgets the cells that it leaves behind; the map remembers them.
+marks no cell. Two passing rays make an unknown cell free. A cell that was hit needs eight passing rays, so furniture
+that echoes only now and then stays. The grid moves with the robot, and forgets the cells that it leaves behind. The map
+remembers those cells.
 
-A *blank* ray has no echo. If it may have failed, it contradicts nothing, and only marks unexplored cells.
+A *blank* ray has no echo. A blank ray that may have failed contradicts nothing, and only marks unexplored cells.
 """
 
 from __future__ import annotations
@@ -21,19 +22,20 @@ from planning.mapping.expectation import EXPLAINED, FLOOR, FRONTIER, PLAN_WALL, 
 from planning.mapping.raster import CELL_M, FREE, OCCUPIED, TILE, Index
 
 REACH_M: Final = 8.0
-"""Longer rays count only up to this range: a heading that is wrong by a degree moves their ends out of the gate."""
+"""Longer rays count only up to this range. Beyond it, a heading error of one degree moves a hit so far that it no
+longer matches its wall."""
 
 TILES: Final = 13
-"""Number of tiles along the grid. The robot is at most one tile from the middle one, so all within reach is on the
-grid."""
+"""Number of tiles along the grid. The robot is at most one tile from the middle tile, so everything within reach is on
+the grid."""
 
 HIT = 3
 MISS = -2
 BEFORE_HIT = -2
 LEAST = -6
 MOST = 12
-"""Values of the odds, in this order: the change for a hit, the change for a passing ray, the least value to which a hit
-is added, and the lower and upper bound."""
+"""Values of the odds. `HIT` is the change for a hit, and `MISS` the change for a passing ray. Odds below `BEFORE_HIT`
+are raised to it before a hit is added. `LEAST` and `MOST` are the bounds."""
 
 FREE_UP_TO = -4
 OCCUPIED_FROM = 7
@@ -46,18 +48,18 @@ THIN_HELD = 30
 
 VIEWS = 10
 BLANK_REACH_M = 4.0
-"""An unexplored cell is free when rays that may have failed have passed it in `VIEWS` scans, from within
-`BLANK_REACH_M`. Far surfaces fail so consistently that no number of scans would suffice."""
+"""Rays that may have failed make an unexplored cell free once they have passed it in `VIEWS` scans, from within
+`BLANK_REACH_M`. Rays to farther surfaces fail so consistently that no number of scans would suffice."""
 
 CLEAR: Final = 3
-"""A free cell contradicts a wall or an obstacle only if all cells within this many are free. Otherwise the wall or
-obstacle is only displaced."""
+"""A free cell contradicts a wall or an obstacle only if all cells within this many cells of it are free. Otherwise the
+wall or obstacle is only displaced."""
 
 JOINED: Final = 5.0
 """Hits of neighbouring rays that are at most this many cells apart lie on one surface."""
 
 SEAM: Final = 3
-"""Number of rays that are taken again after the last one, to join the surface at the seam of a full turn."""
+"""Number of the first rays that are used again after the last ray, to join a surface where a full turn ends."""
 
 THIN_REACH: Final = 40.0
 """Range, in cells, up to which no thin obstacle fits between two rays."""
@@ -89,7 +91,8 @@ class ScanGrid:
         self._flags = np.zeros_like(self._odds)
         self._holds = np.zeros_like(self._odds)
         self._views = np.zeros_like(self._odds)
-        """For each cell, how many more passing scans its last hit outlasts, and how many blank scans have passed it."""
+        """For each cell, ``_holds`` says how many more scans may pass it without making it free. ``_views`` says in how
+        many scans blank rays have passed it."""
         self._stamps = np.zeros(self._odds.shape, dtype=np.int32)
         self._stamp = 0
         """``_stamps`` has the number of the scan that last changed each cell, and ``_stamp`` the number of the last
@@ -112,8 +115,8 @@ class ScanGrid:
         Args:
             origins: (n, 2): the start of each ray, or (2,) for all of them; metres, map frame.
             angles_rad: (n,): the directions of the rays, with neighbours next to each other.
-            ranges_m: (n,) infinite where a ray hit nothing. Such a ray counts up to the longest range ever measured,
-                and passes no wall of the plan, which may be of glass. NaN where a ray failed, which changes no cell.
+            ranges_m: (n,): infinite where a ray hit nothing. Such a ray counts up to the longest range ever measured.
+                It stops at the plan's walls, which may be of glass. NaN where a ray failed; that changes no cell.
             marks: (n,) False where a ray ends on somebody who will move on.
             hides_failures: whether an infinite range may be a failure, too.
         """
@@ -152,7 +155,7 @@ class ScanGrid:
         return HitKinds(flags & EXPLAINED > 0, flags & (FLOOR | EXPLAINED) == FLOOR)
 
     def contradictions(self) -> dict[Index, tuple[int, int]]:
-        """Tile → how many of its cells are occupied, and how many free, against the map; only tiles that have any."""
+        """For each tile that contradicts the map, how many cells are unexpectedly occupied, and how many free."""
         if self._first is None:
             return {}
         counts = _count_contradictions(self._odds, self._flags)
@@ -285,7 +288,7 @@ def _explore(
     is_blank: Bools,
     reach: float,
 ) -> None:
-    """Count a view of the unexplored cells between blank rays, up to anything that is mapped or has echoed."""
+    """Count one more view of the unexplored cells between blank rays, up to the first mapped or hit obstacle."""
     size = len(odds)
     rays = len(angles)
     for ray in range(rays):

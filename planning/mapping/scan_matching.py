@@ -1,8 +1,8 @@
 """Aligns a scan with the walls of a map: point-to-line ICP with robust weights (Censi 2008).
 
 A wall corrects a pose only along the wall's normal. Along a bare corridor, and where no wall is in reach, the pose does
-not change. The thickness by which the map's walls stand before the true ones is a fourth unknown. Without it, a scan of
-a corridor would cling to one side.
+not change. A map's walls often protrude beyond the true walls. This extra *thickness* is a fourth unknown, besides x, y
+and heading. Without it, a scan of a corridor would be pulled to one side.
 """
 
 from __future__ import annotations
@@ -36,10 +36,11 @@ STRAIGHT_M: Final = 0.08
 """Hits within this distance of a line are one straight surface."""
 
 PARALLEL: Final = math.cos(math.radians(35.0))
-"""A surface is a wall of the map only if the cosine between them is at least this."""
+"""A surface of the scan matches a wall of the map only if the cosine between them is at least this."""
 
 SHOWS_THICKNESS: Final = 0.15
-"""A scan shows the thickness if this share of the hits' information on it remains after the pose is eliminated."""
+"""A scan determines the thickness if at least this share of the hits' information on the thickness remains after the
+pose is eliminated."""
 
 
 class Alignment(NamedTuple):
@@ -50,7 +51,7 @@ class Alignment(NamedTuple):
     turn_rad: float
     """The rotation about the scanner, counter-clockwise."""
     thickness_m: float | None
-    """How far the walls stand before the hits; None if that is unknown."""
+    """How far the map's walls protrude beyond the hits; None if that is unknown."""
 
 
 def walls_near(walls: Floats, position: tuple[float, ...], reach_m: float) -> Floats:
@@ -114,7 +115,7 @@ def match_scan(
         walls: (w, 2, 2) float, with the floor on their left.
         bound_m: the greatest error of the origin, and so the longest shift.
         bound_rad: the greatest turn.
-        thickness_m: the thickness that earlier scans have shown. It stays unless this scan has opposite walls.
+        thickness_m: the thickness that earlier scans have shown. It is kept unless this scan sees opposite walls.
 
     Complexity: O(w) for each of at most :data:`MOST_HITS`.
     """
@@ -131,7 +132,7 @@ def match_scan(
         strength, slope = (system[3, 3:] + system[3, :3] @ steps).tolist()  # Schur complement of the pose
         found_m = thickness_m
         if strength > SHOWS_THICKNESS * system[3, 3] + 2.0 * INERTIA:
-            # Hits that fall short may be furniture, so walls are never taken for thinner than the true ones.
+            # Hits that fall short may be furniture, so the extra thickness is never taken to be negative.
             found_m = min(max(float(change[3]) - slope / strength, 0.0), WALL_ERROR_M)
         change[:3] += steps @ ((found_m or 0.0) - change[3], 1.0)
         change[3] = found_m or 0.0

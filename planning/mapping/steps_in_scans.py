@@ -1,7 +1,7 @@
 """Tells which hits of a scan lie on steps or floor, where stairs and ramps cut the scanner's plane.
 
-A level scanner sees the first step that is as high as itself. A robot that tilts with a flight sees along it, but sees
-the floor at the flight's foot as a wall. Both hits move with the robot, and neither is an obstacle.
+A level scanner sees the first step that is as high as itself. A robot that tilts with a flight sees along the flight,
+but sees the floor at the flight's foot as a wall. Both kinds of hit move with the robot, and neither is an obstacle.
 """
 
 from __future__ import annotations
@@ -30,16 +30,17 @@ GAP_M = 0.2
 WIDEST_M = 0.75
 STANDS_OUT_M = 0.3
 LEAST_HITS = 3
-"""A body is a run of at least `LEAST_HITS` hits, without a gap above `GAP_M`, and no wider than `WIDEST_M`.
-The scan passes one of its sides by `STANDS_OUT_M`."""
+"""A body is a run of at least `LEAST_HITS` hits, without a gap above `GAP_M`, and no wider than `WIDEST_M`. On one of
+its sides, the next ray must reach at least `STANDS_OUT_M` farther."""
 
 DEEPER = 2.0
 NOISE_M = 0.06
-"""A run that is `DEEPER` times as deep as it is wide, beyond this noise, is a step seen from its end, as on winders."""
+"""A run is a step seen from its end, as on winding stairs, if its depth exceeds `DEEPER` times its width plus
+`NOISE_M`."""
 
 MOVES_M: Final = 0.45
-"""Greatest distance of a body from its position in the previous scan. A robot that tips during a sweep sees a piece of
-a step like a body, but only once."""
+"""Greatest distance of a body from its position in the previous scan. If a robot tips during a sweep, a piece of a step
+can look like a body, but only in one scan."""
 
 
 class FloorHits(NamedTuple):
@@ -107,7 +108,7 @@ def find_floor_hits(
 
 
 def _find_bodies(hits: Floats, ranges_m: Floats, angles_rad: Floats, is_open: Bools) -> Bools:
-    """Which hits (m, 2) stand out from what is behind them. A step reaches from one side of its flight to the other."""
+    """Which hits (m, 2) stand out from their background. A step does not, as it spans the width of its flight."""
     begins = (np.hypot(*(hits - np.roll(hits, 1, axis=0)).T) > GAP_M) | (is_open != np.roll(is_open, 1))
     is_body = np.zeros(len(hits), np.bool_)
     firsts = np.flatnonzero(begins)

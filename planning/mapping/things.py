@@ -36,21 +36,22 @@ from planning.mapping.raster import (
 )
 
 LINKED_M: Final = 6.1 * CELL_M
-"""Cells that are at most this far apart belong to one thing. Nothing passes between them, and no later scan could close
-a gap of five cells, since the gates of two things hide it."""
+"""Cells that are at most this far apart belong to one thing. Nothing can pass between them. Also, no later scan could
+close a gap of five cells, because hits in the gap would count as hits on the two things beside it."""
 
 SNAPS_M: Final = PLAN_GATE_M + SEEN_GATE_M + 2.5 * CELL_M
-"""A thing that comes this near to a wall reaches to it. The gates around both hide the ends of a shut door."""
+"""A thing that comes this near to a wall is extended to the wall. Otherwise a gap would remain at the ends of a shut
+door, because hits there count as hits on the wall or on the door."""
 
 LEG_M: Final = 3.5 * CELL_M
-"""Cells that span no more than this are the leg of a table or chair. It is not extended to a wall, or it would block
-sight."""
+"""Cells that span no more than this are the leg of a table or chair. Such a leg is not extended to a wall, because it
+would then block sight."""
 
 GROWN_M: Final = 0.03
 """A thing reaches this far beyond the centres of its cells."""
 
 DEEPEST_M: Final = 1.6
-"""Cells that enclose more than this in every direction are a bent row of things."""
+"""A group of cells whose outline is wider than this in every direction is a bent row of things, and is split."""
 
 THIN_M: Final = 0.26
 """A thing that is no wider than this in any direction does not block sight."""
@@ -134,7 +135,7 @@ def _groups(cells: Floats) -> Iterator[Floats]:
 
 @np.errstate(invalid="ignore", divide="ignore")  # raised within the buffer, at corners that are nearly straight
 def _cover(cells: Floats, walls: BaseGeometry, tiles: Tiles) -> list[shapely.Polygon]:
-    """A rectangle around some cells, or their hull, or the same for each half of them."""
+    """Cover some cells with a rectangle or with their hull. If neither fits, cover each half of the cells."""
     corners = np.asarray(shapely.points(shapely.get_coordinates(shapely.MultiPoint(cells).convex_hull)))
     length_m = np.ptp(cells, axis=0).max()
     lines = shapely.shortest_line(corners[shapely.dwithin(corners, walls, SNAPS_M) & (length_m > LEG_M)], walls)
@@ -156,7 +157,10 @@ def _cover(cells: Floats, walls: BaseGeometry, tiles: Tiles) -> list[shapely.Pol
 
 
 def _rectangle(points: Floats, hull: BaseGeometry) -> shapely.Polygon:
-    """The rectangle around points (n, 2) whose sides they are nearest to. The smallest may cut across two faces."""
+    """The rectangle around points (n, 2) whose sides lie nearest to the points.
+
+    The smallest rectangle would not do, because it may run diagonally across two faces of a box.
+    """
     sides = np.diff(shapely.get_coordinates(hull), axis=0)
     angles = np.append(np.arctan2(sides[:, 1], sides[:, 0]), 0.0)
     axes = np.array([[np.cos(angles), np.sin(angles)], [-np.sin(angles), np.cos(angles)]]).transpose(2, 0, 1)

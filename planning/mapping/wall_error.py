@@ -1,7 +1,7 @@
 """Estimates from scans how far the walls of a map are from the true walls.
 
-SLAM marks every cell in which a ray has ended, so the walls of its maps stand before the true ones, by an amount that
-varies along them. Walls are (w, 2, 2) in metres, with the floor on their left.
+SLAM marks every cell in which a ray has ended. So the walls of its maps protrude beyond the true walls, by an amount
+that varies along each wall. Walls are (w, 2, 2) in metres, with the floor on their left.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ NOISE_M: Final = 0.02
 """A run of hits may miss an exact wall by this much."""
 
 SHALLOW_M: Final = 0.06
-"""Hits up to this far behind a wall may be noise, and the gates on a ray's range and bearing cover them."""
+"""Hits up to this far behind a wall may be noise. The tolerances for a ray's range and bearing allow for them."""
 
 RUN: Final = 5
 """Number of neighbouring hits whose median is taken, to suppress noise and stray hits."""
@@ -34,7 +34,8 @@ class WallError(NamedTuple):
     """The error of the walls around a robot."""
 
     thickness_m: float | None = None
-    """Mean distance by which the map's walls stand before the true ones; None until a scan has shown opposite walls."""
+    """Mean distance by which the map's walls protrude beyond the true walls; None until a scan has shown opposite
+    walls."""
     scatter_m: float = 0.0
     """How far single walls differ from that average."""
     depth_m: float = 0.0
@@ -44,15 +45,18 @@ class WallError(NamedTuple):
     def shift_m(self) -> float:
         """How far these walls can shift a fitted position.
 
-        Two walls that face each other show only the sum of their errors, and all of it may belong to one of them.
-        A wall that faces none may lack the thickness of the others.
+        Two walls that face each other show only the sum of their errors, and the whole sum may belong to one wall. A
+        wall without an opposite wall may not be too thick at all.
         """
         if self.thickness_m is None:
             return WALL_ERROR_M
         return min(max(0.5 * self.thickness_m + self.scatter_m, self.thickness_m), WALL_ERROR_M)
 
     def updated(self, thickness_m: float | None, offsets_m: Floats) -> WallError:
-        """The error after a scan whose hits lie ``offsets_m`` (m,) before walls set back by ``thickness_m``."""
+        """Return the error after one more scan.
+
+        The scan's hits lie ``offsets_m`` (m,) in front of the walls, once these are set back by ``thickness_m``.
+        """
         if len(offsets_m) < RUN:
             return self
         runs_m = ndimage.median_filter(offsets_m, RUN, mode="mirror")

@@ -146,7 +146,7 @@ class Coverage:
         return self._radio.budget_db - self.losses_db(p, q)
 
     def signals_dbm(self, p: ArrayLike, q: ArrayLike) -> Floats:
-        """The power that arrives straight from ``p[i]`` at ``q[i]``: (n,) dBm; minus infinity if too weak for a link."""
+        """The power that arrives straight from ``p[i]`` at ``q[i]``: (n,) dBm; -inf if too weak for a link."""
         losses_db = self.losses_db(p, q)
         is_heard = self.delivery(self._radio.budget_db - losses_db) >= LEAST_SHARE
         return np.where(is_heard, self._radio.power_dbm - losses_db, -np.inf)

@@ -1,4 +1,4 @@
-"""Derives the headings of persons from their steps. Their bodies shadow the radios that they wear on the chest."""
+"""Derives the headings of persons from their steps. A person's body shadows the radio worn on the chest."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ Headings: TypeAlias = Mapping[tuple[float, float], float]
 """The exact position of a person, metres → their heading there, radians counter-clockwise from the x axis."""
 
 LEAST_STEP_M: Final = 0.1
-"""A shorter step does not turn a person."""
+"""Least length of a step that changes a person's heading."""
 
 BODY_DB: Final = 12.0
-"""The loss of a link that leaves through a person's back. Chosen, not measured."""
+"""The loss of a link that leaves through a person's back. The value is chosen, and not measured."""
 
 
 class Facing:
-    """Tracks the headings of the named persons. Each faces along their last step, and has no heading before it."""
+    """Tracks the headings of the named persons. A person faces along their last step, and at first has no heading."""
 
     def __init__(self, persons: Iterable[str]) -> None:
         self._persons = tuple(persons)

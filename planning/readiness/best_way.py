@@ -18,13 +18,14 @@ from planning.arrays import Float32s, Floats, Ints
 from planning.kernel import kernel
 
 ROUNDED: Final = 0.3
-"""Share of a moment by which a leg may be longer than it counts. If all were rounded up, no robot could keep pace."""
+"""A leg's duration is rounded down if it exceeds a whole number of moments by at most this share of a moment. If all
+durations were rounded up, no robot could keep pace."""
 
 STRETCH: Final = 12
 """A leg is left out if two shorter legs take no longer, with a tolerance of one moment in this many."""
 
 NEAREST: Final = 48
-"""Number of placements near a leg's start over which two shorter legs may replace it."""
+"""Number of placements near a leg's start that are tried as the stop between two shorter legs."""
 
 UNREACHED: Final = -1e6
 
@@ -41,7 +42,10 @@ class LegLists(NamedTuple):
 
 
 def list_legs(drives: Floats) -> LegLists:
-    """Return few legs that still lead everywhere, given all drives' durations (N, N) in moments, inf: never. O(N²)."""
+    """Return a small set of legs that still leads everywhere. O(N²).
+
+    ``drives`` (N, N) has the durations of all drives in moments, and inf for an impossible drive.
+    """
     moments = np.maximum(np.ceil(drives - ROUNDED), 1.0)
     np.fill_diagonal(moments, np.inf)
     ends = []
@@ -69,8 +73,7 @@ def find_values(
         starts: the field of :class:`LegLists`.
         ends: the field of :class:`LegLists`.
         moments: the field of :class:`LegLists`.
-        driving: cost of a moment on a leg. It rises to twice this by the last moment, so that robots prefer to arrive
-            early.
+        driving: cost of a moment on a leg. The cost doubles by the last moment, so that robots prefer to arrive early.
 
     Returns:
         (T, N) each: the value of all later moments; the sum of the worths from moment 1 up to each moment; and the leg
@@ -119,7 +122,8 @@ def value_moves(
     """Return the value of each move, if the robot goes on from its goal to a nearby placement, and then follows V.
 
     Args:
-        worths: (c, t): the value of the first moments, on the move and at its goal. The last stands for all later ones.
+        worths: (c, t): the value of each of the first t moments, during the move and then at its goal. The last value
+            also holds for all later moments.
         free: (c,) float: the moment from which the robot can go on.
         waits: the last moment until which the robot may wait at the goal. A placement is nearby if the robot gets there
             between that moment and t.

@@ -1,12 +1,13 @@
 """The *effort* of a chain: the cost for robots to get from their positions into a chain from base station to target.
 
 Robot i has the cost C_i(p) for standing at the place p. A chain takes any of the robots, in a given order, and its
-effort is the sum of their costs. Two tables give the least effort for all targets, for any other costs of one robot:
+effort is the sum of their costs. With two tables, the least effort to all targets is quickly found again when the costs
+of one robot change:
 
     ahead_i(q, m)   least effort of the robots after i that connects a member at q to the target m
     behind_i(q)     least effort of the robots before i that connects a member at q to the base station
 
-Each table follows from that of the neighbour in the order by one product over (min, +), as in the thesis' §3.5.
+Each robot's table follows from the table of its neighbour in the order by one (min, +) product, as in the thesis' §3.5.
 """
 
 from __future__ import annotations
@@ -26,12 +27,12 @@ NONE: Final = 1 << 29
 """The integer that stands for an infinite cost. The sum of two does not overflow."""
 
 BLOCK: Final = 32
-"""Number of targets that a processor handles at once. Rows are padded to a multiple, as a remainder is handled one by
-one."""
+"""Number of targets that a processor handles at once. Rows are padded to a multiple of this number, because leftover
+targets would be handled one by one."""
 
 
 class ChainEfforts:
-    """Least efforts of chains to M targets, while the robots fix their costs in turn, from the last to the first.
+    """Least efforts of chains to M targets. The robots choose their costs in turn, from the last robot to the first.
 
     Args:
         visible: (n, n) bool, symmetric: which places see each other. The base station stands at the first.
@@ -73,7 +74,10 @@ class ChainEfforts:
 
 
 def efforts_to_see(costs: Float32s, sees: Bools) -> Float32s:
-    """The least of each row of costs (c, n) among the places that see each target, (n, M): (c, M). O(c n M)."""
+    """For each row of costs (c, n) and each target, the least cost of a place that sees the target: (c, M).
+
+    ``sees`` (n, M) says which places see which targets. O(c n M).
+    """
     return _to_floats(_product(_to_integers(costs), _in_sight(sees)), sees.shape[1])
 
 
@@ -120,7 +124,11 @@ def _in_sight(sees: Bools) -> Int32s:
 
 @kernel
 def _lead_outward(starts: Ints, ends: Ints, costs: Int32s) -> tuple[Int32s, Int32s]:
-    """Least efforts (k + 1, n) of the first i robots for a connected member at each place, and in sight of it."""
+    """Return two tables (k + 1, n) of the least effort of the first i robots.
+
+    The first is the effort to have a connected member at each place. The second is the effort to have a connected
+    member in sight of each place.
+    """
     k, n = costs.shape
     behind = np.empty((k + 1, n), np.int32)
     seen = np.empty((k + 1, n), np.int32)
@@ -160,7 +168,7 @@ def _lead_inward(starts: Ints, ends: Ints, costs: Int32s, ahead: Int32s) -> Int3
 
 @kernel
 def _product(costs: Int32s, ahead: Int32s) -> Int32s:
-    """The product over (min, +). The rows of costs are similar, so most places can be ruled out for all at once."""
+    """The (min, +) product. The rows of costs are similar, so most places can be ruled out for all rows at once."""
     n, targets = ahead.shape
     least = costs[0].copy()
     most = costs[0].copy()

@@ -1,4 +1,4 @@
-"""Converts path lengths to efforts, and efforts to the cost of being late. Both run for each move, as kernels."""
+"""Kernels that convert path lengths to efforts, and efforts to the cost of being late. They run for each move."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ def square_times(ways: Float32s, rows: Ints, columns: Ints, before: Floats, set_
         rows: (c,) int: rows of that table.
         columns: (n,) int: columns of that table; -1: there is no such path.
         before: (c,) float, metres: the distance left to drive before the paths of each row begin.
-        set_off: extra length for starting to drive, metres; less for paths below a metre.
+        set_off: length that is added to a path for the time to get going, metres. Paths below a metre get less.
         speed: the robot's speed, m/s.
     """
     squares = np.empty((len(rows), len(columns)), np.float32)
@@ -32,7 +32,7 @@ def square_times(ways: Float32s, rows: Ints, columns: Ints, before: Floats, set_
 def weigh_lateness(efforts: Float32s, which: Ints, have: Float32s, worst: Float32s, each: Float32s) -> Floats:
     """Return the cost (c,) of needing more time than is available, summed over p trajectories of t moments. O(c p t).
 
-    Both measures of lateness are smoothed, since to be only just in time is a risk.
+    The costs ``worst`` and ``each`` are both smoothed, because arriving only just in time is a risk too.
 
     Args:
         efforts: (M, c), finite, s²: the square of the time needed for each target.

@@ -1,10 +1,11 @@
-"""Positions so close together that a robot can go in nearly any direction, with the paths and lines of sight from them.
+"""A fine grid of positions, with their paths and lines of sight. On it, a robot can go in nearly any direction.
 
 The lattice is a hexagonal grid over the whole floor, but only the points around robots are ever evaluated. Elsewhere
 the placements represent the floor. So the cost of a plan does not grow with the area.
 
-A narrow corridor can lie between two rows of the grid. The points beside it then move into it, because a robot would
-otherwise find no way along it. Where such a corridor bends, a point in the outer corner sees along both parts.
+A narrow corridor can lie between two rows of the grid. The points beside such a corridor are moved into it, because a
+robot would otherwise find no way along it. Where the corridor bends, a point is added in the outer corner, which sees
+along both arms.
 """
 
 from __future__ import annotations
@@ -67,7 +68,8 @@ class Lattice:
         self._onward_m = lru_cache(KEPT_POINTS)(lambda point: graph.distances_from(point).astype(np.float32))
         self._sees = lru_cache(KEPT_POINTS)(graph.sees)
         self._last: tuple[dict[tuple[float, float], int], Bools] = {}, np.empty((0, 0), dtype=np.bool_)
-        """The row of each point of the last plan, and which of them see each other. Most recur in the next plan."""
+        """The row of each point of the last plan, and which of these points see each other. Most points recur in the
+        next plan."""
         self._around = cache_method(self._find_around, KEPT_POSITIONS)
         self._patch = cache_method(self._lay_patch, KEPT_POSITIONS)
 
@@ -92,7 +94,7 @@ class Lattice:
         return visible
 
     def _among(self, points: Sequence[tuple[float, float]]) -> Bools:
-        """Which of m points see each other: (m, m) bool. O(m) lines of sight for each that the last plan lacked."""
+        """Which of m points see each other: (m, m) bool. Each point that the last plan lacked costs O(m) tests."""
         rows, known = self._last
         before = np.array([rows.get(point, -1) for point in points])
         positions = np.array(points)
@@ -146,7 +148,10 @@ class Lattice:
         return np.vstack([grid, self._bends[np.abs(self._bends - centre).max(axis=1) < half_m]])
 
     def _move_into_corridors(self, walled: Floats, free: Floats) -> Floats:
-        """The free positions (g, 2) beside the points ``walled`` (w, 2) with no neighbour among ``free`` (f, 2)."""
+        """Move points in walls, ``walled`` (w, 2), to the nearby free space, and return the useful ones (g, 2).
+
+        A moved point is useful if it sees no neighbour among the grid points ``free`` (f, 2).
+        """
         moved = np.reshape([self._graph.geodesics.nearest(point) for point in walled], (-1, 2))
         moved = moved[np.hypot(*(moved - walled).T) < 0.5 * HEXAGON * self._spacing_m]
         rows, columns = np.nonzero(cdist(moved, free) <= self._spacing_m)
@@ -155,7 +160,7 @@ class Lattice:
 
     @cached_property
     def _bends(self) -> Floats:
-        """(b, 2): a point in each square outer corner of the free space that has an inner corner within a spacing."""
+        """(b, 2): a point in each square outer corner that is within one grid spacing of an inner corner."""
         free = self._graph.free
         along = free.walls[:, 1] - free.walls[:, 0]
         along /= np.linalg.norm(along, axis=1, keepdims=True)

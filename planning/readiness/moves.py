@@ -66,7 +66,7 @@ def price_breaks(
         agent_links: the links between members and the agent.
 
     Returns:
-        (c,) float. The least cost is exact; the others are only added up until they exceed it.
+        (c,) float. The least cost is exact. Any other cost is added up only until it exceeds the least.
 
     Complexity: O(t (k + c) (k + p)) lines of sight at worst. Usually the other costs already rule out most moves.
     """
@@ -123,7 +123,7 @@ def price_breaks(
 
 @kernel
 def drive_apart(members: Floats, links: LinkTables) -> Bools:
-    """Which members (k,) on these tracks (k, t, 2) are cut off from the first at some moment. O(t k²) lines."""
+    """Which members (k,) on these tracks (k, t, 2) are ever cut off from the first member. O(t k²) lines of sight."""
     apart = np.zeros(len(members), np.bool_)
     for t in range(members.shape[1]):
         group = _find_groups(members, t, links)
@@ -225,5 +225,5 @@ def measure_hold_ups(
 
 @callee
 def _fold(dx: float) -> float:
-    """A short step along x without the jump that it may contain."""
+    """Return a short step along x, without any jump between layers of a building that it contains."""
     return dx - PITCH_M * round(dx / PITCH_M)

@@ -1,7 +1,8 @@
 """Assigns spares to the positions at which a standing chain has to grow along each predicted trajectory.
 
-Efforts (:mod:`planning.readiness.effort`) consider one position at a time. So they may count on one robot for all
-corners of a trajectory, although it has to stay at the first. Here each additional relay is another spare.
+Efforts (:mod:`planning.readiness.effort`) consider one position at a time. So they may count on the same robot for all
+corners of a trajectory, although that robot has to stay at the first corner. Here, each additional relay takes another
+spare.
 """
 
 from __future__ import annotations
@@ -37,7 +38,7 @@ def count_missing(visible: Bools, sees: Bools, chain: Ints, most: int) -> Ints:
 
 
 def call_up(missing: Ints, drives_s: Float32s) -> Ints:
-    """Return when each spare joins the chain on each trajectory, (k, p) int; -1: never. The nearest goes first.
+    """Return when each spare joins the chain on each trajectory, (k, p) int; -1: never. The nearest spare goes first.
 
     Args:
         missing: (p, t) int: how many relays the chain lacks on each trajectory at each moment.
@@ -55,9 +56,10 @@ def call_up(missing: Ints, drives_s: Float32s) -> Ints:
 
 @kernel
 def follow_chain(places: Floats, visible: Bools, covered: Bools, rest: Floats, astray: float) -> Floats:
-    """Return the distance (n,), metres, from each place to an end, with a penalty on legs out of a chain's sight.
+    """Return the length (n,), metres, of the best path from each place to a place with a finite ``rest``.
 
-    A leg is a line of sight between two places. It is in the chain's sight if one of its members sees both.
+    A path consists of legs, which are lines of sight between two places. A leg is in the chain's sight if one member of
+    the chain sees both of its ends. Other legs count ``astray`` times their length.
 
     Args:
         places: (n, 2) float, metres.

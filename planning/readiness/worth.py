@@ -1,8 +1,8 @@
 """Computes the value (*worth*) of a robot at each position and moment, while all others keep to their paths.
 
 A moment at which the chain holds has the value 1. A moment at which it is broken has a small value, which is greater if
-fewer relays are missing. So robots also take the first positions of a chain that none of them can make alone. Each
-robot that is not connected to the base station has a cost.
+fewer relays are missing. So a robot also gains by starting a chain that it cannot complete alone. Each robot that is
+not connected to the base station has a cost.
 
 Symbols: T moments, N placements, k members: the base station, the agent, then the robots. Metres, map frame.
 """
@@ -29,8 +29,8 @@ FAR: Final = 100
 def count_lacking(way: Floats, places: Floats, between: Bytes, model: LinkTables) -> Bytes:
     """Return the number of relays needed between a member on a path (T, 2) and each placement (N, 2): (T, N).
 
-    It is 0 where they are linked. ``between`` (N, N) has that number for two placements, below :data:`FAR`. Complexity:
-    O(T N v) for v placements in view.
+    The number is 0 where the two are linked. ``between`` (N, N) has the number of relays between each two placements,
+    below :data:`FAR`. Complexity: O(T N v) for v placements in view.
     """
     lacking = np.empty((len(way), len(places)), np.uint8)
     seen = np.empty(len(places), np.int64)
@@ -105,11 +105,11 @@ def weigh_places(
         lacking: (k, T, N): :func:`count_lacking` of each member.
         links: (T, k, k) bool: the links between the members.
         groups: :func:`find_groups` without this robot.
-        worths: the value of a moment by the number of missing relays; the last stands for all greater numbers.
+        worths: the value of a moment by the number of missing relays. The last entry holds for all greater numbers.
         parted: cost of each robot that is not connected to the base station.
 
     Returns:
-        (T, N) twice: the value; and the value of the chain alone, given that it does not hold.
+        Two arrays (T, N). The first is the value. The second is the value that the chain alone has if it is broken.
 
     Complexity: O(T k (k + N)).
     """

@@ -1,1 +1,1 @@
-"""The kernels by which one robot chooses its next two seconds: routes, rollouts, their costs, and reserved areas."""
+"""The kernels with which a robot plans its next two seconds: routes, rollouts, their costs, and reserved areas."""

@@ -1,4 +1,4 @@
-"""The kernels of a robot's cost terms. Each measures c rollouts, and knows no weight.
+"""The kernels of a robot's cost terms. Each kernel measures one quantity of c rollouts, and the caller weights it.
 
 ``tracks`` is (c, STEPS + 1, 5), as :func:`planning.steering.rollouts.roll_out` returns it. Positions are metres in the
 map frame. Later moments count less, since forecasts and intentions will have changed by then.
@@ -23,7 +23,8 @@ FADING: Final = 0.92
 """Weight of each moment, relative to the moment before."""
 
 IN_MARGIN: Final = 10.0
-"""Cutting into its margin slows a robot by more than its rollout shows, because the guard judges stopping tracks."""
+"""Factor on the clearance that a robot lacks within its margin. There the guard slows the robot more than its rollout
+shows, because the guard judges stopping tracks."""
 
 
 @kernel
@@ -41,7 +42,7 @@ def measure_way_left(tracks: Floats, ways: Grid, moments: Ints, enough_m: Floats
 
 @kernel
 def measure_facing(tracks: Floats, ways: Grid, moment: int) -> Floats:
-    """How much each rollout (c,) faces away from its goal at a moment: from 0 if it faces it, to about 2."""
+    """How much each rollout (c,) faces away from its goal at a moment: from 0 (towards the goal) to about 2."""
     values, x0, y0, cell_m = ways
     away = np.empty(len(tracks))
     step = STEPS_PER_MOMENT * (moment + 1)
@@ -69,10 +70,11 @@ def measure_driving(tracks: Floats, metre: float, radian: float) -> Floats:
 
 @kernel
 def measure_swerving(tracks: Floats, steps: int, before_rad_s: float) -> tuple[Floats, Floats]:
-    """Return how much each rollout turns to both sides (c,), and speeds up its turning (c,), in ``steps`` steps; rad/s.
+    """Return two measures (c,) of how much each rollout swerves within ``steps`` steps, in rad/s.
 
-    The first is the lesser of its greatest rates to the left and to the right, including the rate ``before_rad_s``.
-    Ending a turn adds to neither measure, because otherwise a robot would prefer to spin for ever.
+    The first is the lesser of the rollout's greatest turning rates to the left and to the right, including the rate
+    ``before_rad_s``. The second is the sum of all increases of its turning rate. Ending a turn adds to neither measure,
+    because otherwise a robot would prefer to spin for ever.
     """
     both_ways = np.empty(len(tracks))
     gained = np.zeros(len(tracks))
@@ -100,7 +102,10 @@ def find_entries(tracks: Floats, steps: int, discs: Floats) -> Bools:
 
 @kernel
 def measure_depths(tracks: Floats, capsules: Floats, first: int) -> Floats:
-    """How deep each rollout (c,) is in the deepest of some capsules (n, 5), metres, summed from a moment on."""
+    """The depth (c,) of each rollout within some capsules (n, 5), metres, summed from the moment ``first`` on.
+
+    At each moment, only the greatest depth in any capsule counts.
+    """
     depths = np.zeros(len(tracks))
     for c in range(len(tracks)):
         for k in range(first, MOMENTS):
@@ -144,7 +149,7 @@ def measure_off_lane(tracks: Floats, route: Floats, inwards: Floats) -> Floats:
 
 @kernel
 def measure_nearness(tracks: Floats, others: Floats, wanted_m: Floats, weights: Floats) -> Floats:
-    """The distance (c,) that each rollout lacks from some bodies (n, MOMENTS, 2), summed over moments and bodies.
+    """By how much each rollout (c,) is too near to some bodies (n, MOMENTS, 2), summed over moments and bodies.
 
     ``wanted_m`` (n,) is the distance to keep from each body, and ``weights`` (n, MOMENTS) its weight at each moment.
     """
@@ -201,13 +206,13 @@ def measure_breaks(
         members: (n, MOMENTS, 2), n ≤ 62: the base station, then the intentions of the teammates.
         paths: (p, MOMENTS, 2): where persons may walk.
         chances: (p,): the probabilities of these paths.
-        weights: (n + 3,): the cost of a moment for which each member is cut off, then this robot; then the cost of a
-            moment for which a person is out of contact, and out of everybody's sight.
+        weights: (n + 3,): costs per moment. The first n apply while each member is cut off, and the next while this
+            robot is. The last two apply while a person is out of contact, and out of everybody's sight.
         mate_links: the links between the members.
         team_links: the links between this robot and a member.
         person_links: the links between a member and a person.
         wanted: how many rollouts count as the cheapest.
-        trusted: from this moment on, a robot that is still joined to the base station counts on staying so.
+        trusted: from this moment on, the robot is assumed to stay joined to the base station if it is joined then.
 
     Complexity: O(n² + n p + c (n + p)) lines of sight for each moment.
     """

@@ -15,11 +15,12 @@ from planning.kernel import borrowing, callee, kernel
 from planning.segments import distance_to_capsules, distance_to_segment, gaps_to_capsules
 
 LEEWAY_M: Final = 0.15
-"""Extra width that a robot is granted on either side of its claim, where that is free. It lets the robot change its
-path."""
+"""Extra width that a robot is granted on either side of its claim, where that space is free. It lets the robot change
+its path."""
 
 LEAST_LEEWAY_M: Final = 0.04
-"""Least leeway of an ordinary grant. With less, a robot with a noisy pose could not use the grant."""
+"""Least leeway of a grant that does not lead out of another robot's ground. With less, a robot with a noisy pose could
+not use the grant."""
 
 THINNEST_M: Final = 0.005
 """Least leeway of a path out of another robot's ground."""
@@ -29,9 +30,9 @@ THINNEST_M: Final = 0.005
 def grant_claim(claim: Floats, radius_m: float, taken: Floats, bounds: Floats) -> Floats:
     """The capsules (g, 5) of the first part of a claim that is free.
 
-    A robot that is already at the edge of another robot's ground, or in it after a push, is granted a path out. That is
-    the part of its claim that leads no nearer, with all leeway on the far side. Between the grounds of two robots, the
-    path out begins up to :data:`planning.guard.tracks.ONTO_M` beside the robot.
+    A robot may already be at the edge of another robot's ground, or inside it after a push. It is then granted a path
+    out. This path is the part of its claim that leads no nearer to that ground, with all leeway on the far side.
+    Between the grounds of two robots, the path out begins up to :data:`planning.guard.tracks.ONTO_M` beside the robot.
 
     Args:
         claim: (k, 2), k ≥ 2: a path from the robot's position on.
@@ -67,7 +68,7 @@ def _widen(
         if gaps[t] < min(LEAST_LEEWAY_M, at_start[t] - 0.001):
             return ax, ay, bx, by, -1.0
 
-    # Shift the segment by (u, v). Each iteration comes nearer to a shift that has the least leeway on all sides.
+    # Shift the segment by (u, v). The iterations approach a shift that leaves LEAST_LEEWAY_M on all sides.
     u, v = 0.0, 0.0
     for _ in range(3):
         for t in range(len(taken)):

@@ -1,11 +1,12 @@
 """Says where a robot bars a person's way, and where it can keep to one wall so that the person gets past.
 
-A robot *bars* the way if a person cannot walk round it on either side. Walls then cut the circle of that walk in two
-places or more. This one test serves for doors, corridors and stairs.
+A robot *bars* the way if a person cannot walk round it on either side. In that case, walls cut the circle on which the
+person would walk in two places or more. This one test serves for doors, corridors and stairs.
 
-A corridor has a lane if a person can pass a robot at its wall, but not a robot in its middle. All robots take the
+A corridor has a lane if a person can pass a robot that is at a wall, but not a robot in the middle. All robots take the
 same wall, whichever way they drive, so the person never has to weave between them. A corridor is measured as the widest
-empty strip through a position. So rough walls and furniture narrow it, and a side door does not interrupt it.
+empty strip through a position. So rough walls and furniture make a corridor narrower, and a side door does not
+interrupt it.
 
 Walls are capsules (w, 5), as in :mod:`planning.segments`. Positions are metres in the map frame.
 """
@@ -35,13 +36,15 @@ WALL_SPARE_M: Final = 0.025
 """A lane keeps at least this much more distance from its wall than the guard requires."""
 
 STRIP_M: Final = 1.2
-"""The strip that measures a corridor reaches this far to both sides. So a lane ends this far before a wall ahead."""
+"""Half the length of the strip that measures a corridor. So a lane ends this far before a wall ahead."""
 
 GOES_ON_M: Final = (0.2, 2.0)
-"""A corridor is narrow somewhere between these distances, both ahead and behind. A door is not, so it has no lane."""
+"""A place is in a corridor only if the floor is also narrow somewhere between these two distances, both ahead and
+behind. A door fails this test, so it has no lane."""
 
 SIDE_RAD: Final = 1.0
-"""Lanes run along the walls that face this direction of the map frame. No usual corridor runs in this direction."""
+"""Lanes run along the walls that face this direction of the map frame. It is oblique, so that no usual corridor is
+parallel to it."""
 
 RING_POINTS: Final = 48
 """Number of the points at which the circle round a robot is tested."""
@@ -58,7 +61,8 @@ class Lanes(NamedTuple):
     inwards: Floats
     """(n, 2): the unit vector from each lane's wall to the middle of the corridor; zero without a lane."""
     widths_m: Floats
-    """(n,): the width of the corridor, with or without a lane; inf outside corridors in which the robot can bar."""
+    """(n,): the width of the corridor, with or without a lane. It is inf unless the position is in a corridor that the
+    robot can bar."""
 
     @property
     def exist(self) -> Bools:
@@ -94,7 +98,7 @@ class Narrows:
         return self.flank_m + self.beside_m
 
     def bars(self, places: ArrayLike, spare_m: float = 0.0) -> Bools:
-        """At which places (n, 2) the robot leaves a person less than ``spare_m`` beyond the room that they need."""
+        """At which places (n, 2) the robot leaves a person less room than they need plus ``spare_m``."""
         ring_m = self.beside_m - self.person_m + spare_m
         return find_barring(_read(places), self.walls, ring_m, self.person_m)
 
@@ -118,7 +122,7 @@ class Narrows:
 
 
 def measure_slimmer_m(body: Body) -> float:
-    """How much nearer than its disc a robot with a footprint gets to a wall along which it drives."""
+    """How much nearer a robot with a footprint can drive along a wall than its disc could."""
     return max((1.0 - HEADING_ERROR_RAD) * body.radius_m - body.box.side_m, 0.0)
 
 
@@ -185,9 +189,10 @@ def find_barring(places: Floats, walls: Floats, ring_m: float, person_m: float) 
 def _measure_strip(
     x: float, y: float, across_rad: float, from_m: float, to_m: float, walls: Floats
 ) -> tuple[float, float]:
-    """The free distances from a line through (x, y), against and in a direction that is at right angles to it.
+    """Return the free distances on both sides of a line through (x, y): against ``across_rad``, and along it.
 
-    Only the part of the line between ``from_m`` and ``to_m`` counts. Both distances are 0 if a wall crosses that part.
+    The line is at right angles to ``across_rad``. Only its part between ``from_m`` and ``to_m`` counts. Both distances
+    are 0 if a wall crosses that part.
     """
     u = math.cos(across_rad)
     v = math.sin(across_rad)

@@ -2,7 +2,7 @@
 
 Positions are metres in the map frame, and headings are radians counter-clockwise from its x axis. Rollouts are sampled
 and scored after G. Williams et al., "Aggressive driving with model predictive path integral control" (ICRA 2016). But
-the cheapest rollout is taken as it is, because the mean of two paths round a pillar leads into the pillar.
+here the cheapest rollout is taken instead of a mean, because the mean of two paths round a pillar leads into it.
 """
 
 from __future__ import annotations
@@ -29,7 +29,8 @@ STEPS: Final = 24
 STEPS_PER_MOMENT: Final = 3
 MOMENTS: Final = STEPS // STEPS_PER_MOMENT
 MOMENT_S: Final = STEP_S * STEPS_PER_MOMENT
-"""Most costs are judged at the end of every third step, and an intention has the positions of these moments."""
+"""A *moment* is the end of every third step. Most costs are judged at the moments, and an intention holds the positions
+at them."""
 
 ALONG_ROUTE: Final = 100.0
 """A special value of an aim's heading, which means that the rollout pursues the route."""
@@ -38,8 +39,8 @@ RIPPLE_M: Final = (0.002, 0.01)
 """Apparent variation of the clearance on the grid, for a disc and for a box, while the true distance is constant."""
 
 TURN_SHARE: Final = 0.4
-"""Share of its heading error that a robot corrects in each period. It turns more slowly if it could otherwise not end
-the turn in time."""
+"""Share of its heading error that a robot corrects in each period. The robot turns more slowly than that if it needs
+more time to stop turning."""
 
 
 @kernel
@@ -95,7 +96,8 @@ def sample_aims(state: BodyState, dynamics: Dynamics, kept: Floats, ways: Grid, 
 def aim_straight(state: BodyState, dynamics: Dynamics) -> Floats:
     """The aims (4, 5) of crawling exactly straight on or back for a while, and then pursuing the route.
 
-    A flank that is within its margin of a jamb may only slide along it, which no random aim does.
+    If a robot's side is within its margin of a door jamb, the robot may only slide along the jamb. No random aim is
+    straight enough for that.
     """
     speeds_m_s = min(CRAWL_M_S, dynamics.top_m_s), -min(CRAWL_M_S, dynamics.reverse_m_s)
     return np.array(
@@ -169,14 +171,14 @@ def roll_out(
         paces_m_s: (m,): at each point, the greatest speed of a rollout that pursues the route.
         clearances: the distances to walls.
         room: the clearance that the robot needs.
-        persons: (p, STEPS, 8): for each person or passer-by and each step, the likely position and velocity, the
-            distance at which the robot has to stand, the time for which it would not react, their greatest speed, and
-            the greatest speed away from the robot that the guard would count on.
+        persons: (p, STEPS, 8): eight values for each person or passer-by and each step. The first four are the likely
+            position and velocity. Then come the distance at which the robot has to stand, the robot's reaction time,
+            the person's greatest speed, and the greatest speed away from the robot that the guard would count on.
 
     Returns:
-        The tracks (c, STEPS + 1, 5), each a :class:`BodyState` from the start on. The commands (c, 3) of the first
-        step: speed, turning rate, and the heading aimed at. For each rollout the speed at which it has met a wall and
-        the step at which it did, (c, 2); zeros if it has met none.
+        tracks: (c, STEPS + 1, 5): a :class:`BodyState` for each step, from the start on.
+        commands: (c, 3): speed, turning rate and the heading aimed at, in the first step.
+        crashes: (c, 2): the speed and the step at which each rollout meets a wall; zeros if it meets none.
     """
     tracks = np.empty((len(aims), STEPS + 1, 5))
     commands = np.zeros((len(aims), 3))
@@ -258,7 +260,10 @@ def roll_out(
 @borrowing
 @callee
 def _pursue(route: Floats, nearest: int, x: float, y: float, ahead_m: float) -> tuple[int, float, float]:
-    """The route's nearest point from an earlier one on, the heading to a point farther on, and the length left."""
+    """Return the index of the route's nearest point, the heading to a point farther on, and the length left.
+
+    The search for the nearest point goes forward from the index ``nearest``.
+    """
     least = (route[nearest, 0] - x) ** 2 + (route[nearest, 1] - y) ** 2
     for k in range(nearest + 1, len(route)):
         square = (route[k, 0] - x) ** 2 + (route[k, 1] - y) ** 2
@@ -299,7 +304,7 @@ def shift_intention(points: Floats, passed: float, last: float) -> Floats:
 
 @kernel
 def measure_rollout(track: Floats, x: float, y: float, first_steps: int, far_steps: int) -> tuple[Floats, Floats]:
-    """The path of a rollout (STEPS + 1, 5) from a position on, (STEPS + 2, 2), and five figures of it.
+    """Return the path (STEPS + 2, 2) that leads from (x, y) along a rollout (STEPS + 1, 5), and five figures of it.
 
     The figures are its length, the length of its first ``far_steps`` points, its greatest speed within ``first_steps``,
     its greatest speed overall, and the farthest that it gets from its start along either axis. Metres and seconds.

@@ -1,8 +1,8 @@
 """Turns a shortest path into a route that a robot on wheels can drive, and finds the speeds on it.
 
 The route is an elastic band (S. Quinlan and O. Khatib, ICRA 1993): walls push it away, and it resists bending. The two
-jambs of a door hold it on the door's axis, so it meets the door square-on. Its speeds are regulated by curvature and
-clearance, as in Nav2's Regulated Pure Pursuit. Positions are metres in the map frame.
+jambs of a door hold the route on the door's axis, so the route meets the door at right angles. The speeds are regulated
+by curvature and clearance, as in Nav2's Regulated Pure Pursuit. Positions are metres in the map frame.
 """
 
 from __future__ import annotations
@@ -30,14 +30,15 @@ SLOPE_STEP_M = 0.06
 
 TURNS = 0.6
 BRAKES = 0.4
-"""A route's speeds use these shares of a robot's turning rate and deceleration. The rest corrects its errors."""
+"""A route's speeds use these shares of a robot's turning rate and deceleration. The remainder is left for correcting
+tracking errors."""
 
 STRAYS_M: Final = 0.06
 """Lateral tracking error for which a route's speeds allow."""
 
 FLANK_M: Final = 0.075
-"""A robot's flanks are measured at this spacing at most. A jamb between two points seems farther than the guard finds
-it, and a pilot that counts on that room wedges the robot in the door."""
+"""Greatest spacing of the points at which the clearance of a robot's sides is measured. A jamb between two points seems
+farther away than the guard finds it. A pilot that counted on that extra room would wedge the robot in the door."""
 
 
 class Room(NamedTuple):
@@ -50,7 +51,10 @@ class Room(NamedTuple):
 @borrowing
 @kernel
 def measure_room(clearances: Grid, x: float, y: float, heading_rad: float, room: Room) -> float:
-    """The clearance of a disc that has as much room as a robot's box at a pose. It is exact only within the margin."""
+    """The clearance of a robot's box at a pose, expressed as the clearance of the centre of an equally close disc.
+
+    The result is exact only within the robot's margin.
+    """
     values, x0, y0, cell_m = clearances
     front_m, back_m, side_m, radius_m = room.box
     centre_m = interpolate(values, x0, y0, cell_m, x, y)
@@ -78,7 +82,7 @@ def relax_band(knots: Floats, clearances: Grid, wanted_m: float, side_m: float) 
         knots: points on a path that leads through no wall.
         clearances: the distances to walls.
         wanted_m: walls push a knot that has less clearance than this.
-        side_m: half the robot's width. Walls push harder as the clearance comes near that.
+        side_m: half the robot's width. Walls push harder as the clearance shrinks towards this value.
     """
     values, x0, y0, cell_m = clearances
     band = knots.copy()

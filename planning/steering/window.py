@@ -1,7 +1,7 @@
 """Two grids in a square window around a robot: the distance to the nearest wall, and the distance to its goal.
 
-A window costs the same on any floor, and a new revision of the map needs no other table. The grids serve costs only:
-no limit rests on them. Positions are metres in the map frame.
+A window takes the same time on any floor, and a new revision of the map needs no other table. The grids are used only
+for costs, and no safety limit depends on them. Positions are metres in the map frame.
 """
 
 from __future__ import annotations
@@ -56,9 +56,9 @@ def interpolate(values: Floats, x0: float, y0: float, cell_m: float, x: float, y
 
 @kernel
 def centre_route(route: Floats, clearances: Grid, wanted_m: float) -> Floats:
-    """A route (m, 2) with its points moved sideways until they have the wanted clearance, or the most nearby.
+    """Move the points of a route (m, 2) sideways until they have the wanted clearance, or the greatest one nearby.
 
-    A shortest path grazes every corner, and a robot that pursues it cuts them. The last point stays.
+    A shortest path grazes every corner, and a robot that pursues it would cut the corners. The last point stays.
     """
     values, x0, y0, cell_m = clearances
     centred = route.copy()
@@ -141,7 +141,7 @@ def measure_ways(
 @borrowing
 @kernel
 def look_up_way(ways: Floats, x0: float, y0: float, cell_m: float, x: float, y: float) -> float:
-    """The distance to the goal from a position, by the four nodes around it, of which some may lie in a wall."""
+    """The distance to the goal from a position, from the four nodes around it. Some nodes may lie in a wall."""
     a, b = (x - x0) / cell_m, (y - y0) / cell_m
     i, j = min(max(int(a), 1), len(ways) - 3), min(max(int(b), 1), len(ways) - 3)
     least = math.inf

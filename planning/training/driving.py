@@ -44,7 +44,7 @@ class KinematicRobots:
     def drive(self, goals: Floats, duration_s: float, person: Floats, keeps_m: Floats) -> float:
         """Drive towards goals (k, 2) in free space for some time. Returns the metres that all robots have driven.
 
-        A robot stops rather than come nearer to the position ``person`` (2,) than its entry of ``keeps_m`` (k,).
+        A robot stops if it would come nearer to the position ``person`` (2,) than its entry of ``keeps_m`` (k,).
         """
         driven_m: float = _drive(
             self.positions, self._motions, self._limits, goals, duration_s, person, keeps_m, *self._tables

@@ -51,10 +51,10 @@ class Observations(NamedTuple):
     """The parts of the observations of k robots. All numbers are from -1 to 1, and directions are in the map frame."""
 
     probes: Float32s
-    """(k, 13, 5): the robot's own position, and then positions up to 1.5 m away at 0°, 30°, … 330°. Each has the free
-    distance in its direction / 8 m, and what the team believes would hold with the robot there: that the robot has a
-    route to the base station, the share of its teammates with such a route, that it has a link to the person, and that
-    the person is in contact."""
+    """(k, 13, 5): the robot's own position, and then positions up to 1.5 m away at 0°, 30°, … 330°. Each has five
+    numbers. The first is the free distance in its direction / 8 m. The others are what the team expects with the robot
+    at that position: whether the robot has a route to the base station, the share of its teammates with such a route,
+    whether the robot has a link to the person, and whether the person is in contact."""
     person: Float32s
     """(k, 6): the unit vector along the shortest path to the person's estimated position, tanh(the length of that path
     / 8 m), the offset to that position / 8 m, and tanh(the age of the last range / 10 s)."""
@@ -89,7 +89,7 @@ def observe_surroundings(
         geodesics: shortest paths of the robots' centres.
         radius_m: the distance that a probe keeps from the wall in its direction.
         members: (k + 2, 2), metres, map frame: the base station, the robots, and the person.
-        is_heard: (k,): a robot that is not heard relays for nobody.
+        is_heard: (k,): whether the leader hears each robot. A robot that is not heard does not count as a relay.
         range_age_s: the time since the last range to the person.
 
     Complexity: O(k²) links and O(k) shortest paths, and O(k w) for w walls.
@@ -185,7 +185,7 @@ def _describe_probes(found: Float32s, robot: int, is_heard: Bools, linked: Bools
             if has_route and own[member] and groups[member] >= 0:
                 is_joined[groups[member]] = True
 
-        teammates = -1  # the base station is none
+        teammates = -1  # the loop also counts the base station, which is no teammate
         has_contact = has_route and own[-1]
         for member in range(len(groups)):
             if groups[member] >= 0 and is_joined[groups[member]]:

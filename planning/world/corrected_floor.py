@@ -23,7 +23,7 @@ WALL_M: Final = 0.06
 """A border of the floor that is this near to a wall or an obstacle is no frontier."""
 
 LEAST_FRONTIER_M: Final = 0.4
-"""A shorter frontier is a gap between two rays."""
+"""Least length of a frontier. A shorter one is only a gap between two rays."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -45,11 +45,11 @@ class CorrectedFloor:
     opened: tuple[BaseGeometry, ...] = ()
     """The added shapes that an operator has ordered. Scanners have found the other added shapes."""
     scanned: tuple[BaseGeometry, ...] = ()
-    """The solid shapes that rays may clear, except where an operator has closed the floor."""
+    """The solid shapes that scans may remove again, except where an operator has closed the floor."""
 
     @cached_property
     def ground(self) -> BaseGeometry:
-        """The plan's floor and the added floor, with all that stands on them."""
+        """The plan's floor and the added floor, including the areas on which obstacles stand."""
         if not self.added:
             return self.plan.polygon
         return shapely.union(self.plan.polygon, self._gained)
@@ -61,13 +61,13 @@ class CorrectedFloor:
 
     @cached_property
     def permitted(self) -> BaseGeometry:
-        """The area where wheels may go once floor is found: all outside the plan's walls, plus opened walls."""
+        """The area in which found floor may be driven on: everything outside the plan's walls, plus opened walls."""
         unwalled = (self.plan.unwalled or self.plan).polygon
         return shapely.union_all([unwalled, *self.opened]) if self.opened else unwalled
 
     @cached_property
     def seen_through(self) -> BaseGeometry:
-        """The ground that only scanners have found in the plan's walls. It may be glass or a drop."""
+        """The ground inside the plan's walls that only scanners have found. It may be behind glass, or be a drop."""
         if len(self.added) == len(self.opened):
             return shapely.Polygon()
         return shapely.difference(self.ground, self.permitted)

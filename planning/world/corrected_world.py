@@ -15,7 +15,7 @@ GUESSED_M: Final = 3.0
 """Distance for which the floor is guessed to go on behind its frontier."""
 
 WALL_THICK_M: Final = 0.2
-"""Assumed thickness of a wall. No floor is guessed within this distance of a border that is no frontier."""
+"""Assumed thickness of a wall. No floor is guessed within this distance behind a wall or an obstacle."""
 
 
 def corrected_world(
@@ -35,7 +35,7 @@ def corrected_world(
 
 
 def _guess(free: Environment, frontier: Floats, anchor: tuple[float, float]) -> Environment:
-    """The floor with the guessed floor behind its frontier. They meet only at the frontier, so no wall opens."""
+    """The known floor plus the guessed floor behind its frontier. They meet only there, so that no wall opens."""
     lines = shapely.simplify(shapely.line_merge(shapely.MultiLineString(list(frontier))), WALL_THICK_M)
     behind, sill = (
         shapely.buffer(lines, depth_m, cap_style="flat", join_style="bevel")

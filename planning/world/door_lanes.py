@@ -1,8 +1,8 @@
 """Finds the lanes through the middle of doors and passages that are too narrow for a robot's whole margin.
 
-A lane is a thin strip along the medial axis of the floor, which is as far from the walls on both sides as can be. It
-begins and ends where the robot has room for its whole margin, so no lane leads into a corner or a niche. Shortest paths
-in the union of a robot's space and its lanes go straight through the middle of each such door.
+A lane is a thin strip along the medial axis of the floor, the line that is as far as possible from the walls on both
+sides. A lane begins and ends where the robot has room for its whole margin, so no lane leads into a corner or a niche.
+Shortest paths in the union of a robot's space and its lanes go straight through the middle of each such door.
 
 The medial axis is taken from the Voronoi diagram of points on the walls (Brandt and Algazi 1992).
 """
@@ -31,13 +31,14 @@ SPACING: Final = 0.25
 JITTER_M: Final = 1e-4
 
 SLANTS_RAD: Final = np.radians(np.arange(-45.0, 46.0, 7.5))
-"""A robot may head at these angles to the axis, which has kinks."""
+"""The angles to the medial axis at which a robot's shape is tried. Several are needed because the axis has kinks."""
 
 NEAREST: Final = 48
 """Number of the nearest points on the walls with which a robot's shape is compared."""
 
 ROOMY: Final = 1.2
-"""A lane ends this many clear radii from the walls. Inflation takes up to 17 % more than the radius at corners."""
+"""A lane ends where the walls are this many clear radii away. The factor is needed because inflating the walls removes
+up to 17 % more than the radius at corners."""
 
 
 @lru_cache(maxsize=16)
@@ -47,7 +48,7 @@ def door_lanes(floor: Environment, sizes: tuple[LaneSize, ...]) -> BaseGeometry 
     Args:
         floor: the map as drawn.
         sizes: the sizes of some robots. Each point of their lanes is at least the door radius from all walls. The lanes
-            join all areas between which a disc of that radius can move, unless they bend too sharply for the robot.
+            join all areas between which a disc of that radius can move, except by bends too sharp for the robot.
 
     Complexity: O(n log n) for the n points on the walls.
     """
@@ -115,7 +116,7 @@ def _voronoi(points: Floats) -> tuple[Floats, Floats, Ints, Floats]:
 
 
 def _without_dead_ends(edges: Ints, is_roomy: Bools) -> Ints:
-    """The edges (e, 2) that remain when each branch is cut back that ends elsewhere than at a roomy vertex."""
+    """Cut back every branch that does not end at a vertex with ``is_roomy``. Return the remaining edges (e, 2)."""
     while True:
         is_end = (np.bincount(edges.ravel(), minlength=len(is_roomy)) == 1) & ~is_roomy
         stays = ~is_end[edges].any(axis=1)

@@ -45,7 +45,8 @@ class DoorMouths:
     def move_out(self, positions: Floats, free: Environment, sight: Environment) -> Floats:
         """Return the positions (n, 2), with each one in a mouth moved to the mouth's rim, if ``free`` has room there.
 
-        A position moves straight away from the door's middle if it can, and still sees that middle in ``sight``.
+        A position moves straight away from the door's middle if it can. From its new place, it must still see that
+        middle in the map ``sight``.
         """
         moved = np.array(positions, dtype=np.float64)
         for row in np.flatnonzero(self.contain(positions)).tolist():
@@ -58,7 +59,7 @@ class DoorMouths:
         return moved
 
     def clear_placements(self, compiled: CompiledMap, spacing_m: float | None) -> PlacementGraph:
-        """The placements on points of a map, moved out of the mouths unless all of them lie in one."""
+        """The placements on points of a map, moved out of the mouths. If all of them lie in mouths, none is moved."""
         graph = compiled.point_placements(spacing_m)
         is_in_mouth = self.contain(graph.positions)
         if not is_in_mouth.any() or is_in_mouth.all():
@@ -68,7 +69,7 @@ class DoorMouths:
     def place_outside(self, placements: Floats, free: Environment, sight: Environment) -> Floats:
         """Return placements (m, 2) outside all mouths, which replace the given ones (n, 2).
 
-        Where the moved placements no longer see each other through a door, the door gets one at each end of its axis.
+        If the moved placements no longer see each other through a door, a placement is added on each side of that door.
         """
         moved = self.move_out(placements, free, sight)
         moved = moved[~self.contain(moved)]

@@ -1,8 +1,9 @@
 """The least distance from walls at which the paths of a team's robots may lead through narrow doors.
 
-A robot's margin covers its errors at full speed. In a door a smaller margin suffices, its *door margin*, because both
-jambs are close to its scanner, and it slows down. Its *door radius* is half its width plus that margin.
-Between robots, and for lines of sight, the whole margin counts everywhere.
+A robot's margin covers its errors at full speed. In a door, the robot slows down, and both jambs are close to its
+scanner. So a smaller margin suffices there, the *door margin*. A robot's *door radius* is half its width plus its door
+margin. Its *clear radius* is its radius plus its whole margin. Between robots, and for lines of sight, the whole margin
+counts everywhere.
 """
 
 from __future__ import annotations
@@ -14,7 +15,8 @@ from typing import Final, NamedTuple
 from planning.footprint import Box
 
 DOOR_MARGIN_M: Final = 0.1
-"""The least door margin: 0.05 m for the pose across the door, and as much for tracking at a crawl."""
+"""The least door margin. It allows 0.05 m for the error of the pose across the door, and 0.05 m for the tracking error
+at a crawl."""
 
 BEYOND_SIGHT: Final = 1.2
 """A path keeps this multiple of the team's margin from walls, so that it lies well inside the map of lines of sight."""

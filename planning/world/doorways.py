@@ -1,8 +1,8 @@
 """Finds the doors of a floor from its walls alone. Robots keep out of them, and reports name them.
 
-A door has a *jamb*: the short end of a wall, with a gap of a door's width before it. A gap at the end of a shelf looks
-the same, and so does the only gap beside a box in a corridor. A bump in a rough wall is no jamb. The door of a map
-whose walls have ragged ends is not found.
+A door has a *jamb*: the short end of a wall, with a gap of a door's width in front of it. Two other gaps look the same,
+and also count as doors: a gap at the end of a shelf, and the only gap beside a box in a corridor. A bump in a rough
+wall is no jamb. Doors between walls with ragged ends are not found.
 """
 
 from __future__ import annotations
@@ -17,16 +17,18 @@ from planning.arrays import Bools, Floats
 from planning.environment.environment import Environment
 
 THICKEST_M: Final = 0.6
-"""The end of a thicker wall is no jamb."""
+"""Greatest thickness of a wall whose end counts as a jamb."""
 
 LEAST_WALL: Final = 1.5
-"""One side of the wall is at least this many times as long as its end. That leaves pillars out."""
+"""The end of a wall is a jamb only if one side of the wall is at least this many times as long as the end. So pillars
+do not count."""
 
 JUTS_M: Final = 0.3
-"""An end that juts out less is a bump in a rough wall, unless a second jamb faces it, as in a door frame."""
+"""Least distance by which the end of a wall juts out. A shorter end is a bump in a rough wall, unless a second jamb
+faces it, as in a door frame."""
 
 FLANK_M: Final = 0.15
-"""How far an end juts out is measured at this distance beside it."""
+"""Distance beside the end of a wall at which it is measured how far the end juts out."""
 
 FACING_M: Final = 0.05
 """Two jambs face each other if the middles of their gaps are within this distance."""
@@ -39,7 +41,7 @@ NARROWEST_M = 0.5
 WIDEST_M = 1.8
 
 BESIDE_M: Final = 0.4
-"""A body whose centre is within this distance of the gap is in it."""
+"""A body counts as in a door if its centre is within this distance of the door's gap."""
 
 PASSES_M: Final = 0.55
 """A person gets through a gap of this width."""
@@ -89,7 +91,7 @@ def find_doors(floor: Environment) -> Doors:
     sides_m[after] = np.maximum(sides_m[after], lengths_m)
     is_thin = lengths_m <= np.minimum(THICKEST_M, sides_m / LEAST_WALL)
     ends = floor.is_reflex & floor.is_reflex[after] & (is_thin | ((lengths_m > THICKEST_M) & (lengths_m <= BOX_M)))
-    ends &= ~floor.space.are_on_steps(walls[:, 0])  # the wall between the two halves of a dog-leg ends likewise
+    ends &= ~floor.space.are_on_steps(walls[:, 0])  # the wall between the two flights of U-shaped stairs is no jamb
 
     # Measure the gap in front of each.
     rows = []
@@ -121,7 +123,7 @@ def _are_paired(middles: Floats) -> Bools:
 
 
 def _is_only_gap(floor: Environment, wall: int) -> bool:
-    """Whether a wall is one side of a box, at whose opposite side a person has no room to pass."""
+    """Whether a wall is one side of a box, and a person has no room to pass the box on its opposite side."""
     after = floor.successors
     back = after[after[wall]]
     start, end = floor.walls[back]

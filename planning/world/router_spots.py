@@ -1,7 +1,7 @@
 """Finds the spots where a router may lie on the floor without barring a path. Positions are metres in the map frame.
 
-A person is told to put a router against a wall, away from doors. So robots need not avoid all the floor on which the
-person may have stood, which could fill a corridor, but only the foot of the walls there.
+A person is told to put a router against a wall, away from doors. So robots only have to avoid the foot of the walls
+near where the person stood. Avoiding all the floor on which the person may have stood could block a corridor.
 """
 
 from __future__ import annotations
@@ -27,14 +27,14 @@ WALKS_M: Final = 6.0
 """A person walks at most this far to a wall. In a wider hall they put the router at their feet."""
 
 METRE = 0.04
-"""Share of a spot's view that each metre of walking to it costs."""
+"""Each metre that the person must walk to a spot lowers the spot's value by this share of its view."""
 
 HIDDEN = 0.3
 BEHIND_M = 6.0
-"""A spot keeps only the share `HIDDEN` of its view if it does not see where the person was `BEHIND_M` back."""
+"""A spot's value is multiplied by `HIDDEN` if the spot does not see where the person was `BEHIND_M` back."""
 
 _VIEW: Final = np.mgrid[-18.0:18.1:1.2, -18.0:18.1:1.2].reshape(2, -1).T
-"""(v, 2): a view is the number of these points around the person that are in sight."""
+"""(v, 2): offsets of sample points around the person. A spot's *view* is the number of these points that it sees."""
 
 SPACING_M: Final = 0.2
 PASSAGE_M = 1.3
@@ -78,8 +78,9 @@ def choose_spots(
 ) -> WallSpots:
     """Predict where a person at each of some positions (n, 2) would put a router, judging by what they see.
 
-    They take the spot with the widest view, which is at a corner if one is near. If they can, they keep their path in
-    sight, both ways. Without a wall in reach, the spot is their own position, and its normal is zero.
+    The person takes the spot with the widest view, which is at a corner if a corner is near. Spots are preferred that
+    see the person's path, both behind and ahead. Without a wall in reach, the spot is the person's own position, and
+    its normal is zero.
 
     Args:
         floor: the map with the walls.

@@ -1,4 +1,4 @@
-"""The scanned obstacles that bar a passage, and the floor as it would be without one of them.
+"""The scanned obstacles that bar a passage, and the floor as it would be if one of them were gone.
 
 A scanner cannot tell a shut door from a cart that fills a corridor, so both count. Shapes are metres in the map frame.
 """

@@ -28,5 +28,5 @@ def start_floor(positions: Sequence[tuple[float, float]], clear_m: float) -> Env
 
 
 def has_plan(environment: Environment) -> bool:
-    """Whether a map is a plan of a building, and no :func:`start_floor`."""
+    """Whether a map is a plan of a building, as opposed to a :func:`start_floor`."""
     return environment.name != NO_PLAN or environment.unwalled is None

@@ -28,12 +28,13 @@ class World:
     """An immutable floor. A changed floor is a new ``World``, so no table that is derived from this one can go stale.
 
     Attributes:
-        free: the floor that is known to be free for sight. Links are promised only here. A plan with see-through areas
-            is replaced by its map for lines of sight, and the plan itself becomes ``drivable``.
+        free: the floor that is known to be free for sight. Links are promised only here. If the plan has see-through
+            areas, this is the plan's map for lines of sight, and the plan itself becomes ``drivable``.
         anchor: metres, map frame. Where grown walls cut the floor into parts, the part with this position counts.
         revision: epoch and number; a later belief has a greater one. (0, 0) is the plan.
-        drivable: the part of ``free`` where robots may drive; None if that is all of it. It lacks what stops only
-            wheels, the cabins of lifts, and the plan's walls that scanners see through and no operator has opened.
+        drivable: the part of ``free`` where robots may drive; None if that is all of it. It excludes obstacles that
+            stop only wheels, and the cabins of lifts. It also excludes walls of the plan that scanners see through,
+            unless an operator has opened them.
         frontier: (f, 2, 2) float: the borders of a revised floor beyond which nothing is known.
         guessed: ``free`` and some metres behind its frontier; None if it has none.
         found: the pieces of floor that scanners have added to the plan.
@@ -76,7 +77,7 @@ class World:
         return self.guessed or self.free
 
     def sight(self, margin_m: float, *, drivable: bool = False) -> Environment:
-        """The map in which a line of sight holds wherever its ends are within this margin of their positions.
+        """The map in which a line of sight still holds if each of its ends is off by up to ``margin_m``.
 
         With ``drivable``, the map also lacks the obstacles that block only wheels.
 
@@ -111,8 +112,8 @@ class World:
     def space(self, radius_m: float, start: tuple[float, float]) -> CompiledMap:
         """Where the centre of a disc of this radius can go from a start (metres, map frame), with its shortest paths.
 
-        All starts in the same part of the floor share one result. If the floor is revised, or a start is unexplored,
-        the part with the anchor is taken. A disc may go anywhere in :attr:`likely`.
+        All starts in the same part of the floor share one result. If the floor is revised, or the start lies in
+        unexplored space, the part with the anchor is taken. A disc may go anywhere in :attr:`likely`.
         """
         is_elsewhere = self.is_revised or (self.free.unwalled is not None and not self.free.contains([start])[0])
         for known in self._spaces:
