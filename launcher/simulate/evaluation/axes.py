@@ -17,7 +17,7 @@ from launcher.simulate.evaluation.method_options import ALONE, join_options, spl
 Roaming = Literal["tour", "wander", "evade"]
 
 AS_STATED: Final = "scenario"
-"""The word for the behaviour or the team that each scenario states itself."""
+"""The word that selects the scenario's own behaviour or team."""
 
 SHORTEST_S: Final = 10
 LONGEST_S: Final = 3600
@@ -41,7 +41,8 @@ class Walk:
     text: str
     """The behaviour as written on the command line."""
     behaviour: Roaming | None
-    """The kind of walk. With None, the scenario states how each person walks, and whether they announce a route."""
+    """The kind of walk. If this is None, the scenario states how each person walks, and whether they announce a
+    route."""
     announces: bool
     ratio: float | None
     """The person's speed divided by that of the robots. With None, the scenario's speed applies."""
@@ -58,7 +59,10 @@ class Walk:
 
 
 def read_walk(text: str) -> Walk:
-    """Read ``tour``, ``wander`` or ``evade``, with ``+announces`` or ``+hidden``, or ``scenario``; then ``@1.5``.
+    """Read a behaviour, such as ``tour+announces@1.5``.
+
+    The text begins with ``scenario``, ``tour``, ``wander`` or ``evade``. The last three may be followed by
+    ``+announces`` or ``+hidden``. A ratio of speeds such as ``@1.5`` may come last.
 
     Raises:
         ScenarioFault: the text has none of these forms.
@@ -77,7 +81,7 @@ def read_walk(text: str) -> Walk:
 
 
 def _respell(text: str) -> str:
-    """A behaviour with each word replaced by the known one that is close to it."""
+    """Return the text of a behaviour, with each misspelt word replaced by a similar known word."""
     known = (*get_args(Roaming), AS_STATED, "announces", "hidden")
     return re.sub(r"[a-z]+", lambda word: (difflib.get_close_matches(word[0], known) or [word[0]])[0], text.lower())
 
@@ -89,9 +93,10 @@ class TeamSize:
     text: str
     """The size as written on the command line."""
     more: int
-    """The number of robots, or the number beyond those of the chains."""
+    """The number of robots. If the text has a k, this number is added to the multiple of k."""
     chains: int = 1
-    """The factor of k, the longest chain that the map can need. It applies only if the text has a k."""
+    """The factor by which k is multiplied, if the text has a k. k is the length of the longest chain that the map can
+    need."""
 
     @property
     def is_stated(self) -> bool:
@@ -131,7 +136,9 @@ def read_size(text: str) -> TeamSize:
 
 
 def read_policy(text: str) -> tuple[str, bool]:
-    """The name of a policy without ``+alone`` and options, and whether it steers alone. ``still`` always does.
+    """Return a policy's name without ``+alone`` and options, and whether the policy steers alone.
+
+    The policy ``still`` always steers alone.
 
     Raises:
         ScenarioFault: the name has another suffix, or an option is incomplete.
@@ -153,10 +160,16 @@ def label_policy(policy: str, switched_off: Sequence[str]) -> str:
 
 
 def option_of(label: str) -> str:
-    """Return the command-line text of the policy with this label. Only a scenario can switch single planners off."""
+    """Return the command-line text of the policy with this label.
+
+    The command line cannot switch single planners off. Only a scenario can.
+    """
     return label.partition(" without ")[0]
 
 
 def name_method(policy: str, estimator: str) -> str:
-    """Return the name of a method: its policy, and its estimator unless that is the built-in one."""
+    """Return the name of a method, which consists of its policy and its estimator.
+
+    The built-in estimator is not named.
+    """
     return policy if estimator == TRACK else f"{policy} with {estimator}"

@@ -1,4 +1,4 @@
-"""The two tiers of the packaged benchmark. Their scenarios were chosen without running any policy on them.
+"""The two tiers of the packaged benchmark. No policy was run to choose their scenarios.
 
 Figures that users have published rest on these files, so do not change them.
 """
@@ -21,5 +21,5 @@ _SCENARIOS: Final = Path(__file__).parents[2] / "scenarios"
 
 
 def benchmark_scenarios(tier: str = BENCHMARK) -> dict[str, Path]:
-    """The file of each scenario of a tier by its name on the command line, such as ``benchmark/ring_sight``."""
+    """Return the scenario files of a tier, by their names on the command line, such as ``benchmark/ring_sight``."""
     return {f"{tier}/{file.stem}": file for file in sorted((_SCENARIOS / tier).glob("*.toml"))}

@@ -29,14 +29,14 @@ class MissionRow:
     label: str
     colour: str
     faint: bool
-    """Whether the row's curve is dashed, which marks another team of the same policy."""
+    """Whether the row's curve is dashed. Dashes tell two teams of the same policy apart."""
     shares: Sequence[float]
     """Each mission's share of the time in contact, from 0 to 1."""
     titles: Sequence[str]
     """The tooltip of each mission."""
     mean: Mean
     known_way: float | None
-    """The share that a team could at least have kept if it had known the person's path; None in the fast world."""
+    """A lower bound on the contact of a team that knows the person's path in advance; None in the fast world."""
 
 
 @dataclass(frozen=True)
@@ -115,7 +115,9 @@ def draw_curves(rows: Sequence[MissionRow]) -> str:
 
 
 def draw_team_sizes(points: Sequence[SizePoint], reached: Sequence[float], aim: float) -> str:
-    """Draw contact over team size with its intervals, a line at the aim, and steps for the floor that chains reach.
+    """Draw contact over team size, with intervals.
+
+    A line marks the aim. A stepped curve shows the share of the floor that chains reach.
 
     Args:
         points: the results of each size, the smallest team first. There may be none.
@@ -175,7 +177,7 @@ def draw_team_sizes(points: Sequence[SizePoint], reached: Sequence[float], aim: 
 
 
 def _open(height: float, title: str, overhang: int = 0) -> str:
-    """The start of a chart, which is widened to the left by ``overhang`` for long labels."""
+    """Return the opening SVG of a chart. The chart is widened to the left by ``overhang``, for long labels."""
     return f'<svg viewBox="{-overhang} 0 {WIDTH + overhang} {height:.0f}" role="img" aria-label="{escape(title)}">'
 
 

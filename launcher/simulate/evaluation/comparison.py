@@ -32,7 +32,7 @@ class Comparison:
     maps: str
     """The name of the group of maps; empty if the evaluation has only one group."""
     methods: Mapping[str, Sequence[Outcome]]
-    """The missions of each method, under a label that tells it from the others."""
+    """The missions of each method, under a label that distinguishes the method from the others."""
     figures: Sequence[Figure]
     is_replay: bool = False
     names_team: bool = True
@@ -75,18 +75,25 @@ class Comparison:
         return mean_of(values) if values else None
 
     def difference(self, method: str, other: str, figure: Figure) -> Mean | None:
-        """Return one method minus another, over the missions in which the figure applies to both; None without any."""
+        """Return the mean difference ``method`` minus ``other`` in a figure.
+
+        Only missions count in which the figure applies to both methods. If there is no such mission, the result is
+        None.
+        """
         return compare(self.methods[method], self.methods[other], lambda one: (one.map, one.seed), figure.read)
 
     def write_means(self) -> Iterator[list[str]]:
-        """Yield a row for each method: its label, and its mean of each figure. If missions are few, each gets a row."""
+        """Yield a row for each method, with its label and its mean of each figure.
+
+        If there are only a few missions, each mission also gets a row.
+        """
         for method, own in self.methods.items():
             cells = [write_mean(self.mean(method, figure), figure) for figure in self.figures]
             yield [method + mark_failed(own), *cells]
             yield from self._write_missions(own)
 
     def _write_missions(self, own: Sequence[Outcome]) -> Iterator[list[str]]:
-        """The single values of each figure that has a mean of too few missions for an interval."""
+        """Write the values of the single missions, for each figure that has too few missions for an interval."""
         few = [figure for figure in self.figures if 1 < len(figure.read_all(own)) < FEWEST]
         has_maps = len(distinct(own, "map")) > 1
         for one in own:
@@ -117,8 +124,9 @@ def list_comparisons(
 
     Args:
         outcomes: the outcomes of all missions.
-        replays: the outcomes of all replays. If there are any, estimators are compared by them, for each policy.
-        groups: the names of the maps in each group; without any, all maps are compared together.
+        replays: the outcomes of all replays. If there are replays, they are used to compare the estimators under each
+            policy.
+        groups: the names of the maps in each group; if there is no group, all maps are compared together.
     """
     groups = groups or {"": distinct(outcomes, "map")}
     found = []
@@ -141,7 +149,7 @@ def list_comparisons(
 
 
 def write_mean(mean: Mean | None, figure: Figure) -> str:
-    """A mean with its interval in the figure's unit, and for contact with the worst mission."""
+    """Write a mean and its interval in the figure's unit. For contact, add the value of the worst mission."""
     if mean is None:
         return NOT_APPLICABLE
     worst = f" ({figure.scale * mean.least:.0f})" if figure is CONTACT and mean.number > 1 else ""
@@ -167,7 +175,7 @@ def _write(mean: Mean, figure: Figure, sign: str) -> str:
 
 
 def _by_method(outcomes: Sequence[Outcome]) -> dict[str, list[Outcome]]:
-    """Group missions by method. If only the estimators differ, the labels name only them."""
+    """Group missions by method. If only the estimators differ, the labels leave the policy out."""
     is_by_estimator = len(distinct(outcomes, "policy")) == 1 < len(distinct(outcomes, "estimator"))
     found: dict[str, list[Outcome]] = {}
     for one in outcomes:

@@ -29,7 +29,7 @@ COLUMNS: Final = 3
 """The greatest number of panels side by side."""
 
 LOGARITHMIC_RATIO: Final = 10.0
-"""An axis is logarithmic if its greatest value is at least this many times its least."""
+"""An axis is logarithmic if the ratio of its greatest to its least value is at least this number."""
 
 
 @dataclass(frozen=True)
@@ -131,7 +131,7 @@ def _draw_panel(axes: Axes, curves: Curves, figure: Figure, labels: Labels) -> N
     axes.set(xlabel=labels.of(curves.axis), ylabel=labels.of_figure(figure))
     axes.use_sticky_edges = False
 
-    # A figure that hardly varies would fill the panel with its rounding errors.
+    # If a figure hardly varies, its rounding errors must not be magnified to fill the panel.
     low, high = axes.get_ylim()
     widening = max(10.0 ** (1 - figure.decimals) - (high - low), 0.0)
     axes.set_ylim(low - 0.5 * widening, high + 0.5 * widening)

@@ -1,4 +1,4 @@
-"""Keeps the report, the plots and the tables of an evaluation when a later one writes into the same folder."""
+"""Preserves the report, plots and tables of an evaluation when a later evaluation writes into the same folder."""
 
 from __future__ import annotations
 
@@ -16,7 +16,10 @@ EARLIER: Final = "earlier"
 
 
 def move_results(folder: Path) -> Path | None:
-    """Move the results in a folder to a new subfolder, and return that; None if there are none. Raises OSError."""
+    """Move the results in a folder to a new subfolder.
+
+    Return the subfolder, or None if there are no results. Raises OSError.
+    """
     names = REPORT, *plots.FILES, *curves.FILES, latex.FILE, *TABLES
     files = [file for name in names if (file := folder / name).exists()]
     if not files:

@@ -26,13 +26,13 @@ FAST_MISSIONS: Final = 50
 
 
 class Batch:
-    """The missions on some maps, whose tables are in memory together.
+    """A group of maps whose tables are in memory at the same time, with the missions on these maps.
 
     Each seed runs in every cell of its map, so that cells can be compared mission by mission.
 
     Args:
         floors: the maps.
-        settings: say which cells and seeds there are.
+        settings: the settings, which determine the cells and the seeds.
         stored: the missions that need not run again.
         record: the file for the recording of the first mission. That mission runs even if it is stored.
 
@@ -71,9 +71,9 @@ class Batch:
                 self._sort(cell, seed)
 
     def run(self, file: OutcomeFile, machines: Machines = THIS_MACHINE) -> Iterator[Outcome]:
-        """Run the missing missions, and write each outcome to the file before it is yielded.
+        """Run the missing missions. Write each outcome to the file, and then yield it.
 
-        Any processes are forked before this returns.
+        If processes are needed, they are forked before this method returns.
         """
         plug_ins = {name for cell in self._cells.values() for name in list_plug_ins(cell.preparation)}
         self._stored.begin_anew(plug_ins, file)

@@ -59,4 +59,5 @@ LOCATING: Final = (
     Figure("area_median_m2", "region", "m²"),
     Figure("answered", "answered", PERCENT),
 )
-"""The figures that judge an estimator. The last two expose one that wins by huge regions, or by silence."""
+"""The figures that judge an estimator. The last two expose an estimator that only seems good because it reports huge
+regions, or gives no answer."""

@@ -1,4 +1,4 @@
-"""A whole floor as it was read, as SVG: over its original plan, with the names of its rooms and a scale bar.
+"""Draws a floor as Sightline has read it, as SVG over the original plan, with room names and a scale bar.
 
 A building gets a picture for each storey.
 """
@@ -74,7 +74,7 @@ class FloorPicture:
         )
 
     def _doubts(self) -> str:
-        """Each doubt's outline, with its number behind a question mark."""
+        """Draw the outline of each doubt, labelled with a question mark and the doubt's number."""
         marks = []
         for number, doubt in enumerate(self._environment.doubts, 1):
             rings = shapely.get_rings(shapely.get_parts(doubt.shape))
@@ -114,9 +114,12 @@ class FloorPart:
         return "" if self.building is None else self.building.storeys[self.storey].name
 
     def own(self, positions: Sequence[Point] | Floats, *, whole_flights: bool = False) -> list[Point]:
-        """Select the positions (n, 2) that the picture shows, and return them in its sheet's frame, in metres.
+        """Select the positions (n, 2) that the picture shows.
 
-        A position on a flight is shown on the nearer storey, or with ``whole_flights`` on both.
+        Return them in the frame of the picture's sheet, in metres.
+
+        A position on a flight of stairs is shown on the nearer storey. With ``whole_flights``, it is shown on both
+        storeys.
         """
         points = [(x, y) for x, y in np.reshape(positions, (-1, 2)).tolist()]
         building = self.building
@@ -137,7 +140,7 @@ def draw_floor(
     mark: Callable[[FloorPart], str] = lambda _: "",
     long_side: float = 960.0,
 ) -> str:
-    """The picture of a floor, or those of a building's storeys under their names, the highest first.
+    """Draw a floor. A building gets a named picture for each storey, the highest storey first.
 
     Args:
         floor: the floor as it was read.
@@ -175,7 +178,10 @@ def _draw_joints(sheet: MapSheet, building: Building, storey: int) -> str:
 
 
 def describe_floor(environment: Environment) -> list[str]:
-    """Return lines without full stops on a floor's size, its reader's doubts and assumptions, and its source."""
+    """Describe a floor's size, the map reader's doubts and assumptions, and the map's source.
+
+    The lines have no full stops.
+    """
     if (building := environment.building) is not None:
         ramps = sum(one.is_ramp for one in building.flights)
         lifts = sum(one.kind == "lift" for one in building.lifts)

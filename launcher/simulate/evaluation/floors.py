@@ -60,16 +60,16 @@ class Floor:
     file: Path
     """The scenario's file. For a bare map, the name that such a file would have."""
     scenario: Scenario
-    """The scenario from that file, or the one that :func:`read_floor` makes for a bare map."""
+    """The scenario from that file. For a bare map, :func:`read_floor` makes a scenario."""
     ground: Ground
     needed: int
     """k, the greatest number of relays that the map can need. It is at least 1, because a team has a robot."""
     chains: StoreyChains | None = None
-    """The chains of a building, which decide how robots on wheels are shared among the storeys."""
+    """The chains that a building needs. They decide how robots on wheels are distributed over the storeys."""
 
     @property
     def true_floor(self) -> Environment:
-        """The floor on which its missions take place."""
+        """The floor on which the missions really take place."""
         return (read_true_floor(self.file, self.scenario) or self.ground).environment
 
     @property
@@ -109,10 +109,12 @@ class Floor:
 
 
 def read_floors(named: Sequence[str]) -> dict[str, list[Floor]]:
-    """Read scenarios and maps in groups. A folder is a group under its path, and single files form :data:`OTHERS`.
+    """Read scenarios and maps in groups.
 
-    Each tier of the benchmark is a group of its own. A file counts once, where it comes first. In a folder, a scenario
-    replaces the map of the same name.
+    Each folder is a group, named by its path. Single files form the group :data:`OTHERS`.
+
+    Each tier of the benchmark is a group of its own. A file that is named several times belongs only to the first of
+    its groups. In a folder, a scenario replaces the map of the same name.
 
     Raises:
         ScenarioFault: a folder has no scenario or map, or a file is faulty or is neither of these.
@@ -149,7 +151,7 @@ def read_floors(named: Sequence[str]) -> dict[str, list[Floor]]:
 
 
 def _with_options(floor: Floor) -> Floor:
-    """Add to a floor's name the options after ``#``, which tell the levels or pages of one file apart."""
+    """Append to a floor's name the options after ``#``. They distinguish the levels or pages of one file."""
     options = split_level(Path(floor.named))[1]
     return replace(floor, name=f"{floor.name}#{options}") if options else floor
 
@@ -167,10 +169,10 @@ def _list_folder(folder: Path) -> list[str]:
 
 
 def read_floor(named: str) -> Floor:
-    """Read a scenario, or a map without one.
+    """Read a scenario, or a bare map, which is a map without a scenario.
 
-    On a bare map, the base station stands where the paths to all other positions are longest, with k robots. The
-    person starts beside it, tours as fast as the robots drive, and announces no route.
+    On a bare map, the base station stands where the paths to all other positions are longest. The team has k robots.
+    The person starts beside the base station, tours as fast as the robots drive, and announces no route.
 
     Raises:
         ScenarioFault: there is no such file, or it is faulty.

@@ -1,8 +1,8 @@
 """An upper bound on the contact that any team could have kept, from the person's head start.
 
-A chain ends at a peer that sees the person. Unless that peer is the base station or a router, it is a robot, which must
-have reached the region from which the person is visible. So no team has a chain while that region is farther from every
-robot's start than the robot can have driven, whatever the team knows. All other relays are taken for granted.
+A chain ends at a peer that sees the person. If neither the base station nor a router sees the person, a robot must have
+reached the region from which the person is visible. While no robot can have driven that far from its start, there is no
+chain, whatever the team knows. All other relays are assumed to be in place.
 
 The bound holds for this one path of the person, and for robots that keep their margin from walls. It is exact to
 :data:`STEP_S` for each break of the chain.
@@ -29,7 +29,8 @@ STEP_S: Final = 0.5
 """Time between two moments that are judged."""
 
 PITCH_M: Final = 0.3
-"""Greatest spacing of the points that sample the edge of a region. Robots get half of it as a tolerance."""
+"""Greatest spacing of the points that sample the edge of a region. Half of this spacing is the tolerance on the robots'
+distances."""
 
 
 def share_at_most(
@@ -44,8 +45,8 @@ def share_at_most(
         drives: shortest paths of the robots' centres.
         speed_m_s: the robots' greatest speed.
 
-    Complexity: one visible region, and shortest paths from each start to its edge, for each moment at which no peer saw
-    the person.
+    Complexity: each moment at which no peer saw the person costs one visible region, and the shortest paths from each
+    start to that region's edge.
     """
     times_s = np.arange(from_s + 0.5 * STEP_S, trace.duration_s, STEP_S)
     if len(times_s) == 0:

@@ -1,4 +1,4 @@
-"""Missions in which the team first has to find the person: where the person starts, and how long that takes."""
+"""Missions in which the team first has to find the person. Chooses the person's start, and reports the search times."""
 
 from __future__ import annotations
 
@@ -40,7 +40,8 @@ def hide_agent(ready: Preparation, seed: int) -> tuple[Mission, float]:
         ).geodesics
         starts[agent.name] = Tour(walks, seed + number * SEEDS_APART).choose(mission.base_station.start) or agent.start
 
-    for name, person in (*mission.person_traits.items(),) * len(starts):  # a companion may have a companion
+    # The persons are visited several times, because a companion may have a companion.
+    for name, person in (*mission.person_traits.items(),) * len(starts):
         if isinstance(person.behaviour, Accompanying):
             starts[name] = starts[person.behaviour.person]
     roster = tuple(structs.replace(entry, start=starts.get(entry.name, entry.start)) for entry in mission.roster)
@@ -63,7 +64,8 @@ def describe_searches(outcomes: Sequence[Outcome]) -> Iterator[str]:
     cells: dict[tuple[str, ...], list[tuple[float, float]]] = {}
     for one in outcomes:
         if one.away_s:
-            # A failed search would have taken an unknown time beyond its mission, so it ranks behind every success.
+            # The time that a failed search would have needed is unknown, and longer than the mission. So a failed
+            # search counts as worse than every successful search.
             search = (one.duration_s, math.inf) if one.found_s is None else (one.found_s, one.found_s / one.away_s)
             cells.setdefault(one.cell[1:], []).append(search)
     for cell, searches in cells.items():

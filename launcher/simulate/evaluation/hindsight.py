@@ -1,16 +1,17 @@
 """A lower bound on the contact that a team could have kept if it had known the person's whole path beforehand.
 
-A joint search over the paths of all robots would be too large. So the paths that the team really drove are improved one
-by one. For each robot in turn, a dynamic programme over time finds the best path among the placements, while the other
-robots keep their paths:
+A joint search over the paths of all robots would be too large. So the search starts from the paths that the team really
+drove, and improves them one by one. For each robot in turn, a dynamic programme over time finds the best path among the
+placements (the positions at which a robot may stand), while the other robots keep their paths:
 
     V(t, v) = max( gain(t, v) + V(t + 1, v),  max over places u of V(t + time from v to u, u) )
 
 A moment has the value 1 if the chain holds with the robot at v. Each missing relay divides that value by ten, so a
 robot also prepares a chain that later robots can complete. The search ends when no robot can improve its path.
 
-The result is a path for each robot, and the link model judges the chain on these paths. A team that knows everything
-does at least as well, if its robots do not hinder each other. Here they may pass through one another.
+The result is a path for each robot, and the link model judges the chain on these paths. Robots may pass through one
+another in this search. So a team that knows everything does at least as well only if its robots do not hinder each
+other.
 """
 
 from __future__ import annotations
@@ -43,7 +44,7 @@ class Hindsight:
     """Computes the lower bound for missions of one team on one map.
 
     Args:
-        graph: the positions at which robots can stand. Its map determines the lines of sight.
+        graph: the positions at which robots can stand. The graph's map determines the lines of sight.
         speed_m_s: greatest speed of the robots.
         max_link_m: greatest length of a link.
         radio: decides on links by radio. With None, links are by sight.
@@ -62,7 +63,7 @@ class Hindsight:
         self._lags = self._steps(graph.distances)
 
     def share(self, trace: MissionTrace, from_s: float) -> float:
-        """The share of the time since ``from_s`` for which the chain could have held, at least, from 0 to 1.
+        """Return a lower bound on the possible share of the time in contact since ``from_s``, from 0 to 1.
 
         Complexity: O(r k (T N² + T k s)) for r rounds, k robots, T moments, N placements and s triangles on a line.
         """
@@ -153,7 +154,10 @@ class Hindsight:
         return np.asarray(MISSING_RELAY_FACTOR ** np.minimum(relays, without) - MISSING_RELAY_FACTOR**without)
 
     def _missing_to(self, seen: Bools) -> Floats:
-        """Return the number of missing relays to each placement, (T, N), from peers that see ``seen``, (T, N)."""
+        """Return how many relays are needed to join each placement to any placement in ``seen``.
+
+        Both arrays are (T, N).
+        """
         missing = np.full(seen.shape, np.inf)
         sees = seen.astype(np.float32)
         for relays in range(len(self._within) - 1, -1, -1):

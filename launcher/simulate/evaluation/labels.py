@@ -30,7 +30,7 @@ class Labels:
         return self.texts.get(label) or " ".join(map(self._of_one, label.split(" ")))
 
     def _of_one(self, method: str) -> str:
-        """Return the text for a method, followed by those of its options that the matching name does not include."""
+        """Return the user's text for a method, and append the method's options that the user's label does not name."""
         bare, options = split_options(method)
         matches = []
         for name, text in self.texts.items():
@@ -65,7 +65,7 @@ def read_labels(given: Sequence[str], methods: Collection[str], sweep: Sweep | N
 
     texts = {}
     for one in given:
-        # Both a name and a text may have an equals sign, so the longest known name counts.
+        # Both a name and a text may contain an equals sign. So the longest known name that matches is taken.
         name = max((name for name in names if one.startswith(f"{name}=")), key=len, default="")
         if not (name and (text := one.removeprefix(f"{name}=").strip())):
             raise ScenarioFault(

@@ -1,4 +1,7 @@
-"""Explains the time without a chain: a table of all missions, and the worst ones with commands to repeat them."""
+"""Explains the time without a chain, by a table of all missions.
+
+Shows the worst missions, with commands to repeat them.
+"""
 
 from __future__ import annotations
 
@@ -84,7 +87,7 @@ def _figures(found: Sequence[Outcome]) -> str:
 
 
 def _share(part_s: float, whole_s: float) -> str:
-    return f"{100.0 * part_s / whole_s:.0f} %" if whole_s > 1e-6 else "–"  # less is what rounding leaves
+    return f"{100.0 * part_s / whole_s:.0f} %" if whole_s > 1e-6 else "–"  # a smaller total is only a rounding error
 
 
 def _cells(tag: str, texts: Sequence[str]) -> str:
@@ -96,7 +99,7 @@ def _cells(tag: str, texts: Sequence[str]) -> str:
 def show_worst(
     outcomes: Sequence[Outcome], environments: Mapping[str, Environment], named: Mapping[str, str]
 ) -> Iterator[str]:
-    """A section on the worst missions of the first policy; nothing if it never lacked the chain.
+    """Write a section on the worst missions of the first policy. There is none if that policy always had a chain.
 
     Args:
         outcomes: the outcomes of all missions.
@@ -126,7 +129,7 @@ def show_worst(
 
 
 def _describe_start(one: Outcome) -> str:
-    """Say how much time was lost in all, and how much of it before the chain was first made."""
+    """Say how much time was lost in all, and how much was lost before the first chain existed."""
     if one.chain_made_s is None:
         return f"The chain was never made{', and the person was never found' if one.found_s is None else ''}."
     lost = f"The chain was missing for {one.lost_s:.1f} s"
@@ -136,7 +139,10 @@ def _describe_start(one: Outcome) -> str:
 
 
 def repeat_command(one: Outcome, named: str) -> str:
-    """Return the command that repeats and records a mission. It uses another folder, so that the report is kept."""
+    """Return the command that repeats and records a mission.
+
+    The command writes to another folder, so the report is kept.
+    """
     robots = AS_STATED if one.team == AS_STATED else str(one.robots)
     is_in_range = SHORTEST_S <= one.duration_s <= LONGEST_S
     duration = ["--duration", str(one.duration_s).removesuffix(".0")] if is_in_range else []

@@ -9,7 +9,7 @@ from typing import Any, Final
 from launcher.describe.scenario_file.scenario import ScenarioFault
 
 ALONE: Final = "+alone"
-"""The suffix of a policy's name which means that no other planner of the leader overrules the policy."""
+"""A suffix of a policy's name. With it, no other planner of the leader overrules the policy."""
 
 
 def split_options(text: str) -> tuple[str, dict[str, str]]:

@@ -117,6 +117,6 @@ def _choose_estimator(floor: Floor, estimator: str) -> EstimatorChoice:
 
 
 def name_estimator(floor: Floor, estimator: str) -> Ranging:
-    """The scenario's table ``[ranging]`` with an estimator as on the command line."""
+    """Return the scenario's table ``[ranging]``, changed to use an estimator that the command line names."""
     choice = _choose_estimator(floor, estimator)
     return structs.replace(floor.scenario.ranging, estimator=choice.estimator, options=choice.options)

@@ -35,7 +35,7 @@ def list_plug_ins(ready: Preparation) -> tuple[str, ...]:
 def digest_mission(ready: Preparation, mission: Mission, *more: object) -> str:
     """Return a digest of a mission, the floors of ``ready``, Sightline's source, and further values for JSON.
 
-    The digest covers neither the code of the user's plug-ins, nor the folder of a policy or an estimator.
+    The code of the user's plug-ins is not part of the digest. Neither is the folder of a policy or an estimator.
     """
     if mission.policy is not None:
         mission = structs.replace(mission, policy=structs.replace(mission.policy, folder=""))
@@ -62,7 +62,7 @@ def name_recording(ready: Preparation, mission: Mission, seed: int, duration_s: 
 
 
 def _find_plug_ins(ready: Preparation) -> dict[str, str]:
-    """Return the name of each of the user's classes → the folder in which it is looked for."""
+    """Map the name of each of the user's classes to the folder from which the class is imported."""
     mission = ready.mission
     sensors = (choice for own in mission.sensors.values() for choice in own.values())
     folders = {choice.driver: choice.folder for choice in (*mission.drivers.values(), *sensors)}
@@ -76,11 +76,14 @@ def _find_plug_ins(ready: Preparation) -> dict[str, str]:
 
 
 def _read_plug_in(named: str, folder: str) -> Iterator[bytes]:
-    """All files of a plug-in's package. For a single module: all modules beside it, because it may import them."""
+    """Read all files of a plug-in's package.
+
+    If the plug-in is a single module, read all modules in its folder, because the plug-in may import them.
+    """
     Socket({}, "").load(named, folder, (), IMPORT_SEED)
     place = named.partition(":")[0]
     file = getattr(sys.modules.get(place), "__file__", None)
-    if file is None:  # a notebook's class may have changed
+    if file is None:  # a class from a notebook has no file, and may have changed
         yield uuid.uuid4().bytes
         return
 

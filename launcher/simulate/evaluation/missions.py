@@ -51,7 +51,7 @@ if TYPE_CHECKING:
     from launcher.simulate.evaluation.floors import Floor
 
 MOST_SHIFTS: Final = 4
-"""Greatest number of changes of links that are kept for a mission."""
+"""Greatest number of changes of links that a mission's outcome keeps."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -81,7 +81,10 @@ class Cell:
 
     @cached_property
     def hindsight(self) -> Hindsight | None:
-        """The search for the offline optimum; None in a building, because both bounds are for one floor."""
+        """The search for the offline optimum.
+
+        It is None in a building, because both bounds on the optimum work only on a single floor.
+        """
         ready = self.preparation
         roadmap = self.preparation.casting.roadmap
         if ready.environment.building is not None:
@@ -113,7 +116,10 @@ class Cell:
         return checked_estimator(self.floor.file, with_it, self.floor.ground.environment)
 
     def adopt(self, outcome: Outcome) -> Outcome:
-        """Give a stored outcome the names of this cell. The same team can be called ``k`` or ``5``."""
+        """Give a stored outcome the names of this cell.
+
+        The names may differ, because one team may be called ``k`` or ``5``.
+        """
         names = {"map": self.floor.name, "behaviour": self.walk.text, "team": self.size.text}
         return structs.replace(outcome, policy=self.policy, estimator=self.estimator, **names)
 
@@ -251,9 +257,9 @@ class Cell:
     def _optimum(self, trace: MissionTrace, from_s: float, kept: float) -> tuple[float, float]:
         """Return a lower and an upper bound on the contact of a team that knows all paths in advance.
 
-        The lower bound needs one person, no batteries and no faults. Otherwise it is the share that the team did keep.
-        The upper bound needs robots of one size, persons who are inside throughout, and links by sight. Otherwise it is
-        1.
+        The lower bound needs one person, no batteries and no faults. In other missions, the share that the team really
+        kept serves as the lower bound. The upper bound needs robots of one size, persons who are inside throughout, and
+        links by sight. In other missions, the upper bound is 1.
         """
         if self.hindsight is None:
             return kept, 1.0
@@ -296,7 +302,8 @@ def prepare_cell(
     check_estimators(floor, [estimator])
 
     name, is_alone = read_policy(policy)
-    without = stated.planning.without if name == stated.planning.policy else ()  # a baseline stays as it is built
+    # The scenario switches planners off only for its own policy, and not for a baseline.
+    without = stated.planning.without if name == stated.planning.policy else ()
     planning = structs.replace(
         stated.planning,
         policy=name,
@@ -358,7 +365,7 @@ def faults_by_role(scenario: Scenario) -> tuple[PeerFault, ...]:
 
 
 def _walking(person: Agent, walk: Walk, robots_m_s: float) -> Agent:
-    """Give a person the behaviour of a cell. A companion still stays with the other person."""
+    """Give a person the behaviour of a cell. A companion continues to accompany the same person."""
     if walk.ratio is not None:
         person = structs.replace(person, speed_m_s=walk.ratio * robots_m_s)
     if walk.behaviour is None:

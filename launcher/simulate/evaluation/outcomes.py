@@ -1,4 +1,4 @@
-"""The stored outcome of each mission. Each is a line of JSON, so that an interrupted evaluation can resume."""
+"""Stores the outcome of each mission as a line of JSON, so that an interrupted evaluation can resume."""
 
 from __future__ import annotations
 
@@ -39,8 +39,8 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     """The results of one mission."""
 
     state: str
-    """A digest of everything that affects the mission, including its seed and Sightline's source, but not the code of
-    plug-ins."""
+    """A digest of everything that affects the mission, including the seed and Sightline's source. The code of plug-ins
+    is not included."""
     map: str
     policy: str
     behaviour: str
@@ -55,7 +55,7 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     visible: float
     """Share of that time in which any member of the team saw the person."""
     hindsight: float
-    """The share that a team could at least have kept if it had known the person's whole path (:mod:`.hindsight`)."""
+    """A lower bound on the contact of a team that knows the person's whole path in advance (:mod:`.hindsight`)."""
     driven_m: float
     walked_m: float
     overlaps: int
@@ -70,21 +70,20 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     away_s: float | None = None
     """The time that the farthest robot needs to drive to a hidden person's start; None if the person is not hidden."""
     at_most: float = 1.0
-    """The share that any team with these starts could at most have kept
-    (:mod:`launcher.simulate.evaluation.head_start`)."""
+    """An upper bound on the contact of any team with these starts (:mod:`launcher.simulate.evaluation.head_start`)."""
     first_deployment_s: float = 0.0
     """The time from which shares are counted."""
     chain_made_s: float | None = 0.0
     """The time at which a chain first joined the base station and the person; None if none ever did."""
     persons: dict[str, float] = {}
-    """The share in contact of each person of a crew who came in. ``chain`` and ``visible`` then refer to all of them
-    together."""
+    """For each person of a crew who entered the building, the share of the time in contact. With a crew, ``chain`` and
+    ``visible`` refer to all persons together."""
     counted_s: float | None = None
     """With a crew: the time since the first deployment in which anybody was inside."""
     ran_empty: int = 0
     """Number of robots whose batteries ran empty."""
     role_faults: tuple[RoleFault, ...] = ()
-    """Which robots the scenario's faults of the relay or the escort have hit, and when."""
+    """The robots that were hit by the scenario's faults of the relay or the escort, with the times of these faults."""
     quick: bool = False
     """Whether the mission was a quick tour. This version runs none, so it never reuses such an outcome."""
     estimator: str = TRACK
@@ -95,7 +94,8 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     held: float | None = None
     """Share of the time in which advice held the person; None if they ignore advice."""
     policy_share: float | None = None
-    """Share of the robots' time with a task in which the policy had given it; None if they never had a task."""
+    """Share of the robots' time with a task in which that task came from the policy; None if no robot ever had a
+    task."""
     plug_ins: tuple[str, ...] = ()
     """The user's own classes that took part."""
     ranged: tuple[RangedWalk, ...] | None = None
@@ -145,7 +145,9 @@ class OutcomeFile:
         self._announce = announce
 
     def read(self) -> dict[str, Outcome]:
-        """All outcomes by their state. A last line that was cut off is moved to ``cut_off.txt`` in the same folder.
+        """Return all outcomes, by their ``state``.
+
+        An incomplete last line is moved to ``cut_off.txt`` in the same folder.
 
         Raises:
             ScenarioFault: the file holds something else.
@@ -157,7 +159,7 @@ class OutcomeFile:
         _append(self._file, [msgspec.json.encode(outcome)])
 
     def set_aside(self, is_doubtful: Callable[[Outcome], bool]) -> None:
-        """Move some outcomes to the end of the file ``set_aside.jsonl`` in the same folder, which nothing reads."""
+        """Move some outcomes to the end of ``set_aside.jsonl`` in the same folder. Sightline never reads that file."""
         lines = self._read_lines()
         doubtful = [line for line, outcome in lines if is_doubtful(outcome)]
         if not doubtful:

@@ -1,6 +1,6 @@
-"""The cost of a team to the persons: their progress towards goals, and the time for which advice holds them.
+"""Measures how much a team slows the persons: their progress towards goals, and the time for which advice holds them.
 
-A team can keep contact by telling a person to wait. These figures show when it does.
+A team can keep contact by telling a person to wait. These figures reveal such a team.
 """
 
 from __future__ import annotations
@@ -20,7 +20,10 @@ if TYPE_CHECKING:
 
 
 class PaceWatch:
-    """Measures the persons' pace in one mission. Each figure is per time inside, averaged over the persons."""
+    """Measures the persons' pace in one mission.
+
+    Each figure is relative to a person's time in the building, and is averaged over the persons.
+    """
 
     def __init__(self, mission: Mission) -> None:
         self._walks = {name: WalkRecorder() for name in mission.person_traits}

@@ -1,4 +1,4 @@
-"""The report of an evaluation: one HTML file that loads nothing, with all its pictures in it."""
+"""The report of an evaluation. It is one HTML file that contains all its pictures, and loads no other file."""
 
 from __future__ import annotations
 
@@ -56,8 +56,8 @@ FAST_WORLD: Final = (
 )
 
 MOST_HALF_WIDTH: Final = 0.3
-"""Greatest half-width of an interval that is shown beside its mean. A wider interval, from few missions, says
-nothing."""
+"""Greatest half-width of an interval that is shown beside its mean. A wider interval comes from too few missions, and
+says nothing."""
 
 
 class ReportPage:
@@ -98,7 +98,8 @@ class ReportPage:
         self._policies = distinct(outcomes, "method")
         self._teams = distinct(outcomes, "team")
         self._is_whole = outcomes[0].world == "whole"
-        """Whether the missions have an offline optimum and single breaks, which the fast world lacks."""
+        """Whether the missions ran in the whole simulation. The fast world has no offline optimum, and does not judge
+        single breaks."""
 
     def write(self) -> str:
         """The whole page."""
@@ -133,7 +134,7 @@ class ReportPage:
         return [one for one in self._all if all(getattr(one, name) == value for name, value in fields.items())]
 
     def _legend(self) -> Iterator[str]:
-        """Yield the explanations that a reader needs who has not typed the command."""
+        """Yield the explanations for a reader who has not run the command."""
         names = dict.fromkeys(read_policy(option_of(label))[0] for label in distinct(self._all, "policy"))
         lines = [f"{name}: {POLICIES[name]}" for name in names if name in POLICIES]
         if any(ALONE in policy for policy in self._policies):
@@ -179,7 +180,7 @@ class ReportPage:
         yield f"<p class='note'>{escape(' '.join(LEGEND))}</p></section>"
 
     def _floors(self) -> Iterator[str]:
-        """Yield each map as it was read, because figures about a misread floor are worthless."""
+        """Yield each map as Sightline has read it. If a floor was misread, the figures about it are worthless."""
         floors = {name: self._environments[name] for name in self._maps if name in self._environments}
         if not floors:
             return
@@ -261,7 +262,8 @@ class ReportPage:
     def _rows(self, walk: str) -> Iterator[MissionRow]:
         for (place, policy), (size, team) in product(enumerate(self._policies), enumerate(self._teams)):
             if found := self._of(behaviour=walk, method=policy, team=team):
-                hue = HUES[(place + size // 2 * len(self._policies)) % len(HUES)]  # a colour has two kinds of lines
+                # Two teams share a colour, and differ in their lines.
+                hue = HUES[(place + size // 2 * len(self._policies)) % len(HUES)]
                 yield MissionRow(
                     label=f"{policy}, {team}",
                     colour=hue,

@@ -38,14 +38,17 @@ ROW_IN: Final = 0.36
 """The height of a method's row."""
 
 MARGIN_IN: Final = 0.85
-"""The height of a panel's axis, labels and share of the title."""
+"""The height that a panel needs for its axis, its labels and its share of the title."""
 
 STYLE: Final[dict[Any, Any]] = {"svg.fonttype": "none", "svg.hashsalt": "", "text.parse_math": False, "font.size": 10}
-"""Matplotlib settings by which labels stay editable text, and equal figures give equal files."""
+"""Matplotlib settings that keep labels editable as text, and make equal figures give equal files."""
 
 
 def write_plots(comparisons: Sequence[Comparison], folder: Path, labels: Labels | None = None) -> list[Path]:
-    """Write the plots that have any figures, and return their files. An earlier file of another plot is removed."""
+    """Write the plots that have any figures, and return their files.
+
+    If a plot has no figures, its old file is removed.
+    """
     written = []
     for name, (figures, columns) in FILES.items():
         file = folder / name

@@ -1,4 +1,7 @@
-"""Measures a person's progress towards their goals. Waiting and stepping aside gain nothing, and going back loses."""
+"""Measures a person's progress towards their goals.
+
+Waiting and stepping aside count as 0, and going back as negative.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +14,7 @@ from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point
 
 STEP_M: Final = 0.3
-"""Distance that a person has to move from where they chose a goal to count as having set out."""
+"""A person has set out once they are this far from the position at which they chose their goal."""
 
 REACHED_M: Final = 0.5
 """Distance within which a person has reached a goal."""
@@ -24,7 +27,7 @@ class Leg(NamedTuple):
     start: Point
     end: Point
     stood_at_limit: bool
-    """Whether the person chose the goal where they were told to wait or turn back, and has taken no step since."""
+    """Whether the person chose the goal while they were told to wait or turn back, and has taken no step since."""
 
     def extended(self, end: Point) -> Leg:
         """The leg after the person has walked on to a position."""
@@ -65,7 +68,10 @@ class WalkRecorder:
 
     @property
     def given_up(self) -> list[Point]:
-        """The goals that the person has given up, except those for which they stood at a limit and never set out."""
+        """The goals that the person has given up.
+
+        A goal is left out if the person stood at the team's limit, and never set out for it.
+        """
         return [leg.goal for leg in self.ended if not (leg.is_reached or leg.stood_at_limit)]
 
     @property

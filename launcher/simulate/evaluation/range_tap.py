@@ -33,7 +33,7 @@ class RangedWalk(msgspec.Struct, frozen=True, kw_only=True):
 
     person: str
     arrivals: tuple[tuple[float, Range], ...]
-    """Pairs of the mission time at which a range reached the leader and that range, in the order of time."""
+    """Each range with the mission time at which it reached the leader, as (time, range), in the order of time."""
     moments: tuple[tuple[float, Point], ...]
     """The mission times at which the team published its estimate, each with the person's true position."""
 
@@ -75,7 +75,7 @@ class RangeTap:
 
 
 def describe_sites(ready: Preparation) -> dict[str, RangingSite]:
-    """Return for each person the site from which a team builds that person's estimator."""
+    """Return for each person the :class:`RangingSite` from which a team builds that person's estimator."""
     briefing = brief(ready.mission)
     floor = ready.casting.roadmap.world.free
     return {name: describe_site(briefing, person, floor) for name, person in briefing.team.persons.items()}

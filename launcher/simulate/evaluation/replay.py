@@ -1,4 +1,4 @@
-"""Replays the ranges of a finished mission through an estimator, in open loop: its answers move no robot."""
+"""Replays the ranges of a finished mission through an estimator. The loop is open, so the estimates move no robot."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ class Replay:
     """The estimator as on the command line, if it has options there."""
 
     def run(self) -> Outcome:
-        """The mission's outcome with the estimator's name, figures and first failure in place of its own."""
+        """Return the mission's outcome, with the name, the figures and the first failure of the replayed estimator."""
         bare = structs.replace(self.outcome, ranged=None, tracks=None, failures=())
         if self.choice is None:
             return bare
@@ -59,7 +59,10 @@ class Replay:
 def _answer(
     estimator: CheckedEstimator, walk: RangedWalk, failures: list[str]
 ) -> Iterator[tuple[EstimatorReport | None, Point]]:
-    """The answer and the truth at each moment of a walk. A call that fails has no answer, and adds to ``failures``."""
+    """Return the estimate and the true position at each moment of a walk.
+
+    A call that fails gives no estimate, and is added to ``failures``.
+    """
     coming = deque(walk.arrivals)
     queue = RangeQueue()
     called_s = 0.0

@@ -2,7 +2,7 @@
 
 A mission's state is a digest of its scenario, its map and Sightline's source. No digest can cover all that a user's
 plug-in reads, so missions with a plug-in are reused only on request. A command that runs a plug-in anew first sets all
-stored missions of that plug-in aside. If the command is interrupted and resumed, no outdated mission can thus return.
+stored missions of that plug-in aside. So no outdated mission is reused if that command is interrupted and then resumed.
 """
 
 from __future__ import annotations
@@ -39,11 +39,17 @@ class StoredMissions:
         return not self._resumes and state in self._outcomes and bool(self._outcomes[state].plug_ins)
 
     def begin_anew(self, plug_ins: Set[str], file: OutcomeFile) -> None:
-        """Set aside the missions of these plug-ins, unless the user resumes, or this command has already done so."""
+        """Set aside the stored missions of these plug-ins.
+
+        Do nothing if the user resumes, or if this command has already set them aside.
+        """
         if not self._resumes and (fresh := plug_ins - self._begun):
             file.set_aside(lambda outcome: not fresh.isdisjoint(outcome.plug_ins))
             self._begun |= fresh
 
     def find_outdated(self, state: str, name: tuple[object, ...]) -> Outcome | None:
-        """A stored mission of this cell, seed, duration and world, if none has the state that the mission has now."""
+        """Find a stored mission with the same cell, seed, duration and world, but with an older state.
+
+        Return None if a mission with the present state is stored.
+        """
         return None if state in self._outcomes else self._by_name.get(name)

@@ -160,7 +160,7 @@ class Settings:
             yield f"Only --robots {AS_STATED} keeps {left_out}."
 
     def describe_fast_world(self, floors: Sequence[Floor]) -> Iterator[str]:
-        """A sentence on what the scenarios state and the fast world leaves out, if that world runs them."""
+        """If the fast world is used, say which parts of the scenarios it leaves out."""
         left_out = dict.fromkeys(what for floor in floors for what in list_left_out(floor.scenario))
         if self.world == "fast" and left_out:
             yield f"The fast world leaves out {', '.join(left_out)}."
@@ -187,7 +187,9 @@ class Settings:
 
 
 def _choose_policies(options: Options, floors: Sequence[Floor], *, is_benchmark: bool) -> list[str]:
-    """Choose the policies: the given ones, or else the scenarios' common one and the built-in ones that fit all.
+    """Choose the policies.
+
+    By default, these are the scenarios' common policy, and the built-in policies that fit all floors.
 
     A command that compares estimators runs only the first of these defaults.
     """
@@ -209,7 +211,10 @@ def _choose_policies(options: Options, floors: Sequence[Floor], *, is_benchmark:
 
 
 def _choose_fast_policies(options: Options, floors: Sequence[Floor], *, is_benchmark: bool) -> list[str]:
-    """Choose the fast world's policies: the given ones, or else the scenarios' common one and the built-in ones."""
+    """Choose the fast world's policies.
+
+    By default, these are the scenarios' common policy and the built-in policies.
+    """
     if options.estimators not in (None, [TRACK]) or options.replays:
         raise ScenarioFault(
             "the fast world only models an estimate, and runs no estimator; leave out --world fast, or --estimators "
@@ -224,7 +229,11 @@ def _choose_fast_policies(options: Options, floors: Sequence[Floor], *, is_bench
 
 
 def _choose_estimators(options: Options, floors: Sequence[Floor], *, is_benchmark: bool) -> list[str]:
-    """Choose the estimators: the given ones, or else the scenarios' common one, the track and a replay's ellipsoid."""
+    """Choose the estimators.
+
+    By default, these are the scenarios' common estimator and the track. A replay without buildings also gets the
+    ellipsoid.
+    """
     if options.estimators is not None:
         baselines = [TRACK] if is_benchmark or options.replays else []
         return list(dict.fromkeys([*options.estimators, *baselines]))

@@ -17,8 +17,8 @@ from launcher.wording import counted
 MissionKey: TypeAlias = tuple[object, ...]
 
 FEWEST: Final = 5
-"""Least number of values that get an interval. Fewer values show neither their scatter, nor that they are about
-normally distributed."""
+"""Least number of values that get an interval. With fewer values, one cannot estimate their scatter, or tell whether
+they are about normally distributed."""
 
 EQUAL: Final = 1e-9
 """Tolerance within which values count as equal. Equal values have no scatter from which to compute an interval."""
@@ -31,18 +31,24 @@ class Mean:
     number: int
     value: float
     half: float
-    """Half the width of the 95 % interval, by Student's t; infinite for too few values, and for equal ones."""
+    """Half the width of the 95 % interval, by Student's t. It is infinite if the values are too few, or all equal."""
     least: float
 
     @property
     def is_clear(self) -> bool:
-        """Whether the mean differs from 0 at the 5 % level: by its interval, or by the sign test for equal values."""
+        """Whether the mean differs from 0 at the 5 % level.
+
+        The interval decides, or the sign test if all values are equal.
+        """
         if math.isinf(self.half):
             return abs(self.value) > EQUAL and 2.0 * 0.5**self.number < 0.05
         return abs(self.value) > self.half
 
     def interval(self, lowest: float) -> tuple[float, float] | None:
-        """Return the interval, clipped to ``lowest`` (0 for shares, -1 for differences) and 1, or None."""
+        """Return the interval, or None if there is none.
+
+        The interval is clipped to the range from ``lowest`` to 1. ``lowest`` is 0 for shares, and -1 for differences.
+        """
         if math.isinf(self.half):
             return None
         return max(self.value - self.half, lowest), min(self.value + self.half, 1.0)
@@ -93,7 +99,7 @@ def describe_optimum(outcomes: Sequence[Outcome]) -> str:
 
 
 def describe_crews(outcomes: Sequence[Outcome]) -> Iterator[str]:
-    """A sentence for each cell that has a crew, with each person's mean share, robots that ran empty, or faults."""
+    """Describe the cells that have a crew, empty batteries or faults. For a crew, give each person's mean share."""
     cells: dict[tuple[str, ...], list[Outcome]] = {}
     for one in outcomes:
         cells.setdefault(one.cell, []).append(one)
@@ -127,6 +133,9 @@ def name_mission(one: Outcome) -> str:
 
 
 def mark_failed(outcomes: Sequence[Outcome]) -> str:
-    """Return the note after a mean that counts the failed missions, such as those whose policy raised."""
+    """Return a note for a mean, with the number of failed missions.
+
+    A mission fails if its policy raises, for example.
+    """
     failed = sum(bool(one.failures) for one in outcomes)
     return f" {failed} failed" if failed else ""

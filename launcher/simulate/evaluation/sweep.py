@@ -1,4 +1,4 @@
-"""Sweeps an option: each policy or estimator that takes it runs once for each of its values."""
+"""Sweeps an option. Each policy or estimator that has the option runs once for each of the option's values."""
 
 from __future__ import annotations
 
@@ -17,7 +17,10 @@ class Sweep:
     values: tuple[str, ...]
 
     def expand(self, methods: Sequence[str], takes: Callable[[str, str], bool]) -> list[str]:
-        """The methods, with one entry for each value if ``takes(method, option)``, and the method has no value yet."""
+        """Repeat each method for each value of the option.
+
+        A method is repeated only if ``takes(method, option)`` is true, and the method does not set the option itself.
+        """
         expanded = []
         for method in methods:
             bare, options = split_options(method)
@@ -28,7 +31,10 @@ class Sweep:
         return list(dict.fromkeys(expanded))
 
     def split(self, label: str) -> tuple[str, str | None]:
-        """The label of a method without this option, and the option's value there; None if it has none."""
+        """Split a method's label into the label without this option, and the option's value.
+
+        The value is None if it is absent.
+        """
         value = None
         words = []
         for word in label.split(" "):  # a label can name a policy and an estimator

@@ -38,7 +38,7 @@ def write_tables(
     sweep: Sweep | None = None,
     has_tracks: bool = False,
 ) -> list[Path]:
-    """Write the tables that have any rows, and return their files. An earlier file of another table is removed.
+    """Write the tables that have any rows, and return their files. If a table has no rows, its old file is removed.
 
     The missions must all be of one world.
     """

@@ -1,4 +1,4 @@
-"""Repeats figures 72 to 75 of the thesis, and compares its printed shares with Sightline's by the same measure.
+"""Repeats figures 72 to 75 of the thesis, and compares the thesis' shares with Sightline's, by the same measure.
 
 In the thesis, the person explores and announces their goals, and is as fast as the robots. The measure is the time in
 which any member of the team sees the person, whether or not a chain joins them to the base station (§4.4.2).
@@ -27,8 +27,8 @@ WALK: Final = "wander+announces@1"
 """The person's behaviour in the thesis."""
 
 POLICY: Final = "thesis"
-"""The policy that is the method of the thesis if it steers alone. In the thesis, robots only drive to each
-deployment."""
+"""The policy that implements the thesis' method, provided that it steers alone. In the thesis, robots do nothing but
+drive to each deployment."""
 
 
 def is_of_thesis(name: str, walk: str) -> bool:
@@ -72,7 +72,7 @@ def compare_with_thesis(outcomes: Sequence[Outcome], environments: Mapping[str, 
 
 
 def _figure(number: int, missions: Sequence[Outcome], environment: Environment) -> Iterator[str]:
-    """The changes of links in the mission that has the most of them, or why there is nothing to draw."""
+    """Draw the mission with the most changes of links, or say why there is nothing to draw."""
     best = max(missions, key=lambda one: len(one.shifts))
     which = f"{best.map}, {best.method}"
     if not best.shifts:

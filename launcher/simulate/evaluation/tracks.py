@@ -15,7 +15,8 @@ if TYPE_CHECKING:
     from planning.space import Space
 
 PERIOD_S: Final = 0.5
-"""Time between two positions of a track in the whole simulation. The fast world has one for each step."""
+"""Time between two positions of a track in the whole simulation. In the fast world, a track has a position for each
+step."""
 
 
 class KeptTrack(msgspec.Struct, frozen=True):
@@ -28,7 +29,7 @@ class KeptTrack(msgspec.Struct, frozen=True):
 
 
 def keep_track(peer: str, role: str, times_s: Floats, positions: Floats, space: Space) -> KeptTrack:
-    """The track of positions (t, 2) of a space at some times (t,), to the millimetre."""
+    """Make a track from positions (t, 2) in ``space`` and their times (t,). Positions are rounded to the millimetre."""
     located = (space.locate((x, y)) for x, y in positions.tolist())
     rows = tuple(
         (round(time_s, 3), round(one.x_m, 3), round(one.y_m, 3), one.storey)

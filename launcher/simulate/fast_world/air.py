@@ -18,7 +18,8 @@ class Connections(NamedTuple):
     linked: Bools
     """(n, n): which members have a link."""
     has_route: list[bool]
-    """For each member: whether links join it to the base station. For the person, that is contact."""
+    """For each member: whether links join it to the base station. The person's entry says whether they are in
+    contact."""
     is_heard: list[bool]
     """For each member: whether its messages reach the base station."""
     sees_person: list[bool]
@@ -69,7 +70,10 @@ class Air:
 
 
 def _join(linked: Bools) -> list[bool]:
-    """Which members are joined to the first by the links (n, n). The last member, the person, relays nothing."""
+    """Return which members the links (n, n) join to the first member.
+
+    The last member is the person, and relays nothing.
+    """
     rows = linked.tolist()
     is_joined = [True] + [False] * (len(rows) - 1)
     relays = [0]

@@ -1,8 +1,9 @@
 """Models the leader's estimate of the person's position, because the real tracker is too slow for the fast world.
 
-Each range moves the estimate onto its circle. So a single radio corrects only the distance, and the error across that
-direction stays until a second radio or a wall corrects it. While nobody ranges the person, the estimate does not depend
-on where they are. It is then the middle of their hiding places in the leader's search map, as in the whole simulation.
+Each range moves the estimate onto the circle of that range around the radio. So a single radio corrects only the
+distance, and the error across that direction stays until a second radio or a wall corrects it. While nobody ranges the
+person, the estimate does not depend on the person's true position. The estimate is then the middle of the places where
+the person may hide, by the leader's search map. The whole simulation does the same.
 """
 
 from __future__ import annotations
@@ -20,8 +21,8 @@ from planning.environment.certain_sight import pulled_inside
 from protocol.messages import Point
 
 HALVINGS: Final = 4
-"""Greatest number of times that the error is halved while a radio sees the person but not the estimate. Such an
-estimate is impossible."""
+"""Greatest number of times that the estimate's error is halved. If a radio sees the person, an estimate out of that
+radio's sight is impossible. So the error is halved until the radio sees the estimate."""
 
 SEARCH_PERIOD_S: Final = 1.0
 """Time between two updates of the search map."""
@@ -52,7 +53,10 @@ class ModelledEstimate:
         self._looked_s = -math.inf
 
     def measure(self, radios: Floats, is_in_sight: bool, person: Point, now_s: float) -> None:
-        """Take one range from each of some radios (n, 2), n ≥ 1. ``is_in_sight``: the first of them sees the person."""
+        """Take one range from each of some radios (n, 2), n ≥ 1.
+
+        ``is_in_sight`` says whether the first radio sees the person.
+        """
         x, y = person if now_s == 0.0 and is_in_sight else self.position  # a mission begins with a known position
         errors_m = self._chance.uniform(*self._errors_m, len(radios)).tolist()
         for (radio_x, radio_y), error_m in zip(radios.tolist(), errors_m, strict=True):

@@ -1,4 +1,4 @@
-"""Says which scenarios the fast world refuses, and what it leaves out of the others."""
+"""Says which scenarios the fast world refuses, and which parts of the accepted scenarios it leaves out."""
 
 from __future__ import annotations
 

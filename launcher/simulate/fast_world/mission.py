@@ -22,21 +22,21 @@ from planning.world.world import World
 from protocol.messages import Plan, Point
 
 PACE: Final = 0.8
-"""Share of their top speed at which robots drive. It is fitted to the whole simulation, in which robots slow down near
-walls and teammates."""
+"""The robots' speed, as a share of their top speed. The value is fitted to the whole simulation, in which robots slow
+down near walls and teammates."""
 
 KEEPS_M: Final = 1.3
 """Least distance to which a robot approaches a person whom it sees. The value is chosen, not fitted."""
 
 LATE_S: Final = 0.2
-"""Delay from a policy's situation until the robots have their new goals."""
+"""Delay from the moment at which a policy gets its situation until the robots have their new goals."""
 
 THROUGH_WALLS_M: Final = 6.0
 """Greatest distance of a range through walls, if the scenario allows such ranges."""
 
 
 class NoForecast(ValueError):
-    """A policy has read the person's forecast paths, which the fast world lacks."""
+    """A policy has asked for a forecast of the person's paths, but the fast world has none."""
 
 
 class _OnlyPosition(Whereabouts):

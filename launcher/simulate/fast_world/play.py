@@ -1,4 +1,4 @@
-"""Lets an ordinary policy steer alone through a mission of the fast world."""
+"""Plays a mission of the fast world, in which the scenario's policy steers alone."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from protocol.messages import Plan, Point
 
 
 class PlayedMission(NamedTuple):
-    """The course of a mission: at its start, and after each of its t - 1 steps."""
+    """The course of a mission at t moments: at the start, and after each step."""
 
     times_s: Floats
     """(t,): the mission times."""
@@ -35,7 +35,7 @@ class PlayedMission(NamedTuple):
     driven_m: float
     walked_m: float
     failures: tuple[str, ...]
-    """The first plan that failed, if any did."""
+    """The message of the first plan that failed; empty if no plan failed."""
 
 
 def play(world: FastWorld, seed: int, duration_s: float, start: Point | None = None) -> PlayedMission:
@@ -104,7 +104,10 @@ class _Leader:
 
 
 def _name_need(cause: BaseException | None) -> str:
-    """Name the feature of the whole simulation whose lack has made a policy fail; empty for any other failure."""
+    """Name the feature that a failed policy needs, and that the fast world lacks.
+
+    Empty if the failure has another cause.
+    """
     if isinstance(cause, NoForecast):
         return "the person's forecast ways"
 

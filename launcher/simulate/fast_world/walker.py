@@ -1,4 +1,4 @@
-"""The person of the fast world: they take the goals of the whole simulation's person, and nothing holds them up."""
+"""The person of the fast world. They have the same goals as in the whole simulation, but nothing holds them up."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ class Walker:
         self._pause_s, self._busy_until_s = (
             (0.0, 0.0) if isinstance(behaviour, OnDemand | Replay) else (behaviour.pause_s, behaviour.start_after_s)
         )
-        """The length of a rest, and the mission time up to which the person's walking and resting is decided."""
+        """The length of a rest, and the mission time up to which the person's motion has been computed."""
 
     def walk_until(self, time_s: float) -> None:
         """Advance to a mission time."""

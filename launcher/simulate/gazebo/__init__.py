@@ -1,4 +1,4 @@
-"""Writes a scenario as a world of Gazebo with its files for ROS 2, and runs it without a screen.
+"""Exports a scenario as a Gazebo world with files for ROS 2, and runs that world without a screen.
 
 See docs/reference/gazebo.md.
 """

@@ -23,7 +23,10 @@ PERIOD_S: Final = 0.005
 
 
 class Bridge:
-    """Passes on the topics of ``entries``, the settings of ros_gz_bridge, and reads the robots' contact sensors."""
+    """Forwards the topics of ``entries``, and reads the robots' contact sensors.
+
+    ``entries`` has the settings of ros_gz_bridge.
+    """
 
     def __init__(
         self, programs: Programs, node: Node, entries: Sequence[Mapping[str, str]], robots: Sequence[str]

@@ -1,7 +1,8 @@
 """Gazebo's end of a bridge to ROS 2. It runs in Gazebo's own Python, so it imports nothing of Sightline.
 
-Its argument is the settings of ros_gz_bridge as JSON. Each line of its input and output is JSON, too: the number of an
-entry, and the fields of a ROS message as ``ros_gz_bridge/src/convert`` fills them.
+The program's argument is the settings of ros_gz_bridge, as JSON. Each line of input and output is JSON, too. A line has
+the number of an entry in these settings, and the fields of a ROS message. The fields are filled as in
+``ros_gz_bridge/src/convert``.
 """
 
 import json

@@ -22,7 +22,7 @@ OPTIONS: Final = {
     "use_sim_time": True,
     "odometry": "odom",  # the true pose, in the map's frame
     "tf": "",
-    "no_echo": "free",  # no ray of Gazebo fails
+    "no_echo": "free",  # a ray never fails in Gazebo
     "latency_s": 0.06,  # a driver that expects a real robot's latency steers too early (docs/reference/gazebo.md)
     "battery": "",
     "hazards": "",
@@ -61,8 +61,11 @@ def with_drivers(given: Table, scenario: Scenario) -> tuple[Table, list[str]]:
 
 
 def _read_from_gazebo(agent: Table, place: str) -> list[str]:
-    """Let the table of a real robot name its model in Gazebo instead, and return the keys that were removed."""
-    own = {"namespace": place.rpartition(".")[2], "use_sim_time": True, "scan": ""}  # its pose is the true one
+    """Change the table of an agent that is a real robot, so that its pose comes from Gazebo.
+
+    Return the removed keys.
+    """
+    own = {"namespace": place.rpartition(".")[2], "use_sim_time": True, "scan": ""}  # Gazebo gives the true pose
     if agent["pose_driver"] in ROS_2_POSE:
         options = agent.get("pose_options", {})
         others = [key for key in options if key not in OWN_TOPICS and options[key] != own.get(key)]
@@ -74,7 +77,7 @@ def _read_from_gazebo(agent: Table, place: str) -> list[str]:
 
 
 def moved(given: Table, origin: Path, folder: Path) -> Table:
-    """The tables of a scenario in ``origin``, with paths that lead to the same files from ``folder``."""
+    """Adapt the paths in a scenario's tables, for a scenario that moves from ``origin`` to ``folder``."""
     raw = deepcopy(given)
     paths = [(raw, "map"), (raw.get("world", {}), "map"), (raw.get("radio", {}), "learned")]
     for table, key in (*paths, *((person, "track") for person in _persons(raw).values())):

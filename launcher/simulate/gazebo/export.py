@@ -21,7 +21,9 @@ LAUNCH = "gazebo.launch.py"
 
 
 def export(file: Path, folder: Path, announce: Callable[[str], None]) -> list[str]:
-    """Write the files for a scenario into a folder, and return their names. ``announce`` is told what differs there.
+    """Write the files for a scenario into a folder, and return their names.
+
+    ``announce`` is told how the mission in Gazebo differs from the scenario.
 
     Raises:
         ScenarioFault: the scenario cannot run in Gazebo, or a file exists with other content. Nothing is written then.

@@ -32,11 +32,11 @@ def run_headless(folder: Path, duration_s: float | None, announce: Callable[[str
     """Run the mission that was exported into a folder. It prints and records as any live run does.
 
     Returns:
-        The exit status of ``sightline run``, or 1 if that is 0 and a robot has touched anything.
+        The exit status of ``sightline run``. If the run succeeded but a robot has touched anything, the status is 1.
 
     Raises:
         ScenarioFault: the ROS domain is in use, or Gazebo does not start or ends early.
-        KeyboardInterrupt: a signal came before the team was started. A later one ends the run in order.
+        KeyboardInterrupt: a signal came before the team was started. A later signal ends the run cleanly.
     """
     entries = yaml.safe_load((folder / BRIDGE).read_text(encoding="utf-8"))
     topics = [entry["ros_topic_name"] for entry in entries]
@@ -67,8 +67,11 @@ def _on_signals(handler: Callable[..., object]) -> None:
 
 
 def _join_free_domain(topics: Collection[str]) -> Ros2Node:
-    """Join the ROS domain, unless a robot or another simulator has these topics there. Viewers may subscribe."""
-    os.environ.pop(OWN_FILE, None)  # it may lead the team's commands into the network of real robots
+    """Join the ROS domain, unless a robot or another simulator already uses these topics.
+
+    Viewers may subscribe to them.
+    """
+    os.environ.pop(OWN_FILE, None)  # that file may send the team's commands to real robots
     try:
         node = Ros2Node(name="sightline_gazebo")
     except NoRosDomain as problem:
@@ -90,7 +93,7 @@ def _accompany(team: subprocess.Popen[bytes], programs: Programs, bridge: Bridge
             programs.check()
             touched |= {frozenset(map(_name_model, pair)) for pair in bridge.pass_on()}
     finally:
-        team.send_signal(signal.SIGINT)  # without Gazebo, it still saves its recording
+        team.send_signal(signal.SIGINT)  # the team saves its recording even without Gazebo
         with suppress(subprocess.TimeoutExpired):
             team.wait(PATIENCE_S)
     return sorted(f"a touch between {' and '.join(sorted(pair))}" for pair in touched)

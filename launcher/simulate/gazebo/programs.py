@@ -1,4 +1,4 @@
-"""Starts Gazebo without a screen, and the programs beside it. They end with this process, however it ends."""
+"""Starts Gazebo without a screen, and its helper programs. All of them end when this process ends, for any reason."""
 
 from __future__ import annotations
 
@@ -42,7 +42,10 @@ def check_installation() -> None:
 
 
 class Programs(ExitStack):
-    """The programs of one simulation, which run in its folder. Leaving the block kills them and their children."""
+    """The programs of one simulation, which run in the simulation's folder.
+
+    Leaving the ``with`` block kills the programs and their children.
+    """
 
     def __init__(self, folder: Path) -> None:
         super().__init__()
@@ -70,7 +73,7 @@ class Programs(ExitStack):
         return process
 
     def check(self) -> None:
-        """Raise ScenarioFault if a program has ended that has to keep running."""
+        """Raise ScenarioFault if one of the programs that have to keep running has ended."""
         for name, process in self.needed.items():
             if process.poll() is not None:
                 raise ScenarioFault(f"the process '{name}' has ended early; see {self._folder / name}.log")

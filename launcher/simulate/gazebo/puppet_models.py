@@ -31,7 +31,8 @@ HELMET = (0.95, 0.85, 0.2)
 def puppet_models(puppets: Puppets) -> Iterator[Element]:
     """A model for each puppet, as it is when the mission begins."""
     first = puppets.joints(0.0)
-    # With a bit of its own, a puppet collides with robots, but neither with walls nor with the next 14 puppets.
+    # Each puppet gets one bit of the collision mask. So it collides with robots, but not with walls or with the next 14
+    # puppets.
     masks = cycle(1 << bit for bit in range(1, 16))
 
     for name, disc in puppets.people.items():
@@ -72,7 +73,10 @@ class _Puppet:
         self.model = element("model", name, element("link", "anchor"), fixing, pose=pose(*start))
 
     def slide(self, parent: str, joint: str, shapes: Iterable[Element] = (), sign: int = 1) -> str:
-        """Add a link that slides along the axis with which the joint's name ends. Return the link's name."""
+        """Add a sliding link, and return the link's name.
+
+        The end of the joint's name says along which axis the link slides.
+        """
         own = joint if sign > 0 else f"mirrored_{joint}"
         topic = joint_topic(self._name, joint)
         link = f"{own}_link"

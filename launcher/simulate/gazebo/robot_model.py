@@ -31,7 +31,10 @@ DARK = (0.1, 0.1, 0.1)
 
 
 def wheeled_builds(mission: Mission) -> dict[str, RobotBuild]:
-    """Name → build of each model on wheels: the team's robots, and the agents that are robots and not simulated."""
+    """Return the build of each model on wheels, by name.
+
+    These models are the team's robots, and each agent that is a real robot in the scenario.
+    """
     agents = {
         name: RobotBuild(robot_radius_m=one.radius_m, robot_speed_m_s=one.speed_m_s, scanner=True)
         for name, one in mission.person_traits.items()
@@ -121,7 +124,7 @@ def _lidar(name: str, scanner: ScannerLimits) -> Element:
 
 
 def _wheels(axle_m: float) -> Iterator[Element]:
-    ball: Value = {"sphere": {"radius": WHEEL_M}}  # it meets the floor in one point, so turns are exact
+    ball: Value = {"sphere": {"radius": WHEEL_M}}  # a ball touches the floor in one point, so turns are exact
     for side, left_m in ("left", 0.5 * axle_m), ("right", -0.5 * axle_m):
         parts = sdf.inertial(0.2, 1e-4), sdf.collision("tyre", pose(), ball, sdf.FIXED)
         yield element("link", f"{side}_wheel", *parts, pose=pose(y=left_m, z=WHEEL_M))

@@ -1,4 +1,4 @@
-"""The settings of ros_gz_bridge, the layout of RViz, and the launch file that starts both with Gazebo.
+"""Writes the settings of ros_gz_bridge, the layout of RViz, and a launch file for both programs and Gazebo.
 
 Keys and arguments are those of gazebosim/ros_gz: ``ros_gz_bridge/src/bridge_config.cpp`` and
 ``ros_gz_sim/launch/gz_sim.launch.py.in``.

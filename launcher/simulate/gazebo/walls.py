@@ -22,7 +22,8 @@ UNSEEN_M: Final = 0.25 * LIDAR_HEIGHT_M
 """Drawn height of an obstacle that stops bodies but no rays, such as glass."""
 
 THICKNESSES_M: Final = (0.2, 0.1, 0.05, 0.02, 0.005)
-"""Candidate thicknesses of a box. It gets the first with which it covers no free space, or else the last."""
+"""Candidate thicknesses of a box. A box gets the first thickness at which it covers no free space. If there is none,
+the box gets the last thickness."""
 
 WALL = (0.55, 0.57, 0.62)
 THING = (0.65, 0.45, 0.25)
@@ -39,7 +40,7 @@ def wall_shapes(floor: Environment) -> Iterator[Element]:
 
 
 def thing_shapes(thing: Thing, mask: int = FIXED) -> Iterator[Element]:
-    """Return the collisions and visuals of an obstacle, which collides by this mask."""
+    """Return the collisions and visuals of an obstacle. ``mask`` is the obstacle's collision mask."""
     shape = shapely.Polygon(thing.outline)
     around = shape.buffer(1.0).difference(shape)
     return _boxes("side", sides_of(shape), around, HEIGHT_M if thing.stops_scans else UNSEEN_M, THING, mask)

@@ -37,7 +37,8 @@ def world_text(mission: Mission, truth: GroundTruth) -> str:
         sdf.system("sensors", render_engine="ogre2"),
         element("scene", ambient=(0.6, 0.6, 0.6, 1.0), background=(1.0, 1.0, 1.0, 1.0), grid="false"),
         element("light", "sun", kind="directional", direction=(0.3, 0.4, -0.9), diffuse=(0.6, 0.6, 0.6, 1.0)),
-        _fixed("Floor", *_ground(truth.floor), *wall_shapes(truth.floor)),  # no peer's name has a capital
+        # The capital F avoids a clash with any peer's name.
+        _fixed("Floor", *_ground(truth.floor), *wall_shapes(truth.floor)),
         _fixed(mission.base_station.name, mark),
         *(_fixed(name, *thing_shapes(thing)) for name, thing in things.items() if name not in puppets.things),
         *(robot_model(mission, name, build) for name, build in wheeled_builds(mission).items()),

@@ -1,7 +1,7 @@
 """The rule that robots never overlap, whatever their orders are, and even if their peers have died.
 
-Two robots are apart if the footprint of either stays out of the other's enclosing disc. Their discs may overlap,
-because a robot that hears nothing of another passes it like any obstacle in its scans.
+Two robots are apart if at least one of the two footprints stays out of the other robot's enclosing disc. The discs
+themselves may overlap. The reason is that a robot passes a silent teammate like any other obstacle in its scans.
 """
 
 from __future__ import annotations
@@ -18,8 +18,8 @@ from planning.space import Space
 from protocol.messages import Point
 
 LOOK_S: Final = 0.1
-"""Time between two checks of the bodies' positions. Robots that pass through one another at 2.4 m/s overlap for
-longer."""
+"""Time between two checks of the bodies' positions. No collision is missed, because even robots that pass through one
+another at 2.4 m/s overlap for longer than this."""
 
 ROUNDING_M: Final = 1e-6
 

@@ -1,7 +1,8 @@
 """The rule that a chain heals: once the person stands and the faults are over, contact returns.
 
-It allows :data:`HEALS_S` plus the drive to a chain that the live robots can reach past the dead ones. That chain is
-found here with shapely and networkx, and with none of the team's planners. Positions are metres in the map frame.
+The team gets :data:`HEALS_S`, plus the time that the live robots need to drive round the dead robots and form a chain.
+This module finds that chain with shapely and networkx, and uses none of the team's planners. Positions are metres in
+the map frame.
 """
 
 from __future__ import annotations
@@ -46,9 +47,10 @@ def find_drive_s(
     dead: Sequence[Point],
     radius_m: float,
 ) -> float:
-    """Return the time that robots need to form a chain by sight at corners; infinite if they are too few or shut in.
+    """Return the time that robots need to form a chain by sight, with relays at corners.
 
-    The chain has the fewest robots, but is not always the quickest to form.
+    The time is infinite if the robots are too few, or are shut in. The chain has the fewest robots, but is not always
+    the quickest to form.
 
     Args:
         floor: the floor on which the robots drive and see.
@@ -82,7 +84,7 @@ def find_drive_s(
 
 
 def _join(points: Sequence[Point], region: shapely.Geometry, only: Point | None = None) -> nx.Graph[Point]:
-    """Return the graph of the straight lines between points that stay in a region, with their lengths ``m``.
+    """Return a graph of points, joined by the straight lines that stay in a region. Each edge has its length as ``m``.
 
     If ``only`` is given, the graph has only the lines of that point.
     """
@@ -107,8 +109,8 @@ class ContactRules:
 
     def __init__(self, mission: Mission, team: SimulatedTeam, floor: shapely.Polygon) -> None:
         self.healed_after_s = math.nan
-        """Time until contact returned, from when the person stood and the faults were over; infinite if no chain is
-        possible."""
+        """The time that contact took to return, after the person had stopped and the faults were over. It is infinite
+        if no chain is possible."""
         self._mission = mission
         self._team = team
         self._floor = floor

@@ -1,4 +1,7 @@
-"""Rules for robots that steer themselves: they stay in their reserved areas, and without valid tasks only retreat."""
+"""Rules for robots that steer themselves.
+
+They stay in their reserved areas, and move without a valid task only to retreat.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,9 @@ from protocol.messages import ActingGrants, ActingTasks, Envelope, Grants
 
 
 class GroundRules:
-    """Checks that robots stay in their reserved areas, and only retreat without a leader or an acting leader.
+    """Checks that robots stay in their reserved areas.
+
+    Without a leader or an acting leader, they may move only to retreat.
 
     The simulation itself checks the reserved areas (:mod:`launcher.review.trace.ground_ledger`).
 
@@ -36,7 +41,7 @@ class GroundRules:
             raise BrokenRule("orders are given within a lease", f"{peer.name} publishes grants without a lease")
 
     def look(self, peer: SimulatedPeer) -> None:
-        """Check that a robot moves no longer than it follows a leader, except in retreat."""
+        """Check that a robot stops when it no longer follows a leader, unless it retreats."""
         for (_, rule), text in self._breaches.items():
             raise BrokenRule(rule, text)
         robot = peer.part(SteeredRobot)

@@ -1,7 +1,7 @@
 """Checks all invariants of a simulated team after every event.
 
-The rules see more than any peer does: true time, all roles, and all disks. They read the peers' messages and state, and
-never ask the code that they judge whether it did right. Each kind of rule is a class of its own:
+The rules see more than any peer does: true time, all roles, and all disks. They judge the peers' messages and state,
+and do not rely on the peers' own checks. Each kind of rule is a class of its own:
 
 - leases, and which leader a peer follows: this module;
 - orders and motion: :mod:`launcher.simulate.rules.order_rules`;
@@ -48,8 +48,8 @@ MOST_KEPT: Final[Mapping[type[object], int]] = {
     PeerShell: 30_000,
     Inbox: 10_000,
 }
-"""Greatest number of items in the containers of two components of a role, of a whole peer, and of a paused peer's
-inbox. Each limit is several times what a healthy team keeps. A peer has one estimate for each person."""
+"""Greatest number of items that an object of each type may keep in its containers. Each limit is several times what a
+healthy team keeps. A peer has one estimate for each person, and has an inbox only while it is paused."""
 
 JUDGED_KINDS: Final = frozenset(
     {
@@ -67,7 +67,7 @@ JUDGED_KINDS: Final = frozenset(
 
 
 class Rules(Protocol):
-    """A group of rules. They raise each violation as a :class:`~launcher.simulate.rules.violation.BrokenRule`."""
+    """A group of rules. Each violation is raised as a :class:`~launcher.simulate.rules.violation.BrokenRule`."""
 
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
         """Judge a message at the moment at which a peer decides to publish it."""
@@ -155,7 +155,7 @@ _NEVER: Final = (None, math.nan, None, math.nan)
 
 
 class OfficeRules:
-    """Checks that at most one peer believes it holds a lease at any true time, and that peers follow only that one.
+    """Checks that at most one peer believes it holds a lease at any true time, and that only this peer is followed.
 
     Args:
         peers: the team's peers, by name.
@@ -166,7 +166,8 @@ class OfficeRules:
         self._peers = peers
         self._keeps_disks = keeps_disks
         self._known: dict[str, tuple[object, float, object, float]] = {}
-        """Each peer's term, the end of its lease, the term that it follows, and until when, as of the last check."""
+        """For each peer, as of the last check: its own term, the end of its lease, the term that it follows, and the
+        time until which it follows that term."""
         self._last: Term | None = None
         """The last term that began."""
 
@@ -176,7 +177,7 @@ class OfficeRules:
     def look(self, peer: SimulatedPeer) -> None:
         """Compare a peer with all others if its lease or its leader has changed.
 
-        That is enough, because leases end by themselves, and begin only at events.
+        No other check is needed. A conflict can arise only when a lease begins, and a lease begins only at an event.
         """
         own = peer.allegiance
         if own is None:

@@ -1,4 +1,4 @@
-"""Measures a role's memory as the number of items in all containers that can be reached from it."""
+"""Measures a role's memory, as the number of items in all containers that the role refers to, even indirectly."""
 
 from __future__ import annotations
 
@@ -21,8 +21,8 @@ PLAIN: Final = frozenset({str, bytes, int, float, bool, type(None)})
 """Types that contain no items."""
 
 SHARED: Final = (Mission, Roster, Casting, Ledger)
-"""Types that are not searched. All peers of a simulation share the first three, and a role keeps only the factory of
-its planners. The ledger of orders has limits of its own."""
+"""Types that are not searched. The first three are shared by all peers of a simulation. Of its planners, a role keeps
+only the factory. The ledger of orders has limits of its own."""
 
 Look: TypeAlias = Callable[[Any], Iterable[Any]]
 
@@ -48,7 +48,8 @@ def count_kept(root: object) -> int:
 @cache
 def _how_to_look(kind: type[Any]) -> tuple[bool, Look | None]:
     """Return whether a type is a container, and a function that lists an object's members; None to skip them."""
-    if kind is Moment:  # it has a fixed size, and a tracker keeps two minutes of them while a person's steps are late
+    # A moment has a fixed size. While a person's steps are late, a tracker keeps the moments of two minutes.
+    if kind is Moment:
         return False, None
     if issubclass(kind, Mapping):
         return True, lambda item: chain(item.keys(), item.values())

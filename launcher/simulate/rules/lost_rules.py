@@ -15,13 +15,14 @@ from launcher.simulate.virtual_team.simulated_peer import SimulatedPeer
 from protocol.messages import DeploymentOrder, Envelope, MemberWay, Point
 
 OFF_M: Final = 0.01
-"""Greatest distance of a lost robot with an exact body from the positions at which the leader expects it."""
+"""Greatest distance between a lost robot and the positions at which the leader expects it, if the robot's body follows
+its path exactly."""
 
 
 class LostRules:
-    """Compares true positions with the paths that a released motion keeps clear for robots that take no part in it.
+    """Checks that robots which take no part in a released motion really are on the paths that the motion keeps clear.
 
-    A body may be off its path by its margin. Other robots keep clear of a disc that is larger by that margin.
+    A body may be off its path by its margin, because the other robots add that margin to the body's disc.
 
     Args:
         mission: the team's mission.

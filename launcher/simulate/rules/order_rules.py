@@ -1,4 +1,4 @@
-"""Rules on orders: which peer may give one, when a peer may accept it, and how far it lets a robot drive."""
+"""Rules on orders: which peer may give an order, when a peer may accept it, and how far a robot may then drive."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ REMEMBERED: Final = 200
 """Greatest number of motions that are remembered."""
 
 OFF_M: Final = 0.02
-"""Greatest distance of an exact body from its path."""
+"""Greatest distance from its path for a body that follows the path exactly."""
 
 ROUNDING_S: Final = 1e-6
 ROUNDING_M: Final = 1e-6
@@ -84,7 +84,7 @@ class OrderRules:
 
             self._holders["auction"] = Auctioneer, lambda part: part
         self._given: dict[tuple[str, int, str, int], float] = {}
-        """(Kind, epoch, leader, sequence) → the true time at which the lease ends in which that order was given."""
+        """(Kind, epoch, leader, sequence) of an order → the true time at which the lease of the order's leader ends."""
         self._taken: dict[tuple[str, str], Authority] = {}
         """(Peer, kind) → the last order that the peer has accepted."""
         self._watches: dict[str, tuple[object, list[_OrderWatch]]] = {}
@@ -165,7 +165,7 @@ class MotionRules:
         """Robot → its incarnation, and the progress that it has last reported."""
         self._going_back: dict[str, Progress] = {}
         """The robots that have turned back in their plan, and have not left it since. A robot that has left its plan
-        may drive as ordered. An inexact one does so, to settle at the position that it reports."""
+        may drive as ordered. A robot with an inexact body does so, to reach the position that it reports."""
         self._finished: dict[tuple[str, int, int], int] = {}
         """(Robot, epoch, plan) → the finished stages that the robot has last reported, even if it follows another plan
         now."""
@@ -198,7 +198,7 @@ class MotionRules:
                 self._judge(peer, envelope.incarnation, body.progress, moves=body.velocity != (0.0, 0.0))
 
     def look(self, peer: SimulatedPeer) -> None:
-        """Check that a robot moves no longer than it follows a leader, except in retreat."""
+        """Check that a robot stops when it no longer follows a leader, unless it retreats."""
         if peer.allegiance is None or peer.drives_until_s <= peer.true_s:
             return
         progress = self._going_back.get(peer.name)
@@ -253,9 +253,9 @@ class MotionRules:
             self._judge_place(peer, way, motion, progress, moves=moves)
 
     def _judge_retreat(self, peer: SimulatedPeer, progress: Progress, stage: int) -> None:
-        """Check that all robots of the motion have turned, and that none is more than one stage behind in the retreat.
+        """Check that all robots of the motion have turned back, and that none lags by more than one stage.
 
-        A robot is exempt if the retreating robot is clear of every position that it may have in its stages.
+        Another robot is exempt if it cannot be in the retreating robot's way, wherever it is in its stages.
         """
         motion = self._motions.get((progress.epoch, progress.plan, progress.revision))
         ways = {} if motion is None else {way.member: way for way in motion.ways if way.scheduled}
@@ -277,7 +277,7 @@ class MotionRules:
         other: MemberWay,
         motion: OrderedMotion,
     ) -> bool:
-        """Whether a body is clear of all positions at which another robot may be, by that robot's last report."""
+        """Whether a body is clear of all positions at which another robot may be, given that robot's last report."""
         first = motion.first_stage
         end = len(other.stages) - 1
         begin = known.finished if known.retreat is None else known.retreat - 1
@@ -330,7 +330,7 @@ def _line(places: Sequence[Point]) -> LineString:
 
 
 def agree(one: OrderedMotion, other: OrderedMotion) -> bool:
-    """Whether two revisions have the same stages, as far as the second is released and the first reaches back."""
+    """Whether two revisions agree in all stages that ``other`` has released, from the first stage that both have."""
     if one.revision == other.revision:
         return True
     if end_stage(one) <= other.released:
@@ -339,7 +339,7 @@ def agree(one: OrderedMotion, other: OrderedMotion) -> bool:
     return all(
         piece(ways[way.member], stage - one.first_stage) == piece(way, stage - other.first_stage)
         for way in other.ways
-        if way.scheduled and way.member in ways  # a robot that has joined since stands still until then
+        if way.scheduled and way.member in ways  # a robot that joined later stands still in these stages
         for stage in range(max(one.first_stage, other.first_stage), other.released + 1)
     )
 

@@ -1,4 +1,4 @@
-"""The rule on persons: no robot drives or turns into one. A person may walk into a robot."""
+"""The rule on persons: no robot hits a person by driving or turning. A person may walk into a robot."""
 
 from __future__ import annotations
 

@@ -20,11 +20,12 @@ LED_S: Final = 3.0 * LEASE_S / (1.0 - CLOCK_DRIFT)
 """Time within which all voters have to follow a leader, even if all clocks are slow."""
 
 JOBS: Final = 4
-"""Number of successive computations before a plan is in force: the plan, its links as the leader foresees them, its
-certificate, and the links as their ends judge them."""
+"""Number of successive computations before a plan is in force. They compute the plan, the leader's forecast of its
+links, the plan's certificate, and the check of each link by the peers at its ends."""
 
 PLANNED_S: Final = 1.0
-"""Time that the robots have to get a plan once all follow a leader, besides the time of the :data:`JOBS`."""
+"""Time that the robots have to get a plan, after all of them follow a leader. The time for the :data:`JOBS` is
+added."""
 
 
 class RecoveryRules:
@@ -33,7 +34,7 @@ class RecoveryRules:
     Args:
         mission: the team's mission.
         team: a team that has not started yet.
-        full_disks: whether any disk is full for a time. A voter then tries again only after a rest.
+        full_disks: whether any disk is full for a time. A voter with a full disk waits before it tries again.
         way_back_s: the time that retreating robots may take until they are heard again. If radio ends at walls, the
             light planner may send some robots out of reach again while others still return. So the rule then demands
             only that each voter has followed a leader once.
@@ -49,8 +50,8 @@ class RecoveryRules:
         self._begins_s = 1.0 / mission.control_hz
         """The time by which all processes have started."""
         self._known_after_s = 0.0
-        """The time after the last fault for which the leader still counted on a dead robot. It is at most the time to
-        notice a death."""
+        """How long the leader still counted on a dead robot after the last fault. This is at most the time that the
+        leader needs to notice a death."""
         self._noticed_within_s = SILENT_AFTER / mission.heartbeat_hz / (1.0 - CLOCK_DRIFT)
         self._planning_s = JOBS * mission.planning_delay_s
         self._led_within_s = LED_S + (REST_AFTER_FAILURE_S / (1.0 - CLOCK_DRIFT) if full_disks else 0.0)
@@ -58,7 +59,8 @@ class RecoveryRules:
         self._led = set[str]()
         """The voters that have followed a leader since the last fault, if the team can split into partitions."""
         if self._has_partitions:
-            # A robot that steers itself retreats only a little, so it may stay cut off. Then the time is only measured.
+            # A robot that steers itself retreats only a little, so it may stay cut off. For such robots, the time is
+            # measured but has no limit.
             self._led_within_s += mission.retreat_after_s + way_back_s if mission.motion == "stages" else math.inf
         team.time.call_at(LOOK_S, self._look)
 
@@ -94,7 +96,10 @@ class RecoveryRules:
         return [peer.name for peer in self._voters() if peer.name not in self._led and not self._is_led(peer)]
 
     def _is_majority_stranded(self) -> bool:
-        """Whether every majority needs a robot that has restarted out of reach of the base, and so stays there."""
+        """Whether a majority is impossible without a stranded robot.
+
+        Such a robot has restarted out of the base's reach, and stays there.
+        """
         if not self._has_partitions or (base := self._team.peers[self._mission.base_station.name].allegiance) is None:
             return False
         restarted = {peer.name for peer in self._voters() if peer.incarnation > 0} - {base.name}
@@ -111,7 +116,7 @@ class RecoveryRules:
 
     def _look_whether_planned(self, after_s: float) -> None:
         if after_s <= self._led_within_s and self._lost():
-            self.led_after_s = math.nan  # a lease that the faults have left without enough votes has ended
+            self.led_after_s = math.nan  # a lease has ended, because the faults left it too few votes
             return
         idle = [peer.name for peer in self._voters() if not self._has_plan(peer)]
         if not idle:
@@ -123,7 +128,7 @@ class RecoveryRules:
             raise BrokenRule("a team with a leader soon has a plan", text)
 
     def _counts_on_the_dead(self) -> bool:
-        """Whether the leader has yet to notice that a peer has died, and waits for its answer."""
+        """Whether the leader still waits for the answer of a peer, because it has not noticed that peer's death."""
         leader = next((peer.allegiance for peer in self._voters() if holds_lease(peer)), None)
         dead = [peer.name for peer in self._team.peers.values() if peer.shell is None]
         return leader is not None and any(leader.presence(name) is Presence.PRESENT for name in dead)

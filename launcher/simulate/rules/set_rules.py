@@ -1,6 +1,6 @@
 """The rule on estimates: a person who announces nothing is inside each peer's feasible set for that person.
 
-The ranges to a worn tag have no strict bound, so a set may miss its wearer for a moment.
+The ranges to a worn tag have no strict bound, so a person with such a tag may be outside the set for a moment.
 """
 
 from __future__ import annotations
@@ -23,11 +23,12 @@ from planning.space import Space
 from protocol.messages import Envelope, Point
 
 EVERY: Final = 8
-"""Only one in this many events that bring a newer range is checked, because a check costs as much as all other
+"""Of the events that bring a newer range, only one in this many is checked. A check costs as much as all other
 processing of a range."""
 
 LOOK_S: Final = 1.0
-"""Time between two checks of all peers' sets. They also grow while nothing is measured."""
+"""Time between two checks of all peers' sets. These checks are needed because a set also grows while nothing is
+measured."""
 
 TOLERANCE_M: Final = 1e-6
 """Tolerance for rounding errors in outlines."""
@@ -40,7 +41,10 @@ def may_be_at(estimate: SharedEstimate, point: Point, now_s: float) -> bool:
 
 
 def estimates_of(peer: SimulatedPeer) -> list[SharedEstimate]:
-    """A peer's estimates: one for each person who announces nothing, if it is a voter that runs."""
+    """Return a peer's estimates.
+
+    A running voter has one for each person who announces nothing, and other peers have none.
+    """
     return [part for part in getattr(peer.role, "parts", ()) if isinstance(part, SharedEstimate)]
 
 
@@ -71,7 +75,7 @@ class SetRules:
         """Do nothing, because other rules judge the messages."""
 
     def look(self, peer: SimulatedPeer) -> None:
-        """Check a peer's set after one in :data:`EVERY` events that bring a newer range."""
+        """Check a peer's set. Of the events that bring a newer range, only one in :data:`EVERY` is checked."""
         for person, estimate in self._of(peer).items():
             if estimate.newest_s != self._newest_s.get((peer.name, person)):
                 self._newest_s[peer.name, person] = estimate.newest_s

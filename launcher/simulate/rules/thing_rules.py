@@ -1,4 +1,4 @@
-"""The rule on obstacles: a robot with a scanner never drives into one, whatever its orders are."""
+"""The rule on obstacles: a robot with a scanner never drives into an obstacle, whatever its orders are."""
 
 from __future__ import annotations
 
@@ -56,7 +56,10 @@ class ThingRules:
         self._team.time.call_at(now_s + LOOK_S, self._look)
 
     def _is_clear(self, robot: SimulatedPeer, thing: int) -> bool:
-        """Whether a robot is clear of an obstacle, which stops a disc just inside its rim, a footprint just outside."""
+        """Whether a robot is clear of an obstacle.
+
+        An obstacle stops a round robot just inside the obstacle's rim. It stops a robot with a footprint just outside.
+        """
         hull = self._hulls[robot.name]
         (gap_m,) = hull.gaps_m(self._floor.shapes[thing], [robot.place], [robot.heading_rad], CLEARANCE_M)
         return bool(gap_m >= (CLEARANCE_M if hull.footprint else 0.0))

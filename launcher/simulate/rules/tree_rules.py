@@ -1,4 +1,7 @@
-"""Rules on the team's tree: it spans its members, and links are released only once their replacement is confirmed."""
+"""Rules on the team's tree.
+
+The tree spans its members, and a link is given up only after its replacement is confirmed.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +52,7 @@ class TreeRules:
 
     Args:
         voters: the peers that can confirm a link: the base station first, then the robots. All peers know the base
-            station's position, so a leader does not ask it if it is absent.
+            station's position, so a leader needs no confirmation from an absent base station.
     """
 
     def __init__(self, voters: Sequence[str]) -> None:
@@ -70,7 +73,7 @@ class TreeRules:
         self._ordered: dict[tuple[int, int, int], OrderedMotion] = {}
         """(Epoch, plan, revision) → the motion as it was first ordered."""
         self._named: dict[int, Links] = {}
-        """The epoch of the last order with tasks → its links."""
+        """The links of the last order with tasks, under that order's epoch."""
 
     def hear(self, peer: SimulatedPeer, envelope: Envelope) -> None:
         """Check the leaders' messages against the other peers' confirmations."""
@@ -123,7 +126,10 @@ class TreeRules:
         self._open[number[0]] = frozenset((mark.plan, mark.revision) for mark in since if mark is not None)
 
     def _away(self, leader: SimulatedPeer) -> frozenset[str]:
-        """Return the base station if the leader takes it for absent, or if it has never followed a leader."""
+        """Return the base station if it is away.
+
+        The base station is away if the leader considers it absent, or if it reports that it follows no leader.
+        """
         known = leader.allegiance
         reports = leader.part(LatestReports)
         if known is None or leader.name == self._base:
@@ -160,7 +166,10 @@ class TreeRules:
         _forget(self._committed)
 
     def _judge_decision(self, orders: DeploymentOrder) -> None:
-        """Check that an order names a new tree only once that is committed. Steering robots drive at once."""
+        """Check that an order names a new tree only after that tree is committed.
+
+        The check is needed because robots that steer themselves obey an order at once.
+        """
         links = _links(orders.edges)
         before = self._named.get(orders.authority.epoch)
         self._named = {}
@@ -170,7 +179,10 @@ class TreeRules:
             raise BrokenRule("orders name committed trees", f"{orders.edges} are ordered, and not committed")
 
     def _judge_release(self, orders: DeploymentOrder, motion: OrderedMotion) -> None:
-        """Check that a stage is released only if its tree is committed, and leads to no tree under negotiation."""
+        """Check that a stage is released only if its tree is committed.
+
+        The stage must not lead to a tree that is still negotiated.
+        """
         epoch = orders.authority.epoch
         key = (orders.authority.epoch, motion.plan)
         is_first = (*key, motion.revision) not in self._ordered
@@ -189,8 +201,8 @@ class TreeRules:
                 "no stage is released before its tree is committed", f"{stage}, and {orders.edges} are not committed"
             )
 
-        # A stage that the previous revision also has was released on the way to the committed tree. It is only
-        # published now.
+        # If the previous revision has the same stage, that stage was released on the way to the committed tree. Only
+        # its publication is new.
         is_new = not is_first or not self._is_of_the_revision_before(epoch, motion)
         if is_new and (motion.plan, motion.revision) in self._open.get(epoch, ()):
             text = f"{stage}, and the tree that revision {motion.revision} leads to is being negotiated"

@@ -1,11 +1,12 @@
 """Decides which team is the answer, and which team makes the next tour. This module uses no clock and no process.
 
 The answer is the smallest team whose tours reach the aim. It is *bracketed* once the next smaller team has clearly
-fallen short, or geometry has ruled that team out. So tours first halve the gap between a team that has fallen short and
-one that has reached the aim, and then go to these two neighbours until they are told apart.
+fallen short, or geometry has ruled that team out. So the search first bisects the sizes between a team that has fallen
+short and a team that has reached the aim. When two neighbouring sizes remain, these get further tours until their
+results differ clearly.
 
-While no team reaches the aim, larger teams are tried, until one brings no gain. The answer is then the smallest team
-that does about as well as the one with the most contact.
+While no team reaches the aim, larger teams are tried, until a larger team brings no gain. The answer is then the
+smallest team that does about as well as the team with the most contact.
 """
 
 from __future__ import annotations
@@ -25,13 +26,13 @@ ENOUGH_TOURS: Final = 100
 """Greatest number of tours of one team."""
 
 NARROW: Final = 0.03
-"""The width of an interval that needs no further tours, if no team reaches the aim."""
+"""If no team reaches the aim, a team needs no further tours once its interval is this narrow."""
 
 STRIDE: Final = 2
 """Number of robots that are added at a time while no team comes near the aim."""
 
 NEAR: Final = 0.1
-"""Shortfall from the aim within which one more robot may be enough."""
+"""If a team misses the aim by at most this share, one more robot may be enough."""
 
 NO_GAIN: Final = 0.01
 """A gain in contact that is too small to be worth another robot."""
@@ -107,7 +108,11 @@ class TourAllocation:
         self._done[result.robots, result.tour] = result
 
     def rule_out(self, robots: int) -> None:
-        """Exclude a team that cannot start, and all sizes beyond it, from further proposals."""
+        """Exclude a team that cannot start from further proposals.
+
+        If the team is smaller than all teams that have begun, also exclude all smaller sizes. Otherwise, exclude all
+        larger sizes.
+        """
         if self._begun and robots < min(self._begun):
             self.sizes = range(robots + 1, self.sizes.stop)
         else:
@@ -117,7 +122,10 @@ class TourAllocation:
         return team.tours >= LEAST_TOURS or _falls_short(team, self._aim)
 
     def _in_order(self) -> list[TourResult]:
-        """List each team's tours up to its first unfinished one, because short tours may be the easy ones."""
+        """List each team's tours up to its first unfinished tour.
+
+        Later tours are left out, because the tours that finish early may be the easy ones.
+        """
         return [
             result
             for (robots, tour), result in sorted(self._done.items())
@@ -169,7 +177,7 @@ class TourAllocation:
         if is_open[largest.robots] or largest.tours < min(named.tours, 2 * LEAST_TOURS):
             weights.setdefault(largest.robots, BESIDE)
 
-        if not self._is_judged(largest):  # the first tour is the hardest, so it alone does not justify a larger team
+        if not self._is_judged(largest):  # the first tour is the hardest, so one tour does not justify a larger team
             weights[largest.robots] = FIRST
         elif largest.robots < self.sizes[-1] and not _has_levelled([*teams.values()], results):
             stride = 1 if largest.contact > aim - NEAR and not largest.stalled else STRIDE
@@ -180,7 +188,10 @@ class TourAllocation:
 
 
 def suffices(team: TeamContact, aim: float) -> bool:
-    """Whether a team's tours reached the aim. Contact with a person who is held back for good does not count."""
+    """Whether a team's tours reached the aim.
+
+    Contact does not count if the advice holds the person back permanently.
+    """
     return team.contact >= aim and not team.stalled
 
 
@@ -196,8 +207,8 @@ def find_best(teams: Sequence[TeamContact], aim: float) -> TeamContact:
 def is_worse(team: TeamContact, larger: TeamContact, results: Sequence[TourResult], aim: float) -> bool:
     """Whether the tours show that a team is worse than a larger one.
 
-    They do if the gain on the tours that both made is clear, if the two intervals lie apart, or if the team clearly
-    misses an aim that the larger one has reached.
+    Each of three findings is enough. The larger team gains clearly on the tours that both teams made. Or the two
+    intervals do not overlap. Or the team clearly misses an aim that the larger team has reached.
     """
     if team.stalled or larger.stalled:
         return team.stalled > 0
@@ -214,9 +225,10 @@ def recommend(results: Sequence[TourResult], aim: float) -> TeamContact:
 
 
 def _does_as_well(team: TeamContact, best: TeamContact, results: Sequence[TourResult], aim: float) -> bool:
-    """Whether a team is about as good as the best one. The further robots must also have gained little.
+    """Whether a team is about as good as the best team.
 
-    A lack of significance is not enough, because few tours tell no teams apart.
+    The best team's extra robots must have gained little. It is not enough that the gain is insignificant, because with
+    few tours no gain is significant.
     """
     gain = compare_sizes(results, best.robots, team.robots)
     is_near = gain is not None and gain.gain < NO_GAIN * (best.robots - team.robots)
@@ -224,7 +236,7 @@ def _does_as_well(team: TeamContact, best: TeamContact, results: Sequence[TourRe
 
 
 def _has_levelled(teams: Sequence[TeamContact], results: Sequence[TourResult]) -> bool:
-    """Whether the largest team has gained nothing over one that is a stride smaller."""
+    """Whether the largest team has gained nothing over a team with :data:`STRIDE` fewer robots."""
     largest = teams[-1]
     smaller = [team for team in teams if team.robots <= largest.robots - STRIDE and not team.stalled]
     if not smaller or largest.tours < LEAST_TOURS:

@@ -1,8 +1,8 @@
 """The recommended size of a team, as ``sightline size --json`` prints it.
 
-Shares run from 0 to 1. Positions are (x, y) in metres, in the map frame. In a building they are those of
-the plane, until :func:`launcher.simulate.sizing.in_frame.in_frame` gives them their storeys. Unset fields are not
-printed.
+Shares run from 0 to 1. Positions are (x, y) in metres, in the map frame. In a building, positions refer to the plane in
+which the storeys are laid out. :func:`launcher.simulate.sizing.in_frame.in_frame` converts them to the building's
+frame, with their storeys. Unset fields are not printed.
 """
 
 from __future__ import annotations
@@ -30,9 +30,10 @@ class RoughAnswer(Struct, frozen=True, kw_only=True):
     """The estimate from the floor's geometry, without any mission."""
 
     robots: int
-    """A first guess of the team's size: the chains, and with links by sight some robots that go ahead of the person."""
+    """A first guess of the team's size. It counts the robots of the chains. With links by sight, it adds some robots
+    that go ahead of the person."""
     chain: int
-    """The number of robots in the shortest chain that reaches practically all the floor that any chain reaches."""
+    """The length of the shortest chain that reaches practically all the reachable floor, in robots."""
     reached: tuple[float, ...]
     """The share of the person's floor that a static chain of 0, 1, 2… robots reaches."""
     walkable: float
@@ -40,12 +41,12 @@ class RoughAnswer(Struct, frozen=True, kw_only=True):
     persons: int
     """The number of persons who choose their own paths."""
     standing: int | UnsetType = UNSET
-    """The total of robots that the static chains of all storeys need, if no robot in a building climbs. A single chain
-    has fewer."""
+    """The number of robots that the static chains of all storeys need together, if no robot in a building climbs. A
+    single chain needs fewer robots."""
     storeys: tuple[StoreyFacts, ...] | UnsetType = UNSET
     """The storeys of a building, with the team of the first guess."""
     routers: int | UnsetType = UNSET
-    """The number of the scenario's placed routers, which all these figures count on."""
+    """The number of the scenario's placed routers. All figures of this answer assume these routers."""
 
     def reached_by(self, robots: int) -> float:
         """The share of the person's floor that a standing chain of any number of robots reaches."""
@@ -63,7 +64,7 @@ class LostContact(Struct, frozen=True, kw_only=True):
 
 
 class Death(Struct, frozen=True, kw_only=True):
-    """A robot of the chain that was killed for good during a tour."""
+    """The permanent failure of a robot of the chain during a tour."""
 
     at_s: float
     gap_s: float
@@ -87,7 +88,7 @@ class TourResult(Struct, frozen=True, kw_only=True):
     storeys: tuple[str, ...] | UnsetType = UNSET
     """The storey of each path. A flight has a name such as ``stairs from ground to first``."""
     goals_reached: int = 0
-    """The number of goals that the person with the fewest has reached."""
+    """The number of goals that were reached. With several persons, the smallest number counts."""
     pace: float | None = None
     """The mean speed of a person who heeds the advice, as a share of their own speed; None if no person heeds it."""
     stalled: bool = False
@@ -144,7 +145,8 @@ class SpareTeam(Struct, frozen=True, kw_only=True):
 
     robots: int
     tours: int
-    """The number of such tours. With 0, the team was not simulated, and has one robot more than the answer."""
+    """The number of such tours. If this is 0, the team was not simulated. Its size is then the recommended size plus
+    one."""
     survives: bool | None = None
     """Whether contact always came back, and reached the aim outside the gaps after deaths; None after too few tours."""
     contact: float | None = None
@@ -160,23 +162,23 @@ class RadioLoad(Struct, frozen=True, kw_only=True):
     team: float
     """The load of the team's own messages, as simulated."""
     voice: float
-    """The load of one voice that is relayed by the whole team, as calculated for the lowest rate."""
+    """The calculated load of one voice stream that the whole team relays at the lowest rate."""
     carries: bool
 
 
 class WeakPlace(Struct, frozen=True, kw_only=True):
-    """A place around which the person was when contact broke."""
+    """A place near which the person lost contact."""
 
     number: int
-    """The place's rank, from 1 for the one with the most lost time."""
+    """The place's rank by lost time. The place with the most lost time has the rank 1."""
     position: Point
     room: str
     """The name of the room; empty if no room with a name is there."""
     breaks: int
     lost_s: float
     storey: str | UnsetType = UNSET
-    """The place's storey, or on a flight the storey at its nearer end. With a storey, the position is in the building's
-    frame."""
+    """The place's storey. On a flight of stairs, it is the storey at the nearer end. If this is set, the position is in
+    the building's frame."""
 
 
 class BasePlace(Struct, frozen=True, kw_only=True):
@@ -195,11 +197,12 @@ class BasePlace(Struct, frozen=True, kw_only=True):
     """Whether the position is on a landing, or a door may sweep over it
     (:mod:`launcher.describe.starter.in_the_way`)."""
     team: TeamContact | None = None
-    """The tours by which the position was compared, with the same team at all positions; None if there was no time."""
+    """The tours by which the position was compared. The same team is used at all positions. None if there was no time
+    for these tours."""
     gain: TeamGain | None = None
     """The gain of the chosen position over this one."""
     storey: str | UnsetType = UNSET
-    """The position's storey. With a storey, both positions are in the building's frame."""
+    """The position's storey. If this is set, both positions are in the building's frame."""
 
 
 class Remedy(Struct, frozen=True, kw_only=True):
@@ -227,7 +230,8 @@ class SizeAnswer(Struct, frozen=True, kw_only=True):
     kind: Literal["rough", "simulated"]
     robots: int
     confirmed: bool = False
-    """Whether that team has reached the aim, and tours or geometry have shown that one robot fewer does not."""
+    """Whether that team has reached the aim, and tours or geometry have shown that a team with one robot fewer misses
+    it."""
     spare: SpareTeam | None = None
     """The team that is to survive the death of a robot; None unless the answer has reached the aim."""
     radio: RadioLoad | None = None
@@ -271,4 +275,5 @@ class SizeAnswer(Struct, frozen=True, kw_only=True):
     with_routers: str = ""
     """The mixes in words."""
     unfinished: tuple[UnfinishedTour, ...] = ()
-    """First tours that outlasted the time. They count for no team, because a tour begins with its easiest part."""
+    """The first tours that were not finished when the time ran out. They count for no team, because a tour begins with
+    its easiest part."""

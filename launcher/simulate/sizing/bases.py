@@ -1,4 +1,4 @@
-"""Other positions for a base station whose position Sightline has only suggested.
+"""Tries other positions for the base station, if its position is only a suggestion of Sightline's.
 
 The floor's geometry ranks the positions, because that costs a thousandth of a tour and involves no chance. Tours then
 overrule the ranking only if they show clearly that another position is better.
@@ -34,7 +34,7 @@ OTHERS: Final = 2
 """Number of positions that are tried besides the suggested one."""
 
 MOST_RANKED: Final = 200
-"""Number of positions that are ranked, each by its chains to twice as many spots."""
+"""Number of positions that are ranked. Each position is judged by its chains to twice this number of spots."""
 
 OFF_WALL_M: Final = 0.5
 
@@ -42,11 +42,11 @@ APART_M: Final = 5.0
 """Least distance between two positions that are both tried."""
 
 MOST_REFUSED: Final = 6
-"""Number of positions without room for the team after which the search for further ones ends."""
+"""The search for further positions ends when this many positions have had no room for the team."""
 
 
 class BaseSite:
-    """A scenario with its base station at one position, and what follows from that without a mission.
+    """A scenario with its base station at one position, and the results that need no simulation.
 
     Raises:
         ScenarioFault: the base station or a person has no room.
@@ -80,12 +80,12 @@ def move_base(opened: OpenedScenario, position: Point, *, suggested: bool = Fals
 
 
 def may_try_others(opened: OpenedScenario) -> bool:
-    """Whether the position of the base station is Sightline's to choose."""
+    """Whether Sightline may choose the position of the base station."""
     return opened.scenario.base.is_suggested and _can_move(opened)
 
 
 def find_sites(suggested: BaseSite) -> list[BaseSite]:
-    """The suggested site and up to :data:`OTHERS` that are clear of doors, the most promising first."""
+    """Return the suggested site and up to :data:`OTHERS` sites that are clear of doors, the most promising first."""
     sites = [suggested]
     refused = 0
     for position in _rank_positions(suggested.reach, suggested.position):
@@ -102,7 +102,7 @@ def find_sites(suggested: BaseSite) -> list[BaseSite]:
 def choose_site(tours: Sequence[Sequence[TourResult]]) -> int:
     """The number of the site to take, given one team's tours at each site in the order of :func:`find_sites`.
 
-    The first site, which has a tour, stays unless another one is clearly better.
+    The first site must have a tour. It is chosen unless another site is clearly better.
     """
     (first,) = sum_up(tours[0])
     better = {}
@@ -119,7 +119,7 @@ def _can_move(opened: OpenedScenario) -> bool:
 
 
 def _rank_positions(reach: ChainReach, base: Point) -> Iterator[Point]:
-    """Positions that are clear of walls and doors, those with the shortest chains to all the floor first.
+    """Yield positions that are clear of walls and doors. Positions with shorter chains to the whole floor come first.
 
     In a building they lie on the storey of the base station, since that is where the team comes in.
     """
@@ -135,5 +135,9 @@ def _rank_positions(reach: ChainReach, base: Point) -> Iterator[Point]:
 
 
 def _chain_cost(robots: Ints) -> float:
-    """Return the mean square of the chains' lengths (n,), because long chains break most. No chain counts as worst."""
+    """Return the mean square of the chains' lengths (n,).
+
+    Lengths are squared because long chains break most often. A spot that no chain reaches counts with the greatest
+    length.
+    """
     return float(np.mean(np.where(robots == NO_CHAIN, MOST_ROBOTS, robots) ** 2))

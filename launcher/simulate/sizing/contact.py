@@ -1,9 +1,9 @@
 """A team's share of time in contact over its tours, and the 95 % interval of that share.
 
-A team may have only two or three tours. Student's interval of so few says "100 to 100 %" if none had a break,
-and nearly nothing otherwise. So the interval counts outages instead: they are taken to come independently, and the time
-lost is a weighted sum of Poisson counts. Its gamma interval is that of M. P. Fay and E. J. Feuer, "Confidence intervals
-for directly standardized rates", Statistics in Medicine 16 (1997). It errs on the wide side.
+A team may have only two or three tours. With so few tours, Student's interval is "100 to 100 %" if no tour had a break,
+and is very wide otherwise. So the interval is computed from the outages instead. Outages are assumed to be independent,
+so the lost time is a weighted sum of Poisson counts. The gamma interval of that sum is from M. P. Fay and E. J. Feuer,
+"Confidence intervals for directly standardized rates", Statistics in Medicine 16 (1997). It errs on the wide side.
 """
 
 from __future__ import annotations
@@ -23,7 +23,8 @@ APART_S: Final = 5.0
 again."""
 
 UNSEEN_S: Final = 5.0
-"""Assumed length of an outage that the tours have missed, unless they had a longer one."""
+"""Assumed length of an outage that may occur, but did not occur in the tours. If the tours had a longer outage, its
+length is used instead."""
 
 
 def sum_up(results: Iterable[TourResult]) -> tuple[TeamContact, ...]:
@@ -74,7 +75,7 @@ def _outages_s(result: TourResult) -> list[float]:
             outages_s.append(0.0)
         outages_s[-1] += max(0.0, one.at_s + one.lasted_s - max(one.at_s, ends_s))
         ends_s = max(ends_s, one.at_s + one.lasted_s)
-    rest_s = (1.0 - result.contact) * result.counted_s - sum(outages_s)  # flickers, and a chain that was made late
+    rest_s = (1.0 - result.contact) * result.counted_s - sum(outages_s)  # very short breaks, and a late first chain
     return [*outages_s, rest_s] if rest_s > 1e-6 else outages_s
 
 

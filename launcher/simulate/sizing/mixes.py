@@ -15,7 +15,8 @@ if TYPE_CHECKING:
     from launcher.simulate.sizing.reach import ChainReach
 
 MOST_MIXED: Final = 3
-"""Greatest number of robots in a mix. A longer chain of robots is so often late that it saves no router."""
+"""Greatest number of robots in a mix. A longer chain of robots lags behind the person so often that it saves no
+router."""
 
 
 @lru_cache(maxsize=1)
@@ -31,7 +32,10 @@ def find_mixes(reach: ChainReach, aim: float) -> tuple[TeamMix, ...]:
 
 
 def describe_mixes(mixes: Sequence[TeamMix], aim: float, whole: str, naming: Naming = PERSONS) -> str:
-    """The mixes that have routers in words; empty if the base station suffices. ``whole`` is floor or building."""
+    """Describe the mixes that have routers; empty if the base station suffices.
+
+    ``whole`` is the word "floor" or "building".
+    """
     share = f"{100.0 * aim:g} % of the {whole}"
     if not mixes:
         return f"No mix of up to {MOST_MIXED} robots and {MOST_ROUTERS} routers is expected to cover {share}."

@@ -1,4 +1,7 @@
-"""Says what to order: the team for contact, the team that survives a death, and whether the radio carries them."""
+"""Says what to order: the team that keeps contact, and the team that survives a robot's death.
+
+Also says whether the radio has enough capacity.
+"""
 
 from __future__ import annotations
 

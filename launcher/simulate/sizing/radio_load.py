@@ -1,4 +1,4 @@
-"""Judges whether the radio's channel can carry a team and a voice."""
+"""Judges whether the radio's channel has the capacity for a team's messages and one voice stream."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from launcher.simulate.virtual_team.shared_channel import RATES, airtime_s
 
 VOICE_PER_S = 50
 VOICE_BYTES = 150
-"""The number of packets of the pages' voice in a second, and the length of one on the air."""
+"""The number of packets per second of the web pages' voice stream, and the length of one packet on the air."""
 
 MOST_LOAD: Final = 0.5
 """Greatest acceptable load. The rest is left for collisions and retries, which the simulated channel lacks. The value
@@ -18,7 +18,7 @@ is chosen, not measured."""
 
 
 def judge_load(tours: Sequence[TourResult]) -> RadioLoad | None:
-    """The load by the busiest of some tours of one team; None if they have no channel."""
+    """Judge the load in the busiest of one team's tours; None if the tours model no channel."""
     loads = [one.load for one in tours if one.load is not None]
     if not loads:
         return None

@@ -1,4 +1,4 @@
-"""The floor on which the person walks, how much of it chains reach, and the rough answer that follows."""
+"""Analyses the floor on which the person walks. Finds how much of it chains reach, and derives the rough answer."""
 
 from __future__ import annotations
 
@@ -34,14 +34,14 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 PRACTICALLY_ALL: Final = 0.995
-"""The share of the reachable floor that a chain has to reach. It is not made longer for the last nooks."""
+"""The share of the reachable floor that a chain has to reach. The last small corners do not justify a longer chain."""
 
 AHEAD: Final = 2
-"""Number of robots besides a chain by sight, as a rule of thumb. One waits at the next corner while the other catches
-up."""
+"""Number of robots that a team needs in addition to a chain by sight, as a rule of thumb. One robot waits at the next
+corner while the other catches up."""
 
 PASSED_M: Final = 3.0
-"""Distance from its path within which a tour covers the floor that is in its sight."""
+"""A tour covers the floor that is in sight of its path, up to this distance from the path."""
 
 
 class ChainReach:
@@ -96,7 +96,7 @@ class ChainReach:
         self.robots: Ints = (self.chains or roadmap).relays_needed(self.spots)
         """(n,) int: the robots that a chain to each spot needs; ``NO_CHAIN`` if none reaches it.
 
-        Carried routers do not count, because they serve only the walk on which they are put down.
+        Carried routers do not count, because a carried router helps only in the walk in which it is dropped.
         """
         self._persons = sum(not person.stays_with for person in scenario.persons.values())
 
@@ -161,7 +161,10 @@ class ChainReach:
         )
 
     def passed_by(self, paths: Iterable[Sequence[Point] | Floats]) -> Bools:
-        """Return which spots the paths cover, (n,) bool. Each is (m, 2) in metres, and may stay at one position."""
+        """Return which spots the paths cover, (n,) bool.
+
+        Each path is (m, 2) in metres, and may stay at one position.
+        """
         passed = np.zeros(len(self.spots), dtype=np.bool_)
         for corners in (piece for path in paths for piece in self.floor.space.split(path)):
             along_m = np.append(0.0, np.cumsum(np.hypot(*np.diff(corners, axis=0).T)))
@@ -179,10 +182,13 @@ def _find_chains(opened: OpenedScenario) -> StoreyChains:
 
 
 def find_chains(opened: OpenedScenario) -> StoreyChains | None:
-    """The chains of a scenario in a building; None on a single floor. The last ones are kept."""
+    """The chains of a scenario in a building; None on a single floor. The latest results are cached."""
     return None if opened.ground.environment.building is None else _find_chains(opened)
 
 
 def shortest_chain(reached: Sequence[float], share: float) -> int:
-    """The fewest robots that reach a share of what any chain reaches; ``reached`` as in the rough answer."""
+    """Return the fewest robots that reach a given share of the reachable floor.
+
+    ``reached`` is as in the rough answer.
+    """
     return next(robots for robots, part in enumerate(reached) if part >= share * reached[-1])

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from launcher.describe.scenario_file.scenario import Scenario
 
 WORTH_SAYING: Final = 0.98
-"""The share of the floor below which the remarks mention the missing part."""
+"""If chains or the person reach less than this share of the floor, the remarks say so."""
 
 TOURS_TO_ANSWER: Final = 3
 """Number of successive tours that the time has to allow for a first comparison on two cores."""

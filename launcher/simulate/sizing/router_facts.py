@@ -43,7 +43,10 @@ class RouterProposal(Struct, frozen=True, kw_only=True):
 def state_proposal(
     plan: RouterPlan, doors: Sequence[Sequence[Point]], space: Space, taken: Collection[str]
 ) -> RouterProposal:
-    """Convert a plan and each router's needed ``doors`` to the user's frame, with names that are not ``taken``."""
+    """Convert a plan to the user's frame, with the ``doors`` that each router needs.
+
+    The routers get names that are not ``taken``.
+    """
     stems = ("placed_" * more + "router" for more in count())
     stem = next(one for one in stems if not any(f"{one}{row + 1}" in taken for row in range(plan.routers)))
     routers = []

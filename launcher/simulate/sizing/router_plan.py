@@ -1,8 +1,9 @@
 """Proposes the positions of routers for a team with any number of robots.
 
-The routers are joined to the base station without any robot. A spot of the floor counts with the chance c that a router
-or the base station reaches it. Where that link fails, a chain of k robots from there may serve the spot, but each
-robot is in time only with a chance t. So the spot's value is c + (1 − c) tᵏ, from its best router.
+The routers are joined to the base station without any robot. Let c be the chance that a router or the base station has
+a link to a spot of the floor. If that link fails, a chain of k robots from the router may serve the spot. But each
+robot arrives in time only with a chance t. So the spot's value is c + (1 − c) tᵏ, for the router that serves the spot
+best.
 """
 
 from __future__ import annotations
@@ -75,7 +76,7 @@ class RouterPlan:
 
     @property
     def worst_spot(self) -> Floats:
-        """(2,): the spot of the least value; of several, the farthest from all members."""
+        """The spot (2,) with the least value. Of several such spots, the one farthest from all members is taken."""
         worst = self.spots[self.values == self.values.min()]
         return np.asarray(worst[cdist(worst, self.members).min(axis=1).argmax()])
 
@@ -94,7 +95,7 @@ class RouterPlanner:
         self._scenario = scenario
         self._roadmap = roadmap
         self._spots = spots
-        # The team plans among walls that are grown by the pose error, where two walls can merge into one.
+        # The team's planners grow the walls by the pose error, so two walls can merge into one.
         self._drawn = roadmap.briefing.radio.nominal_links(roadmap.world.free)
         paces = [scenario.robots.speed_m_s / one.speed_m_s for one in scenario.persons.values() if not one.heeds]
         self._in_time = IN_TIME * min([1.0, *paces])
@@ -107,7 +108,7 @@ class RouterPlanner:
     def judge_team(self) -> RouterPlan:
         """The plan of the scenario's own robots and placed routers.
 
-        It lacks each router that no planned links join to the base station without a robot.
+        A router is included only if planned links join it to the base station without any robot.
         """
         scenario = self._scenario
         links = self._roadmap.links
@@ -142,7 +143,8 @@ class RouterPlanner:
         for row, parent in enumerate(plan.parents, 1):
             ends = plan.members[[parent, row]]
             crossed = doors.middles[shapely.intersects(leaves, shapely.LineString(ends))]
-            crossed = crossed[~np.tril(cdist(crossed, crossed) < NARROWEST_M, -1).any(axis=1)]  # each jamb lists it
+            # Both jambs list the same door.
+            crossed = crossed[~np.tril(cdist(crossed, crossed) < NARROWEST_M, -1).any(axis=1)]
             is_level = len({floor.space.name_storey(end) for end in ends.tolist()}) == 1
             is_needed = is_level and not find_trunk_links(self._drawn, ends, len(crossed))[0, 1]
             needed.append([(x, y) for x, y in crossed.tolist()] if is_needed else [])
@@ -159,7 +161,10 @@ class RouterPlanner:
             )
 
     def _plan(self, robots: int, members: Floats, linked: Bools, chances: Floats, values: Floats) -> RouterPlan:
-        """The plan of those members (m, 2) that links (m, m) join to the first. Chances and values are (m, n)."""
+        """Return the plan of the members (m, 2) that the links (m, m) join to the first member.
+
+        Chances and values are (m, n).
+        """
         rows, before = breadth_first_order(linked, 0)
         parents = tuple(rows.tolist().index(parent) for parent in before[rows[1:]])
         return RouterPlan(
@@ -206,7 +211,10 @@ class RouterPlanner:
         return self._count_relays(self._sites)
 
     def _count_relays(self, sites: Floats) -> Ints:
-        """Count the robots of a planned chain, (sites, spots); 0 without a chain. All set out from the base station."""
+        """Count the robots of the planned chain from each site to each spot, (sites, spots).
+
+        The count is 0 if there is no chain. All robots set out from the base station.
+        """
         links = self._roadmap.links
         graph = self._roadmap.graph
         base = self._scenario.base.position

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 PAIR_M: Final = 2.0
-"""Distance below which two linked routers look like a mistake, so that the answer explains them."""
+"""Two linked routers that are nearer to each other than this look like a mistake, so the answer explains them."""
 
 
 def state_coverage(plan: RouterPlan, floor: Environment) -> str:
@@ -68,7 +68,10 @@ def explain_proposal(
     *,
     has_sites: bool,
 ) -> Iterator[str]:
-    """Explain what the coverage rests on, and how the proposal differs from the routers ``asked`` and ``aim`` (%)."""
+    """Explain what the coverage assumes, and how the proposal differs from the request.
+
+    ``asked`` is the requested number of routers, and ``aim`` the requested coverage in percent.
+    """
     scenario = opened.scenario
     building = opened.ground.environment.building
 

@@ -25,22 +25,23 @@ ROUGH_M: Final = 0.15
 """Size below which a bump in a scanned wall does not count as a corner."""
 
 OFF_CORNER_M: Final = 0.15
-"""Least distance of a router from a corner, along its wall. It applies where furniture leaves no site that is far from
-all corners."""
+"""Least distance of a router from a corner, along its wall. This distance applies where furniture leaves no site that
+is far from all corners."""
 
 NEARBY_M: Final = 2.0
-"""Distance within which a site that is far from all corners replaces the cramped sites that it sees."""
+"""A site that is far from all corners replaces the sites near corners that it sees within this distance."""
 
 SQUARES: Final = 600
-"""Approximate number of squares, of at least 1 m², into which the floor is cut. Each keeps one site for each direction
-that its walls face."""
+"""Approximate number of squares, of at least 1 m², into which the floor is cut. Each square keeps one site for each
+direction in which its walls face."""
 
 
 def find_router_sites(floor: Environment, clear_m: float, margin_m: float) -> Floats:
     """Return sites (s, 2) along the walls, in whole centimetres.
 
     No site is on stairs or a landing, or in front of a door. The shortest paths lead round jutting corners. So a site
-    is near such a corner only if there is no other, as between the cabinets of a room, and never in a narrow passage.
+    is near such a corner only if no other site is nearby, for example between the cabinets of a room. In a narrow
+    passage, no site is near such a corner.
 
     Args:
         floor: the floor on which robots and persons move.
@@ -73,7 +74,10 @@ def find_router_sites(floor: Environment, clear_m: float, margin_m: float) -> Fl
 
 
 def _leave_room(area: shapely.Geometry, sites: Floats, inward: Floats, radius_m: float) -> Bools:
-    """Return in front of which sites (s, 2) a disc fits, in the directions (s, 2) away from their walls."""
+    """Return for each site (s, 2) whether a disc fits in front of it.
+
+    ``inward`` (s, 2) points away from each site's wall.
+    """
     passing = sites + (OFF_WALL_M + radius_m) * inward
     return np.asarray(shapely.contains_xy(shapely.buffer(area, -radius_m, quad_segs=16), *passing.T))
 

@@ -2,7 +2,8 @@
 
 Every tour begins at the person's start, so a fixed short time would never see the far end of a large floor. A tour
 therefore consists of whole legs, however long they are. Each goal is drawn evenly from the floor that no earlier leg
-has passed. The first goal of all is the hardest one: the farthest of the spots that need the rough answer's chain.
+has passed. The first goal of the first tour is the hardest. Of the spots that need the whole chain of the rough answer,
+it is the farthest.
 """
 
 from __future__ import annotations
@@ -27,8 +28,8 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 LEAST_S: Final = 45.0
-"""Least duration of a tour. It gets further legs until then, so that its start beside the gathered team weighs
-little."""
+"""Least duration of a tour. Legs are added until the tour lasts this long. So the easy start beside the gathered team
+has little weight."""
 
 PAUSE_S: Final = 2.0
 """The person's rest at each goal."""
@@ -40,7 +41,8 @@ class TourRoute:
 
     goals: tuple[Point, ...]
     length_m: float
-    """The route's length. Stairs and lifts count as the level walk that takes as long."""
+    """The route's length. Stairs and lifts count as the distance that the person would walk on a level floor in the
+    same time."""
     seconds: float
     """The mission time at which the person arrives at the last goal, if nothing holds them up.
     A person who heeds the advice is expected to be no faster than the slowest robot."""
@@ -70,7 +72,7 @@ class TourRoutes:
         return self._tours[tour]
 
     def follow(self, routes: Mapping[str, TourRoute]) -> dict[str, TourRoute]:
-        """The routes to the goals of another scenario's tour, from the starts of this one."""
+        """Return routes that lead from this scenario's starts to the goals of another scenario's tour."""
         walks = self._reach.walks
         followed = {}
         for name, person in self._persons.items():
@@ -105,11 +107,11 @@ class TourRoutes:
         return self._route(person, tuple(goals), length_m)
 
     def _choose(self, here: Floats, allowed: Bools) -> int:
-        """The spot that is the next goal of a person at a position (2,), of those that are allowed (n,)."""
+        """Choose the next goal of a person at a position (2,), among the allowed spots (n,)."""
         reach = self._reach
         if not self._passed.any():
             return int(np.lexsort((reach.walks.lengths(here, reach.spots), reach.robots, self._chained))[-1])
-        if self._passed[allowed].all():  # the floor is covered, and is now covered once more
+        if self._passed[allowed].all():  # the whole floor is covered, so begin to cover it again
             self._passed = reach.passed_by([here[None]])
         left = allowed & ~self._passed
         return int(self._rng.choice(np.flatnonzero(left if left.any() else allowed)))

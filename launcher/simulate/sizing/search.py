@@ -1,8 +1,8 @@
 """Finds the team for a floor: a rough answer at once, and then simulated tours until the time is spent.
 
-The tours search for the team at the most promising position of the base station. Meanwhile, the team that is then the
-answer makes a few of the same tours at the other positions. Once the team is found, a larger one makes tours in which a
-robot dies.
+The tours search for the team at the most promising position of the base station. Meanwhile, the best team so far
+repeats a few of these tours at the other positions. Once the team is found, a larger team makes tours in which a robot
+dies.
 """
 
 from __future__ import annotations
@@ -48,13 +48,13 @@ TELL_S: Final = 0.5
 """Time between two reports of progress."""
 
 MOST_SPARE: Final = 6
-"""Number of robots by which the largest team that is tried may exceed twice the first guess."""
+"""The largest team that is tried has twice the robots of the first guess, plus this number."""
 
 LOADING_S: Final = 300.0
 """Longest wait for the first tours to get under way. A fresh worker of a cluster compiles its kernels meanwhile."""
 
 SETTLED_TOURS: Final = 4
-"""Number of the answer's tours from which tours with a death have priority."""
+"""Once the recommended team has made this many tours, the tours in which a robot dies have priority."""
 
 MOST_PREPARED: Final = 3
 """Number of teams whose preparations are kept. On a large floor each takes more than 100 MB."""
@@ -71,7 +71,7 @@ _Pool = MissionPool[_Tour, TourResult | UnfinishedTour]
 
 
 class SizeSearch:
-    """The search on one floor. Building it takes seconds, and gives the rough answer.
+    """The search on one floor. Building this object takes seconds, and gives the rough answer.
 
     Args:
         opened: the scenario. The number and the starts of its robots, its faults and the persons' routes do not count.
@@ -176,7 +176,7 @@ class SizeSearch:
         return self.answer
 
     def _get_under_way(self, pool: _Pool, tell: Callable[[], None], is_cancelled: Callable[[], bool]) -> None:
-        """Begin the first tours, and start the clock when all of them move, or one has ended."""
+        """Begin the first tours. Start the clock when all of them report progress, or when one has ended."""
         self._begun_s = time.monotonic()
         self._fill(pool)
         ended: list[tuple[_Tour, TourResult | UnfinishedTour, float]] = []
@@ -189,7 +189,7 @@ class SizeSearch:
 
     @contextmanager
     def _keeping_tours(self) -> Iterator[None]:
-        """End with the answer so far if the machines are lost, unless there is none."""
+        """If the machines are lost, end the search with the answer so far. Without any answer, pass the error on."""
         try:
             yield
         except MachinesLost as problem:
@@ -210,11 +210,11 @@ class SizeSearch:
         aim = self.answer.aim
         scenario = site.opened.scenario
 
-        # A smaller team cannot even stand so that it reaches the share of the floor that is asked for, or all the
-        # goals of a person who waits for it.
+        # Even standing still, a smaller team cannot reach the requested share of the floor. Or it cannot reach all
+        # goals of a person who waits for the team.
         waits = any(person.heeds for person in scenario.persons.values())
         least = min(max(1, rough.chain if waits else shortest_chain(rough.reached, aim)), MOST_ROBOTS)
-        # Sight breaks at once, so a team needs its whole chains, and a robot that goes ahead.
+        # A link by sight breaks without warning. So a team needs its complete chains, and a robot that goes ahead.
         guess = rough.persons * max(rough.chain, rough.standing or 0) + 1
         if scenario.radio.links == "radio":
             # Chains are planned with a reserve of signal, so one robot fewer may still keep contact.
@@ -222,7 +222,7 @@ class SizeSearch:
             least = least if waits else max(1, least - 1)
 
         carried = sum(one.position is None for one in scenario.routers.values())
-        # Carried routers lower the least size, because only tours show what they are worth.
+        # With carried routers, smaller teams are tried too, because only tours show how much these routers help.
         least = max(1, -((carried - least) // (1 + scenario.robots.nodes)))
         sizes = range(least, min(2 * rough.robots + MOST_SPARE, MOST_ROBOTS) + 1)
 
@@ -253,7 +253,8 @@ class SizeSearch:
         budget = self._budget
         if tour is not None and self._spent_s + budget.expect_s(self._work(tour)) >= budget.seconds:
             tour = None
-        # Sites are compared on the tours that the answer has made. Further ones are lost if another site is better.
+        # Sites are compared on the tours that the recommended team has already made. Further tours at this site would
+        # be wasted if another site turns out better.
         made = sum(one.robots == self.answer.robots for one in self.answer.tours)
         is_late = self._spent_s >= SITES_AFTER * budget.seconds
         is_due = made >= SITE_TOURS[0 if is_late else -1] or (tour is None and not self._running)
@@ -264,7 +265,7 @@ class SizeSearch:
         return tour
 
     def _propose_team(self) -> _Tour | None:
-        """The next tour at the chosen site: of the search, or with a death."""
+        """Propose the next tour at the chosen site. It is a tour of the search, or a tour in which a robot dies."""
         allocation = self._allocation
         searches = self._allocation.propose()
         results = allocation.results
@@ -276,7 +277,10 @@ class SizeSearch:
         return None if searches is None else _Tour("team", self._site, *searches)
 
     def _plan_sites(self) -> list[_Tour]:
-        """The tours at the other sites. The suggested site comes first, as it shows what the choice is worth."""
+        """Plan the tours at the other sites.
+
+        The suggested site comes first, because it shows how much the chosen site gains.
+        """
         others = sorted(self._sites[1:], key=lambda site: site is not self._given)
         own = [one for one in self.answer.tours if one.robots == self.answer.robots]
         self._at_sites = {site: [] for site in self._sites} | {self._site: own}
@@ -306,7 +310,10 @@ class SizeSearch:
         return self._prepared[key]
 
     def _rule_out(self, robots: int) -> bool:
-        """Exclude a team that cannot start, and its site if no team can. Return whether the search goes on."""
+        """Exclude a team that cannot start.
+
+        If no team can start at the site, exclude the site too. Return whether the search goes on.
+        """
         self._allocation.rule_out(robots)
         if not self._allocation.sizes and self._site is not self._given and not self.answer.teams:
             self._sites.remove(self._site)

@@ -40,7 +40,10 @@ _INSTEAD: Final = {
 
 
 def percent(share: float) -> str:
-    """A share as a whole percentage, rounded down: it shows an aim, or 100 %, only if that was reached."""
+    """Write a share as a whole percentage.
+
+    It is rounded down, so that it never shows an aim or 100 % that was not reached.
+    """
     return f"{math.floor(100.0 * share + 1e-9)} %"
 
 
@@ -50,10 +53,13 @@ def span_of(team: TeamContact) -> str:
 
 
 def describe_gain(gain: TeamGain) -> str:
-    """The interval of a gain, in points. No end is rounded to zero, because its sign tells teams apart."""
+    """Write the interval of a gain, in percentage points.
+
+    Neither end is rounded to zero, because the signs of the ends show whether the teams differ.
+    """
     if gain.tours < 2:
         return "a single tour"
-    if gain.low == gain.high:  # no scatter, usually for lack of breaks, gives no interval
+    if gain.low == gain.high:  # equal gains have no interval; usually neither team had a break
         return "the same on each tour"
     ends = (
         f"{100.0 * end:+.1f}" if abs(end) >= 0.0005 or not end else f"{100.0 * end:+.1g}"
@@ -303,7 +309,10 @@ def _chosen(answer: SizeAnswer) -> BasePlace:
 
 
 def _judge_places(answer: SizeAnswer, naming: Naming) -> Iterator[str]:
-    """Compare the chosen position of the base station with the suggested one, or else with the next best."""
+    """Compare the chosen position of the base station with the suggested one.
+
+    If they are the same, compare with the next best.
+    """
     if not answer.places:
         return
 

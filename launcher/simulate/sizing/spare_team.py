@@ -19,7 +19,7 @@ MOST_SPARES: Final = 3
 
 
 class SpareTrials:
-    """Hands out tours in which a robot dies, to ever larger teams until one survives all.
+    """Hands out tours in which a robot dies. The team grows until it survives all these tours.
 
     Args:
         aim: the share of the time in contact that is asked for.
@@ -47,7 +47,10 @@ class SpareTrials:
         self._done.setdefault(result.robots, []).append(result)
 
     def sum_up(self, named: int) -> SpareTeam:
-        """The smallest team beyond ``named`` robots that has not failed; the largest if all have."""
+        """Return the smallest team with more than ``named`` robots that has not failed.
+
+        If all have failed, return the largest.
+        """
         sizes = range(named + 1, max(min(named + MOST_SPARES, self.most), named + 1) + 1)
         teams = [self._judge(robots) for robots in sizes]
         team = next((team for team in teams if team.survives is not False), teams[-1])
@@ -55,7 +58,7 @@ class SpareTrials:
 
     def _judge(self, robots: int) -> SpareTeam:
         done = self._done.get(robots, [])
-        # No relay dies in a tour that needs none.
+        # If a tour needs no relay, no relay can die in it.
         hit = [(one, one.death) for one in done if one.death is not None]
         if not hit:
             return SpareTeam(robots=robots, tours=0)

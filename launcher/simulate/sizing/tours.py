@@ -38,24 +38,26 @@ ARRIVED_M: Final = 0.5
 """Distance within which a person has reached a goal."""
 
 PATIENCE: Final = 1.5
-"""The multiple of its expected time after which a tour is ended."""
+"""A tour is ended when it has lasted this multiple of its expected time."""
 
 HEEDING_PATIENCE: Final = 4.0
-"""The multiple of its expected time after which the tour of a person who heeds the advice is ended. On unexplored
-floor, heeding halves the pace."""
+"""As :data:`PATIENCE`, for a person who heeds the advice. On unexplored floor, such a person walks at half the pace."""
 
 DIES_AFTER: Final = 0.3
 """The share of a tour after which a robot dies, if one does. The team has spread out by then, and has time to heal."""
 
 CUT_AFTER: Final = 0.9
-"""The share of its time after which a tour is ended if it is behind. The rest of the time is for judging it."""
+"""A tour that is behind schedule is ended after this share of its wall-clock time. The rest of that time is needed to
+judge the tour."""
 
 REHEARSED_S: Final = 1.0
 """Mission time within which a team has planned and begun to drive."""
 
 
 def compile_for_tours(opened: OpenedScenario, announce: Callable[[str], None]) -> None:
-    """Compile the kernels that tours need. After an installation, that would take most of a search's time.
+    """Compile the kernels that tours need.
+
+    After an installation, compiling would otherwise take most of a search's time.
 
     Raises:
         ScenarioFault: the scenario's policy cannot be loaded.
@@ -67,7 +69,7 @@ def compile_for_tours(opened: OpenedScenario, announce: Callable[[str], None]) -
 def prepare_team(opened: OpenedScenario, robots: int) -> Preparation:
     """Check the scenario with the given number of robots, without its faults and the persons' own routes.
 
-    In a building, robots on wheels are shared among the storeys by the chains that these need.
+    In a building, robots on wheels are shared among the storeys according to the chain that each storey needs.
 
     Raises:
         ScenarioFault: the team does not fit, or cannot be simulated.
@@ -100,7 +102,8 @@ def prepare_team(opened: OpenedScenario, robots: int) -> Preparation:
 def rehearse_tour(ready: Preparation) -> None:
     """Build and load what a tour needs on its first steps, so that the tours that are forked later share it.
 
-    Drivers and other simulators may start threads, which a fork would not survive. So their teams do not rehearse.
+    Drivers and other simulators may start threads, which a fork would not survive. So nothing is done for a team that
+    has drivers or another simulator.
     """
     if not ready.mission.drivers and ready.casting.scenery.simulator is None:
         simulate(ready.mission, ready.environment, duration_s=REHEARSED_S, casting=ready.casting)
@@ -179,7 +182,11 @@ def run_tour(
 
 
 def _find_death(metrics: Metrics) -> Death | None:
-    """Return the tour's death, if any. Its gap is the first outage that lasts beyond it, if that begins soon."""
+    """Return the robot's death in a tour, if any.
+
+    The death's gap is the time without contact that follows the death. It includes each break that begins within
+    :data:`APART_S` of the death, or of the end of the previous such break.
+    """
     if not metrics.role_faults:
         return None
     at_s = ends_s = metrics.role_faults[0].at_s
@@ -219,7 +226,7 @@ class _Walk:
 
 
 def _with_routes(mission: Mission, routes: Mapping[str, TourRoute]) -> Mission:
-    """Set the routes in the mission itself, because a scenario refuses goals for which its team is too small."""
+    """Put the routes directly into the mission, because a scenario refuses goals for which its team is too small."""
     crew = dict(mission.person_traits)
     for name, route in routes.items():
         start_s = getattr(crew[name].behaviour, "start_after_s", 0.0)

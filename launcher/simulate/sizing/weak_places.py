@@ -15,7 +15,8 @@ if TYPE_CHECKING:
     from planning.paths.geodesic import GeodesicMap
 
 AROUND_M: Final = 3.0
-"""Longest walk from a place to a break that belongs to it. The two sides of a wall thus stay apart."""
+"""A break belongs to a place if the walk between them is at most this long. So breaks on opposite sides of a wall
+belong to different places."""
 
 MOST_PLACES: Final = 8
 

@@ -25,7 +25,7 @@ APART_M: Final = 6.0
 """Length of a walk within which two spots count as one room, because many maps name no rooms."""
 
 LONGEST_S: Final = 120.0
-"""Longest duration that a further goal may give a walk. The first goal may be at any distance."""
+"""Further goals are added only while the walk lasts at most this long. The first goal may be at any distance."""
 
 SPARE: Final = 1.1
 """Duration of the mission, as a multiple of the time that the shortest paths take."""
@@ -35,7 +35,9 @@ SPARE_IF_HEEDING: Final = 2.0
 
 
 def with_weak_walk(scenario: Scenario, reach: ChainReach, plan: RouterPlan) -> Scenario:
-    """The scenario with a person who walks to the worst covered spots, the nearest first, and with the time for that.
+    """Return the scenario with a person who walks to the worst covered spots, the nearest first.
+
+    The duration is set to fit that walk.
 
     Args:
         scenario: has a single simulated person.
@@ -63,7 +65,10 @@ def with_weak_walk(scenario: Scenario, reach: ChainReach, plan: RouterPlan) -> S
 
 
 def _find_weakest(reach: ChainReach, plan: RouterPlan) -> list[Floats]:
-    """The worst spots (2,) of different rooms, rounded to 1 cm, the worst first. Of equals, the farthest is worse."""
+    """Find the worst spots (2,) of different rooms, rounded to 1 cm, the worst first.
+
+    If two spots are covered equally, the farther spot counts as worse.
+    """
     spots = plan.spots.round(2)
     rooms = reach.floor.rooms
     left = reach.walks.environment.contains(spots)
@@ -82,7 +87,10 @@ def _find_weakest(reach: ChainReach, plan: RouterPlan) -> list[Floats]:
 
 
 def _order(reach: ChainReach, here: Floats, goals: Floats) -> tuple[Floats, list[Floats]]:
-    """Order goals (g, 2) so that each is the nearest to the one before. Return them, and the path (m, 2) to each."""
+    """Order goals (g, 2) so that each is the nearest to the previous goal.
+
+    Return the goals, and the path (m, 2) to each.
+    """
     ordered = []
     paths = []
     while len(goals):

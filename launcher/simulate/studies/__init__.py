@@ -1,5 +1,5 @@
 """Repeats the thesis' experiments with Sightline's own algorithms.
 
-Each study is one command, ``sightline study NAME``. It writes figures, the CSV files that they are drawn from, and a
+Each study is one command, ``sightline study NAME``. A study writes figures, CSV files with the figures' data, and a
 summary.
 """

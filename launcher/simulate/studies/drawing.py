@@ -1,4 +1,4 @@
-"""Building blocks of the studies' figures: annuli, regions, ellipses, trails, and the CSV files beside them."""
+"""Building blocks of the studies' figures: annuli, regions, ellipses and trails. Also writes the figures' CSV files."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from matplotlib.figure import Figure
 
 
-# The colours of the thesis' figures 12, 15 and 17; the tight set is ours.
+# The colours are those of the thesis' figures 12, 15 and 17. The thesis has no tight set, so that colour is ours.
 ANNULI = ("#00a8b5", "#4f9d2f")
 PROJECTION = "#c227b9"
 SLICE = "#2f4bd6"
@@ -72,7 +72,9 @@ def write_figure(figure: Figure, file: Path) -> Path:
 
 
 def write_table(file: Path, columns: Sequence[str], rows: Iterable[Sequence[Any]]) -> Path:
-    """Write a CSV file. Floats have 7 digits, and more if they need them for thousandths, as times since 1970 do.
+    """Write a CSV file.
+
+    Floats have 7 digits. Large values, such as times since 1970, get enough digits to show thousandths.
 
     A text that a spreadsheet would take for a formula gets an apostrophe in front.
     """
@@ -147,7 +149,10 @@ def draw_sets(axes: Axes, feasible: FeasibleSet, tight: Sequence[Floats]) -> Non
 
 
 def draw_target(axes: Axes, place: ArrayLike) -> None:
-    """Draw a bold T, as in the thesis, and a cross beside it, which does not hide small sets."""
+    """Draw the target as a cross, with a bold T as in the thesis.
+
+    The T is beside the cross, so it hides no small set.
+    """
     x, y = np.asarray(place, dtype=float)
     axes.plot(x, y, "+", color=INK, markersize=6, zorder=8)
     axes.annotate(
@@ -204,7 +209,7 @@ def draw_spread(axes: Axes, across: ArrayLike, rows: Floats, colour: str, label:
 
 
 def legend_below(figure: Figure, columns: int) -> None:
-    """Add one legend to a figure, with every label of its axes once."""
+    """Add one legend to a figure. Each label of the figure's axes appears once."""
     entries: dict[str, Any] = {}
     for axes in figure.axes:
         for handle, label in zip(*axes.get_legend_handles_labels(), strict=True):

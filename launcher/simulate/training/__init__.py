@@ -1,7 +1,7 @@
 """Offers the fast world to libraries for reinforcement learning.
 
-:class:`TeamEnv` is an environment of Gymnasium, and :class:`ParallelTeamEnv` one of PettingZoo. Both are thin shells
-around :mod:`~launcher.simulate.training.episodes`.
+:class:`TeamEnv` is an environment of Gymnasium, and :class:`ParallelTeamEnv` is an environment of PettingZoo. Both are
+thin wrappers around :mod:`~launcher.simulate.training.episodes`.
 """
 
 try:

@@ -39,8 +39,10 @@ class Episodes:
 
     Args:
         floors: scenarios, maps or folders of them, as ``sightline evaluate`` takes them.
-        robots: the size of the team; None: that of the scenarios, which must agree.
-        duration_s: the length of an episode; None: each scenario's, or else 90 s.
+        robots: the size of the team. If this is None, the scenarios' size is used, and all scenarios must state the
+            same size.
+        duration_s: the length of an episode. If this is None, each scenario's duration is used, or 90 s if it states
+            none.
 
     Attributes:
         robots: the robots' names, in the order of the rows of observations and actions.
@@ -88,9 +90,10 @@ class Episodes:
             self.step(actions)
 
     def draw(self, chance: np.random.Generator, options: dict[str, Any] | None) -> Float32s:
-        """Begin an episode on the floor that ``options["floor"]`` names, or on any. Returns the observations.
+        """Begin an episode, and return the observations.
 
-        ``options["seed"]`` gives the walk that the mission of this seed has in the whole simulation.
+        ``options["floor"]`` names the floor. Without it, a floor is drawn at random. With ``options["seed"]``, the
+        person walks as in the whole simulation with that seed.
 
         Raises:
             ScenarioFault: there is no such floor.

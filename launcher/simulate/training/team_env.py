@@ -30,8 +30,9 @@ class TeamEnv(gymnasium.Env[Float32s, Float32s]):
 
     Args:
         floors: scenarios, maps or folders of them, as ``sightline evaluate`` takes them.
-        robots: the size of the team. By default, it is that of the scenarios, which must then agree.
-        duration_s: the length of an episode. By default, it is each scenario's, or else 90 s.
+        robots: the size of the team. By default, the scenarios' size is used, and all scenarios must then state the
+            same size.
+        duration_s: the length of an episode. By default, each scenario's duration is used, or 90 s if it states none.
         render_mode: ``"rgb_array"`` or None.
 
     Raises:
@@ -73,7 +74,7 @@ class TeamEnv(gymnasium.Env[Float32s, Float32s]):
 
 
 def check_render_mode(render_mode: str | None) -> str | None:
-    """Return the mode, or raise ValueError if the environments lack it."""
+    """Return the render mode. Raise ValueError if the environments do not support that mode."""
     if render_mode not in (None, "rgb_array"):
         raise ValueError(f"render_mode is {render_mode!r}; give 'rgb_array' or None")
     return render_mode

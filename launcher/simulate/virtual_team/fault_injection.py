@@ -53,8 +53,8 @@ OfPeer = TypeVar("OfPeer", bound=PeerFault)
 class FaultInjection:
     """Schedules the faults of a timetable.
 
-    The present state follows from all active faults. A peer is down if any of them kills it, and paused if any of them
-    pauses it. If several other faults of one kind affect a peer, the latest one applies.
+    The present state follows from all active faults. A peer is down if any active fault kills it, and paused if any
+    active fault pauses it. If several other faults of one kind affect a peer, the latest one applies.
 
     Args:
         time: true time, before the mission begins.
@@ -93,7 +93,10 @@ class FaultInjection:
 
     @property
     def quiet_since_s(self) -> float:
-        """The time since which no fault but a :data:`LASTING` one is active; infinite while one is, or is due."""
+        """The time since which only :data:`LASTING` faults are active.
+
+        It is infinite while any other fault is active or still to come.
+        """
         return math.inf if self._pending else self._changed_s
 
     def keep_away(self, who: str) -> bool:
@@ -101,7 +104,7 @@ class FaultInjection:
         return bool(self._on(Kill, who))
 
     def cause(self, fault: Fault, role: str = "") -> None:
-        """Cause an unscheduled fault now. ``role`` is the role by which its robot was found, if any."""
+        """Cause an unscheduled fault now. If the fault's robot was chosen by its role, ``role`` names that role."""
         self._pending += 1
         self._begin(fault, role, is_planned=False)
 
@@ -121,7 +124,7 @@ class FaultInjection:
         if not true_role(who, self._peers):
             return self._leader() if who == LEADER else who
         if any(peer.incarnation < 0 and not self.keep_away(name) for name, peer in self._peers.items()):
-            return None  # the order in which processes start must not decide
+            return None  # the result must not depend on the order in which processes start
         peers = self._peers.values()
         places = {peer.name: peer.place for peer in peers if peer.runs and (peer.carrier is None or peer.put_down_at)}
         places |= {node: place for peer in peers for node, place in peer.nodes.items() if node not in self._peers}

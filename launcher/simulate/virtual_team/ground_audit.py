@@ -20,7 +20,7 @@ KINDS: Final = ("state", "grants", "acting_grants")
 SAMPLE_PERIOD_S: Final = 0.1
 
 JUMP_S: Final = 3.0 * SAMPLE_PERIOD_S
-"""A robot was carried or relocalised if it moves farther between two samples than it can drive in this time."""
+"""If a robot moves farther between two samples than it can drive in this time, it was carried or relocalised."""
 
 
 class GroundAudit:

@@ -17,7 +17,8 @@ def run_listening(listener: Listener, team: SimulatedTeam, until_s: float) -> fl
     """Run the team until ``until_s``, and return that time. The listener's exceptions are raised here."""
 
     def hear(peer: SimulatedPeer, _key: str, payload: bytes) -> None:
-        # The listener runs as a separate event. Within the peer's event, its failure would count as the peer's.
+        # The listener runs as a separate event. Otherwise, a failure of the listener would count as a failure of the
+        # peer.
         team.time.call_at(peer.true_s, listener, peer.true_s, decode(payload))
 
     for peer in team.peers.values():

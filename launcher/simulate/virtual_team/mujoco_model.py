@@ -26,7 +26,8 @@ HIGH_M: Final = 2.0
 """Height of walls, and of obstacles that block sight."""
 
 THICK_M: Final = 0.02
-"""Thickness of the board behind a wall's line. A thicker board would stick out of the other side of a thin wall."""
+"""Thickness of the board that models a wall, behind the wall's line. A thicker board would stick out of the other side
+of a thin wall."""
 
 WHEEL_M: Final = 0.08
 """Radius of a wheel."""
@@ -84,7 +85,7 @@ def _thing(name: str, thing: Thing) -> str:
 
 
 def _boards(walls: Floats, height_m: float, group: int) -> str:
-    """Return a box for each wall (w, 2, 2). It lies to the right of the wall's line, where the solid is."""
+    """Return a box for each wall (w, 2, 2). The box lies to the right of the wall's line, which is the solid side."""
     boxes = []
     for (x0, y0), (x1, y1) in walls.tolist():
         angle = math.atan2(y1 - y0, x1 - x0)

@@ -1,7 +1,8 @@
 """MuJoCo as the world of a mission: contacts, wheels that slip, and scans and ranges by rays.
 
-Rays hit people, but people push nothing. Sightline moves them along their paths regardless of what is there, so they
-would press a robot through a wall. For the same reason, an obstacle appears only when no robot is in its place.
+Rays hit people, but people push nothing. Sightline moves people along their paths regardless of obstacles, so a person
+who could push would press a robot through a wall. For the same reason, an obstacle appears only when no robot is in its
+place.
 """
 
 from __future__ import annotations

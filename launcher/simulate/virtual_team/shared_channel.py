@@ -1,7 +1,7 @@
-"""One radio channel that all peers of a simulation share: a frame takes airtime, and waits while another is sent.
+"""One radio channel that all peers of a simulation share. A frame takes airtime, and waits while another frame is sent.
 
 Airtime follows IEEE 802.11a/g: the idle time, the mean back-off, the preamble, the frame and its acknowledgement. The
-model has no collisions, no retries and no aggregation, and peers far apart cannot send at once.
+model has no collisions, no retries and no aggregation, and even peers that are far apart cannot send at the same time.
 """
 
 from __future__ import annotations
@@ -13,17 +13,17 @@ from protocol.credentials.seal import Seal, encode_seal
 from protocol.relaying.frames import WRAPPING_BYTES, Checksums
 
 RATES: Final = ((17.0, 54), (16.0, 48), (12.0, 36), (8.0, 24), (5.0, 18), (3.0, 12), (1.0, 9), (0.0, 6))
-"""Pairs of the signal that a rate needs above the lowest rate, in dB, and that rate, in Mbit/s (IEEE 802.11-2020, table
-17-18)."""
+"""Pairs of a margin in dB and a rate in Mbit/s. The margin is how much more signal that rate needs than the lowest rate
+(IEEE 802.11-2020, table 17-18)."""
 
 RESERVE_DB: Final = 10.0
-"""Margin that a radio keeps against fading before it takes a higher rate. Chosen, not measured."""
+"""Margin that a radio keeps against fading before it takes a higher rate. The value is chosen, and not measured."""
 
 LONGEST_WAIT_S: Final = 0.5
 """A frame that would wait longer is dropped."""
 
 TAG_BYTES: Final = 12
-"""Extra length of a frame that is authenticated with credentials, compared with a frame that has a checksum."""
+"""Number of bytes by which a frame with credentials is longer than a frame with only a checksum."""
 
 _CERTIFICATE_BYTES = 302
 _SIGNATURE_BYTES = 64
@@ -50,12 +50,16 @@ class SharedChannel:
     def __init__(self) -> None:
         self.frames = self.length_bytes = 0
         self.used_s = 0.0
-        """Airtime used since the owner has last reset it. ``frames`` and ``length_bytes`` cover the same period."""
+        """Airtime used since the channel's owner has last reset this counter. ``frames`` and ``length_bytes`` cover the
+        same period."""
         self._rates: dict[tuple[str, str], float] = {}
         self._free_s = 0.0
 
     def set_links(self, links: Iterable[tuple[tuple[str, str], float, bool]]) -> None:
-        """Set the rates of links. Each has a pair of peers, its margin in dB, and whether it runs over routers."""
+        """Set the rates of links.
+
+        Each link is given as its two peers, its margin in dB, and whether it runs over routers.
+        """
         for (one, other), margin_db, is_routed in links:
             rate = 0.5 * RATES[-1][1] if is_routed else rate_mbit_s(margin_db)  # a router sends each frame again
             self._rates[one, other] = self._rates[other, one] = rate

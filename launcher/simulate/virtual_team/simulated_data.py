@@ -32,7 +32,8 @@ class SimulatedData:
         record: takes a record of the peer.
         kept: the texts that the previous process has stored.
         called: on the base station, takes the name of a person whose mayday has arrived.
-        relay: sends a packet to a peer in a lane, if peers relay. With None, packets go over the bus.
+        relay: sends a packet to a peer, in a given :class:`~protocol.carrying.channels.Lane`. If peers do not relay,
+            this is None, and packets go over the plain bus.
     """
 
     def __init__(
@@ -50,7 +51,7 @@ class SimulatedData:
         self.kept = kept
         self._relay = relay
         self.voice_sent = self.voice_arrived = 0
-        """Numbers of voice packets since the owner has last reset them."""
+        """Numbers of voice packets that were sent and that arrived, since the owner has last reset these counters."""
         self._time = time
         self._carrier = carrier
         self._team = team

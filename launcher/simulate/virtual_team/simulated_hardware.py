@@ -44,14 +44,16 @@ class SimulatedClock:
         return true_s
 
     def change(self, rate: float, true_s: float, ahead_s: float | None = None) -> None:
-        """Change the rate from now on. If ``ahead_s`` is given, also step to that many seconds ahead of true time."""
+        """Change the rate from now on. If ``ahead_s`` is given, also set the clock to true time plus ``ahead_s``."""
         self._shown_s = self.read(true_s) if ahead_s is None else true_s + ahead_s
         self._true_s = true_s
         self.rate = rate
 
 
 class SimulatedDisk:
-    """Keeps the last content written, whole or not at all. Acknowledged writes survive a power failure.
+    """A disk that keeps the last content written.
+
+    A write succeeds completely or not at all. Acknowledged writes survive a power failure.
 
     Args:
         time: schedules the ends of writes.
@@ -91,7 +93,10 @@ class SimulatedDisk:
 
 
 class TrueBody:
-    """A body that moves by true time. A command ends as soon as it has expired by true time or the peer's clock."""
+    """A body that moves by true time.
+
+    A command ends as soon as it has expired, either in true time or on the peer's clock.
+    """
 
     def __init__(self, body: PeerBody, time: VirtualTime, clock: SimulatedClock) -> None:
         self.until_s = -math.inf

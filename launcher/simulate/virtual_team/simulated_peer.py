@@ -1,7 +1,7 @@
 """A peer in virtual time. It can crash, hang and restart, and has its own clock and disk.
 
-Role, shell and body are those of the live system. Only the process is simulated: it sleeps until it is due, and
-delivers results of computations after a set delay.
+Role, shell and body are those of the live system. Only the process is simulated: it sleeps until its next action is
+due, and delivers results of computations after a set delay.
 """
 
 from __future__ import annotations
@@ -57,13 +57,13 @@ def unpack_shared(packed: bytes) -> Opened | None:
 
 
 class SimulatedPeer:
-    """The successive processes of one name, with one body, clock and disk.
+    """The successive processes of one peer. They share one body, one clock and one disk.
 
     Args:
         time: true time.
         network: the team's network.
         casting: the factory of role and body.
-        mission: lists the peer on its roster.
+        mission: the mission, whose roster lists the peer.
         name: the peer's name.
         record: takes the true time, the peer's name, and a record.
         watch: is called after each event that the peer has handled.
@@ -125,7 +125,7 @@ class SimulatedPeer:
         self._data: SimulatedData | None = None
         """The data carrier of the latest process; None if the mission carries no data."""
         self.inbox: Inbox[JobDone | Written] | None = None
-        """Holds arriving events while the process is paused; None while it runs."""
+        """Holds arriving events while the process is paused; None while the process runs."""
         self._held: list[tuple[str, bytes]] | None = None
         """Messages that the process was about to send when it was paused. With None, messages are sent at once."""
 
@@ -313,11 +313,11 @@ class SimulatedPeer:
             self._relay_later()
 
     def kill(self, *, lose_disk: bool = False, noticed_after_s: float = 0.0) -> None:
-        """End the process at once. The body stops when its last command expires, or at its base's timeout.
+        """End the process at once. The body stops when its last command expires, or when its drive's own timeout ends.
 
         Args:
             lose_disk: whether its disk is emptied.
-            noticed_after_s: delay until the others see its token vanish.
+            noticed_after_s: delay until the other peers see that this peer's liveliness token has vanished.
         """
         if self.shell is not None:
             self._abandon_body()
@@ -380,7 +380,8 @@ class SimulatedPeer:
     def set_radio(self, *, works: bool) -> None:
         """Set whether the peer's radio works. A dead radio also cuts a robot or a router off from the operators.
 
-        Operators stand beside the base station and the persons, so they still reach those.
+        Operators stand beside the base station and the persons, so a dead radio does not cut these peers off from the
+        operators.
         """
         self.has_radio = works
         if self._mission.entry(self.name).role in ("robot", "router"):
@@ -414,8 +415,8 @@ class SimulatedPeer:
     def _locate_person(self, name: str) -> tuple[Point, Point] | None:
         """Return the positions of this peer and of a person.
 
-        Returns None during a fault between the two, so that the fault acts on real messages. A dead radio is no such
-        fault, because another device measures the ranges.
+        Returns None while a fault affects the link between the two. The ranging then uses real messages, on which the
+        fault acts. A dead radio does not count as such a fault, because another device measures the ranges.
         """
         person = self.persons.get(name)
         if person is None or not person.runs:
@@ -452,7 +453,7 @@ class SimulatedPeer:
             self.shell.take(event)
 
     def _deliver_result(self, incarnation: int, event: JobDone | Written) -> None:
-        """Deliver the result of a computation or a write, if the process that began it still runs."""
+        """Deliver the result of a computation or a write, if the process that began the work still runs."""
         if self.shell is None or self.incarnation != incarnation:
             return
         if self.inbox is None:
@@ -525,7 +526,7 @@ def draw_phases_s(mission: Mission) -> dict[str, float]:
 
 
 def run_job(job: Compute, delay_s: float) -> JobDone:
-    """Run a job at once. Its result says that it took the modelled delay."""
+    """Run a job at once. The result reports the modelled delay as the job's duration."""
     try:
         return JobDone(job.job, job.function(*job.arguments), delay_s, "")
     except Exception as problem:

@@ -31,7 +31,7 @@ class SimulatedRadio:
         peers: all peers, by name.
         coverage: the true radio model.
         floor: the true floor at each time.
-        channel: gets the rate of each link; None: airtime is free.
+        channel: gets the rate of each link. If this is None, messages take no airtime.
         persons: the peers whose bodies may shadow their radios.
     """
 

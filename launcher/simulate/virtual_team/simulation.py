@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from agents.peer.recording.recorder import Recorder
 
 UNTIL_TOLD_S: Final = 60.0
-"""Duration of missions that set none."""
+"""Duration of a mission that does not state its duration."""
 
 COLLECTED_AFTER: Final = (50_000, 20, 100)
 """Thresholds of the garbage collector during a mission. A mission keeps many objects, and leaves few cycles behind."""
@@ -186,12 +186,12 @@ def simulate(
         recorder: takes every record, and what plug-ins pass to ``rerun.log``. The caller closes it.
         duration_s: replaces the mission's duration. It is 60 s if neither is given.
         seed: replaces the mission's seed. Equal seeds give equal traces, to the last bit. The global generators of
-            Python and numpy follow it during the mission.
+            Python and numpy are also seeded with it during the mission.
         loss: probability that a peer misses a message.
         faults: a timetable that is checked against the roster
             (:func:`launcher.describe.scenario_file.fault_timetable.checked`).
-        casting: the factory of a mission that differs only in seed and duration. It saves building another one, and
-            has the true floor and its scenery if these differ from the map.
+        casting: the factory of a mission that differs only in seed and duration. Passing it avoids building another
+            factory. If the true floor and its scenery differ from the map, this factory supplies them.
         conduct: runs the team until the given end, or stops earlier, and returns the time at which it stopped. With
             None, the mission runs to its end at once.
         observe: is called with the time, the peer and the content of every record.

@@ -1,4 +1,4 @@
-"""Runs missions on this machine for a process that must not fork, because it has loaded a user's code."""
+"""Runs missions on this machine without forking the caller. A process that has loaded a user's code must not fork."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ class _Running(Generic[KeyT]):
 
 
 class FreshMissions(Generic[KeyT, ResultT]):
-    """A :class:`~.machines.MissionPool` with a runner for each processor. Leaving the ``with`` block ends them.
+    """A :class:`~.machines.MissionPool` with a runner for each processor. Leaving the ``with`` block ends the runners.
 
     Args:
         tells: whether the jobs take a function for their progress.
@@ -49,7 +49,7 @@ class FreshMissions(Generic[KeyT, ResultT]):
 
     @property
     def progress(self) -> list[tuple[float, float]]:
-        """For each running mission: the share of it that is done, and the seconds since its first report."""
+        """For each running mission: its finished share, and the seconds since its first report."""
         return [(one.share, time.monotonic() - one.begun_s) for one in self._running.values()]
 
     def begin(self, key: KeyT, run: Job[ResultT]) -> None:

@@ -16,7 +16,8 @@ class Job(Generic[ResultT]):
     run: Callable[..., ResultT]
     """A function that can be imported."""
     shared: object
-    """The object that many jobs have in common, such as a checked scenario. A process builds its tables once."""
+    """The object that many jobs have in common, such as a checked scenario. Each process builds this object's tables
+    only once."""
     arguments: tuple[object, ...] = ()
     stays: bool = False
     """Whether the job has to run on this machine, because it writes files."""

@@ -33,10 +33,10 @@ class MissionPool(Protocol[KeyT, ResultT]):
 
     @property
     def progress(self) -> list[tuple[float, float]]:
-        """For each mission that runs: the share of it that is done, and the seconds since it began."""
+        """For each running mission: its finished share, and the seconds since it began."""
 
     def begin(self, key: KeyT, run: Job[ResultT], /) -> None:
-        """Begin a mission. Its last argument is a function by which it reports the share of it that is done."""
+        """Begin a mission. The mission's last argument is a function by which it reports its finished share."""
 
     def wait(self, seconds: float) -> list[tuple[KeyT, ResultT, float]]:
         """Wait ``seconds``, or until a mission ends. Return the key, result and duration of each finished mission."""
@@ -53,13 +53,16 @@ class Machines(Protocol):
         """Yield the results in the order of the jobs, each as soon as it is ready. The caller must have no threads."""
 
     def pool(self) -> AbstractContextManager[MissionPool[Any, Any]]:
-        """An empty pool. Leaving it ends the missions that still run."""
+        """Return an empty pool. Leaving the pool's ``with`` block ends the missions that still run."""
 
 
 def run_in_pool(
     pool: AbstractContextManager[MissionPool[int, ResultT]], jobs: Sequence[Job[ResultT]], *, is_remote: bool
 ) -> Iterator[ResultT]:
-    """:meth:`Machines.run_all` with an empty pool. If that pool is remote, the jobs that stay run on this machine."""
+    """Implement :meth:`Machines.run_all` with an empty pool.
+
+    If the pool is remote, jobs with ``stays`` set run on this machine.
+    """
     waiting = [number for number, job in reversed([*enumerate(jobs)]) if not (is_remote and job.stays)]
     done: dict[int, ResultT] = {}
 
@@ -76,7 +79,10 @@ def run_in_pool(
 
 
 class _ThisMachine:
-    """Forks, which is quickest, unless this process has loaded a user's code."""
+    """Runs jobs on this machine.
+
+    It forks, because that is quickest. If this process has loaded a user's code, it starts fresh processes instead.
+    """
 
     @property
     def cores(self) -> int:

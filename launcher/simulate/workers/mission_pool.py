@@ -1,7 +1,7 @@
 """Runs missions in forked processes, as many at once as there are processors.
 
 :func:`run_seeds` runs a list that is known beforehand. :class:`ForkedMissions` is for a caller who chooses each mission
-by the results so far, and shows their progress. Neither is for a process that has loaded a user's code.
+by the results so far, and shows their progress. A process that has loaded a user's code must use neither.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ _run: Callable[[int], Any]
 
 
 def run_seeds(run: Callable[[int], ResultT], seeds: Sequence[int]) -> Iterator[ResultT]:
-    """Call a function with each seed, and return the results in the order of the seeds, each as soon as it is there.
+    """Call a function with each seed. Yield the results in the order of the seeds, each as soon as it is ready.
 
     The processes are forked before this returns, and so share all that the function refers to. Until then the caller
     must run no thread, such as that of a progress bar.
@@ -60,7 +60,7 @@ def _collect(pool: ProcessPoolExecutor, results: Iterator[ResultT]) -> Iterator[
 def _begin(run: Callable[[int], Any]) -> None:
     global _run
     _run = run
-    signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C reaches all processes, and the first one ends the others
+    signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C reaches all processes; the parent ends the others
 
 
 def _run_seed(seed: int) -> Any:
@@ -76,9 +76,10 @@ class _Running(Generic[KeyT]):
 
 
 class ForkedMissions(Generic[KeyT, ResultT]):
-    """Missions that each have a process of their own. Leaving the ``with`` block ends those that still run.
+    """Missions that each have a process of their own. Leaving the ``with`` block ends the running missions.
 
-    Each is forked when it begins, and shares all that has been built by then. So the caller must run no thread.
+    A mission's process is forked when the mission begins, and shares all that has been built by then. So the caller
+    must run no thread.
     """
 
     def __init__(self) -> None:
@@ -98,7 +99,7 @@ class ForkedMissions(Generic[KeyT, ResultT]):
 
     @property
     def progress(self) -> list[tuple[float, float]]:
-        """For each mission that runs: the share of it that is done, and the seconds since it began."""
+        """For each running mission: its finished share, and the seconds since it began."""
         return [(one.share, time.monotonic() - one.begun_s) for one in self._running.values()]
 
     def begin(self, key: KeyT, run: Callable[[Callable[[float], None]], ResultT]) -> None:
@@ -143,8 +144,8 @@ class ForkedMissions(Generic[KeyT, ResultT]):
 
 
 def _serve(run: Callable[[Callable[[float], None]], Any], pipe: Connection, inherited: Sequence[Connection]) -> None:
-    """Run a mission in its process. If the caller is gone, the next report of progress ends it."""
-    for number in (signal.SIGINT, signal.SIGTERM):  # these may reach all processes, and the first one ends the others
+    """Run a mission in its process. If the caller is gone, the process ends at its next report of progress."""
+    for number in (signal.SIGINT, signal.SIGTERM):  # these may reach all processes; the parent ends the others
         signal.signal(number, signal.SIG_IGN)
     for other in inherited:
         other.close()

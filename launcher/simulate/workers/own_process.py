@@ -1,8 +1,8 @@
 """Runs a mission with a user's code in a process of its own, so that it shares no state with any other mission.
 
-If that process dies or freezes in a call of a policy or an estimator, the mission runs once more. This time that call
-and all later ones fail without reaching the plug-in. So the mission has its figures, and a failure that names the
-plug-in, as after any exception.
+If that process dies or freezes in a call of a policy or an estimator, the mission runs once more. In this second run,
+that call and all later calls fail without reaching the plug-in. So the mission still gets its figures. It also gets a
+failure that names the plug-in, as if the plug-in had raised an exception.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ EXIT_S: Final = 10.0
 """Time that a process gets after its mission, in which the user's code may close its files."""
 
 Task: TypeAlias = Callable[[Callable[[float], None]], object]
-"""A mission. It gets a function by which it may report the share of it that is done."""
+"""A mission. It gets a function by which it may report its finished share."""
 
 
 def answer(task: Task, pipe: Connection) -> tuple[str, bytes]:
@@ -42,7 +42,7 @@ def answer(task: Task, pipe: Connection) -> tuple[str, bytes]:
 
 
 def answer_in_own_process(task: Task, pipe: Connection, scratch: Path) -> None:
-    """Run a mission in a fork, and send its progress and its answer. The fork leaves this call by SystemExit.
+    """Run a mission in a fork, and send its progress and its answer. In the fork, this call ends by raising SystemExit.
 
     If the fork dies outside a call of a policy or an estimator, the answer is ``killed``, with a sentence.
     """
@@ -76,16 +76,16 @@ def _fork(task: Task, board: Path, watch: CallWatch, callers: Connection) -> tup
         return WatchedProcess(pid, watch), reading
 
     tie_to(runner)
-    signal.signal(signal.SIGTERM, signal.SIG_DFL)  # the user's code may end its own forks by it
+    signal.signal(signal.SIGTERM, signal.SIG_DFL)  # the user's code may end its own forks by this signal
     callers.close()
     reading.close()
     post_calls(board)
     writing.send(answer(task, writing))
-    sys.exit(0)  # and not os._exit, which would leave the user's files unwritten
+    sys.exit(0)  # os._exit would leave the user's files unwritten
 
 
 def _attend(process: WatchedProcess, results: Connection, pipe: Connection) -> tuple[str, bytes] | None:
-    """Pass on the progress of a process, and return its answer; None if it has ended without one."""
+    """Pass on the progress of a process, and return its answer; None if the process has ended without an answer."""
     with suppress(EOFError):
         while process.look() or results.poll():
             if results.poll(LOOK_S):

@@ -1,4 +1,4 @@
-"""Packs the object that jobs share into bytes that depend on nothing on this machine, and unpacks it."""
+"""Packs the object that jobs share into bytes that any machine can use, and unpacks these bytes."""
 
 from __future__ import annotations
 
@@ -33,10 +33,10 @@ class Packed(NamedTuple):
 
 
 class Packer:
-    """Packs objects without the tables that were built from their maps. It remembers the last few.
+    """Packs objects without the tables that were built from their maps. The last few results are cached.
 
     Args:
-        sends_modules: whether the user's modules go along, as another machine needs them.
+        sends_modules: whether to pack the user's modules too. Another machine needs them.
     """
 
     def __init__(self, *, sends_modules: bool) -> None:
@@ -67,7 +67,8 @@ def unpack(packed: Packed, folder: Path) -> Any:
 
 class _Pickler(pickle.Pickler):
     def __init__(self, file: io.BytesIO) -> None:
-        # Older protocols make read-only arrays writable, and each worker would compile its kernels anew for those.
+        # Older pickle protocols make read-only arrays writable. Each worker would then compile its kernels again, for
+        # writable arrays.
         super().__init__(file, protocol=5)
         self.folders: set[Path] = set()
         self.has_plug_ins = False
@@ -86,7 +87,10 @@ class _Pickler(pickle.Pickler):
 
 
 def _name_class(choice: object) -> str:
-    """The class that an object chooses, as a scenario names it; empty if the object is no such choice."""
+    """Return the name of the class that a choice selects, as a scenario writes it.
+
+    The name is empty for an object that is no such choice.
+    """
     match choice:
         case PolicyChoice(policy=named) | EstimatorChoice(estimator=named):
             return named
@@ -96,7 +100,10 @@ def _name_class(choice: object) -> str:
 
 
 def _folders_of(mission: Mission, scenery: Scenery) -> Iterator[Path]:
-    """Yield the folders of the user's modules: the scenario's, and for a policy or estimator also the present one."""
+    """Yield the folders of the user's modules.
+
+    These are the scenario's folder, and the working directory if a policy or an estimator was imported from there.
+    """
     choices = (*mission.drivers.values(), mission.policy, mission.estimator, scenery.simulator)
     yield from (Path(one.folder) for one in choices if one is not None and one.folder)
 

@@ -1,8 +1,8 @@
 """A process that starts from scratch, and runs the jobs of one command, one after the other.
 
-A cluster's worker needs it, because missions cannot share a process with other threads. A command that has loaded a
-user's code needs it, because that command must not fork (:data:`agents.plug_ins.LOADED`). A runner never loads a
-user's code itself: it forks a process for each such job (:mod:`launcher.simulate.workers.own_process`).
+A cluster's worker needs a runner, because missions cannot share a process with other threads. A command that has loaded
+a user's code needs a runner too, because that command must not fork (:data:`agents.plug_ins.LOADED`). A runner never
+loads a user's code itself: it forks a process for each such job (:mod:`launcher.simulate.workers.own_process`).
 """
 
 from __future__ import annotations
@@ -36,11 +36,13 @@ class Runner:
     """The caller's handle on a runner's process. The process ends with the thread that has started it.
 
     Args:
-        scratch: the folder in which the runner gets a temporary one; None: the system's.
+        scratch: the folder in which the runner's temporary folder is made. If this is None, the system's default is
+            used.
 
     Attributes:
         pipe: takes a packed object, a pickled function with its further arguments, and whether that function reports
-            its progress. It then gives ``share`` any number of times, and at last ``result``, ``raised`` or ``killed``.
+            its progress. The pipe then returns ``share`` any number of times, and finally ``result``, ``raised`` or
+            ``killed``.
     """
 
     def __init__(self, scratch: str | None = None) -> None:
@@ -86,7 +88,10 @@ def serve(pipe: Connection, folder: Path) -> None:
 
 
 def _share_kernels(packed: Packed, *, loads: bool) -> None:
-    """Prepare a job's kernels for all forks. Loading all of them pays only for a runner with several jobs."""
+    """Prepare a job's kernels for all forks.
+
+    Loading all kernels in advance is worth the time only if the runner gets several jobs.
+    """
     if packed.kernel_parts:
         warm_up(parts=packed.kernel_parts)
         load(packed.kernel_parts if loads else ())

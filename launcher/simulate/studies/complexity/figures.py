@@ -1,4 +1,4 @@
-"""Figures 41 to 50 of the thesis, from our own times, with the thesis' tables or slopes beside them."""
+"""Draws figures 41 to 50 of the thesis from our own timings, and shows the thesis' values or slopes beside them."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ BEYOND = "#f0a11c"
 THESIS = "#c227b9"
 
 LARGE = 190
-"""Least number of cells of a map that is used in fits. On smaller maps, the calls themselves take longer than the
-work."""
+"""Only maps with at least this many cells are used in fits. On smaller maps, the overhead of the calls takes longer
+than the work."""
 
 TITLES = {
     "one tree": "one tree: algorithms 4 to 6",
@@ -109,7 +109,10 @@ def draw_once(runs: Sequence[MapRun], folder: Path) -> dict[str, tuple[Fit, Fit]
 
 
 def draw_steiner(timings: Sequence[Timing], folder: Path) -> dict[str, list[tuple[int, Fit]]]:
-    """Draw figures 44 and 45. Return fits over the cells for each number of terminals, and over those for each map."""
+    """Draw figures 44 and 45, and return the fits.
+
+    There is a fit over the cells for each number of terminals, and a fit over the terminals for each map.
+    """
     by_size = {size: _fit_large([t for t in timings if t.size == size]) for size in _sizes(timings)}
     by_cells = {}
     for cells in _cells(timings):

@@ -24,7 +24,8 @@ BEYOND: tuple[tuple[str, CellKind, bool], ...] = (
     ("l457", "aspect", False),
     ("cityblocks", "aspect", False),
 )
-"""The maps whose bitangents were too many for the thesis, each with whether more than its cells is computed."""
+"""The maps that had too many bitangents for the thesis. Each flag says whether anything besides the map's cells is
+computed."""
 
 MU = 5.0
 """μ: metres that a robot moves for one unit of virtual weight."""
@@ -51,7 +52,8 @@ class MapRun:
     visibility_s: float
     all_pairs_s: float
     adjacency_paths_s: float
-    """Time of all shortest paths in the adjacency graph. This and the two times before are NaN if not computed."""
+    """Time of all shortest paths in the adjacency graph. This field and the two fields before it are NaN if not
+    computed."""
     W: Floats
     """(N, N) float, virtual weights; (0, 0) if not computed."""
     lengths: Floats
@@ -84,7 +86,10 @@ class Timing:
 
 
 def run_maps(quick: bool, tell: Callable[[str], None]) -> Iterator[MapRun]:
-    """List the thesis' ten rows, then those beyond it. With ``quick``, only maps of at most 200 cells."""
+    """Run the maps of the thesis' ten rows, and then those of :data:`BEYOND`.
+
+    With ``quick``, only maps of at most 200 cells are run.
+    """
     wanted: list[tuple[str, CellKind, bool, Row | None]] = [(row.map, row.kind, True, row) for row in ROWS]
     wanted += [(*beyond, None) for beyond in BEYOND]
     for name, kind, whole, row in wanted:
@@ -146,8 +151,9 @@ def time_steiner(run: MapRun) -> Iterator[Timing]:
 def time_redeployment(run: MapRun) -> Iterator[Timing]:
     """Time redeployments of a base, an agent and robots in a line, from random positions (figures 46 to 50).
 
-    Four searches are timed: one tree; all modifications, one tree after the other as in the thesis (algorithm 7); all
-    modifications by messages; and the optimum over all trees. The links are computed once, because W does not change.
+    Four searches are timed. The first places a single tree. The second places all :func:`modifications` of that tree
+    one after the other, as in the thesis (algorithm 7). The third places them all by message passing. The fourth finds
+    the optimum over all trees. The links are computed once, because W does not change.
     """
     rng = np.random.default_rng(0)
     links = scaled_links(run.W, MU)

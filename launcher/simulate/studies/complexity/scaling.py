@@ -14,7 +14,7 @@ import numpy as np
 from numpy.typing import ArrayLike
 
 RUNS = 3
-"""A time is the shortest of at least this many runs. The first run does not count."""
+"""A measured time is the minimum over at least this many runs. The first run does not count."""
 
 BUDGET_S = 0.05
 """Runs are repeated for at least this many seconds."""
@@ -72,10 +72,10 @@ def _fit_line(x: np.ndarray, y: np.ndarray) -> tuple[float, float, float, float,
 
 
 def shortest_time(work: Callable[[], object]) -> float:
-    """Measure the least processor time that some work of one thread takes, in seconds.
+    """Measure the least processor time of some single-threaded work, in seconds.
 
-    Other programs on the machine do not count, though they slow memory down. The first run fills caches; it counts only
-    if it alone takes more than a second.
+    The processor time of other programs does not count, but they can slow down the access to memory. The first run
+    fills the caches. It counts only if it takes more than a second.
     """
     begin = time.thread_time()
     work()

@@ -1,4 +1,4 @@
-"""Sums up the study of thesis §4.1: its three tables with ours beside them, and where the two differ."""
+"""Sums up the study of thesis §4.1. Shows the thesis' three tables beside ours, and says where they differ."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from launcher.simulate.studies.complexity.thesis_tables import COMPLEXITY
 
 COUNTS = ("V", "r", "Lb", "Lr", "La", "I", "N")
 TIMES = (("Td", "decomposition_s"), ("Tmv", "visibility_s"), ("Tpv", "all_pairs_s"), ("Tpp", "adjacency_paths_s"))
-"""The thesis' name of each time, and ours."""
+"""Pairs of the thesis' name and our name for each measured time."""
 
 Slopes = Sequence[tuple[int, Fit]]
 """Fits at each number of nodes, or on each map."""

@@ -1,9 +1,10 @@
 """Tables 1 to 3 of thesis §4.1 as printed, and what §3.3.1 says of figures 25 and 26.
 
-They are transcribed from text recognised by machine. Its numbers are intact: by Euler's formula, each row of Table 1
-gives the number of holes of its map. The one exception is room3 with bitangents, some of which meet in one point. The
-caption of Table 1 is garbled: it explains La in the words for Lr. La are the segments of bitangents, three each. Of
-figures 41 to 50 only the captions remain, so figures 44 to 50 can be compared only where these state a slope.
+The tables are transcribed from a text that was read by OCR. A check shows that the numbers are intact: by Euler's
+formula, each row of Table 1 gives the number of holes of its map. The one exception is room3 with bitangents, some of
+which meet in one point. The caption of Table 1 is garbled: it gives La the explanation of Lr. In fact, La counts the
+segments of bitangents, three for each bitangent. Of figures 41 to 50 only the captions remain, so figures 44 to 50 can
+be compared only where a caption states a slope.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Figures 12 to 18 of the thesis from our own runs, each with the CSV file that it is drawn from."""
+"""Draws figures 12 to 18 of the thesis from our own runs, and writes each figure's data as a CSV file."""
 
 from __future__ import annotations
 
@@ -51,8 +51,8 @@ def draw_snapshots(
         title: the title of the whole figure.
         file: a .png. The CSV file beside it holds the numbers of all steps.
         notes: texts that are added to the titles of some steps.
-        beside_thesis: whether to also draw the base projection of the thesis' own filter, and say where its set is
-            empty.
+        beside_thesis: whether to also draw the base projection of the thesis' own filter, and to mark the steps at
+            which that filter's set is empty.
     """
     columns = 3 if len(steps) % 3 == 0 else 2
     lines = len(steps) // columns
@@ -96,7 +96,7 @@ def draw_snapshots(
 
 
 def _draw_close_up(axes: Axes, scene: RangingScene, avoid: Floats, half: float) -> None:
-    """Draw small sets again, enlarged, in the corner that hides the fewest points to avoid.
+    """Draw an enlarged copy of small sets, in the corner where it hides the fewest of the points ``avoid``.
 
     The last of those points is the target.
     """
@@ -123,15 +123,16 @@ def _draw_close_up(axes: Axes, scene: RangingScene, avoid: Floats, half: float) 
 
 
 def draw_fusion(run: RangingRun, title: str, file: Path, close_up: tuple[int, int] | None = None) -> Path:
-    """Draw figures 13, 16 and 18: λ of every range and det E, by the thesis' filter and ours, with some steps enlarged.
+    """Draw figures 13, 16 and 18: λ of every range and det E, for the thesis' filter and for ours.
 
-    The CSV file beside the snapshots of the same run has the numbers.
+    Some steps are shown enlarged. The numbers are in the CSV file of the same run's snapshots.
     """
     from matplotlib.ticker import MaxNLocator
 
     steps = np.arange(1, len(run.series) + 1)
     robots = run.weights.shape[1]
-    # The robots measure in turn. The last range of a step is drawn at the step, the others before it.
+    # The robots measure in turn. The last range of a step is drawn at the step's number, and the other ranges just
+    # before that.
     turns = (steps[:, None] - 1 + np.arange(1, robots + 1) / robots).ravel()
     windows = [(1, len(steps))] + ([close_up] if close_up else [])
     figure = drawing.new_figure(5.6 * len(windows), 5.4)
@@ -195,7 +196,7 @@ def draw_fusion(run: RangingRun, title: str, file: Path, close_up: tuple[int, in
 def draw_against_straight(
     closed: Sequence[RangingRun], past: Sequence[RangingRun], through: Sequence[RangingRun], file: Path
 ) -> Path:
-    """Draw figure 14: closed loop against straight lines past and through the target, by two measures."""
+    """Draw figure 14. It compares the closed loop with straight lines past and through the target, by two measures."""
     figure = drawing.new_figure(13, 4.4)
     figure.suptitle(
         f"Fig. 14: closed loop (thesis' law) against straight lines; median and middle half of {len(closed)} runs",
@@ -240,7 +241,9 @@ def draw_against_straight(
 
 
 def draw_laws(runs: Mapping[str, Mapping[str, Sequence[RangingRun]]], titles: Mapping[str, str], file: Path) -> Path:
-    """Draw what the thesis lacks: how well each law locates, and the angle between two robots' lines of sight.
+    """Draw a figure that the thesis lacks.
+
+    It shows how well each control law locates the target, and the angle between two robots' lines of sight.
 
     Args:
         runs: the runs, by experiment and law.
@@ -275,7 +278,10 @@ def draw_laws(runs: Mapping[str, Mapping[str, Sequence[RangingRun]]], titles: Ma
 
 
 def snapshot_steps(run: RangingRun, corrupt: bool) -> tuple[int, ...]:
-    """Choose steps for snapshots: the first, one with two regions, later ones, and those around the corrupt step."""
+    """Choose the steps for snapshots.
+
+    They are the first step, a step with two regions, later steps, and the steps around the corrupt measurement.
+    """
     two = split_steps(run)
     split = max(2, two[len(two) // 2]) if two else 2
     if not corrupt:
@@ -284,12 +290,18 @@ def snapshot_steps(run: RangingRun, corrupt: bool) -> tuple[int, ...]:
 
 
 def split_steps(run: RangingRun) -> list[int]:
-    """List the steps before the corrupt one after which the set had two regions: the target and its mirror image."""
+    """List the steps after which the set had two regions, the target and its mirror image.
+
+    Only steps before the corrupt measurement count.
+    """
     return [step for step, scene in enumerate(run.scenes[:CORRUPT_STEP]) if len(scene.feasible.regions) == 2]
 
 
 def is_like_the_thesis(run: RangingRun) -> bool:
-    """Whether two regions occurred, and the thesis' filter held a set again at the end, as in its fig. 12."""
+    """Whether the run is like the thesis' fig.
+
+    12. It is if two regions occurred, and the thesis' filter had a set again at the end.
+    """
     return bool(split_steps(run)) and bool(run["thesis_definite"][-1] > 0.5)
 
 

@@ -1,7 +1,7 @@
 """One run of an experiment of thesis §2.5: robots range a standing target, and choose where to go (figs. 12–18).
 
-In each step every robot measures once, in turn, and all sets take the range. Then each moving robot asks its law for a
-direction, given the shared set and its own position, and drives one step.
+In each step, the robots measure one range each, in turn. All sets are updated with every range. Then each moving robot
+drives one step. Its control law chooses the direction from the shared set and the robot's own position.
 """
 
 from __future__ import annotations
@@ -30,11 +30,11 @@ LIMITS = Limits(STEP_M, BOUND_M)
 CORRUPT_STEP = 34
 """The step in which a robot reports a wrong position, as in fig. 13."""
 FLAW_M = 3.0
-"""Error of the wrong position. It lies along the line of sight, where it matters most."""
+"""Error of the wrong position. The error points along the line of sight, where its effect is greatest."""
 RESOLVED_M2 = 0.1
 RESOLVED_M = 0.5
-"""The target counts as found once the tight set's area and spread are below these two limits. The spread excludes two
-mirror images, which are far apart."""
+"""The target counts as found once the tight set's area and spread are below these two limits. The limit on the spread
+rejects a set that consists of two small mirror images far apart."""
 
 
 @dataclass(frozen=True)
@@ -63,7 +63,7 @@ EXPERIMENTS = (
 
 @dataclass
 class Belief:
-    """The team's sets of the target: ours, and the baselines that take the same ranges."""
+    """The team's sets for the target's position: our sets, and the baselines' sets, which get the same ranges."""
 
     ellipsoid: RangeFilter = field(default_factory=RangeFilter)
     tight: TightSet = field(default_factory=TightSet)
@@ -73,7 +73,7 @@ class Belief:
 
 
 Law = Callable[[Belief, Floats, int], Floats]
-"""Maps belief, position, and the robot's number to a direction."""
+"""A control law. It maps the belief, a robot's position and the robot's number to a direction."""
 
 
 def _look(steps: int) -> Law:
@@ -90,7 +90,8 @@ LAWS: Mapping[str, Law] = {
 STRAIGHT = "straight line"
 """A baseline in place of a law: each robot drives past the target at 1 to 3 m, whatever it measures."""
 THROUGH = "line through the target"
-"""A baseline that drives straight through the target. It gets nearest, but no range tells anything across the line."""
+"""A baseline that drives straight through the target. The robot comes nearest to the target, but its ranges say nothing
+about the target's position across the line."""
 
 
 @dataclass(frozen=True)
@@ -103,7 +104,8 @@ class RangingScene:
         ranges: (robots,) float, metres.
         feasible: the ellipsoid's set after the step.
         tight: the tight set after the step.
-        thesis: base projection of the thesis' filter after the step; None while it is unbounded or E bounds no set.
+        thesis: base projection of the thesis' filter after the step; None if the projection is unbounded, or if the
+            matrix E describes no bounded set.
     """
 
     places: Floats
@@ -218,7 +220,10 @@ def run_experiment(
 def _measure(
     belief: Belief, claimed: Floats, ranges: Floats, guess_at: float
 ) -> tuple[dict[str, float], list[float], list[float]]:
-    """Give all sets the ranges of one step. Return the thesis' det E and definiteness, and λ by both filters."""
+    """Give all sets the ranges of one step.
+
+    Return det E of the thesis' filter, whether that E is definite, and the λ of both filters.
+    """
     if not belief.gaussian.known:
         # A Gaussian needs a first guess. The first range gives only the distance, so any bearing will do.
         guess = claimed[0] + ranges[0] * np.array([np.cos(guess_at), np.sin(guess_at)])
@@ -246,7 +251,7 @@ def _judge(belief: Belief, places: Floats, target: Floats) -> dict[str, float]:
     angle = math.nan
     if len(places) > 1:
         cosine = float(lines[0] @ lines[1] / (np.hypot(*lines[0]) * np.hypot(*lines[1])))
-        # Ranges from opposite sides tell the same, so the angle between lines of sight is at most 90°.
+        # Ranges from opposite sides give the same information, so the angle between lines of sight is at most 90°.
         angle = math.degrees(math.acos(min(1.0, abs(cosine))))
 
     off = belief.gaussian.mean - target

@@ -1,6 +1,6 @@
 """The study of thesis §2.5: three experiments, a corrupt measurement, closed loop and straight line (figs. 10-18).
 
-Runs are paired: each law meets the same starts and the same noise. The summary states results also where they
+Runs are paired: each control law gets the same starts and the same noise. The summary also states results that
 contradict the thesis.
 """
 

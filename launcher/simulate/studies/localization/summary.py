@@ -1,4 +1,4 @@
-"""Sums up the study of thesis §2.5, also where results contradict the thesis."""
+"""Sums up the study of thesis §2.5, including the results that contradict the thesis."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ KEEPERS = (
 ORDERS_OF_MAGNITUDE = 100
 """Least ratio that counts as "orders of magnitude"."""
 AT_TARGET_M = 0.5
-"""Distance within which a robot counts as standing on the target, give or take a step."""
+"""A robot counts as standing on the target within this distance, which allows for one step."""
 NEARLY_RIGHT_DEG = 75
 """Least median angle that counts as about 90°."""
 

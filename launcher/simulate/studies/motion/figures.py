@@ -20,7 +20,7 @@ Found = Mapping[str, Mapping[int, Sequence[MotionAnswer]]]
 
 
 def share_kept(answers: Sequence[MotionAnswer], method: str) -> float:
-    """Share of redeployments with discs apart and the network whole throughout."""
+    """Return the share of redeployments in which the discs stay apart and the network stays connected."""
     return float(np.mean([one.outcomes[method].kept for one in answers]))
 
 
@@ -41,7 +41,7 @@ def draw_kept(found: Found, file: Path) -> None:
 
 
 def draw_times(found: Found, file: Path) -> None:
-    """Draw our planning times by k, and how much longer than their geodesics our motions are."""
+    """Draw our planning times over k, and how much longer our motions are than the geodesics."""
     everything: dict[int, list[MotionAnswer]] = {}
     for by_nodes in found.values():
         for nodes, answers in by_nodes.items():

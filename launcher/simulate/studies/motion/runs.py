@@ -1,11 +1,12 @@
-"""Plans random successive redeployments by several methods, and judges all of them by one certificate.
+"""Plans random successive redeployments by three methods, and judges all methods by the same certificate.
 
 - *at once*: all set off together, each along its geodesic at full speed, as in the thesis' simulations (§4.4.2).
 - *hybrid*: the thesis' schedules (§4.3.5): the same geodesics, no collisions, and every link of the tree holds from
-  cell to cell. The links are those of the tree before, or of the tree afterwards if these cannot be kept.
-- *ours*: `planning.plan_motion`: any links, other paths and intermediate deployments where need be.
+  cell to cell. The tree is the one before the motion. If its links cannot be kept, the tree after the motion is tried.
+- *ours*: `planning.plan_motion`: it may use any links. If necessary, it also uses other paths and intermediate
+  deployments.
 
-The first two have no stages, and are judged by the clock.
+The first two methods have no stages, so they are judged as if every member kept exactly to its timing.
 """
 
 from __future__ import annotations
@@ -39,7 +40,7 @@ SPEED_M_S: Final = 1.0
 """Speed of all members."""
 
 DRAWN: Final = 100
-"""Greatest number of redeployments that are drawn for each one that is asked for."""
+"""For each requested redeployment, at most this many are drawn."""
 
 MOST_NODES: Final = 20_000
 """Number of nodes after which the hybrid's search gives up."""
@@ -84,7 +85,7 @@ class MotionAnswer:
 
 
 class StudyMap:
-    """A map with placements on its cells, and which of all cells see each other.
+    """A map with placements on its cells, and with the visibility between all pairs of cells.
 
     Args:
         graph: placements that stand for cells.
@@ -110,7 +111,7 @@ class Journey:
 
     @classmethod
     def of(cls, graph: PlacementGraph, task: MotionTask, governed: bool) -> Journey:
-        """All nodes of the task, without an agent that is not scheduled."""
+        """Return the journey of all nodes of a task. The agent is left out if it is not scheduled."""
         rows = [row for row in range(len(task.starts)) if governed or row != AGENT]
         place = {row: number for number, row in enumerate(rows)}
         starts = task.starts[rows]
@@ -132,10 +133,12 @@ class Journey:
         return Schedule(self.members, timed, self.radii_m, SPEED_M_S)
 
     def go_by_hybrid(self, ground: StudyMap) -> Schedule:
-        """Find the thesis' schedule for the links before, or else for those afterwards.
+        """Find the thesis' schedule that keeps the old links.
+
+        If there is none, find a schedule that keeps the new links.
 
         Raises:
-            NoSchedule: neither can be kept.
+            NoSchedule: neither set of links can be kept.
         """
         for links in self.trees:
             try:
@@ -177,7 +180,10 @@ class Journey:
 
 
 def find_journeys(ground: StudyMap, question: TaskKind, number: int, seed: int) -> Iterator[Journey]:
-    """Draw random redeployments. Those in which only an agent that is not scheduled joins robots are drawn again."""
+    """Draw random redeployments.
+
+    A redeployment is drawn again if its robots are joined only through an agent that is not scheduled.
+    """
     tasks = draw_tasks(ground.graph, question, DRAWN * number, seed)
     journeys = (Journey.of(ground.graph, task, question.governed) for task in tasks)
     return islice((journey for journey in journeys if journey.is_joined), number)
@@ -186,7 +192,7 @@ def find_journeys(ground: StudyMap, question: TaskKind, number: int, seed: int) 
 def answer_all(ground: StudyMap, question: TaskKind, number: int, seed: int) -> list[MotionAnswer]:
     """Draw some redeployments, and plan the motion of each by every method."""
     journeys = list(find_journeys(ground, question, number, seed))
-    answer(ground, journeys[0])  # caches are cold
+    answer(ground, journeys[0])  # a first run fills the caches
     return [answer(ground, journey) for journey in journeys]
 
 

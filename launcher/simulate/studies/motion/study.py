@@ -1,6 +1,6 @@
 """The study of motion: how often a team keeps its network on the way to the next deployment, and at what cost.
 
-The thesis either follows geodesics as deployments come (§4.4.2), or keeps fixed links (§4.3.5).
+In the thesis, robots either drive along geodesics to each new deployment (§4.4.2), or keep fixed links (§4.3.5).
 """
 
 from __future__ import annotations
@@ -39,10 +39,10 @@ VARIATIONS = {
     "agent goes where it sees": TaskKind(VARIED, near=True),
     "independent agent": TaskKind(VARIED, governed=False),
 }
-"""Variations by name. Each differs from the main task at this k in what the name says."""
+"""Variations by name. Each name says how the variation differs from the main task with k = :data:`VARIED`."""
 
 VARIED_LESS = 3
-"""Factor by which a variation has fewer redeployments than the main task."""
+"""A variation has the main task's number of redeployments, divided by this number."""
 
 EXAMPLE = "room3"
 """Map of the motion that is drawn."""
@@ -96,7 +96,11 @@ def study_motion(
 
 
 def _draw_telling(ground: StudyMap, answers: Answers, number: int, seed: int, file: Path) -> None:
-    """Choose a motion to draw: of those that only ours keeps, the longest with the most moving members."""
+    """Choose a motion, and draw it.
+
+    Motions are preferred in which only our method keeps the network. Among these, the most moving members decide, and
+    then the greatest length.
+    """
 
     def telling(place: int) -> tuple[bool, bool, int, float]:
         one = answers[place]
@@ -170,7 +174,7 @@ WAYS = ("direct", "detour", "bridge", "stepwise", "parted")
 
 
 def _describe(answers: Answers) -> str:
-    """Say how those motions fail that do not keep the network."""
+    """Say what goes wrong in the motions that do not keep the network."""
     once, hybrid = ([one.outcomes[method] for one in answers] for method in (AT_ONCE, HYBRID))
     collided = np.mean([one.collided for one in once])
     broken = [one.broken_s / one.duration_s for one in once if one.broken_s > 0.0]

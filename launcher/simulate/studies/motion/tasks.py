@@ -1,13 +1,14 @@
 """Random successive deployments on the thesis' maps: the members' starts, their goals, and their links.
 
 The exact search deploys a base, an agent and robots on cells at the least cost. Then the agent goes to another random
-position, or to one that it sees. The team is redeployed at the least cost over all trees: metres driven plus μ times
-the links (thesis eq. 42). The next redeployment begins there. After some of them a new walk begins with a new base. All
-k members are in the tree, and those that are not needed stand where they cost least.
+position, or to a random position in its sight. The team is redeployed at the least cost over all trees: metres driven
+plus μ times the links (thesis eq. 42). The next redeployment begins there. After :data:`WALK` redeployments, a new
+series begins with a new base. All k members are in the tree, and those that are not needed stand where they cost least.
 
 Several members may share a placement. A member that stays in its placement does not move. Any other member takes the
-placement's own position, or the nearest free position beside it. In a cell that may be anywhere, because linked cells
-see each other wholly. Beside a point, linked members must still see each other.
+placement's own position, or the nearest free position beside it. If the placement is a cell, the member may stand
+anywhere in it, because linked cells see each other completely. If the placement is a point, the member must still see
+the members to which it is linked.
 """
 
 from __future__ import annotations
@@ -37,8 +38,9 @@ class TaskKind:
     nodes: int
     """k: number of base, agent and robots."""
     mu_m: float = 25.0
-    """μ: metres that a robot drives for one unit of virtual weight. With the 5 m of the study of redeployments, robots
-    would hardly move: one of those spread over the map sees the agent's new place anyway."""
+    """μ: metres that a robot drives for one unit of virtual weight. The study of redeployments uses 5 m. With that
+    value, robots would hardly move, because they are spread over the map, and one of them already sees the agent's new
+    position."""
     near: bool = False
     """Whether the agent goes only to places that it sees."""
     governed: bool = True
@@ -67,7 +69,7 @@ def draw_tasks(graph: PlacementGraph, question: TaskKind, number: int, seed: int
 
     Args:
         graph: the placements.
-        question: the number of nodes, and how they are sent.
+        question: the parameters of the tasks, such as the number of nodes.
         number: the number of redeployments.
         seed: the seed of the random positions.
 
@@ -146,7 +148,11 @@ def _settle(
         places = np.where(stay[:, None], standing.places, places)
 
     def fits(node: int, place: Floats, chosen: Floats) -> bool:
-        """Whether a member may stand at a position. Anywhere in its cell will do, but near a point sight is checked."""
+        """Whether a member may stand at a position.
+
+        If its placement is a cell, the member has to be in that cell. If it is a point, the member has to see its
+        neighbours in the tree.
+        """
         if not graph.free.contains(place[None])[0]:
             return False
         if graph.kind == "cells":

@@ -5,8 +5,8 @@ A data set is a folder of CSV files: ``path.csv`` with columns t, x, y; ``beacon
 
 The logs that ranging kits write are read as they are. They may have more columns, and other names for them
 (:mod:`launcher.describe.logs.csv_columns`). Times may be in milliseconds or nanoseconds, and ranges in millimetres.
-Instead of ``ranges.csv`` there may be a file for each beacon, which names that beacon in its own name or in a column.
-Or there is one file for the moving tag, which may have a column for each beacon.
+Instead of ``ranges.csv`` there may be a file for each beacon. The beacon's name is then in the file's name, or in a
+column. A third form is a single file for the moving tag. That file may have a column for each beacon.
 
 Antennas may be at different heights, with a column z in ``path.csv`` and ``beacons.csv``. Ranges are then projected
 into the plane.
@@ -130,7 +130,10 @@ def read_range_data(folder: Path) -> RangeData:
 
 
 def _describe_columns(table: Table, *keys: str) -> list[str]:
-    """Describe each guess at the columns: in a file without a header, or among several names for one of ``keys``."""
+    """Describe each guess about the columns.
+
+    A guess is needed if a file has no header, or if several columns match one of the ``keys``.
+    """
     if not table.has_header:
         return [f"{table.file.name}: the columns are taken as {', '.join(table.head)}"]
     choices = (table.describe_choice(key) for key in keys if table.has(key))
@@ -138,7 +141,10 @@ def _describe_columns(table: Table, *keys: str) -> list[str]:
 
 
 def _guessed_time(table: Table, times_s: Floats, of: str) -> list[str]:
-    """Name the guessed unit of a table's times; nothing if the table states it, or if the times are seconds."""
+    """Name the guessed unit of a table's times.
+
+    The list is empty if the table states the unit, or if the times are seconds.
+    """
     if not times_s.any():
         return []
     thousands = round(math.log(np.abs(table.numbers("t")).max() / np.abs(times_s).max(), 1000.0))
@@ -156,8 +162,8 @@ def _heights(table: Table) -> Floats | None:
 def _in_plane(data: RangeData, above_m: Floats) -> RangeData:
     """Return the data with the ranges that antennas at one height would measure.
 
-    The heights of path and beacons may be in different frames, or the ranges may be in the plane already. Then
-    distances in space fit much worse, and the ranges stay as they are.
+    The heights of path and beacons may be in different frames, or the ranges may be in the plane already. In both
+    cases, the ranges fit the distances in space much worse than those in the plane. The ranges are then left unchanged.
 
     Args:
         data: a data set with ranges in metres.
@@ -171,7 +177,7 @@ def _in_plane(data: RangeData, above_m: Floats) -> RangeData:
 
 
 def _in_metres(data: RangeData) -> RangeData:
-    """Convert the ranges to metres. Their unit is that of m, cm and mm which fits the true distances best."""
+    """Convert the ranges to metres. Of the units m, cm and mm, the one that fits the true distances best is assumed."""
     ratio = float(np.median(data.ranges)) / max(float(np.median(data.distances)), 1e-9)
     power = int(np.clip(round(math.log10(max(ratio, 1e-9))), 0, 3))
     if power < 2:
@@ -183,9 +189,10 @@ def _in_metres(data: RangeData) -> RangeData:
 def _read_ranges(
     folder: Path, beacons: dict[str, Floats], path_s: tuple[float, float], changes: list[str]
 ) -> tuple[Floats, NDArray[np.str_], Floats, bool, list[str]]:
-    """Times, beacons and ranges of all logs in a folder, whether they say the unit of ranges, and guessed units.
+    """Read the times, beacons and ranges of all logs in a folder.
 
-    Adds to ``changes`` what it drops.
+    Also return whether the logs state the unit of the ranges, and the units that were guessed. Whatever is dropped is
+    noted in ``changes``.
     """
     logs = _logs(folder, beacons)
     times = []
@@ -222,7 +229,10 @@ def _read_ranges(
 
 
 def _logs(folder: Path, beacons: dict[str, Floats]) -> list[tuple[Table, str]]:
-    """The tables of ranges, each with the beacon that its file is named after; empty if a column names beacons."""
+    """Return the tables of ranges, each with the beacon that its file is named after.
+
+    That name is empty if the table has a column of beacons.
+    """
     if (folder / "ranges.csv").exists():
         table = read_table(folder / "ranges.csv", unnamed=[("t", "beacon", "range")])
         return [(require(_by_beacon(table, beacons), "t", "beacon", "range"), "")]
@@ -243,10 +253,13 @@ def _logs(folder: Path, beacons: dict[str, Floats]) -> list[tuple[Table, str]]:
 
 
 def _by_beacon(table: Table, beacons: dict[str, Floats]) -> Table:
-    """The table with a line for each range, if it has a column for each beacon, such as ``d0`` or ``Anchor 3 [mm]``."""
+    """Convert a table with a column for each beacon into a table with a line for each range.
+
+    Such columns have names like ``d0`` or ``Anchor 3 [mm]``. Other tables stay as they are.
+    """
     before = "|".join([*NAMES["range"], *NAMES["beacon"]])
     columns: dict[int, str] = {}
-    for name in sorted(beacons, key=len):  # with the beacons 1 and d1, the column d1 belongs to the second
+    for name in sorted(beacons, key=len):  # with the beacons 1 and d1, the column d1 belongs to the beacon d1
         called = re.compile(rf"(({before})_?(to_|from_)?)?{re.escape(plain_name(name))}(_(mm|cm|m))?")
         columns |= {i: name for i, head in enumerate(table.head) if called.fullmatch(head) and head not in NAMES["t"]}
     is_wide = not table.has("beacon") and len(columns) > table.has("range")
@@ -254,7 +267,10 @@ def _by_beacon(table: Table, beacons: dict[str, Floats]) -> Table:
 
 
 def _named(file: Path, beacons: dict[str, Floats]) -> str:
-    """The beacon that a file is named after: its whole name, or the last part, such as 3 in ``anchor_3.csv``."""
+    """Return the beacon that a file is named after.
+
+    The beacon is the file's whole name or its last part, such as 3 in ``anchor_3.csv``.
+    """
     stem = file.stem
     ends = [name for name in beacons if re.search(rf"(^|[^0-9A-Za-z]|(?<=[A-Za-z])(?=[0-9])){re.escape(name)}$", stem)]
     if not ends:

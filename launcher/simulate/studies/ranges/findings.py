@@ -1,11 +1,12 @@
 """Localises the beacons of a data set from the path, or its moving node from the beacons.
 
-*Beacons.* Scale and offset of a beacon's ranges are calibrated on the *other* beacons, so that nothing but its ranges
-is known of it. The ellipsoid takes these five times, because the same strips can cut the set of a resting target again.
-The tight set takes them once. Least squares starts from the tight set.
+*Beacons.* Scale and offset of a beacon's ranges are calibrated on the *other* beacons, so that the method knows nothing
+about this beacon but its ranges. The ellipsoid is updated five times with all these ranges, because for a resting
+target, the same range can shrink the ellipsoid again. The tight set is updated once with each range. Least squares
+starts from the tight set.
 
-*Target.* The offset of each beacon's ranges is learned on the first fifth of them, on the known path. After that,
-only a bound on the node's speed is known.
+*Target.* The offset of each beacon's ranges is learned from the first fifth of the ranges, with the help of the known
+path. After that, only a bound on the node's speed is known.
 
 All fits leave outliers out (:mod:`estimation.measurements.calibration`), and all findings name the ranges that were
 rejected.
@@ -32,11 +33,11 @@ from planning.arrays import Floats
 
 PASSES = 5
 MARGIN = 1.15
-"""Factor on a learned bound, because the largest error seen so far understates later ones."""
+"""Safety factor on a learned bound, because later errors may exceed the largest error seen so far."""
 USUAL_SHARE = 0.99
 """Share of ranges that count as usual."""
 SPEED_MARGIN = 1.1
-"""Factor on the greatest speed of a path, as that is a mean over a second."""
+"""Safety factor on the greatest speed of a path, because that speed is only a mean over a second."""
 LEARNED_SHARE = 0.2
 """Share of the ranges on which offsets are learned."""
 USUAL_BOUND_M = 0.2
@@ -53,7 +54,8 @@ class BeaconFinding:
         beacon: its name.
         place: (2,) float, metres, its true place.
         scale, offset_m, bound_m: calibration of its ranges.
-        usual_m: the bound that 99 % of the other beacons' ranges keep. A few ranges make ε much larger.
+        usual_m: the error bound that holds for 99 % of the other beacons' ranges. The bound ε for all ranges is much
+            larger, because of a few large errors.
         ranges: the number of the beacon's ranges.
         feasible: the ellipsoid's set after all passes.
         tight: polygons of the tight set.
@@ -146,7 +148,7 @@ class TargetFinding:
 
 
 def find_beacons(data: RangeData, bound_m: float | None = None) -> list[BeaconFinding]:
-    """Localise every beacon. ε is given, or learned on the other beacons.
+    """Localise every beacon. If the error bound ε is not given, it is learned from the other beacons.
 
     Raises:
         BadData: fewer than two beacons with ranges.
@@ -212,7 +214,7 @@ def _solve(anchors: Floats, read: Floats, start: Floats, bound: float) -> Floats
 
 
 def _watch(monitor: ContainmentMonitor, tight: TightSet, anchor: Floats, z: float, bound: float) -> Verdict:
-    """Give the monitor a range, and the set before it."""
+    """Give the monitor a range, and the set as it was before that range."""
     if not tight.started:
         return monitor.verdict()
     nearest, farthest = measure_polygons(tight.polygons, anchor)
@@ -224,7 +226,10 @@ def _graver(one: Verdict, other: Verdict) -> Verdict:
 
 
 def measure_polygons(polygons: tuple[Floats, ...], point: Floats) -> tuple[float, float]:
-    """Least and greatest distance of convex polygons, counter-clockwise, from a point, metres."""
+    """Return the least and greatest distance from a point to convex polygons, in metres.
+
+    Their corners run counter-clockwise.
+    """
     nearest = math.inf
     farthest = 0.0
     for ring in polygons:
@@ -249,8 +254,9 @@ def find_fastest(path: Floats) -> float:
 def find_target(data: RangeData, speed_m_s: float | None = None, bound_m: float | None = None) -> TargetFinding:
     """Follow the moving node from the known beacons.
 
-    ε is given, or learned with the offsets. The greatest speed is given, or a tenth more than the path's. In the latter
-    case, the set that knows no path learns the speed from the ranges.
+    If the error bound ε is not given, it is learned with the offsets. If the greatest speed is not given, the path's
+    greatest speed plus a tenth is used. The :class:`LearningSet` does not know the path, so it then learns the speed
+    from the ranges.
 
     Raises:
         BadData: a beacon has fewer than three ranges in the learning time, or no ranges come after it.
@@ -271,7 +277,7 @@ def find_target(data: RangeData, speed_m_s: float | None = None, bound_m: float 
         readings[name] = calibrate(data.distances[some], data.ranges[some], scale=1.0, coverage=None)
         outliers += some[list(readings[name].rejected)].tolist()
 
-    # The fewer errors were seen, the more the largest understates later ones.
+    # The fewer errors were seen, the more a later error may exceed the largest of them.
     largest_m = max((1.0 + 2.0 / one.kept) * one.bound_m for one in readings.values())
     bound = MARGIN * largest_m if bound_m is None else bound_m
     late = np.flatnonzero(~early)
@@ -348,7 +354,7 @@ def _shape(sets: Sequence[TightSet]) -> shapely.Geometry:
 
 
 def _follow_untold(data: RangeData, speed_m_s: float | None, bound_m: float) -> tuple[float, NDArray[np.bool_], Floats]:
-    """Follow the node as a running team does: nothing is learned on the path."""
+    """Follow the node as a running team does, without using the known path to learn anything."""
     untold = LearningSet(bound_m, speed_m_s)
     inside = []
     areas = []

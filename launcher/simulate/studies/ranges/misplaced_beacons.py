@@ -1,6 +1,6 @@
-"""Finds beacons whose ranges do not fit the position that ``beacons.csv`` gives them, such as two that are swapped.
+"""Finds beacons whose ranges do not fit their positions in ``beacons.csv``, for example two swapped beacons.
 
-An offset that is learned while the node stands hides such a mistake, so all ranges along the path are looked at.
+While the node stands, a learned offset hides such a mistake. So the check uses all ranges along the path.
 """
 
 from __future__ import annotations
@@ -21,7 +21,8 @@ _SCALES: Final = (0.85, 1.15)
 """The least and the greatest scale factor of a radio's distances."""
 _WORSE: Final = 3.0
 _LEAST_M: Final = 0.15
-"""Least misfit of a position that does not fit. The misfit must also be `_WORSE` times that of the best position."""
+"""A position counts as wrong only if its misfit is at least this large. The misfit must also be `_WORSE` times that of
+the best position."""
 _APART_M: Final = 0.5
 
 
@@ -31,10 +32,10 @@ class MisplacedBeacon:
 
     Attributes:
         beacon: its name.
-        misfit_m, best_misfit_m: how far 80 % of its ranges are off at most, at its given position and at ``place``,
-            after the best scale and offset.
+        misfit_m, best_misfit_m: the error bound that holds for 80 % of its ranges, with the best scale and offset. The
+            first value is for the given position, and the second for ``place``.
         place: (2,) float, metres: the position that fits.
-        like: the other beacon whose given position that is; empty if there is none.
+        like: the other beacon that ``beacons.csv`` puts at ``place``; empty if there is none.
     """
 
     beacon: str

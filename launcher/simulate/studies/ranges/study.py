@@ -28,7 +28,7 @@ MOST_NAMED = 5
 """Greatest number of rejected ranges that the summary names; all are in ``rejected.csv``."""
 
 PAUSE = 20
-"""Gap between two ranges, in median intervals, above which it counts as a pause."""
+"""A gap between two ranges counts as a pause if it is longer than this many median intervals."""
 
 
 def study_beacons(folder: Path, data: RangeData, bound_m: float | None, tell: Callable[[str], None] = print) -> str:
@@ -249,7 +249,10 @@ def _draw_target(data: RangeData, found: TargetFinding, file: Path) -> None:
 
 
 def _with_pauses(times: Floats, columns: Floats) -> Floats:
-    """Join times (k,) and values (k, m) to (k', 1 + m), with a row of nan in each pause, so that no line crosses it."""
+    """Join times (k,) and values (k, m) to an array (k', 1 + m).
+
+    A row of nan is inserted in each pause, so that no line is drawn across the pause.
+    """
     steps = np.diff(times)
     pauses = np.flatnonzero(steps > PAUSE * np.median(steps)) + 1
     return np.insert(np.column_stack([times, columns]), pauses, np.nan, axis=0)

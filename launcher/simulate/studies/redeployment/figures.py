@@ -1,4 +1,4 @@
-"""Figures of the redeployment study: how much more other searches cost, how long they take, and one of the cases."""
+"""Figures of the redeployment study: the extra cost of the other searches, their running times, and an example."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def dearer(answers: Sequence[SearchResults], search: str) -> Floats:
 
 
 def draw_costs(found: Mapping[str, Mapping[int, Sequence[SearchResults]]], file: Path) -> None:
-    """Draw how many redeployments cost how much more than the optimum. Results are by map and k."""
+    """Draw the distribution of the extra cost over the optimum. The results are given by map and k."""
     figure, panels = drawing.new_panels(
         len(found), f"Cost of {' and '.join(SEARCHES[1::2])} search relative to the optimum"
     )
@@ -64,7 +64,7 @@ def draw_times(found: Mapping[str, Mapping[int, Sequence[SearchResults]]], file:
 
 
 def draw_example(ground: PlacementGraph, task: Task, question: RedeploymentTask, file: Path) -> None:
-    """Draw a redeployment by one-edge search beside the optimum: the deployments before and after, and the paths."""
+    """Draw the one-edge search's result beside the optimum, with the deployments before and after, and the paths."""
     figure = drawing.new_figure(12.5, 5.6)
     title = f"{ground.environment.name}: one redeployment of base B, person A and {question.nodes - 2} robots"
     figure.suptitle(f"{title}, μ = {question.mu_m:g} m", fontsize=11, x=0.01, ha="left")

@@ -1,9 +1,9 @@
 """Random redeployments on the thesis' maps, each planned by every search.
 
 Base, agents and robots begin at random positions. The exact search deploys them at the least cost, which gives the
-first deployment. Then every agent gets another random position, the base stays, and the team is redeployed. A robot's
-path costs its metres, and a link μ times its virtual weight (thesis eq. 42). Robots that are not needed stay in the
-tree. Positions that k nodes cannot join, before or after, are drawn again.
+first deployment. Then every agent gets another random position, the base stays, and the team is redeployed. The cost of
+a robot's path is its length in metres. The cost of a link is μ times its virtual weight (thesis eq. 42). Robots that
+are not needed stay in the tree. If k nodes cannot join the old or the new positions, these positions are drawn again.
 """
 
 from __future__ import annotations
@@ -168,12 +168,15 @@ def answer_all(ground: PlacementGraph, question: RedeploymentTask, number: int, 
     links = scaled_links(ground.weights, question.mu_m)
     priced = question.mu_m * ground.weights
     tasks = list(draw_tasks(ground, question, number, seed))
-    answer(tasks[0], question.ends, links, priced)  # caches are cold
+    answer(tasks[0], question.ends, links, priced)  # a first run fills the caches
     return [answer(task, question.ends, links, priced) for task in tasks]
 
 
 def _search_one_edge(task: Task, ends: list[int], links: SparseLinks, priced: Floats, repeated: bool) -> float:
-    """Return the cost by algorithm 7 from the present tree. If ``repeated``, it runs until nothing gets cheaper."""
+    """Return the cost that algorithm 7 reaches from the present tree.
+
+    If ``repeated``, the algorithm is repeated until the cost stops falling.
+    """
     cost, tree = best_modification(links, task.move, task.tree, ends)
     while repeated:
         better, tree = best_modification(links, task.move, tree, ends)

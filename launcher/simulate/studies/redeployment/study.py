@@ -1,6 +1,7 @@
-"""The study of redeployment: how much the optimum over all trees saves beside searches near the present tree.
+"""The study of redeployment: how much the optimum over all trees saves, compared with searches near the present tree.
 
-The thesis searches one edge away from the present tree (§3.6, algorithm 7), and does not say what that costs.
+The thesis searches only the trees that differ from the present tree in one edge (§3.6, algorithm 7). It does not say
+how much worse the result is than the optimum.
 """
 
 from __future__ import annotations
@@ -40,7 +41,7 @@ VARIATIONS = {
     "robots may idle": RedeploymentTask(VARIED, idle=True),
     "points instead of cells": RedeploymentTask(VARIED),
 }
-"""Variations by name. Each differs from the main task at this k in what the name says."""
+"""Variations by name. Each name says how the variation differs from the main task with k = :data:`VARIED`."""
 
 SAME = 1e-9
 """Relative difference below which two costs count as equal."""
@@ -127,9 +128,10 @@ def measure(answers: Sequence[SearchResults], search: str) -> tuple[float, float
     """Compare a search with the optimum.
 
     Returns:
-        Six numbers. The share of redeployments at the same cost. The excess of the cost, as a share, in the median,
-            the ninth decile (both inf if the search found too few) and the worst case found. The share of redeployments
-            for which it found nothing. The median ratio of its time to the exact search's.
+        Six numbers. The first is the share of redeployments in which the search has the optimal cost. The next three
+        are the relative extra cost: its median, its ninth decile, and its worst finite value. Median and decile are inf
+        if the search failed too often. The fifth is the share of redeployments for which the search found nothing. The
+        last is the median ratio of this search's time to the exact search's time.
     """
     more = dearer(answers, search)
     some = more[np.isfinite(more)]

@@ -1,6 +1,6 @@
-"""A picture of why the exact search is exact: how it takes a tree apart, and how much work that leaves.
+"""A picture that explains the exact search: how the search decomposes a tree, and how much work remains.
 
-Its letters are those of `planning.trees.subset_programme`, with F(B, v) for F[B](v).
+The picture's letters are those of `planning.trees.subset_programme`, with F(B, v) for F[B](v).
 """
 
 from __future__ import annotations
@@ -30,7 +30,10 @@ LINKS = CELLS**2 // 5
 
 
 def draw_programme(file: Path) -> Path:
-    """Draw three panels: a tree falls into branches, a branch hangs on an edge, and how the work grows."""
+    """Draw three panels.
+
+    They show how a tree splits into branches, how a branch is attached by an edge, and how the work grows.
+    """
     figure = drawing.new_figure(14.0, 5.2)
     whole, branch, work = (figure.add_subplot(1, 3, number) for number in (1, 2, 3))
     _draw_branches(whole)

@@ -1,1 +1,1 @@
-"""Plays a recorded drive through a robot's own code, to show what the guard makes of a real laser scanner."""
+"""Plays a recorded drive through a robot's own code, to show how the guard reacts to a real laser scanner."""

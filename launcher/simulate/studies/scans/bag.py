@@ -23,11 +23,10 @@ SHORTEST_S: Final = 3.0
 
 BACK_S = 1.0
 AHEAD_S = 600.0
-"""The steps back and ahead between two scans beyond which a clock counts as having been set."""
+"""If the time between two scans jumps back or ahead by more than these limits, the clock counts as having been set."""
 
 PACE_ERROR: Final = 0.1
-"""Relative difference between the pace of the stamps and the recorder's clock above which the stamps count as a
-simulator's."""
+"""The stamps count as a simulator's if their pace differs from the recorder's clock by more than this share."""
 
 FARTHER_M = 0.2
 FARTHER_SHARE = 0.08
@@ -127,7 +126,10 @@ def _read_clocks(messages: Sequence[BagMessage]) -> Floats:
 
 
 def _find_simulated_pace(messages: Sequence[BagMessage]) -> float | None:
-    """Return the stamps' seconds per second of the recorder; None unless a slow, fast or paused simulator made them."""
+    """Return how many seconds the stamps advance in one second of the recorder's clock.
+
+    The result is None unless the stamps come from a slow, fast or paused simulator.
+    """
     clocks_s = _read_clocks(messages)
     passed_s, stamped_s = np.diff(clocks_s[:, np.linspace(0, clocks_s.shape[1] - 1, 10).astype(int)])
     if min(passed_s.min(), stamped_s.min()) <= 0.0:
@@ -155,7 +157,10 @@ def _check_times(scans: Sequence[LoggedScan], topic: str) -> None:
 def _find_poses(
     messages: Sequence[BagMessage], tree: TransformTree, base: str, map_frame: str | None
 ) -> Iterator[LoggedPose]:
-    """The poses of the odometry, or those that tf gives the frame ``base``. The tree has the static transforms."""
+    """Return the poses of the odometry, or else the poses of the frame ``base`` from tf.
+
+    ``tree`` has the static transforms.
+    """
     stamp_s = None
     for kind, _, arrived_s, message in messages:
         if kind == "tf":

@@ -10,7 +10,8 @@ from agents.ros2.options import Ros2Options
 from launcher.simulate.studies.scans.mcap_kinds import name_foreign_content
 
 Kind = Literal["scan", "odometry", "other_odometry", "tf", "tf_static"]
-"""The kind of a message. ``other_odometry`` is in another namespace than the robot, so it may be a teammate's."""
+"""The kind of a message. ``other_odometry`` is odometry from outside the robot's namespace, which may belong to a
+teammate."""
 
 SUFFIXES: Final = (".bag", ".db3", ".mcap")
 
@@ -33,7 +34,8 @@ def read_messages(path: Path, topic: str | None, options: Ros2Options) -> Iterat
 
     Args:
         path: a file of ROS 1, or a folder of ROS 2, or one file of such a folder.
-        topic: the topic of the scans. With None, it is the only such topic, or else the one that the options name.
+        topic: the topic of the scans. If this is None, the bag's only topic of scans is used. If the bag has several,
+            the options decide.
         options: the options of the robot's driver.
 
     Raises:
@@ -47,7 +49,7 @@ def read_messages(path: Path, topic: str | None, options: Ros2Options) -> Iterat
 
     _check_path(path)
     try:
-        # Before Iron, a bag of ROS 2 holds no definitions of its messages.
+        # Bags from before the ROS 2 release Iron hold no definitions of their messages.
         with AnyReader([path], default_typestore=get_typestore(Stores.ROS2_HUMBLE)) as reader:
             kinds = _choose_topics(path, reader.connections, topic, options)
             chosen = [one for one in reader.connections if one.topic in kinds]
@@ -59,7 +61,7 @@ def read_messages(path: Path, topic: str | None, options: Ros2Options) -> Iterat
                 yield BagMessage(kinds[connection.topic], connection.topic, 1e-9 * (arrived_ns - began_ns), message)
     except (UnfitBag, PermissionError):
         raise
-    except Exception as problem:  # each storage and decoder raises whatever the wrong bytes lead to
+    except Exception as problem:  # damaged bytes can raise any kind of exception
         raise _unreadable(path, " ".join(str(problem).split()).rstrip(".") or type(problem).__name__) from problem
 
     if lacking > 0:
@@ -81,7 +83,10 @@ def _check_path(path: Path) -> None:
 
 
 def _unreadable(path: Path, why: str) -> UnfitBag:
-    """Return the error for a bag on which rosbags has failed. It also fails on intact files of other kinds."""
+    """Return the error for a bag on which the library rosbags has failed.
+
+    That library also fails on intact files of other kinds.
+    """
     for file in sorted(path.glob("*.mcap")) if path.is_dir() else [path]:
         if foreign := name_foreign_content(file):
             return UnfitBag(f"{file}: {foreign}")

@@ -22,8 +22,8 @@ class Slowing(msgspec.Struct, frozen=True):
     share: float | None
     """The share of that time in which the guard refused the speed; None if it was never asked."""
     causes: dict[str, float]
-    """The part of ``share`` that each cause has, the greatest first. Each period counts for the cause that slows the
-    robot most."""
+    """Each cause's part of ``share``, the greatest first. Each period is counted for the cause that slows the robot
+    most."""
 
 
 class Findings(msgspec.Struct, frozen=True, kw_only=True):
@@ -34,7 +34,8 @@ class Findings(msgspec.Struct, frozen=True, kw_only=True):
     duration_s: float
     rate_hz: float
     without_echo: dict[str, float]
-    """The share of all rays that have no echo, for each way to report that: ``inf``, ``zero`` and ``nan``."""
+    """The share of all rays that have no echo, for each value by which a scanner reports that: ``inf``, ``zero`` and
+    ``nan``."""
     age_s: float | None
     """The median age of a scan's first ray when the robot takes it; None if all scans were refused."""
     top_m_s: float
@@ -49,7 +50,11 @@ class Findings(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def find(replay: Replay, watch: Callable[[Period, Answer | None, Answer], None]) -> Findings:
-    """Play a log. ``watch`` gets each period, and the answers for the driven speed, if any, and the top speed."""
+    """Play a log.
+
+    ``watch`` gets each period, with the guard's answers for the driven speed and for the top speed. The first answer is
+    None if the robot does not drive.
+    """
     log = replay.log
     body = replay.robot.body
     rays = replay.view.rays
@@ -68,7 +73,8 @@ def find(replay: Replay, watch: Callable[[Period, Answer | None, Answer], None])
         if period.trouble:
             troubles["pose" if period.scene is None else "no_scan"][period.trouble] += 1
         if (scan := period.scan) is not None and scan.bearings_rad is not None and scan.age_s is not None:
-            # The robot learns its body only in motion. Echoes from within its radius show it in a standing one, too.
+            # The robot learns only in motion which rays hit its own body. If the robot stands, echoes from within its
+            # radius still reveal these rays.
             is_own = rays.is_own.copy()
             is_own[in_degrees(scan.bearings_rad[scan.ranges_m < body.radius_m])] = True
             own = own + is_own
@@ -115,7 +121,10 @@ def _count_spellings(log: LaserLog) -> dict[str, float]:
 
 
 def _list_sectors(degrees: Bools) -> list[list[int]]:
-    """List the sectors that are set among 360 degrees. Each is widened by 1° per side, as rays may be 2° apart."""
+    """List the sectors of the degrees that are marked in an array of 360.
+
+    Each sector is widened by 1° per side, because rays may be 2° apart.
+    """
     wider = degrees | np.roll(degrees, 1) | np.roll(degrees, -1)
     firsts = np.flatnonzero(wider & ~np.roll(wider, 1)).tolist()
     runs = ((first, first + int(np.roll(wider, -first).argmin()) - 1) for first in firsts)

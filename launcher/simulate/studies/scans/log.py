@@ -50,7 +50,7 @@ class LaserLog:
     """The scanner's pose on the robot."""
     is_upside_down: bool = False
     assumptions: Sequence[str] = ()
-    """Sentences on what the log lacks, and what stands in for it."""
+    """Sentences on what the log lacks, and on what is used instead."""
 
     @property
     def duration_s(self) -> float:

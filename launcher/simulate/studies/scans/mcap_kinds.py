@@ -1,4 +1,4 @@
-"""Tells an intact MCAP file that rosbags cannot read from a damaged one.
+"""Distinguishes a damaged MCAP file from an intact file that the library rosbags cannot read.
 
 A file is a sequence of records between two magic numbers. Each record has an opcode, and the length of its content.
 """
@@ -17,7 +17,10 @@ _CHANNEL = 4
 
 
 def name_foreign_content(file: Path) -> str:
-    """Name what an intact file holds that is not of ROS 2, with a remedy; empty for any other file."""
+    """Name the content of an intact file that is not from ROS 2, with a remedy.
+
+    Return an empty text for any other file.
+    """
     try:
         profile, foreign = _list_contents(file)
     except (struct.error, ValueError, OSError, OverflowError):
@@ -30,7 +33,11 @@ def name_foreign_content(file: Path) -> str:
 
 
 def _list_contents(file: Path) -> tuple[str, list[str]]:
-    """Return the profile, and the foreign topics or else types. Chunks are skipped, as the summary repeats both."""
+    """Return the file's profile, and its topics that are not encoded for ROS 2.
+
+    If there is no such topic, the types that are not for ROS 2 are listed. Chunks are skipped, because the file's
+    summary repeats their topics and types.
+    """
     profile = ""
     topics = set[str]()
     types = set[str]()

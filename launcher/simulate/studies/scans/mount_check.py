@@ -1,4 +1,4 @@
-"""Finds a scanner that is mounted otherwise than the log says, by comparing its scans with the odometry.
+"""Detects that a scanner's mount differs from what the log says, by comparing the scans with the odometry.
 
 With the right mount, the odometry aligns each scan with an earlier one. Positions are complex numbers, in metres.
 """
@@ -29,11 +29,11 @@ HITS = 60
 """Least number of hits that a scan needs to be compared."""
 
 MISSES_M: Final = 0.25
-"""Distance from all hits of the other scan at which a hit counts as a whole miss. A nearer hit counts as part of
-one."""
+"""A hit counts as a whole miss if it is at least this far from all hits of the other scan. A nearer hit counts as a
+fraction of a miss."""
 
 CLEARLY: Final = 0.15
-"""Reduction of the share of misses by which a pair of scans speaks for a mount."""
+"""A pair of scans supports another mount if that mount reduces the share of misses by this much."""
 
 TURNS_DEG: Final = np.arange(0, 360, 15)
 
@@ -47,7 +47,10 @@ class MountError(NamedTuple):
 
 
 def find_mount_error(log: LaserLog) -> MountError | None:
-    """Return the mount's error; None if no other mount is clearly better. Mirrored scans show only in turns."""
+    """Return the mount's error; None if no other mount is clearly better.
+
+    Mirrored scans can be detected only when the robot turns.
+    """
     chosen: list[tuple[Place, NDArray[np.complex128]]] = []
     for _, message in log.scans:
         if not log.poses[0].stamp_s <= (stamp_s := stamp_of(message)) <= log.poses[-1].stamp_s:
@@ -83,7 +86,10 @@ def _find_hits(message: Any) -> NDArray[np.complex128]:
 
 
 def _count_misses(old: NDArray[np.complex128], new: NDArray[np.complex128], step: Place) -> Floats:
-    """The share (2, turns) of the new hits that miss the old ones after a step: as they are, and mirrored."""
+    """Return the share of the new hits that miss the old hits after a step, (2, turns).
+
+    The first row is for the scans as they are, and the second for mirrored scans.
+    """
     some = new[:: len(new) // HITS]
     turn = cmath.exp(1j * step[2])
     shifts = complex(*step[:2]) * np.exp(-1j * np.radians(TURNS_DEG))[:, None]

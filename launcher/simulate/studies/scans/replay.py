@@ -38,18 +38,19 @@ from planning.world.world import World
 from protocol.messages import Point, State
 
 SETTLES_S: Final = 2.0
-"""Time at the start that fills the grid, and is not judged. In a mission, the robot stands for longer before it sets
-off."""
+"""Time at the start that fills the grid, and is not judged. In a mission, the robot stands for longer than this before
+it sets off."""
 
 DRIVES_M_S: Final = 0.08
 """Forward speed above which a robot counts as driving."""
 
 HALL_M: Final = 50.0
-"""Distance from the drive to the walls of the empty hall that serves as the plan if there is no map."""
+"""If there is no map, an empty hall serves as the floor plan. This is the distance from the drive to that hall's
+walls."""
 
 
 class Answer(NamedTuple):
-    """The guard's answer to a robot that would keep its velocity."""
+    """The guard's answer to a robot that asks to keep its velocity."""
 
     cause: str
     """The reason for a refusal: the name of a limit, or ``pose``, ``no_scan`` or ``passer_by``. Empty if the robot may
@@ -95,7 +96,10 @@ class Period(NamedTuple):
 
 
 class Replay:
-    """One pass through a log. ``plan`` is the map of the poses, and has to contain some of them. It may be None."""
+    """One pass through a log.
+
+    ``plan`` is the map to which the poses refer, or None. A map has to contain some of the poses.
+    """
 
     def __init__(self, log: LaserLog, robot: StudiedRobot, plan: Environment | None) -> None:
         track = np.array([one.place[:2] for one in log.poses])
@@ -183,7 +187,7 @@ class Replay:
 
 
 class _Nobody(KnownBodies):
-    """The known bodies of a log, which has no teammates, no base station and no ranged person."""
+    """The empty set of known bodies. A log has no teammates, no base station and no ranged person."""
 
     def __init__(self) -> None:
         self.names = []

@@ -33,7 +33,7 @@ SMALL_AND_FAST: Final = {
 }
 """The keys of the robot that is studied if no profile is given. It brakes and turns like a Jackal."""
 
-# No driver is started. With a zenoh router in its options, the driver does not need cyclonedds.
+# No driver is started. The options name a zenoh router only so that cyclonedds need not be installed.
 _FIXED: Final = {"count": 1, "scanner": True, "driver": "ros2", "options.zenoh_router": "tcp/127.0.0.1:7447"}
 _OTHERS: Final = 'map = "office"\nbase.position = [0, 0]\nagent = { start = [0, 0], speed_m_s = 1.5, radius_m = 0.2 }'
 
@@ -80,4 +80,4 @@ def _read_setting(setting: str) -> tuple[str, str]:
         tomllib.loads(f"value = {value}")
     except tomllib.TOMLDecodeError:
         return key, json.dumps(value)
-    return key, '"inf"' if (key, value) == ("options.no_echo", "inf") else value  # TOML has a number of that name
+    return key, '"inf"' if (key, value) == ("options.no_echo", "inf") else value  # TOML would read inf as a number

@@ -11,7 +11,7 @@ from launcher.simulate.studies.scans.replay import Replay
 from planning.guard.limits import SILENT_S
 
 NOTABLE: Final = 0.05
-"""Least share of the time, or of the rays, that needs a remedy."""
+"""A remedy is named only for a problem that affects at least this share of the time, or of the rays."""
 
 CAUSES: Final = {
     "pose": "no trusted pose",
@@ -117,7 +117,7 @@ def _fit_scanner(found: Findings, replay: Replay) -> Iterator[str]:
 
 
 def name_cause(cause: str) -> str:
-    """The words for a cause. A limit that has none goes by its name."""
+    """Return the words for a cause. If there are no words for a limit, its name is used."""
     return CAUSES.get(cause, cause)
 
 

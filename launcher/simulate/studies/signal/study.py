@@ -1,8 +1,8 @@
 """The study of thesis §4.4.1: signal strength with and without a line of sight, figures 70 and 71.
 
-The thesis measured it once, in a building whose plan it shows. Here the radio model takes the place of the building, on
-the map of the thesis that is most like that plan: a receiver moves away from the base station along a corridor, then
-turns into the hallway.
+The thesis measured it once, in a building whose plan it shows. Here the radio model replaces the measurement. It runs
+on the thesis' map that is most like that plan. A receiver moves away from the base station along a corridor, then turns
+into the hallway.
 """
 
 from __future__ import annotations
@@ -31,8 +31,8 @@ HALLWAY: Final = [(14.4, y + 0.2) for y in range(2, 12)]
 """The receiver's positions in the corridor and the hallway, in metres, in steps of 1 m."""
 
 MEASURED: Final = 8
-"""Number of measurements at each position. The receiver moves by some centimetres between them, so each has its own
-fading."""
+"""Number of measurements at each position. The receiver moves by some centimetres between measurements, so each
+measurement has its own fading."""
 
 IN_SIGHT = "#0b6b74"
 HIDDEN = "#c227b9"

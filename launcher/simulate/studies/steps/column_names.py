@@ -1,6 +1,6 @@
 """Finds the columns of a log that may hold each motion sensor, by their names alone.
 
-All names are plain ones (:func:`launcher.describe.logs.csv_columns.plain_name`): ``gFx`` is ``g_fx``.
+All names are normalised by :func:`launcher.describe.logs.csv_columns.plain_name`, so ``gFx`` becomes ``g_fx``.
 """
 
 from __future__ import annotations
@@ -30,7 +30,8 @@ class Candidate(NamedTuple):
     """The columns that may hold one sensor."""
 
     rank: int
-    """The rank of the name, which is lower for a more certain one. A known app's name has 0."""
+    """The rank of the columns' name. A lower rank means a more certain name, and the names of a known app have the rank
+    0."""
     columns: tuple[int, ...]
     """The indices of x, y and z, or of the bearing."""
     angle_unit: AngleUnit
@@ -38,7 +39,10 @@ class Candidate(NamedTuple):
 
 
 class App(NamedTuple):
-    """The exact names that an app gives its columns. Its accelerometer's names identify it."""
+    """The exact names that an app gives its columns.
+
+    The app is recognised by the names of its accelerometer's columns.
+    """
 
     columns: Mapping[Sensor, tuple[str, ...]]
     gyroscope_unit: Literal["degrees", "radians"] = "radians"
@@ -76,8 +80,9 @@ GUESSES: Final[Mapping[Sensor, tuple[str, ...]]] = {
     "gyroscope": (r"gyr(o(scope)?)?|omega|angular_(velocity|rate)|rotation_rate", r"[gw]|rotation"),
     "compass": (r"compass|azimuth|(magnetic|compass)_(heading|bearing)", r"heading|bearing"),
 }
-"""Patterns for each sensor's name in other logs, without axis and unit. The more certain names come first: ``g`` may be
-gravity, ``rotation`` an orientation, and ``bearing`` the course by satellites."""
+"""Patterns for each sensor's name in other logs, without axis and unit. The more certain names come first. The later
+names are ambiguous: ``g`` may mean gravity, ``rotation`` an orientation, and ``bearing`` the course from satellite
+navigation."""
 
 _UNIT: Final = re.compile(f"(_(in|per|g|2|m|s|s2|sec|ms|ms2|mps2|{'|'.join(chain(*_ANGLE_WORDS.values()))}))*$")
 
@@ -90,7 +95,7 @@ def find_app(head: Sequence[str]) -> str:
 def _find_exactly(head: Sequence[str], names: Sequence[str]) -> tuple[int, ...]:
     """Return the indices of some columns; empty if one is missing.
 
-    Underscores are ignored, because ``GFX`` lacks the change of case that gives ``gFx`` its underscore.
+    Underscores are ignored, because ``gFx`` is normalised to ``g_fx``, but ``GFX`` to ``gfx``.
     """
     indices = {name.replace("_", ""): index for index, name in enumerate(head)}
     wanted = [name.replace("_", "") for name in names]
@@ -117,7 +122,7 @@ def list_candidates(
     guesses = GUESSES[sensor] + bare_axes
     for row, guess in enumerate(guesses):
         groups = _group_bearings(head, guess) if sensor == "compass" else _group_axes(head, guess, "xyz")
-        if sensor == "gyroscope" and row == 0:  # under a less sure name, these are the angles of an orientation
+        if sensor == "gyroscope" and row == 0:  # under a less certain name, these axes hold an orientation
             groups += _group_axes(head, guess, GREEK_AXES)
         for columns, has_suffix in groups:
             unit = _read_angle_unit(head[columns[0]], titles[columns[0]])
@@ -130,7 +135,10 @@ def _group_bearings(head: Sequence[str], guess: str) -> list[tuple[tuple[int, ..
 
 
 def _group_axes(head: Sequence[str], guess: str, axes: Sequence[str]) -> list[tuple[tuple[int, ...], bool]]:
-    """Each three columns that differ only in their axis, and whether they end in more than a unit, as ``_bias``."""
+    """Find the groups of three columns whose names differ only in the axis.
+
+    Each group comes with a flag that says whether its names have a suffix other than a unit, such as ``_bias``.
+    """
     stems: dict[tuple[str, str], dict[str, list[int]]] = defaultdict(lambda: {axis: [] for axis in axes})
     for axis in axes:
         for index, stem, suffix in _match_axis(head, guess, axis):

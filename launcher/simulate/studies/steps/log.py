@@ -72,8 +72,8 @@ class _Sensors:
 def read_motion_log(named: Path, *, inverts: bool = False) -> MotionLog:
     """Read a CSV file with all sensors, or a folder with one file for each.
 
-    ``inverts`` says that the force has an iPhone's sign. A folder from Sensor Logger says that itself, and phyphox
-    writes Android's sign on every phone.
+    ``inverts`` says that the accelerometer uses an iPhone's sign, which is the opposite of Android's. Two apps do not
+    need it. Sensor Logger states the sign in its folder, and phyphox writes Android's sign on every phone.
 
     Raises:
         BadData: the log cannot be read, lacks gravity, has two candidates for a sensor that disagree, or is beyond the
@@ -117,7 +117,7 @@ def read_motion_log(named: Path, *, inverts: bool = False) -> MotionLog:
 
 
 def read_marks(file: Path, log: MotionLog) -> Floats:
-    """(n, 3): t, x, y of the marks within a log, in seconds since its first reading and in metres.
+    """Read the marks that lie within a log, as (n, 3): t in seconds since the first reading, and x, y in metres.
 
     The file's times are those of the log's clock, or else seconds since the first reading.
 
@@ -150,9 +150,10 @@ def _read_file(file: Path) -> _Sensors:
 
 
 def _read_folder(folder: Path) -> _Sensors:
-    """Read a folder of sensors. Sensor Logger writes the force without gravity, and on some phones also the sum.
+    """Read a folder with a file for each sensor.
 
-    An experiment of phyphox with one sensor writes only ``Raw Data.csv``.
+    The app Sensor Logger writes the force without gravity. On some phones, it also writes the force with gravity. An
+    experiment of phyphox with one sensor writes only ``Raw Data.csv``.
     """
     files = {file.stem.lower(): file for file in sorted(folder.iterdir()) if file.suffix.lower() == ".csv"}
     if "raw data" in files and not files.keys() & {"totalacceleration", "accelerometer"}:

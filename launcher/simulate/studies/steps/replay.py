@@ -65,7 +65,10 @@ class WalkReplay:
         begun_s: float = 0.0,
         measure: Callable[[float], Moment] = Moment,
     ) -> Iterator[Tracked]:
-        """The track of a person who is at ``start`` at ``begun_s``. ``measure`` gives the other evidence of a time."""
+        """Track a person who is at ``start`` at the time ``begun_s``.
+
+        ``measure`` returns the other evidence for a given time.
+        """
         person = Person(
             name=_PERSON,
             is_named=False,
@@ -98,7 +101,7 @@ class WalkReplay:
 
 
 class _Sensor:
-    """Gives the detector the readings of a log as their time comes."""
+    """Gives the detector each reading of a log when that reading's time has come."""
 
     def __init__(self, readings: Sequence[MotionReading], begun_s: float) -> None:
         self._readings = readings

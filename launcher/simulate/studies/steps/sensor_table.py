@@ -1,4 +1,4 @@
-"""Reads the motion sensors of one CSV file: chooses their columns, finds their units, and says what it has taken."""
+"""Reads the motion sensors of one CSV file. Chooses their columns, finds their units, and reports these choices."""
 
 from __future__ import annotations
 
@@ -26,13 +26,13 @@ LEAST_HZ: Final = 10.0
 """The lowest rate of a log."""
 
 LATE_READINGS: Final = 100
-"""Greatest number of later readings after which a logger may still write a reading."""
+"""A logger may write a reading late, but by at most this many readings."""
 
 GRAVITY_M_S2: Final = 9.81
 
 FASTEST_RAD_S: Final = 12.0
-"""Greatest plausible turn rate. A gyroscope that exceeds it in one reading of a hundred writes degrees. If it exceeds
-it even in degrees, its unit is unknown."""
+"""Greatest plausible turn rate. If one in a hundred readings exceeds this rate, the readings are taken as degrees. If
+they exceed the rate even as degrees, their unit is unknown."""
 
 _RADIANS: Final = {
     "radians": 1.0,
@@ -43,7 +43,8 @@ _RADIANS: Final = {
 """The size of each unit of an angle, in radians."""
 
 AGREES: Final[dict[Sensor, float]] = {"accelerometer": 0.5, "gravity": 0.5, "gyroscope": 0.1, "compass": 15.0}
-"""Greatest root mean square of the difference at which two candidates agree, in m/s², rad/s and degrees."""
+"""Two candidates agree if the root mean square of their difference is at most this value, in m/s², rad/s and
+degrees."""
 
 _TIME_UNITS: Final = ("s", "ms", "µs", "ns")
 
@@ -109,7 +110,7 @@ class SensorTable:
         """Sentences on columns that were passed over."""
 
     def read(self, sensor: Sensor) -> Series | None:
-        """The readings under the surest name whose values can be that sensor's; None if there are none.
+        """Read a sensor from the most certain candidate whose values are plausible; None if there is no such candidate.
 
         An accelerometer without gravity counts only if the file has none with gravity.
 
@@ -136,7 +137,7 @@ class SensorTable:
         return weightless[0] if weightless else None
 
     def _read_plausible(self, sensor: Sensor, candidate: Candidate) -> Iterator[Series]:
-        """A candidate's readings in the sensor's unit, unless their values cannot be that sensor's."""
+        """Return a candidate's readings in the sensor's unit; None if their values are implausible for that sensor."""
         columns = ", ".join(self._name(index) for index in candidate.columns)
         values = self._read_numbers(candidate.columns)
         filled = np.flatnonzero(np.isfinite(values).all(axis=1))
@@ -183,7 +184,10 @@ class SensorTable:
         return values
 
     def _read_times(self, rows: Ints) -> tuple[Floats, Ints, str]:
-        """The different times of some rows in rising seconds, the first of those rows at each, and the file's unit."""
+        """Return the distinct times of some rows, the first row at each time, and words for the file's unit.
+
+        The times are sorted, and in seconds.
+        """
         table = self.table
         written = table.numbers("t")[rows]
         times_s, firsts = np.unique(written, return_index=True)
@@ -191,7 +195,7 @@ class SensorTable:
             raise BadData(f"{table.file}: all its readings have the same time; save the times with more digits")
 
         interval = np.median(np.diff(times_s))
-        if len(written) >= LEAST_HZ * len(times_s) and interval == 1.0:  # these would pass for ms
+        if len(written) >= LEAST_HZ * len(times_s) and interval == 1.0:  # these times would be mistaken for ms
             raise BadData(f"{table.file}: its times are whole seconds; save them with at least two decimals")
         if (back := np.flatnonzero(np.diff(written) < -LATE_READINGS * interval)).size:
             place = table.place(rows[back[0] + 1])
@@ -199,7 +203,7 @@ class SensorTable:
         if table.has_unit("t"):
             return times_s, firsts, f"in {unit}" if (unit := table.unit("t")) else "as times of day"
 
-        # A sensor is read more often than once in GAP_S, and less than 1000 times as often.
+        # The interval between two readings lies between GAP_S / 1000 and GAP_S. That determines the unit.
         thousands = min(max(math.ceil(math.log(interval / GAP_S, 1000.0)), 0), len(_TIME_UNITS) - 1)
         return times_s / 1000.0**thousands, firsts, f"taken as {_TIME_UNITS[thousands]}"
 
@@ -210,7 +214,7 @@ def _object_to(sensor: Sensor, values: Floats) -> str:
         return "there are no readings"
     if sensor == "accelerometer":
         return ""
-    if not values.any() or (values == -1.0).all():  # a logger's filling for a sensor that the phone lacks
+    if not values.any() or (values == -1.0).all():  # loggers write this if the phone lacks the sensor
         return f"all readings are {values[0, 0]:z.0f}"
     if sensor != "gyroscope":
         return ""
@@ -224,7 +228,10 @@ def _object_to(sensor: Sensor, values: Floats) -> str:
 
 
 def _has_unknown_unit(sensor: Sensor, candidate: Candidate, values: Floats) -> bool:
-    """Whether angles (n, k) are a chip's counts, or rates of turn without a unit that are too fast for degrees."""
+    """Whether the unit of some angles (n, k) is unknown.
+
+    It is unknown for a chip's counts, and for turn rates without a unit that are too high even for degrees.
+    """
     if sensor in ("gyroscope", "compass") and candidate.angle_unit:
         return candidate.angle_unit == "counts"
     return sensor == "gyroscope" and np.quantile(np.linalg.norm(values, axis=1), 0.99) > math.degrees(FASTEST_RAD_S)
@@ -240,7 +247,7 @@ def _find_unit(sensor: Sensor, candidate: Candidate, times_s: Floats, values: Fl
 
     if sensor == "gyroscope":
         guessed = "degrees" if np.quantile(sizes, 0.99) > FASTEST_RAD_S else "radians"
-    else:  # no hand holds a course within six degrees of north for a whole walk
+    else:  # as degrees, these values would mean a whole walk within six degrees of north
         guessed = "radians" if sizes.max() <= round(math.tau, 1) else "degrees"
     unit = candidate.angle_unit or guessed
     words = f"{'in' if candidate.angle_unit else 'taken as'} {unit}"

@@ -83,7 +83,7 @@ def study_steps(folder: Path, log: MotionLog, mapped: MappedWalk | None) -> str:
     drawing.write_table(folder / "steps.csv", ("t_s", "length_m", "turned_deg", "is_regripped"), rows)
 
     lines = [*_describe_steps(log, spans)]
-    for name in ("track.csv", "errors.csv"):  # the files of another run would be taken for this one's
+    for name in ("track.csv", "errors.csv"):  # old files would be mistaken for results of this run
         (folder / name).unlink(missing_ok=True)
     if mapped is not None:
         drawing.write_table(folder / "track.csv", ("t_s", "x_m", "y_m", "radius_m"), tabulate_track(mapped.track))

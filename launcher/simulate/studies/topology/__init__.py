@@ -1,1 +1,1 @@
-"""Compares an auction of the next tree with the leader's optimum."""
+"""Compares two ways to choose the next tree: an auction, and the leader's optimum."""

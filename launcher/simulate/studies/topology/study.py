@@ -1,4 +1,4 @@
-"""The study of topology: trees by the leader's optimum and by auction, over the same simulated missions."""
+"""The study of topology. It runs the same simulated missions with trees from the leader's optimum and from auctions."""
 
 from __future__ import annotations
 
@@ -97,7 +97,7 @@ def study_topology(
             casting = Casting(
                 mission, ready.environment, true_floor=ready.casting.true_floor, scenery=ready.casting.scenery
             )
-            casting.team_planner()  # built here, to be shared
+            casting.team_planner()  # built here, so that the missions share it
             outcomes += [
                 live_through(scenario, structs.replace(mission, seed=seed), casting, loss, duration_s)
                 for loss, seed in product(losses, range(seeds))

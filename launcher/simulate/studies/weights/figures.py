@@ -129,7 +129,7 @@ def draw_mixtures(one: Weighed, folder: Path, bars: Bars) -> None:
 
 
 def draw_maps(weighed: Sequence[Weighed], folder: Path, bars: Bars) -> None:
-    """Draw the normalised costs of all maps in metres, which are the ones in use."""
+    """Draw the normalised costs of all maps, with lengths in metres. These are the costs that Sightline uses."""
     figure = drawing.new_figure(14.5, 5.8)
     title = "The normalised costs of all maps, in metres as packaged: the planner's weights minus 1.01"
     figure.suptitle(title, fontsize=11, x=0.01, ha="left")
@@ -144,7 +144,7 @@ def draw_maps(weighed: Sequence[Weighed], folder: Path, bars: Bars) -> None:
 
 
 def _draw_bars(axes: Axes, costs: Floats, bars: Bars, figure: str, panel: str) -> tuple[float, float]:
-    """Draw a histogram and add it to the table. Return where it begins and the width of a bar."""
+    """Draw a histogram, and add it to the table. Return the histogram's left edge, and the width of a bar."""
     counts, edges = np.histogram(costs, BARS)
     axes.stairs(counts, edges, fill=True, color=OURS, alpha=0.75)
     bars += [

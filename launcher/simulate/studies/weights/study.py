@@ -1,6 +1,6 @@
 """The study of thesis §3.3.1: histograms of virtual edge weights, figures 25 to 30.
 
-exp(−area) depends on the unit of length, and the thesis does not name the one of its maps. So each map is measured
+exp(−area) depends on the unit of length, and the thesis does not say which unit its maps have. So each map is measured
 twice: in metres as packaged, and at the scale at which exp(−area) + exp(−area) has the mean of fig. 26. The other
 statements of figures 25 and 26 can then be compared.
 """

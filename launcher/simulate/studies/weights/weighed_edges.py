@@ -32,7 +32,7 @@ class Weighed:
     unit: str
     """The unit of length: ``metres``, or ``thesis`` for the scale of fig. 26."""
     scale: float
-    """Length on this map per length as packaged."""
+    """The factor by which the lengths of the packaged map were multiplied."""
     cells: Cells
     pairs: tuple[Ints, Ints]
     """Different cells that see each other, each pair once."""
@@ -81,7 +81,7 @@ def _weigh_cells(name: str, kind: CellKind, unit: str, scale: float, cells: Cell
     distance = virtual_weights(cells, seen, form="combined", area_weight=0.0)
     costs = {
         "distance": distance[pairs],
-        # As printed. `virtual_weights` would treat the smallest slivers as larger than they are.
+        # This is the formula as printed. `virtual_weights` would treat the smallest cells as larger than they are.
         "inverse area": 1.0 / cells.areas[pairs[0]] + 1.0 / cells.areas[pairs[1]],
         "exponential area": virtual_weights(cells, seen, form="combined", distance_weight=0.0)[pairs],
         "normalised": virtual_weights(cells, seen, robot_penalty=0.0)[pairs],

@@ -1,4 +1,4 @@
-"""Runs jobs on the workers of a Dask scheduler. Dask gives the job of a worker that dies to another one.
+"""Runs jobs on the workers of a Dask scheduler. If a worker dies, Dask gives its job to another worker.
 
 A seed gives the same figures on a worker as on the user's machine, provided that processors and libraries are alike.
 """
@@ -40,7 +40,7 @@ _INSTALL: Final = "install this version of Sightline there, and start it again"
 
 
 class _Killed(ChildProcessError):
-    """The process of a mission has died, and its worker has not."""
+    """The process of a mission has died, but its worker is still alive."""
 
 
 @contextmanager
@@ -88,7 +88,8 @@ class Cluster:
         self._threads: dict[str, int] = {}
         self._counted_s = -COUNTED_S
         self.shares: dict[str, tuple[float, float]] = {}
-        """The key of each running task → the share of it that is done, and the time at which it got under way."""
+        """The key of each running task → the finished share of that task, and the time at which the task got under
+        way."""
         versions = client.run(digest_source, on_error="return")
         if not versions:
             raise ScenarioFault(f"--cluster {address} has no worker; start one with `dask worker {address}`")
@@ -99,7 +100,7 @@ class Cluster:
 
     @property
     def cores(self) -> int:
-        """The number of threads of all workers. It is 1 without any worker, so that one job waits for a new one."""
+        """The number of threads of all workers. Without any worker it is 1, so that one job waits for a new worker."""
         if time.monotonic() > self._counted_s + COUNTED_S:
             before = self._threads
             self._counted_s = time.monotonic()
@@ -196,7 +197,7 @@ class ClusterMissions(Generic[KeyT, ResultT]):
 
     @property
     def progress(self) -> list[tuple[float, float]]:
-        """For each running mission: the share of it that is done, and the seconds since its first report."""
+        """For each running mission: its finished share, and the seconds since its first report."""
         told = map(self._cluster.shares.__getitem__, self._running)
         return [(share, time.monotonic() - begun_s) for share, begun_s in told]
 

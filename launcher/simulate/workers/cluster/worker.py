@@ -12,7 +12,7 @@ from launcher.simulate.workers.runner import Runner
 from launcher.simulate.workers.source_digest import digest_source
 
 LOOK_S: Final = 0.25
-"""Time between two checks of whether the task is still wanted, and between two reports of its progress."""
+"""Time between two checks of whether the task is still wanted. The task's progress is reported at the same interval."""
 
 IDLE_S: Final = 30.0
 """A process that gets no job for this long is ended, to free its memory."""
@@ -35,8 +35,8 @@ class Ending(NamedTuple):
     pickled: bytes
     worker: str
     took_s: float
-    """Time since the task's first report of progress, if it made any. Before that, a fresh process loads or compiles
-    kernels."""
+    """Time since the task's first report of progress, if it made any. The time before that report is left out, because
+    a fresh process spends it on loading or compiling kernels."""
 
 
 class _Runner(Runner):
@@ -55,7 +55,7 @@ class _Runner(Runner):
     def wake(self, command: str) -> bool:
         """Return whether the process can take a job of this command.
 
-        Otherwise the process is ended, because it has imported the modules of another command.
+        A process that has served another command is ended, because it has imported that command's modules.
         """
         self._timer.cancel()
         self._timer.join()
