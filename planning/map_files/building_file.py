@@ -1,9 +1,10 @@
 """Reads buildings of Open-RMF: files of its traffic editor, ``NAME.building.yaml``.
 
-A building has levels. Each level has vertices, and walls and doors between them, in pixels of a drawing whose y runs
-down. A measurement gives the length of a pixel. The map has the frame that Open-RMF gives to robots: metres, x to the
-right and y up from the drawing's upper left corner. Shared fiducials place the other levels in the frame of the first.
-Holes in the floor and lift shafts are not floor. In a building of several levels, persons can enter the lifts.
+A building has levels. Each level has vertices, with walls and doors between the vertices. Coordinates are pixels of a
+drawing whose y axis points down. A measurement in the file gives the length of a pixel. The map has the frame that
+Open-RMF gives to robots: metres, x to the right and y up from the drawing's upper left corner. Fiducials (marks that
+several levels share) place the other levels in the frame of the first level. Holes in the floor and lift shafts are not
+floor. In a building of several levels, persons can enter the lifts.
 """
 
 from __future__ import annotations
@@ -75,11 +76,13 @@ def read_building(path: Path, keys: dict[Any, Any], level: str | None, containin
     Args:
         path: the file, for error messages and the map's name.
         keys: the file's parsed content.
-        level: the name of a level, several names, or ``all``; and ``part=largest``. None: the only level.
+        level: the name of a level, several names, or ``all``. ``part=largest`` may be added. None selects the only
+            level.
         containing: (2,) metres: take the part of the floor that holds this point, else the largest.
 
     Raises:
-        UnreadableMap: a level is missing or incomplete, or it has to be named, or little of its floor is connected.
+        UnreadableMap: a level is missing or incomplete, little of its floor is connected, or the file has several
+            levels and none is named.
     """
     choices = Choices(path, level)
     with _refusing_incomplete(path):
@@ -136,7 +139,10 @@ def _refusing_incomplete(path: Path) -> Iterator[None]:
 def _read_level(
     path: Path, keys: dict[Any, Any], name: str, choices: Choices | None, containing: Floats | None
 ) -> Environment:
-    """Read the floor of a level. Without ``choices`` it is a storey of a building, which reports the lifts itself."""
+    """Read the floor of a level.
+
+    If ``choices`` is None, the level becomes a storey of a building. The building then reports the lifts.
+    """
     with _refusing_incomplete(path):
         levels = {str(called): content for called, content in keys["levels"].items()}
         reference = levels[str(keys.get("reference_level_name", next(iter(levels))))]
@@ -204,7 +210,7 @@ def _read_level(
 
 
 def _passes(lift: dict[str, Any], levels: dict[str, Any], name: str) -> bool:
-    """Whether the shaft of a lift reaches a level. Without a lowest or a highest floor it goes on in that direction."""
+    """Whether a lift's shaft reaches a level. If no lowest or highest floor is stated, the shaft has no end there."""
     heights = {called: float(level.get("elevation", 0.0)) for called, level in levels.items()}
     lowest = heights.get(str(lift.get("lowest_floor")), -np.inf)
     return lowest <= heights[name] <= heights.get(str(lift.get("highest_floor")), np.inf)
@@ -213,7 +219,7 @@ def _passes(lift: dict[str, Any], levels: dict[str, Any], name: str) -> bool:
 def _place_lift(
     path: Path, lift: dict[str, Any], levels: dict[str, Any], reference: dict[str, Any], system: str
 ) -> _Frame:
-    """The frame of a lift's cabin. Its centre is a point of the drawing of its own reference floor."""
+    """The frame of a lift's cabin. The file gives the centre in the drawing of the lift's reference floor."""
     centre = complex(float(lift["x"]), float(lift["y"]))
     turn = complex(np.exp(1j * float(lift.get("yaw", 0.0))))
     if system == _PIXELS:

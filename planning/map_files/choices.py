@@ -1,6 +1,6 @@
 """Reads the choices that a user writes after the name of a map file, as in ``mall.geojson#F1,part=largest``.
 
-A reader that doubts its result raises an error that names such a choice.
+If a reader doubts its result, it raises an error that tells the user which choice to write.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from planning.arrays import Floats
 from planning.map_files.text_file import UnreadableMap
 
 LEAST_SHARE: Final = 1 / 3
-"""Least share of the drawn floor that is accepted without a question."""
+"""Least share of the drawn floor that is accepted. For a smaller part, the user must write ``part=largest``."""
 
 
 class Choices:
@@ -23,11 +23,11 @@ class Choices:
     Args:
         path: the map file.
         text: the text after ``#``, or None.
-        keys: the keys of this kind of file. Every kind has ``part``.
+        keys: the keys that this kind of file accepts. The key ``part`` is always accepted.
 
     Attributes:
         path: the map file.
-        name: the entries that have none of the keys; None if there are none.
+        name: the entries that are not of the form ``key=value`` with a known key; None if there are no such entries.
         accepts_part: whether the user takes the largest part of the floor, however small it is.
 
     Raises:

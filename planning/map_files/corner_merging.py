@@ -1,6 +1,7 @@
-"""Merges two corners of an obstacle where the walls beside them meet, so that boxes have four corners, not eight.
+"""Merges two corners of an obstacle into one, so that a box has four corners and not eight.
 
-Coordinates are integers, as in :mod:`planning.map_files.grid_outline`, so all decisions on corners and walls are exact.
+The new corner lies where the two neighbouring walls meet. Coordinates are integers, as in
+:mod:`planning.map_files.grid_outline`, so all decisions on corners and walls are exact.
 """
 
 from __future__ import annotations
@@ -15,11 +16,11 @@ from planning.arrays import Bools, Ints
 from planning.kernel import borrowing, callee, kernel
 
 _Counts: TypeAlias = NDArray[np.int32]
-"""Counts of cells in a row. They are half as large as the other integers here, because there is one per cell."""
+"""Counts of cells in a row. They have 32 bits instead of 64, to save memory, because there is one count per cell."""
 
 
 def merge_corners(rings: list[Ints], core: Bools) -> list[Ints]:
-    """Replace both ends of a wall by the point where its neighbours meet, as long as that costs no core cell.
+    """Replace both ends of a wall by the point where the neighbouring walls meet, unless a core cell would be lost.
 
     Let a, b, c, d be successive corners, with b and c reflex. A single point p replaces b and c. It lies on the free
     side of the wall bc, so that b and c lie in the obstacle or on its new walls ap and pd. The space cut off, between
@@ -81,7 +82,10 @@ def _sweep(points: Ints, before: Ints, after: Ints, alive: Bools, counts: _Count
 
 @callee
 def _find_meeting(points: Ints, a: int, b: int, c: int, d: int, meeting: Ints) -> float:
-    """Write the lattice point for b and c into `meeting`; return twice the lost area, or -1 if there is none."""
+    """Write the lattice point that can replace b and c into `meeting`.
+
+    Returns twice the area that would be lost, or -1 if there is no such point.
+    """
     pa = points[a]
     pb = points[b]
     pc = points[c]
@@ -131,7 +135,7 @@ def _is_clear(
 ) -> bool:
     """Return whether the triangles abp, bcp and cdp hold no core cell or corner, and no wall meets ap or pd.
 
-    Nothing crosses the old walls. So another wall in the triangles would cross a new wall, or have a corner inside.
+    No wall crosses the old walls. So any other wall in the triangles must cross a new wall, or have a corner inside.
     """
     pa = points[a]
     pb = points[b]
@@ -165,7 +169,7 @@ def _turn(p: Ints, q: Ints, r: Ints) -> int:
 @borrowing
 @callee
 def _holds(p: Ints, q: Ints, r: Ints, point: Ints) -> bool:
-    """Whether the closed triangle pqr, counter-clockwise, contains a point; never true without area."""
+    """Whether the closed, counter-clockwise triangle pqr contains a point. False if the triangle has no area."""
     inside: bool = (
         _turn(p, q, r) > 0 and _turn(p, q, point) >= 0 and _turn(q, r, point) >= 0 and _turn(r, p, point) >= 0
     )

@@ -1,4 +1,4 @@
-"""Finds from its properties what a GeoJSON feature means for a floor, and on which levels it lies.
+"""Uses the properties of a GeoJSON feature to find its meaning for a floor, and the levels on which it lies.
 
 The words come from the Indoor Mapping Data Format (IMDF, OGC 20-094), from OpenStreetMap's Simple Indoor Tagging, and
 from the values that people commonly give to properties such as ``type``.
@@ -93,7 +93,7 @@ _WAYS: Final = frozenset({"footway", "path", "corridor", "pedestrian", "cycleway
 """Values of ``highway`` that are a ramp if they rise from one level to another."""
 
 _MOST_LEVELS: Final = 200
-"""Greatest number of levels in a range. A wider range, such as 2019-4711, is a name."""
+"""Greatest number of levels in a range. A wider range, such as 2019-4711, is read as the name of one level."""
 
 
 def find_role(feature_type: str, properties: dict[str, Any]) -> FeatureRole:
@@ -157,7 +157,7 @@ def _find_kinds(words: dict[str, str], properties: dict[str, Any]) -> set[str]:
 
 
 def find_incline(properties: dict[str, Any]) -> int:
-    """Return 1 if a way leads up, as ``up`` and ``30%`` say; -1 if it leads down; 0 if it has no incline."""
+    """Return 1 if a way leads up (incline ``up`` or ``30%``), -1 if it leads down, and 0 if it has no incline."""
     found = re.match(r"(up|\+?[1-9])|down|-[1-9]", str(properties.get("incline")).strip().lower())
     return 0 if found is None else 1 if found[1] else -1
 
@@ -166,7 +166,7 @@ def find_levels(level: Any, properties: dict[str, Any]) -> tuple[str, ...]:
     """The levels of a feature: ``0;1``, ``0-2`` and ``-2--1`` are several, and ``repeat_on`` adds more.
 
     Args:
-        level: the value of the property that names them; empty if there is none.
+        level: the value of the property that names the levels; empty if there is no such property.
         properties: the feature's properties, with their names in lower case.
     """
     if level != properties.get("level"):  # an id, which may look like anything
@@ -182,7 +182,7 @@ def find_levels(level: Any, properties: dict[str, Any]) -> tuple[str, ...]:
 
 
 def with_hyphens(text: str) -> str:
-    """A text with a hyphen for each minus sign and dash."""
+    """Return a text with each minus sign and each dash replaced by a hyphen."""
     return re.sub("[−–—]", "-", text)
 
 

@@ -1,4 +1,4 @@
-"""A polygon as a file has it, before it is checked."""
+"""A polygon as read from a file, before it is checked."""
 
 from __future__ import annotations
 

@@ -1,6 +1,7 @@
 """Finds the features in GeoJSON (RFC 7946), with their levels and what they mean for a floor.
 
-Names of types and members count in any letter case, as people type them, and programs export them in capitals.
+Names of types and members are accepted in any letter case, because people type them freely and some programs export
+capitals.
 """
 
 from __future__ import annotations
@@ -74,7 +75,7 @@ class FloorFeature:
     unread: int = 0
     """Number of the feature's geometries whose type GeoJSON does not have, such as CurvePolygon."""
     room: str = ""
-    """The feature's own name and number, as people would call it if it is a room."""
+    """The feature's own name and number. If the feature is a room, this text becomes the room's name."""
     climb: Climb | None = None
     is_walled: bool = False
     """Whether the feature is entered through doors only, as the units of IMDF and the rooms of OpenStreetMap are."""
@@ -114,7 +115,7 @@ def _walk(node: Any, name: str, place: str) -> Iterator[FloorFeature]:
         return
 
     properties = members(has.get("properties")) if kind == "Feature" else {}
-    properties = members(properties.get("tags")) | properties  # where some exports of OpenStreetMap have them
+    properties = members(properties.get("tags")) | properties  # some OpenStreetMap exports nest properties in "tags"
     geometry = has.get("geometry") if kind == "Feature" else node
     name = text_of(properties.get("name")) or name
     level = next((properties[key] for key in _LEVEL_KEYS if properties.get(key) is not None), "")
@@ -203,7 +204,10 @@ def _geometries(node: Any, place: str, with_points: bool) -> Iterator[tuple[str,
 
 
 def _type_of(has: dict[str, Any], place: str) -> str:
-    """Return an object's type, as GeoJSON spells it; empty for an unknown inner type that is not a likely typo."""
+    """Return an object's type, as GeoJSON spells it.
+
+    For an unknown type, the result is empty if the object is nested and the type does not look like a typo.
+    """
     if not isinstance(has.get("type"), str):
         raise BadGeoJson(f'{place} has no "type": write one of GeoJSON, such as "Feature" or "Polygon"')
     letters = re.sub("[^a-z]", "", has["type"].lower())

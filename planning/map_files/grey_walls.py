@@ -1,4 +1,4 @@
-"""Finds walls that a grid draws in grey. By the rules of map_server they are unexplored, so they cost no signal."""
+"""Finds walls that a grid draws in grey. By the rules of map_server they are unexplored, and weaken no signal."""
 
 from __future__ import annotations
 
@@ -17,11 +17,15 @@ SHORTEST_M: Final = 2.0
 """Least length of an unexplored strip that looks like a wall."""
 
 EVEN: Final = 0.8
-"""Least share of a wall that has its median thickness, up to a cell. The gap between a scanner's rays is a wedge."""
+"""Least share of a wall's length at which its thickness is within one cell of the median. This rules out the gaps
+between a scanner's rays, which are wedges."""
 
 
 def describe_grey_walls(grid: GridFile, free: Bools, unexplored: Bools) -> list[str]:
-    """A line for the grid's assumptions if some unexplored cells (h, w) look like walls between free ones (h, w)."""
+    """Return a line for the grid's assumptions if unexplored cells look like walls between free cells.
+
+    Both masks are (h, w).
+    """
     strips = _find_strips(free, unexplored, grid.resolution_m)
     strips += [(length_m, y, x) for length_m, x, y in _find_strips(free.T, unexplored.T, grid.resolution_m)]
     if not strips:
@@ -35,7 +39,10 @@ def describe_grey_walls(grid: GridFile, free: Bools, unexplored: Bools) -> list[
 
 
 def _find_strips(free: Bools, unexplored: Bools, cell_m: float) -> list[tuple[float, int, int]]:
-    """Return the length in metres, and the middle's column and row, of each wall-like strip that rows cross."""
+    """Find the wall-like strips that run across the rows. Return each strip's length in metres and middle cell.
+
+    The middle cell is given by its column and its row.
+    """
     rows, columns = np.nonzero(np.diff(unexplored, axis=1, prepend=False, append=False))
     rows = rows[::2]
     firsts = columns[::2]

@@ -1,14 +1,16 @@
 """Computes a lower bound on the corners of a grid's outline, far faster than tracing the outline.
 
-The outline (:mod:`planning.map_files.grid_outline`) holds all *core* cells, whose depth is above the tolerance, and no
-*solid* cell, which is neither free nor in a speck. Take an L of core cells, with a solid cell in the middle between its
-ends. Then the triangle that the L spans has a corner of the outline. Without one, each part of the floor in it would be
-convex, and the part with the L would hold that middle, too. The same is true of an L of solid cells and a core cell.
-Triangles that lie apart have different corners, so their number is a lower bound. It counts all corners of pillars and
-rooms, and one of the two at the end of a thin wall.
+A *core* cell is a free cell that is farther from the walls than the tolerance. A *solid* cell is neither free nor part
+of a speck of noise. The outline (:mod:`planning.map_files.grid_outline`) contains all core cells and no solid cell.
 
-The count takes some dozens of bitwise operations. So the grid is cut into eight bands of rows, and each byte holds a
-cell of every band: eight cells then cost as much as one.
+Take an L of core cells, with a solid cell midway between the two ends of the L. Then the triangle that the L spans
+contains a corner of the outline. Otherwise each part of the floor in the triangle would be convex, and the part with
+the L would contain the solid cell too. The same is true of an L of solid cells with a core cell between its ends.
+Disjoint triangles contain different corners, so the number of such triangles is a lower bound. This bound includes all
+corners of pillars and rooms, and one of the two corners at the end of a thin wall.
+
+The count takes some dozens of bitwise operations on the whole grid. To speed them up, the grid is cut into eight bands
+of rows, and each byte holds one cell of every band. Eight cells then cost as much as one.
 """
 
 from __future__ import annotations
@@ -23,7 +25,7 @@ from planning.arrays import Bools, Bytes, Ints
 _BANDS: Final = 8
 """Number of bands into which a grid is cut: one for each bit of a byte."""
 _HALO: Final = 32
-"""Number of rows above and below a band that are included in it. It must be even."""
+"""Number of extra rows that a band includes from its neighbours, above and below. The number must be even."""
 
 _STRIP: Final = 32
 """Number of rows that are processed together."""
@@ -46,11 +48,12 @@ def count_sure_corners(free: Bools, tolerance: float, speck: float, cell: tuple[
         free: (h, w) bool, the free cells, with specks.
         tolerance: the tolerance of the outline, in cells; at least 1.
         speck: the greatest number of cells in a speck.
-        cell: (row, column) that the floor holds; None: the floor is the largest part of the free cells.
-        enough: counting stops above this number. The result is 0 if the whole grid seems to have no more corners.
+        cell: (row, column) of a cell on the floor. If None, the floor is the largest part of the free cells.
+        enough: counting stops above this number. The result is 0 if a first count over the whole grid does not exceed
+            this number.
     """
     reach = math.floor(tolerance)
-    side = 2 * reach + 5  # one cell more on either side than at a straight corner finds many more in scans
+    side = 2 * reach + 5  # a perfect corner needs two cells less, but the extra cells find many more corners in scans
     if len(free) < 2 * _BANDS * _HALO < free.shape[1]:  # low bands would consist mostly of their halos
         free = free.T
         cell = cell and (cell[1], cell[0])
@@ -62,7 +65,7 @@ def count_sure_corners(free: Bools, tolerance: float, speck: float, cell: tuple[
     if len(bends) <= enough:
         return 0
 
-    # Core cells have free ones all around. So those in blocks that touch by a side are in one part of the floor.
+    # Each core cell is surrounded by free cells. So core cells in blocks that share a side are in the same part.
     blocks = _Parts(_blocks(core))
     floor = blocks.largest if cell is None else blocks.at(np.array([cell]) // 2)[0]
     if cell is None and 2 * 4 * blocks.sizes[floor] <= np.bitwise_count(~solid[_HALO:-_HALO]).sum(dtype=np.int64):
@@ -131,7 +134,7 @@ def _pack(free: Bools) -> Bytes:
 
 
 def _core(free: Bytes, reach: int) -> Bytes:
-    """Cells with nothing but free ones in a square that reaches ``reach`` cells to each side."""
+    """Return the cells around which a square is entirely free. The square reaches ``reach`` cells to each side."""
     core = np.zeros_like(free)
     full = _runs(_runs(free, 2 * reach + 1, 0), 2 * reach + 1, 1)
     core[reach : reach + len(full), reach : reach + full.shape[1]] = full
@@ -139,7 +142,7 @@ def _core(free: Bytes, reach: int) -> Bytes:
 
 
 def _solid(free: Bytes, speck: float) -> Bytes:
-    """Cells in rectangles without a free cell that are larger than a speck."""
+    """Return the cells of all rectangles that are larger than a speck and contain no free cell."""
     solid = np.zeros_like(free)
     across = math.isqrt(int(speck)) + 1
     along = int(speck) + 1
@@ -152,7 +155,10 @@ def _solid(free: Bytes, speck: float) -> Bytes:
 
 
 def _runs(cells: Bytes, length: int, axis: int) -> Bytes:
-    """Return where runs of ``length`` cells along an axis begin. That axis is shorter by ``length - 1``, or empty."""
+    """Mark the cells at which ``length`` successive set cells begin, along an axis.
+
+    In the result, that axis is shorter by ``length - 1``, or empty.
+    """
     have = 1
     cells = np.moveaxis(cells, axis, 0)
     while have < length:
@@ -202,7 +208,7 @@ def _bends(path: Bytes, middle: Bytes, side: int, path_is_core: bool) -> Ints:
 
 
 def _count_apart(rows: Ints, columns: Ints, side: int, enough: int) -> int:
-    """Count the squares that remain if none may meet an earlier one; at most ``enough`` + 1.
+    """Count the squares, skipping each square that overlaps a counted one. The result is at most ``enough`` + 1.
 
     Args:
         rows: (n,) int, the row of each square's first cell.
@@ -212,7 +218,7 @@ def _count_apart(rows: Ints, columns: Ints, side: int, enough: int) -> int:
     """
     count = 0
     width = int(columns.max(initial=0)) + 2 * side
-    latest = [-side] * width  # row of the last square that is too near to others in a column
+    latest = [-side] * width  # for each column, the row of the last counted square that blocks this column
     for place in np.sort(rows * width + columns + side).tolist():
         row, column = divmod(place, width)
         if row - latest[column] >= side:

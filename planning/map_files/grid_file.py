@@ -1,7 +1,7 @@
 """Reads the YAML file of an occupancy grid: which image, how large its cells are, and what its shades mean.
 
-Keys are read as people write them: in any letter case, and numbers also in quotes. A missing key that has a usual value
-gets that value, and an assumption says so.
+Keys are accepted in any letter case, and numbers may stand in quotes. If a missing key has a usual value, that value is
+used, and the map's assumptions report this.
 """
 
 from __future__ import annotations
@@ -65,8 +65,8 @@ class GridFile:
     """The YAML file of a grid, checked.
 
     Args:
-        path: the YAML file, or an image that has none.
-        given: for such an image, the keys that its YAML file would have.
+        path: the YAML file, or an image without a YAML file.
+        given: if ``path`` is an image, the keys that a YAML file would give.
 
     Attributes:
         path: the file itself.
@@ -74,7 +74,7 @@ class GridFile:
         yaml_name: the name by which error messages refer to the file with the keys.
         resolution_m: length of a cell's side.
         rule: what the image's shades mean.
-        speck_area_m2: groups of cells up to this area are noise. Our own key, which other readers of grids skip.
+        speck_area_m2: groups of cells up to this area are noise. Only Sightline reads this key.
         assumptions: the reader's assumptions, one line each.
     """
 
@@ -171,7 +171,7 @@ class GridFile:
         return tuple(int(grey) for grey in greys if grey is not None)
 
     def _find_image(self) -> Path:
-        """The image: where the file says or, if it came from another computer, beside the file."""
+        """Find the image at the path that the YAML file states. If it is not there, look beside the YAML file."""
         named = self._key("image", "the image's file name")
         if not isinstance(named, str) or not named.strip():
             raise self._refusal("image", "the image's file name, e.g. map.pgm")
@@ -189,7 +189,7 @@ class GridFile:
         return found
 
     def _usual(self, name: str, value: float) -> Any:
-        """The value of a key, which is set to the usual one if it is missing."""
+        """Return the value of a key. A missing key is first set to ``value``."""
         if name not in self._keys:
             self._keys[name] = value
             self.assumptions.append(f"there is no '{name}': taken as {value:g}")
@@ -261,7 +261,10 @@ def _shorten(value: object) -> str:
 
 
 def _number_of(value: object) -> float | None:
-    """Return a YAML value as a number, or None. Text counts too, as YAML reads 5.0e-2 and quoted numbers as text."""
+    """Return a YAML value as a number, or None. Text is accepted, because YAML may read a number as text.
+
+    That happens with quoted numbers, and with some that have an exponent.
+    """
     if isinstance(value, bool) or not isinstance(value, int | float | str):
         return None
     try:

@@ -1,8 +1,8 @@
 """Reads the image of an occupancy grid: which cells are free, and which were never scanned.
 
 Cells are free by the rules of map_server, with one exception. Map savers write unexplored cells as grey 205, and many
-files have a threshold with which that grey counts as free. So greys that stand for unexplored space are detected
-(:func:`_find_unexplored`), unless the file names them.
+files have a threshold with which that grey counts as free. So the reader detects which greys stand for unexplored space
+(:func:`_find_unexplored`), unless the file names these greys.
 """
 
 from __future__ import annotations
@@ -33,8 +33,8 @@ _OPAQUE: Final = 0xFF000000
 
 _REUSED_BYTES: Final = 30_000_000
 """Size of arrays up to which freed memory is reused at once. By default the C library returns large blocks to the
-system, and half of the time goes to fetching them anew. It stops doing so for sizes that it has seen freed, up to 32
-MB."""
+system, and fetching them again takes half of the run time. Once a block of up to 32 MB has been freed, the library
+keeps blocks of that size."""
 
 _LEAST_SHARE: Final = 0.02
 """Least share of the image that a grey other than 205 must cover to count as unexplored space."""
@@ -60,7 +60,7 @@ class _Shades:
     levels: NDArray[np.unsignedinteger]
     most: int
     clear: Bools | None
-    """The cells that are transparent, if only a little; None if there are none."""
+    """The cells that are at least slightly transparent; None if there are no such cells."""
 
 
 def read_cells(grid: GridFile) -> GridCells:
@@ -123,12 +123,14 @@ def _judge_levels(rule: ShadeRule, shade: Floats) -> tuple[Bools, Bools]:
 def _find_unexplored(
     shades: _Shades, counts: NDArray[np.int64], greys: NDArray[np.int64], is_free: Bools, known: Bools, rule: ShadeRule
 ) -> tuple[Bools, str]:
-    """Return the levels that are free by the thresholds but stand for unexplored space, and a hint on how to object.
+    """Return the levels that are free by the thresholds but stand for unexplored space, and a hint for the user.
 
-    Grey 205 stands for unexplored space if there is lighter floor. Another grey does if the thresholds give no
-    unexplored space, and that grey is darker than the floor, reaches the border of the image, and forms solid areas.
-    The reason is that unscanned space surrounds walls and floor. All greys that are nearer to that grey than to the
-    floor then count as unexplored too.
+    The hint says how to overrule this decision. Grey 205 stands for unexplored space if the image also has lighter
+    floor.
+
+    Another grey is considered only if the thresholds give no unexplored space. That grey must be darker than the floor,
+    reach the border of the image, and form solid areas, because unscanned space surrounds walls and floor. All greys
+    that are nearer to that grey than to the floor then count as unexplored too.
     """
     none = np.zeros_like(is_free)
     size = shades.levels.size
@@ -172,7 +174,7 @@ def _describe_second_grey(shares: Floats, rule: ShadeRule) -> list[str]:
 
 
 def _surrounds(cells: Bools) -> bool:
-    """Return whether some cells reach the border of the image, and most of them have only such cells around them."""
+    """Return whether the set cells reach the border of the image, and most of them have only set neighbours."""
     at_border = any(line.any() for line in (cells[0], cells[-1], cells[:, 0], cells[:, -1]))
     inner = np.pad(cells, 1, constant_values=True)
     inner = inner[:-2] & inner[1:-1] & inner[2:]
@@ -213,7 +215,7 @@ def count_values(values: NDArray[np.integer], kinds: int, where: Bools | None = 
 def _look_up(table: Bools, levels: NDArray[np.unsignedinteger]) -> Bools:
     """Look up each level in a table. The work is done in strips, which stay in the processor's cache."""
     found = np.zeros(levels.shape, dtype=np.bool_)
-    # Comparisons are many times as fast as looking up each cell, and what counts as free is a span or two of levels.
+    # Comparisons are many times as fast as a lookup for each cell, and the table has only one or two ranges of levels.
     spans = np.flatnonzero(np.diff(table, prepend=False, append=False)).reshape(-1, 2).tolist()
     for strip in _strips(len(levels)):
         for first, beyond in spans:
@@ -227,7 +229,7 @@ def _strips(height: int) -> Iterator[slice]:
 
 
 def _shades_of(image: Image.Image) -> _Shades:
-    """Return the shades of an opened image. Converting it whole, not in strips, would take ten bytes more a cell."""
+    """Return the shades of an opened image. It is converted in strips, which saves ten bytes per cell."""
     if image.mode.startswith("I"):
         levels = np.empty(image.size[::-1], dtype=np.uint16)
         for strip, part in _cut(image):
@@ -242,7 +244,7 @@ def _shades_of(image: Image.Image) -> _Shades:
 
 
 def _shades_of_colours(image: Image.Image) -> _Shades:
-    """Return the shades of an image with colours or transparency. Most are grey maps that an editor saved so."""
+    """Return the shades of an image with colours or transparency. Most such images are grey maps saved in colour."""
     grey = np.empty(image.size[::-1], dtype=np.uint8)
     sums: NDArray[np.uint16] | None = None
     clear: Bools | None = None

@@ -42,7 +42,9 @@ def outline(free: Bools, depth: Floats, tolerance: float) -> list[Ints]:
 
 
 def without_pinches(free: Bools, depth: Floats) -> Bools:
-    """Return the free cells without one of any two that meet only in a corner, where the outline would touch itself.
+    """Return the free cells, with one cell removed wherever two cells meet only in a corner.
+
+    The outline would touch itself at such a corner.
 
     Args:
         free: (h, w) bool.
@@ -118,7 +120,7 @@ def _corners(cells: Bools) -> Ints:
 
 
 def cut_corners(rings: list[Ints], core: Bools, tolerance: float) -> list[Ints]:
-    """Remove convex corners whose removal costs at most the tolerance and no core cell.
+    """Remove convex corners, if the wall moves by at most the tolerance and no core cell is lost.
 
     Args:
         rings: corners (n, 2) int, free space to the left; simple, and not touching.
@@ -162,10 +164,10 @@ def _cut_corners(
     """Cut convex corners off, smallest triangle first; return their number. Updates `before`, `after` and `alive`.
 
     Corner v between a and b is removed under two conditions. First, v is within `tolerance` of the line ab. Second, the
-    closed triangle (a, v, b) contains no other corner of any ring and, off ab, no corner of the core. For simple rings
-    that do not touch, the second condition is the ear criterion: neither outline nor core enters the triangle. (After
-    M. Visvalingam and J. D. Whyatt, 1993, doi:10.1179/000870493786962263, restricted to one side.) Near-linear in
-    practice.
+    closed triangle (a, v, b) contains no other corner of any ring, and no corner of the core except on ab. For simple
+    rings that do not touch, the second condition is the ear criterion: neither outline nor core enters the triangle.
+    (After M. Visvalingam and J. D. Whyatt, 1993, doi:10.1179/000870493786962263, restricted to one side.) Near-linear
+    in practice.
     """
     heap = [
         (_doubled_area(points, before[v], v, after[v]), v, before[v], after[v]) for v in range(len(alive)) if alive[v]
@@ -204,7 +206,7 @@ def _doubled_area(points: Ints, a: int, v: int, b: int) -> int:
 def _occupied(
     points: Ints, a: int, v: int, b: int, alive: Bools, order: Ints, bucket_starts: Ints, columns: int
 ) -> bool:
-    """Whether the closed triangle (a, v, b) contains a corner of a ring or, off ab, a corner of the core."""
+    """Whether the closed triangle (a, v, b) contains a ring's corner, or a corner of the core that is not on ab."""
     left = min(points[a, 0], points[v, 0], points[b, 0])
     right = max(points[a, 0], points[v, 0], points[b, 0])
     low = min(points[a, 1], points[v, 1], points[b, 1])

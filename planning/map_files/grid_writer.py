@@ -24,7 +24,7 @@ OCCUPIED = 0
 
 CELL_M: Final = 0.05
 MOST_CELLS: Final = 16_000_000
-"""Greatest number of cells. A larger floor gets cells of a multiple of :data:`CELL_M`."""
+"""Greatest number of cells. For a larger floor, the side of a cell is a multiple of :data:`CELL_M`."""
 
 MARGIN_M: Final = 1.0
 """The grid reaches this far beyond the floor."""
@@ -37,10 +37,11 @@ def write_grid(path: Path, floor: shapely.Geometry, unexplored: shapely.Geometry
     """Write a grid, and return the path of its image.
 
     A cell has the state of its centre. A cell that a wall crosses is occupied, so thin walls and legs are kept. Walls
-    are one cell thick, and unknown behind that. To AMCL, a ray that ends anywhere in an occupied area fits perfectly.
+    are one cell thick, and the cells behind them are unknown. The reason is that AMCL counts a ray as a perfect match
+    wherever it ends in an occupied area.
 
     Args:
-        path: the YAML file. The image gets its name, with ``.pgm``.
+        path: the YAML file. The image gets the same name, with the ending ``.pgm``.
         floor: the free space, metres, map frame; not empty.
         unexplored: the unexplored space in the same frame; it may be empty.
 
@@ -93,8 +94,8 @@ def _save(path: Path, shades: NDArray[np.uint8], origin: Floats, cell_m: float) 
         "origin": [*origin.tolist(), 0.0],
         "negate": 0,
         "occupied_thresh": OCCUPIED_ABOVE,
-        "free_thresh": FREE_BELOW,  # with 0.25, Nav2 would take unexplored cells for free
-        "speck_area_m2": 0,  # our own reader would take legs for noise
+        "free_thresh": FREE_BELOW,  # with 0.25, Nav2 would read unexplored cells as free
+        "speck_area_m2": 0,  # otherwise our own reader would remove furniture legs as noise
     }
     path.write_text(yaml.safe_dump(keys, sort_keys=False, default_flow_style=None), encoding="utf-8")
     return image

@@ -1,4 +1,4 @@
-"""Makes a map of rings that people drew as boxes, which touch and overlap each other and the outer wall."""
+"""Makes a map from hand-drawn rings, such as boxes, that touch or overlap each other and the outer wall."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def bound_free_space(polygon: FloorPolygon, containing: Floats | None) -> Enviro
 
 
 def without_see_through(floor: Environment, areas: Sequence[shapely.Polygon], containing: Floats | None) -> Environment:
-    """A floor with some see-through areas (metres, map frame). Where they lie on it, they become obstacles.
+    """Return a floor with see-through areas (metres, map frame). Areas that overlap the floor become obstacles.
 
     Raises:
         InvalidEnvironment: the areas cover the whole floor.

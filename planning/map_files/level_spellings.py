@@ -12,7 +12,7 @@ from planning.map_files.feature_roles import with_hyphens
 from planning.map_files.geojson import FloorFeature
 
 _NUMBER: Final = re.compile(r"[-+]?\d{1,3}(?:[.,](?:0+|50*))?")
-"""Whole and half levels. Other decimals may be names, as 1.1 and 1.10 are."""
+"""Matches whole and half levels. Other decimals may be names: 1.1 and 1.10 can be different levels."""
 
 
 def read_level_number(text: str) -> float | None:
@@ -22,10 +22,10 @@ def read_level_number(text: str) -> float | None:
 
 
 def with_agreed_levels(features: Sequence[FloorFeature]) -> list[FloorFeature]:
-    """The features with each number of a level in the spelling that most of the file's areas have.
+    """Return the features with one spelling for each level number: the spelling that most of the file's areas use.
 
-    A value such as ``0,1`` or ``0/1`` is a list if each of its numbers is a level of other features. Else ``0,5`` is a
-    half level.
+    A value such as ``0,1`` or ``0/1`` is a list of levels if other features use each of its numbers as a level.
+    Otherwise the comma is a decimal sign, so that ``0,5`` is a half level.
     """
     areas = Counter(level for it in features if it.polygons for level in it.levels)
     spellings: dict[float | None, str] = {}

@@ -1,7 +1,7 @@
 """Chooses the reader or the writer of a map file.
 
-Modules that are slow to import are imported only once a file is known to need them. So a file that is too large is
-refused at once.
+Modules that are slow to import are imported only when a file needs them. So a file that is too large is refused without
+that delay.
 """
 
 from __future__ import annotations
@@ -56,7 +56,7 @@ class MapRequest(NamedTuple):
 
 
 class MapFormat(NamedTuple):
-    """A kind of map file. The commands and the editor take each of :data:`MAP_FORMATS`."""
+    """A kind of map file. The commands and the editor accept every format in :data:`MAP_FORMATS`."""
 
     endings: tuple[str, ...]
     """The endings of the names of such files, in lower case."""
@@ -69,8 +69,8 @@ def read_map(path: Path, containing: Floats | None = None, tolerance_m: float | 
     """Read a map file of any format; see :meth:`planning.environment.Environment.load`.
 
     Args:
-        path: the file, with ``#`` and the name of a level behind it if it has several. ``#all`` or several names
-            give a :class:`planning.environment.building_floor.BuildingFloor`.
+        path: the file. If the file has several levels, append ``#`` and the name of a level. ``#all`` or several
+            names give a :class:`planning.environment.building_floor.BuildingFloor`.
         containing: (2,) metres: a point in the part of the floor that is wanted, or None.
         tolerance_m: the tolerance of the outline of an occupancy grid; None: the reader's default.
 
@@ -152,7 +152,7 @@ MAP_FORMATS: Final = (
     MapFormat((".dxf",), _read_dxf),
     MapFormat((".zip", ".json", ".geojson", ".wkt"), _read_polygons),
 )
-"""All formats but pictures. Of several files that belong together, the one with the earliest ending is the map."""
+"""All formats except pictures. If several files belong together, the map is the file whose ending comes first here."""
 
 MAP_ENDINGS: Final = tuple(ending for one in MAP_FORMATS for ending in one.endings)
 
@@ -168,7 +168,10 @@ def write_map(path: Path, floor: Environment) -> None:
 
 
 def _find_building(file: Path) -> dict[str, Any] | None:
-    """The content of a JSON file if it is Sightline's own with storeys. The reader of polygons explains any fault."""
+    """Return the content of a JSON file if it is a building in Sightline's own format; otherwise None.
+
+    Invalid JSON also gives None, because the reader of polygons reports that error.
+    """
     text = read_text(file, FORMATS).content
     try:
         content = json.loads(text) if '"storeys"' in text else None

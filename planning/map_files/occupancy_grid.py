@@ -3,21 +3,21 @@
 Cells are free by the rules of map_server. One component of free cells, connected by sides, becomes a polygon with
 holes. Four changes are made, in this order:
 
-- *Specks* become free. A speck is a group of occupied or unknown cells, connected by sides or corners, surrounded by
-  free ones, of at most `SPECK_AREA_M2` (10 cm by 10 cm) or the file's ``speck_area_m2``. Those on the floor are counted
-  in an assumption, because they may be pillars.
-- *Crannies* are filled: slits between boards, the inside of pallets, cracks in a wall, and all other places that a disc
-  with the tolerance as its radius cannot get near. This may also close a passage narrower than twice the tolerance; the
-  space behind it is then another component.
+- *Specks* become free. A speck is a small group of occupied or unknown cells, connected by sides or corners, with free
+  cells all around it. Its area is at most `SPECK_AREA_M2` (10 cm by 10 cm) or the file's ``speck_area_m2``. The map's
+  assumptions report the number of specks on the floor, because they may be pillars.
+- *Crannies* are filled. A cranny is a place that a disc cannot get near if its radius is the tolerance: a slit between
+  boards, the inside of a pallet, or a crack in a wall. This may also close a passage narrower than twice the tolerance.
+  The space behind that passage is then another component.
 - Of two free cells that meet in a corner only, one is removed, so that walls never touch themselves.
 - The outline is simplified, towards the inside only: no point of the polygon lies in a cell that is not free. Every
-  point that is cut off lies within the tolerance of such a cell, as does every cranny.
+  point that is cut off, and every cranny, lies within the tolerance of a cell that is not free.
 
-Free specks, and rooms behind windows, are other components and not part of the environment. The tolerance is two cells
+Isolated free cells and rooms behind windows are other components, and are left out. The tolerance is two cells
 by default; the environment's `source` states it.
 
-No body can be in unexplored space, but sight and ranges may pass it. So the environment also has the outline of floor
-and unexplored space together (:attr:`~planning.environment.Environment.unwalled`).
+Bodies cannot enter unexplored space, but lines of sight and range measurements may pass through it. So the environment
+also has the outline of floor and unexplored space together (:attr:`~planning.environment.Environment.unwalled`).
 """
 
 from __future__ import annotations
@@ -47,18 +47,20 @@ if TYPE_CHECKING:
 __all__ = ["SPECK_AREA_M2", "BadGrid", "load_occupancy_grid", "outline_grid"]
 
 WHOLE_FLOOR = 0.9
-"""Share of the free cells below which the floor is reported as a part. Scans always have some cells behind glass."""
+"""If the floor has less than this share of the free cells, an assumption reports that. Scans always have some free
+cells behind glass."""
 
 _MARGIN = 0.8
-"""A floor is the margin of a page if it has more than this share of the image's border, and less than this share of the
-free cells."""
+"""A floor counts as the margin of a printed page if it covers more than this share of the image's border, and less than
+this share of the free cells."""
 
 TOLERANCE_CELLS = 2
 """Default distance from walls within which the outline may be simplified, in cells."""
 
 
 MOST_SURE_CORNERS = 15_000
-"""Limit on the corners that any outline of a grid must have. An outline of plain walls then has up to 20,000."""
+"""Limit on the lower bound of an outline's corners (:mod:`planning.map_files.grid_corners`). At this limit, an outline
+of plain walls has up to 20,000 corners."""
 
 MOST_CELL_CORNERS = 500_000
 """Limit on the corners of a grid's cell-by-cell outline. A scanned hospital has 13,000."""
@@ -91,8 +93,8 @@ def load_occupancy_grid(
             never cuts off the point's cell.
         tolerance_m: distance from walls within which the outline may be simplified; at least one cell, two by default.
             A greater tolerance gives fewer corners and fewer cells to plan on. Keep it below the robots' radius.
-        choices: the user's choices after the file's name. If they are given, a floor is questioned that is a small part
-            of the free cells, or the margin of a printed plan.
+        choices: the user's choices after the file's name. If they are given, two kinds of floor are refused until the
+            user confirms them: a small part of the free cells, and the margin of a printed plan.
 
     Raises:
         BadGrid: the grid cannot be read or used.
@@ -186,7 +188,7 @@ def _question(grid: GridFile, choices: Choices, floor: Bools, free: Bools) -> No
 
 
 def _check_corners(grid: GridFile, free: Bools, tolerance: float, containing: ArrayLike | None) -> None:
-    """Raise BadGrid if the map has too many corners. An outline would tell their number many seconds later."""
+    """Raise BadGrid if the map has too many corners. Tracing the outline to count them would take many seconds."""
     of_cells = count_cell_corners(free)
     if of_cells > MOST_CELL_CORNERS:
         raise BadGrid(
@@ -234,14 +236,14 @@ def _bound_unwalled(
     if part is None:
         return None
     outlines = [grid.to_map(ring) for ring in outline(part.cells, part.depth, tolerance)]
-    # Each outline is simplified by itself, so the floor's may stick out a little.
+    # The two outlines are simplified separately, so the floor's outline may stick out of the other a little.
     both = shapely.union(shapely.Polygon(rings[0], rings[1:]), shapely.Polygon(outlines[0], outlines[1:]))
     space = find_part(both, None, widen=True)
     return Environment(space.outer, space.holes)
 
 
 def _cell_at(grid: GridFile, point: ArrayLike, free: Bools) -> tuple[int, int]:
-    """(row, column) of the free cell that holds a point; on a border, the first free one that touches it."""
+    """Return (row, column) of the free cell that holds a point. Between cells, the first free cell is taken."""
     x, y = grid.to_lattice(point)
     for row in sorted({math.floor(y - 1e-9), math.floor(y + 1e-9)}):
         for column in sorted({math.floor(x - 1e-9), math.floor(x + 1e-9)}):
@@ -251,7 +253,10 @@ def _cell_at(grid: GridFile, point: ArrayLike, free: Bools) -> tuple[int, int]:
 
 
 def _without_specks(free: Bools, most_cells: float) -> Bools:
-    """Return the free cells with specks included. A group at the image's border may go on, so it is not a speck."""
+    """Return the free cells, with specks made free.
+
+    A group at the image's border is not a speck, because it may continue beyond the image.
+    """
     labels, count = scipy.ndimage.label(~free, structure=np.ones((3, 3)))
     small = count_values(labels, count + 1) <= most_cells + 1e-9
     for border in (labels[0], labels[-1], labels[:, 0], labels[:, -1]):
@@ -276,7 +281,10 @@ def _without_crannies(free: Bools, depth: Floats, tolerance: float) -> Bools:
 
 
 def _spacious_part(free: Bools, tolerance: float, cell: tuple[int, int] | None) -> _Part | None:
-    """The largest part of free cells without crannies, or the one with ``cell``; None if there are only crannies."""
+    """Return the largest part of the free cells after crannies are filled, or the part that contains ``cell``.
+
+    Returns None if there are only crannies.
+    """
     from planning.map_files.grid_outline import without_pinches
 
     depth = _distances(np.pad(free, 1))[1:-1, 1:-1]
@@ -297,7 +305,10 @@ def _distances(cells: Bools) -> Floats:
 
 
 def _distances_in_strips(cells: Bools) -> Iterator[tuple[slice, Floats]]:
-    """Yield strips of rows with the distances of :func:`_distances`. Scipy's own take four times the memory."""
+    """Yield strips of rows with the distances of :func:`_distances`.
+
+    Letting SciPy compute the distances would take four times the memory.
+    """
     nearest = scipy.ndimage.distance_transform_edt(cells, return_distances=False, return_indices=True)
     columns = np.arange(cells.shape[1])
     for first in range(0, len(cells), 256):

@@ -1,4 +1,4 @@
-"""Turns OpenStreetMap's own formats into GeoJSON: the XML of its editors and its website, and Overpass's JSON."""
+"""Converts OpenStreetMap's own formats to GeoJSON: the XML of its editors and website, and the JSON of Overpass."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def parse_osm_xml(text: str) -> dict[str, Any]:
 
 
 def to_geojson(content: Mapping[str, Any]) -> tuple[dict[str, Any], int]:
-    """The tagged nodes, ways and multipolygons as a FeatureCollection, and how many lack some of their nodes.
+    """Return the tagged nodes, ways and multipolygons as a FeatureCollection, and the number of incomplete shapes.
 
     Raises:
         BadOsm: an element is not as OpenStreetMap writes it.

@@ -1,4 +1,4 @@
-"""Recognises files that people take for maps, and says how to get a map out of each."""
+"""Recognises files that people mistake for maps, and says how to get a map out of each."""
 
 from __future__ import annotations
 
@@ -20,7 +20,8 @@ BY_SUFFIX: Final = {
     ".bag": _BAG, ".db3": _BAG_2, ".mcap": _MCAP, ".ifcxml": _IFC, ".ifczip": _IFC, ".pbf": _PACKED_OSM,
     ".o5m": _PACKED_OSM,
 }  # fmt: skip
-"""The kinds of files that are recognised by their names. They are often too large to be read or sent."""
+"""The kinds of files that are recognised by their names alone, because such files are often too large to be read or
+sent."""
 
 _BY_BEGINNING: Final = (
     (rb"#ROSBAG V", _BAG),

@@ -15,13 +15,15 @@ DOOR_M: Final = 2.5
 """Width below which an opening in the outer walls is always closed, so that it never leads outside."""
 
 _GATES_M: Final = (4.0, 6.5, 10.5, 16.0)
-"""Widths up to which wider openings are closed, step by step, if the space behind them belongs to the building."""
+"""Limits on the width of an opening that is wider than a door, tried in turn. Such an opening is closed if the space
+behind it belongs to the building."""
 
 _LEAST_ROOM_M2: Final = 2.0
 _MOST_OPEN: Final = 0.3
 """Greatest share of a room's outline that is not wall."""
 _WIDER: Final = 1.25
-"""A hall is more than this many times as wide as its gate; a yard between two wings is as wide as its open side."""
+"""A hall is more than this many times as wide as its gate. A yard between two wings is only as wide as its open
+side."""
 _TOUCHING_M: Final = 0.02
 
 
@@ -34,12 +36,12 @@ class WideOpening:
     y: float
 
 
-@np.errstate(invalid="ignore", divide="ignore")  # raised within buffers whose result is right
+@np.errstate(invalid="ignore", divide="ignore")  # shapely's buffer may warn although its result is right
 def enclose(solid: shapely.Geometry) -> tuple[shapely.Geometry, list[WideOpening]]:
     """The footprint of a building, and the wide openings at which it was cut off from the outside.
 
-    The space behind a wide opening belongs to the building if it is wider than the opening, as a hall is, or if it
-    joins rooms that nothing else joins, as a corridor does. A yard between two wings does neither.
+    The space behind a wide opening belongs to the building in two cases. A hall is wider than its opening. A corridor
+    joins rooms that nothing else joins. A yard between two wings meets neither condition.
 
     Args:
         solid: the walls as polygons, metres.
@@ -75,7 +77,7 @@ def enclose(solid: shapely.Geometry) -> tuple[shapely.Geometry, list[WideOpening
 
 @np.errstate(invalid="ignore", divide="ignore")
 def find_bays(footprint: shapely.Geometry, floor: shapely.Geometry) -> list[BaseGeometry]:
-    """The areas beside a footprint that its walls nearly enclose, and to which a door leads from its floor.
+    """Return the areas outside a footprint that its walls nearly enclose, and that a door connects to the floor.
 
     Each area is a yard, or a room whose window is not drawn. All shapes are in metres.
     """
@@ -90,7 +92,7 @@ def find_bays(footprint: shapely.Geometry, floor: shapely.Geometry) -> list[Base
 
 
 def describe_openings(openings: list[WideOpening]) -> list[str]:
-    """A line about the openings at which the floor ends; none if there are none."""
+    """Return a list with one line of text about the openings at which the floor ends; empty without openings."""
     if not openings:
         return []
     widest = sorted(openings, key=lambda it: -it.width_m)
@@ -102,8 +104,9 @@ def describe_openings(openings: list[WideOpening]) -> list[str]:
 def _sealed(shape: shapely.Geometry, gap_m: float) -> shapely.Geometry:
     """Return the shape together with all space that cannot be reached from outside through a gap of this width.
 
-    Square corners keep the outline straight across a door, but they fail where walls end askew. Round corners never
-    fail, but they fill each outer nook a little. So round corners are used only to add rooms, and notches in the floor.
+    The shape is grown and then shrunk again. Growing with square corners keeps the outline straight across a door, but
+    fails where walls end at an angle. Growing with round corners never fails, but fills each outer nook a little. So
+    the round version is used only to add the rooms, and the notches in the floor, that the square version has missed.
     """
     filled = _filled(shape)
     square = _filled(shapely.union(filled, widen(_filled(widen(filled, gap_m / 2)), -gap_m / 2)))

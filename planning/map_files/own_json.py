@@ -1,9 +1,9 @@
 """Reads and writes the project's own map files.
 
-They are JSON, ``{"name", "units": "metres", "outer", "holes", "source"}``, with rings as lists of [x, y]. ``unwalled``,
-with ``outer`` and ``holes`` of its own, is floor and unexplored space together. ``rooms`` names rooms, and
-``plan`` names a picture beside the file; `maps/README.md` describes both. ``see_through`` lists areas, and each of
-the ``doubts`` has some. An area is a ring, or has ``outer`` and ``holes``.
+The files are JSON, ``{"name", "units": "metres", "outer", "holes", "source"}``, with rings as lists of [x, y].
+``unwalled`` is floor and unexplored space together, and has its own ``outer`` and ``holes``. ``rooms`` names rooms, and
+``plan`` names a picture beside the file; `maps/README.md` describes both. ``see_through`` is a list of areas, and each
+entry of ``doubts`` also has a list of areas. An area is a ring, or has ``outer`` and ``holes``.
 """
 
 from __future__ import annotations

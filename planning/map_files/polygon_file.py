@@ -227,7 +227,10 @@ def _is_geojson(content: Any) -> bool:
 
 
 def _gather(path: Path, content: Any, named: Path) -> FeatureFile:
-    """Collect the features of a file. ``path`` is the file that the user has ``named``, or lies in that archive."""
+    """Collect the features of a file.
+
+    ``named`` is the path that the user gave. ``path`` is the same file, or a file within that archive.
+    """
     said = []
     if is_overpass_json(content):
         try:
@@ -262,7 +265,10 @@ def _read_geojson(path: Path, content: Any, containing: Floats | None, choices: 
 def _make_floor(
     path: Path, drawing: LevelDrawing, name: str, containing: Floats | None, choices: Choices, apart: str
 ) -> FloorPolygon:
-    """Return the joined polygons of a level, or else one of them; ``apart`` says why the others are left out."""
+    """Join the polygons of a level into a floor. If they cannot be joined, return one of them.
+
+    ``apart`` is the reason that is reported for leaving the other polygons out.
+    """
     polygons = [polygon for _, polygon in drawing.polygons]
     said: list[str] = []
     needs_joining = len(polygons) > 1 or (polygons and drawing.walls)
@@ -298,7 +304,7 @@ def _find_features(path: Path, content: Any) -> list[FloorFeature]:
 
 
 def _parse_json(path: Path, text: DecodedText) -> Any:
-    """The content of a JSON file. OpenStreetMap's XML is given as its JSON would be."""
+    """Return the content of a JSON file. OpenStreetMap's XML is converted to the form of its JSON."""
     if is_osm_xml(text.content):
         check_points(path, text.content, "<node")
         try:

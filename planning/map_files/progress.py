@@ -19,9 +19,9 @@ def ignore(_: float) -> None:
 
 
 DISPLAY: Final[ContextVar[Display]] = ContextVar("display", default=lambda _: nullcontext(ignore))
-"""The command line sets a bar here. Programs and other threads see nothing."""
+"""The current progress display. The command line sets a progress bar. Other programs and other threads show nothing."""
 
 
 def between(advance: Advance, start: float, end: float) -> Advance:
-    """Return the callback for a step that takes the whole work from the share ``start`` to the share ``end``."""
+    """Return the callback for one step of some work. The step covers the shares from ``start`` to ``end``."""
     return lambda share: advance(start + share * (end - start))

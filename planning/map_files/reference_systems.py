@@ -1,6 +1,6 @@
 """Turns the coordinates of geographic and projected reference systems into metres on the ground.
 
-Most projected systems measure in metres that are metres on the ground, up to a few parts in ten thousand. This module
+In most projected systems, one unit is one metre on the ground, up to a few parts in ten thousand. This module
 converts degrees, feet, and the Mercator projection of web maps. pyproj looks up the systems' numbers and names in the
 registries of EPSG and ESRI, and reads definitions in PROJ's notation and in well-known text.
 """
@@ -27,14 +27,14 @@ FOOT_M: Final = 0.3048
 """Length of the international foot. The US survey foot differs by 2 in a million."""
 
 LARGEST_DEGREES: Final = 0.1
-"""Extent below which coordinates are taken for degrees. No plan in metres is this small, and no building in degrees
-this large: 0.1° of latitude are 11 km."""
+"""If a map's extent is below this value, its coordinates are taken to be degrees. No plan in metres is this small. No
+building is this large in degrees, because 0.1° of latitude is 11 km."""
 
 FARTHEST_M: Final = 100_000.0
 """Distance from the origin beyond which a plan is taken to be in some projection."""
 
 SCALE_ERROR: Final = 0.01
-"""Greatest relative error of scale with which a projection is taken as it is."""
+"""Greatest relative error of scale at which projected coordinates are used without conversion."""
 
 _EQUATOR_M: Final = 6378137.0
 """The equatorial radius of WGS 84, which is also the radius of the sphere of web maps."""
@@ -141,7 +141,7 @@ def find_conversion(system: str, points: Floats) -> Conversion | None:
     units_m = {crs.axis_info[0].unit_conversion_factor for crs in known if crs.is_projected}
     feet = {unit_m for unit_m in units_m if math.isclose(unit_m, FOOT_M, rel_tol=1e-4)}
     if not _CITES_REGISTRY.search(system):
-        # The number in a name such as "site 4200" may not be a code. It neither refuses a map nor proves metres.
+        # The number in a name such as "site 4200" may not be a code. Use it only to detect feet.
         known = []
         units_m = feet
 
@@ -194,7 +194,7 @@ def _from_web_mercator(points: Floats) -> Floats:
 
 
 def _look_up(number: int) -> CRS | None:
-    # Few maps name a system, and the others need not wait for this import.
+    # Imported late, because the import is slow and few maps name a reference system.
     from pyproj import CRS
     from pyproj.exceptions import CRSError
 
@@ -214,14 +214,17 @@ def _read_projection(system: str) -> CRS | None:
 
     with suppress(CRSError, UnicodeError):
         crs = CRS.from_user_input(system)
-        # PROJ also answers to a part of a name, or to a similar one. ESRI spells names in a way of its own.
+        # PROJ also accepts a partial or similar name, so check for an exact match. ESRI has its own spelling of names.
         if crs.is_projected and (is_defined or crs.name == system or f'["{system}"' in crs.to_wkt("WKT1_ESRI")):
             return crs
     return None
 
 
 def _find_scale(projection: CRS, point: Floats) -> Floats | None:
-    """The symmetric matrix (2, 2) that turns steps near a point (2,) into metres; None if it is off the globe."""
+    """Return the symmetric matrix (2, 2) that converts steps near a point (2,) to metres.
+
+    Returns None if the point is not on the globe.
+    """
     from pyproj import Proj
     from pyproj.exceptions import ProjError
 

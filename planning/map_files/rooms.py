@@ -1,9 +1,10 @@
 """Joins the rooms of a file, each of which is one polygon, into one floor.
 
-Openings are lines, points or small polygons, in the same file or, as in archives of IMDF, in ``opening.geojson`` beside
-it. Without any openings, the contacts of the polygons decide. If most polygons touch along no more than a door's width,
-the walls are the gaps between them, and every contact is open. If rooms share whole sides, these sides are walls.
-Polygons that lie within another one, such as the shops within the outline of a mall, are obstacles on its floor.
+Openings are lines, points or small polygons. They are in the same file as the rooms or, in archives of IMDF, in
+``opening.geojson``. If there are no openings, the reader looks at where the polygons touch. If most contacts are no
+longer than a door is wide, the gaps between the polygons are the walls, and every contact is open. If rooms share whole
+sides, these sides are walls. Polygons that lie within another polygon, such as the shops within the outline of a mall,
+are obstacles on the floor of the outer polygon.
 """
 
 from __future__ import annotations
@@ -50,11 +51,12 @@ _THICKEST_WALL_M: Final = 0.6
 """Greatest thickness of a wall through which an opening leads."""
 _TOUCHING_M: Final = 0.01
 _OPEN_SIDES: Final = 0.25
-"""Greatest share of long contacts in a file whose walls are gaps. Such contacts are halls drawn in two parts."""
+"""Greatest share of the contacts that may be longer than a door, if the gaps between polygons are to count as the
+walls. Such long contacts come from halls that are drawn in two parts."""
 _CONTAINED_SHARE: Final = 0.9
 """Least share of a polygon that a larger one must cover to contain it."""
 _LEAST_LEFT: Final = 0.03
-"""Share of an outline below which the space left between its inner polygons makes these polygons its rooms."""
+"""If the polygons within an outline leave less than this share of the outline free, they are taken to be its rooms."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,7 +75,7 @@ class LevelDrawing:
 
 
 def list_levels(features: Sequence[FloorFeature], names: dict[str, str]) -> dict[str, str]:
-    """The id of each level that has floor, by what users call it. ``names`` has the names of levels by their ids."""
+    """Map the name of each level that has floor to the level's id. ``names`` gives the names by id."""
     floors = [it for it in _for_floors(features) if it.polygons and it.role is not FeatureRole.SOLID]
     ids = dict.fromkeys(id_ for it in floors for id_ in it.levels)
     called = Counter(names.get(id_, id_) for id_ in ids)
@@ -93,7 +95,7 @@ def choose_level(
         level: the name or id of the wanted level; None: the only level.
 
     Raises:
-        UnreadableMap: the level is unknown, or has to be named.
+        UnreadableMap: the level is unknown, or the file has several levels and none is named.
     """
     present = list_levels(features, names)
     if level is None and len(present) < 2:
@@ -105,7 +107,7 @@ def choose_level(
         raise ask_for_level(choices, fault, sorted(present))
 
     chosen = [it for it in _for_floors(features) if wanted is None or not it.levels or wanted in it.levels]
-    # A level's own corridor replaces the corridor without a level, within which it would lie.
+    # If a level has its own corridor, drop the corridors without a level, because they would cover it.
     has_own = any(it.kind == "corridor" and it.levels for it in chosen)
     return [it for it in chosen if it.levels or not (has_own and it.kind == "corridor")]
 
@@ -151,7 +153,7 @@ def _are_doors(roles: NDArray[np.object_], shapes: Shapes) -> Bools:
     )
 
 
-@np.errstate(invalid="ignore")  # raised within buffers whose result is right
+@np.errstate(invalid="ignore")  # shapely's buffer may warn although its result is right
 def make_floor(
     drawing: LevelDrawing, containing: Floats | None, choices: Choices
 ) -> tuple[FloorPolygon | None, list[FloorPolygon], list[str]]:
@@ -160,11 +162,12 @@ def make_floor(
     Args:
         drawing: the level's drawing, with at least one polygon.
         containing: (2,) metres: take the part with this point, else the largest.
-        choices: ``inner`` says what polygons within another one are: ``obstacles``, ``rooms``, or ``floor``.
+        choices: its key ``inner`` says how to treat polygons within another polygon: as ``obstacles``, ``rooms``, or
+            ``floor``.
 
     Returns:
-        The floor, or None if the polygons are maps by themselves; the polygons that are floor; and lines about what
-        was left out.
+        Three values. The first is the floor, or None if the polygons cannot be joined and each is a map of its own.
+        The second lists the polygons that are floor. The third has lines of text about what was left out.
 
     Raises:
         InvalidEnvironment: a ring of the largest polygon is not simple.
@@ -247,7 +250,7 @@ def shape_of(polygon: FloorPolygon) -> BaseGeometry:
 
 
 def _leave_out_faulty(polygons: Sequence[FloorPolygon], shapes: Shapes, is_floor: Bools, said: list[str]) -> None:
-    """Clear ``is_floor`` for polygons whose rings cross, and report them. Raise if the largest polygon is one."""
+    """Clear ``is_floor`` for polygons whose rings cross, and report them. Raise if the largest polygon is faulty."""
     largest = np.argmax(np.where(is_floor, shapely.area(shapes), -1.0))
     faults = []
     for index in np.flatnonzero(is_floor).tolist():
@@ -291,13 +294,13 @@ def _sort_inner(
         if not is_floor[outline] or not len(within):
             continue
 
-        # If rooms are drawn to the faces of their walls, the space that is left between them is these walls.
+        # If rooms are drawn up to the faces of their walls, the narrow space between the rooms is wall. Remove it.
         left = shapely.difference(shapes[outline], shapely.union_all(shapes[within]))
         left = shapely.intersection(left, widen(widen(left, -_THICKEST_WALL_M / 2), _THICKEST_WALL_M / 2))
         left = shapely.union_all([it for it in shapely.get_parts(left) if it.area > 0.0])
         is_full = left.area < _LEAST_LEFT * areas_m2[outline]
 
-        # A shop may fill a wing of a mall: where a larger outline has obstacles, this one has, too.
+        # A shop may fill a wing of a mall. So once a larger outline has obstacles, inner polygons stay obstacles.
         kind = chosen or ("rooms" if (is_full or has_doors) and "obstacles" not in counts else "obstacles")
         counts[kind] += len(within)
         if kind == "floor":
@@ -345,9 +348,10 @@ def _along_walls(doors: Sequence[tuple[Floats, float | None]], shapes: Shapes, w
 
 
 def _thresholds(doors: Shapes, shapes: Shapes, walls: Sequence[Floats]) -> list[Floats]:
-    """Turn doors that are polygons into lines (2, 2): that longer side of a door's box which runs along the walls.
+    """Turn doors that are polygons into lines (2, 2).
 
-    So the polygon may be the doorway, the leaf, or the leaf's swing.
+    The line is the long side of the door's bounding box that is nearest to the walls. This works whether the polygon
+    shows the doorway, the leaf, or the leaf's swing.
     """
     outlines = shapely.STRtree([*shapely.boundary(shapes), *map(shapely.LineString, walls)])
     lines = []
@@ -366,7 +370,10 @@ def _thresholds(doors: Shapes, shapes: Shapes, walls: Sequence[Floats]) -> list[
 def _join(
     shapes: Shapes, walls: shapely.Geometry, openings: Sequence[Floats]
 ) -> tuple[shapely.Geometry | None, list[str]]:
-    """Join polygons for which only their contacts show whether they have walls. The space is None if they are apart."""
+    """Join polygons that do not state whether they have walls. The length of their contacts decides that.
+
+    The returned space is None if the polygons cannot be joined.
+    """
     first, second = shapely.STRtree(shapes).query(shapes, predicate="dwithin", distance=_TOUCHING_M)
     first, second = first[first < second], second[first < second]
     contacts = shapely.length(
@@ -395,8 +402,8 @@ def _join_tagged(
 def _without_walls(shapes: Shapes, walls: Shapes) -> shapely.Geometry:
     """Return the union of some polygons without some walls.
 
-    Neighbouring rooms draw one wall twice, with different rounding. GEOS then sometimes loses a whole room, which is
-    put back here.
+    Two neighbouring rooms draw their common wall twice, with different rounding. GEOS then sometimes loses a whole
+    room. This function puts such a room back.
     """
     space = shapely.difference(_merge(shapes), shapely.union_all(walls))
     near = shapely.STRtree(walls)
@@ -415,7 +422,7 @@ def _merge(shapes: Shapes) -> shapely.Geometry:
 
 
 def _open_doors(space: shapely.Geometry, rooms: int, openings: Sequence[Floats]) -> tuple[shapely.Geometry, list[str]]:
-    """The space with its doorways. An opening with floor on one side only, as towards stairs, adds none."""
+    """Return the space with doorways added. An opening with floor on only one side, as at stairs, adds no doorway."""
     lines = [shapely.LineString(line) for line in openings]
     doors = shapely.union_all(shapely.buffer(lines, _THICKEST_WALL_M / 2, cap_style="flat"))
     doorways = shapely.get_parts(shapely.intersection(doors, close_gaps(space, _THICKEST_WALL_M / 2)))

@@ -1,6 +1,7 @@
 """Reads map files as people save them: texts in UTF-8, in UTF-16 as Windows does, or in an old code page.
 
-A user who names a file of another kind, such as a drawing in DWG, is told what it is, and what to do with it.
+If a user names a file of another kind, such as a drawing in DWG, the error says what the file is and what to do with
+it.
 """
 
 from __future__ import annotations
@@ -19,7 +20,8 @@ OLD_CODE_PAGE: Final = "cp1252"
 """The encoding that old programs in Western Europe write. Coordinates are plain digits in every code page."""
 
 MOST_BYTES: Final = 20_000_000
-"""Size of the largest file that is read, images aside: twenty times what the floor of a large airport needs."""
+"""Size of the largest file that is read, except for images. It is twenty times what the floor of a large airport
+needs."""
 
 MOST_IFC_BYTES: Final = 200_000_000
 """Size of the largest building model that is read. A model takes about ten times its size in memory."""
@@ -35,7 +37,7 @@ COMPARE_WITH_PLAN: Final = "`sightline map` with --picture draws this floor over
 
 _MARKS: Final = (
     (codecs.BOM_UTF8, "utf-8"),
-    (codecs.BOM_UTF32_LE, "utf-32-le"),  # begins as the mark of UTF-16 does, so it is looked for first
+    (codecs.BOM_UTF32_LE, "utf-32-le"),  # tested before UTF-16, whose mark has the same first bytes
     (codecs.BOM_UTF32_BE, "utf-32-be"),
     (codecs.BOM_UTF16_LE, "utf-16-le"),
     (codecs.BOM_UTF16_BE, "utf-16-be"),
@@ -97,9 +99,10 @@ def decode(content: bytes) -> DecodedText:
 
 
 def split_level(path: Path) -> tuple[Path, str | None]:
-    """The file and the level that ``hotel.building.yaml#L2`` names; None if it names none.
+    """Split a path such as ``hotel.building.yaml#L2`` into file and level. The level is None if none is named.
 
-    Names of files and of levels may have a ``#``, and those of levels a slash, too: the first file that exists counts.
+    The name of a file or of a level may contain ``#``, and the name of a level may contain a slash. So the path is
+    split at the first ``#`` at which the part before it is an existing file.
     """
     text = str(path)
     if "#" not in text or path.exists():
@@ -112,12 +115,12 @@ def split_level(path: Path) -> tuple[Path, str | None]:
 
 
 def is_plan(path: Path) -> bool:
-    """Whether a file is named as pictures and pages of printed plans are."""
+    """Whether a file's name ends like that of a picture, a PDF or an SVG."""
     return is_page(path) or path.suffix.lower() in {".png", ".jpg", ".jpeg", ".tif", ".tiff", ".bmp", ".gif", ".webp"}
 
 
 def is_page(path: Path) -> bool:
-    """Whether a file is named as a PDF or an SVG is. These have a size on paper, and no pixels."""
+    """Whether a file's name ends in .pdf or .svg. Such files have a size on paper, and no pixels."""
     return path.suffix.lower() in {".pdf", ".svg"}
 
 
@@ -138,7 +141,7 @@ def check_corners(path: Path, corners: int, remedy: str) -> None:
 
 
 def check_points(path: Path, text: str, sign: str) -> None:
-    """Raise UnreadableMap if a text has too many points to be parsed soon; there is a ``sign`` for each of them."""
+    """Raise UnreadableMap if a text has too many points to be parsed quickly. ``sign`` occurs once per point."""
     if text.count(sign) > MOST_POINTS:
         raise UnreadableMap(
             f"{path}: it has over {MOST_POINTS:,} points, more than are read: cut out the floor that you need"

@@ -11,7 +11,7 @@ from shapely.geometry.base import BaseGeometry
 from planning.arrays import Floats
 
 
-@np.errstate(invalid="ignore")  # raised within buffers whose result is right
+@np.errstate(invalid="ignore")  # shapely's buffer may warn although its result is right
 def floor_between(
     walls: Sequence[Floats],
     thickness_m: float,
@@ -21,16 +21,16 @@ def floor_between(
     """The space between walls; rooms without a door are parts of their own.
 
     Args:
-        walls: polylines, each (n, 2) metres. Their corners are filled, so that rooms have square ones.
+        walls: polylines, each (n, 2) metres. Their corners are filled, so that rooms have square corners.
         thickness_m: the thickness of each wall, half of it on either side of its line.
         doors: ends of each door, (2, 2) metres. They are open, also where a wall is drawn through them.
-        floors: polygons, each (n, 2) metres, that bound the space. Without any, the outer walls do.
+        floors: polygons, each (n, 2) metres, that bound the space. If there are none, the outer walls bound it.
 
     Complexity: one overlay, O(n log n) for n corners as a rule.
     """
     half_m = thickness_m / 2
     solid = thicken(walls, half_m)
-    # Thicker than the walls: doors need not run exactly along them.
+    # Openings are thicker than the walls, because a door need not lie exactly on the line of its wall.
     openings = shapely.union_all(
         shapely.buffer([shapely.LineString(ends) for ends in doors], 1.5 * half_m, cap_style="flat")
     )
@@ -64,7 +64,7 @@ def close_gaps(shape: shapely.Geometry, reach_m: float) -> BaseGeometry:
 def widen(shape: shapely.Geometry, distance_m: float) -> BaseGeometry:
     """The shape with its border moved outwards, and its corners kept.
 
-    It works part by part, because the time grows with the square of the size of what is widened at once.
+    The parts are widened one by one, because the time for one call grows with the square of the shape's size.
     """
     parts = shapely.buffer(shapely.get_parts(shape), distance_m, join_style="mitre", mitre_limit=2.0)
     return shapely.union_all(parts)

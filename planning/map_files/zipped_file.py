@@ -57,7 +57,10 @@ def size_of(path: Path) -> int | None:
 
 
 def find_units(path: Path) -> Path | None:
-    """Return the rooms' file of an IMDF archive, zipped or unpacked, at its top or one folder below; else None."""
+    """Return the file with the rooms in an IMDF archive, zipped or unpacked; None if there is no such file.
+
+    The file may be at the top of the archive or in a folder below.
+    """
     if path.is_dir():
         return next((file for file in (path / UNITS, *sorted(path.glob(f"*/{UNITS}"))) if file.is_file()), None)
     if not path.is_file() or not zipfile.is_zipfile(path):
@@ -67,7 +70,7 @@ def find_units(path: Path) -> Path | None:
 
 
 def _within(path: Path) -> tuple[Path, str] | None:
-    """The archive that holds a file, and its name there; None if the file lies in a folder."""
+    """Return the archive that holds a file, and the file's name in the archive; None if the file is in a folder."""
     if path.parent.is_dir():
         return None
     archive = next((parent for parent in path.parents if parent.is_file()), None)

@@ -1,4 +1,4 @@
-"""Distinguishes the arcs that show how doors swing from walls. Many offices draw both on one layer."""
+"""Separates walls from the arcs that show how doors swing. Many architects draw both on one layer."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def without_swings(lines: Sequence[Floats]) -> list[Floats]:
     Args:
         lines: polylines, each (n, 2) metres.
 
-    Complexity: O(n) for each such quarter, with n corners of all lines.
+    Complexity: O(n) for each such quarter circle, with n corners of all lines.
     """
     corners = np.concatenate(lines)
     return [line for line in lines if not _is_swing(line, corners)]

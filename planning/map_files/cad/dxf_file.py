@@ -1,8 +1,9 @@
 """Reads floor plans of CAD programs in DXF.
 
-Walls are taken from the layers whose names say so, or from the layers that the user names: ``plan.dxf#A-WALL,A-GLAZ``.
-CAD draws the faces of a wall, often with small slits between them. So every gap narrower than `GAP_M` is filled. Many
-drawings state a wrong unit: ``plan.dxf#unit=cm`` overrules it. The rest of the drawing is reported as left out.
+Walls are taken from the layers that are named after walls, or from the layers that the user lists:
+``plan.dxf#A-WALL,A-GLAZ``. CAD plans show the faces of a wall, often with small slits between them. So every gap
+narrower than `GAP_M` is filled. Many drawings state a wrong unit, which ``plan.dxf#unit=cm`` overrules. The rest of the
+drawing is reported as left out.
 """
 
 from __future__ import annotations
@@ -46,14 +47,14 @@ _DAMAGE: Final = (ArithmeticError, AttributeError, LookupError, TypeError, Value
 """The exceptions that ezdxf raises on damaged entities, besides its own errors."""
 
 _LEAST_CONNECTED_SHARE: Final = 0.5
-"""Least share of the floor that must be connected, or the unit is questioned. In a wrong unit, doors are too wide to
-end a floor, or the enclosed space is the inside of walls."""
+"""Least share of the floor that must be connected. Below this share, the user is warned that the unit may be wrong.
+With a wrong unit, the doors are so wide that the walls enclose no rooms, or only the insides of walls are enclosed."""
 
 _WIDEST_GATE_M: Final = 7.0
-"""Widest plausible opening in the outer walls. A wider one may be a door in a wrong unit."""
+"""Widest plausible opening in the outer walls. A wider opening may be a door that was read with a wrong unit."""
 
 _EMPTY_HALL_RATIO: Final = 1.15
-"""A floor is an empty hall if its walls are at most this many times as long as its convex hull."""
+"""A floor is an empty hall if its outline is at most this many times as long as the outline of its convex hull."""
 
 _MOST_DRAWN: Final = 50_000
 """Greatest number of lines in the picture of a plan. Drawing that many takes a few seconds."""
@@ -77,7 +78,7 @@ _SMALLEST_M: Final = 5.0
 _LARGEST_M: Final = 1000.0
 """Plausible sizes of a building. A plan of another size may state a wrong unit, so the user is asked."""
 _LARGEST_UNNAMED_M: Final = 200.0
-"""A drawing without a unit that would be larger in metres is taken to be in millimetres."""
+"""If a drawing states no unit, and would be larger than this in metres, its unit is taken to be millimetres."""
 
 
 def read_dxf(path: Path, wanted: str | None, containing: Floats | None) -> Environment:
@@ -85,8 +86,8 @@ def read_dxf(path: Path, wanted: str | None, containing: Floats | None) -> Envir
 
     Args:
         path: the file.
-        wanted: names of the layers with walls, ``unit=...`` and ``part=largest``, with commas between them; None: the
-            layers whose names say so, and the unit of the drawing.
+        wanted: names of the layers with walls, ``unit=...`` and ``part=largest``, with commas between them. If None,
+            the layers that are named after walls are used, with the unit that the drawing states.
         containing: (2,) metres: take the part of the floor that holds this point, else the largest.
 
     Raises:
@@ -108,7 +109,7 @@ def read_dxf(path: Path, wanted: str | None, containing: Floats | None) -> Envir
     said = f"walls: {layer_noun} {', '.join(chosen)}"
     if unit_m is None:
         unit_m = 0.001 if _measure(walls) > _LARGEST_UNNAMED_M else 1.0
-        if unit_m == 1.0:  # the curves were flattened as coarsely as suits millimetres
+        if unit_m == 1.0:  # read again, because the curves were approximated with a tolerance meant for millimetres
             walls = _read_walls(path, drawn, chosen, _ARC_M)
         said += f", taken as in {_NAMES[unit_m]}, as it names no unit"
     else:
@@ -183,7 +184,7 @@ def _choose(path: Path, drawn: DrawnLines, named: list[str]) -> list[str]:
 
 
 def _read_walls(path: Path, drawn: DrawnLines, layers: list[str], distance: float) -> list[Floats]:
-    """The lines (n, 2) on some layers, with curves within a distance; both in units of the drawing."""
+    """Return the lines (n, 2) on some layers, with curves approximated within ``distance``; in drawing units."""
     walls = _read_lines(path, drawn, layers, distance)
     if not walls:
         raise UnreadableMap(f"{path}: there is no whole line on {', '.join(layers)}: name other layers")
@@ -219,9 +220,9 @@ def _measure(lines: list[Floats]) -> float:
 
 
 def _advise(path: Path, drawn: DrawnLines, chosen: list[str], size: float, unit_m: float, unit: str | None) -> str:
-    """The remedy for walls that make no building: further layers, another unit, or closed outer walls.
+    """Return advice for walls that do not form a building: add layers, change the unit, or close the outer walls.
 
-    ``size`` is the size of the walls in units of the drawing, and ``unit`` the unit that the user has named, if any.
+    ``size`` is the size of the walls in units of the drawing. ``unit`` is the unit that the user has named, if any.
     """
     others = [layer for layer in drawn.layers if layer not in chosen]
     likely = [layer for layer in others if may_have_walls(layer)]
@@ -294,7 +295,7 @@ def _file_of(path: Path, named: str) -> Path:
 
 
 def _find_reference(path: Path, named: str) -> Path | None:
-    """The DXF of an external reference: where the plan says, relative to itself, or else beside it."""
+    """Find the DXF file of an external reference: at the relative path that the plan states, else beside the plan."""
     name = _file_of(path, named).name.casefold()  # plans come from systems that ignore the letter case
     relative = PureWindowsPath(named)
     folders = [path.parent] if relative.anchor else [path.parent.joinpath(*relative.parts[:-1]), path.parent]

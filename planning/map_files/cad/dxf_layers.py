@@ -25,7 +25,7 @@ _COLUMNS_AND_GLASS: Final = re.compile(
 """Words for other obstacles: columns, glass and windows."""
 
 _AXES: Final = re.compile(r"grid|axis|axes|achse|raster|(?<![a-z])(?:ejes?|tags?)(?![a-z])|оси|轴|軸")
-"""Words for the lines that columns are set out on."""
+"""Words for the grid lines on which columns are placed."""
 
 _HOLES: Final = re.compile(
     r"stair|strs|trepp|escal|lift|elev|evtr|aufzug|shaft|schacht|void|atrium|rail|hral|gelander|лестн|楼梯|階段"
@@ -53,7 +53,7 @@ def choose_layers(path: Path, present: Sequence[str], wanted: Sequence[str]) -> 
         wanted: names that the user gives, in any letter case. If it is empty, the layers are found by their names.
 
     Raises:
-        UnreadableMap: there are no lines, none on a wanted layer, or no name says that it has walls.
+        UnreadableMap: the drawing has no lines, a wanted layer has no lines, or no layer is named after walls.
     """
     if not present:
         raise UnreadableMap(f"{path}: it has no lines: draw the walls as lines or polylines in the model space")
@@ -74,7 +74,7 @@ def choose_layers(path: Path, present: Sequence[str], wanted: Sequence[str]) -> 
         for name in present
         if (found := _WALLS.search(plain[name])) and not _NO_WALLS.search(plain[name])
     ]
-    # A name such as ELIGHTWALL stands for lamps if there is also a layer whose word begins with WALL.
+    # A layer such as ELIGHTWALL holds lamps. Skip such names if another name has WALL at the start of a word.
     chosen = [name for name, start in named if not plain[name][:start][-1:].isalpha()] or [name for name, _ in named]
 
     if not chosen:
@@ -101,7 +101,7 @@ def is_named_after_walls(layer: str) -> bool:
 
 
 def may_have_walls(layer: str) -> bool:
-    """Whether the name of a layer leaves open what is drawn on it."""
+    """Whether a layer may have walls, because its name has no word for doors, grid lines, furniture or stairs."""
     return not any(words.search(_without_accents(layer)) for words in (_NO_WALLS, _AXES, _HARMLESS, _HOLES))
 
 

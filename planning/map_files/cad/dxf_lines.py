@@ -1,7 +1,8 @@
 """Finds the lines, curves and filled shapes that a CAD drawing shows, by layer.
 
-Blocks follow the rules of CAD programs. A part on layer 0 lies on the layer of the nearest reference that has another
-one. A reference on a frozen layer hides its whole block; a layer that is only off hides what lies on it.
+A *block* is a group of entities, and a *reference* inserts a block into the drawing. Blocks follow the rules of CAD
+programs. An entity on layer 0 takes the layer of the innermost enclosing reference that is not on layer 0. A reference
+on a frozen layer hides its whole block. A layer that is only switched off hides just the entities on that layer.
 """
 
 from __future__ import annotations
@@ -40,8 +41,8 @@ class DrawnLines:
 
     Args:
         drawing: a document of ezdxf.
-        open_reference: gives the document of an external reference by its path, the same one each time; None if it is
-            missing.
+        open_reference: takes the path of an external reference, and returns its document, or None if the file is
+            missing. It must return the same document each time.
 
     Attributes:
         missing: paths of the external references that are shown and could not be opened.
@@ -65,7 +66,9 @@ class DrawnLines:
         return sorted(self._entities)
 
     def on(self, layer: str, distance: float) -> Iterator[Floats]:
-        """Corners (n, 2) of the lines on a layer, and of curves within a distance; in units of the drawing.
+        """Yield the corners (n, 2) of each line on a layer, in drawing units.
+
+        Curves are approximated within ``distance``.
 
         Raises:
             BadCoordinate: a coordinate is not a number, or is huge.
@@ -109,7 +112,7 @@ class DrawnLines:
         return found
 
     def _follow(self, reference: Any, layer: str) -> tuple[tuple[float, float], dict[str, list[Any]]]:
-        """Return the origin of a reference's block, which is (0, 0) unless it is another file, and its entities."""
+        """Return the origin and the entities of a reference's block. The origin is (0, 0) except for external files."""
         block = reference.block()
         if block is None:
             return (0.0, 0.0), {}
@@ -123,7 +126,7 @@ class DrawnLines:
             return (0.0, 0.0), {}
 
         x, y, *_ = other.header.get("$INSBASE", (0.0, 0.0))
-        # The drawing that refers to a file has its layers as "block|layer", and may hide them.
+        # The outer drawing lists the layers of an external file as "block|layer", and may hide those layers.
         off = {_spell(it.dxf.name).casefold() for it in other.layers if it.is_off() or it.is_frozen()}
         shown = {
             name: entities
@@ -177,7 +180,10 @@ def _outline(part: Any, distance: float) -> list[Floats]:
 
 
 def _flatten(path: Any, distance: float) -> Floats:
-    """Corners (n, 2) of a polyline within a distance of a path. The library gives even a tiny spline 64 sides."""
+    """Return the corners (n, 2) of a polyline that stays within ``distance`` of a path.
+
+    The polyline is simplified, because ezdxf gives even a tiny spline 64 sides.
+    """
     corners = np.array([(p.x, p.y) for p in path.flattening(distance)], dtype=np.float64)
     if not path.has_curves or len(corners) < 3 or not (np.abs(corners) < _FARTHEST).all():
         return corners
@@ -196,7 +202,7 @@ def _width(polyline: Any) -> float:
 
 
 def _is_hidden(entity: Any) -> bool:
-    """Return whether an entity is marked invisible, such as a door's other forms in a block that has several."""
+    """Return whether an entity is marked invisible. A block with several variants of a door hides all but one."""
     return bool(entity.dxf.get("invisible", 0))
 
 

@@ -15,12 +15,13 @@ from planning.map_files.text_file import UnreadableMap, check_corners, is_dxf, r
 TOO_MANY: Final = "name fewer layers, or simplify the plan"
 """The remedy for a plan with too many walls."""
 
-# A file is a list of pairs, a code and a value, each in a line. Code 0 begins an entity, and 8 is its layer.
+# A file is a list of pairs: a line with a code, and a line with a value. Code 0 begins an entity; code 8 is its layer.
 _PAIR: Final = rb" *[1-9]\d*\r?\n.*\r?\n"
 _LINE: Final = re.compile(rb"(?<=\n) *0\r?\n(?:LINE|LWPOLYLINE)\r?\n(?:(?! *8\r?\n)" + _PAIR + rb")* *8\r?\n(.*?)\r?\n")
 _LAYER: Final = re.compile(rb"(?<=\n) *0\r?\nLAYER\r?\n((?:" + _PAIR + rb")+)")
 _HIDDEN: Final = re.compile(rb"(?:^|\n) *(?:62\r?\n *-|70\r?\n *\d*[13579]\r?\n)")
-"""A layer that is off has a negative colour, and one that is frozen an odd flag."""
+"""Matches a hidden layer. A layer that is off has a negative colour, and a frozen layer has an odd value of its
+flags."""
 _NAME: Final = re.compile(rb"(?:^|\n) *2\r?\n(.*?)\r?\n")
 _DRAWN: Final = re.compile(rb"\n *2\r?\nENTITIES\r?\n")
 
@@ -30,7 +31,7 @@ def check_text(path: Path, wanted: Sequence[str]) -> None:
 
     Args:
         path: the file.
-        wanted: names of layers; empty: those that are named after walls.
+        wanted: the names of the layers to count. If it is empty, the layers that are named after walls are counted.
 
     Raises:
         UnreadableMap: in each of these cases. A truncated file is refused because it may still look like a plan.

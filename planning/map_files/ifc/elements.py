@@ -1,4 +1,7 @@
-"""The elements that are read from a model: meshes (:mod:`planning.map_files.ifc.meshes`) in its frame, in metres."""
+"""The elements that are read from a model. Their meshes are in the model's frame, in metres.
+
+:mod:`planning.map_files.ifc.meshes` describes a mesh.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +21,7 @@ class Element(NamedTuple):
 
 
 class Solid(NamedTuple):
-    """A wall, a column or a window: its mesh as a whole, and those of its openings."""
+    """A wall, a column or a window: its mesh without any openings cut out, and the meshes of its openings."""
 
     mesh: Floats
     openings: Sequence[Floats] = ()
@@ -56,7 +59,7 @@ class Fittings:
     passages: list[Floats] = field(default_factory=list)
     """Doors, and openings in walls that nothing else fills."""
     cars: list[Floats] = field(default_factory=list)
-    """The cars of lifts, each at some storey."""
+    """The cars of lifts. The model shows each car at one storey."""
     escalators: list[Floats] = field(default_factory=list)
     unknown: list[Element] = field(default_factory=list)
     """Elements whose kind the model does not state."""

@@ -26,18 +26,18 @@ _CUTS_M: Final = (0.351, 1.201)
 _DOOR_M: Final = 1.7
 """The least height of a door."""
 HEADROOM_M: Final = 1.5
-"""Least clear height under a slab or a roof. There is no floor under a lower one."""
+"""Least clear height under a slab or a roof. An area with less headroom is not floor."""
 _THICKEST_WALL_M: Final = 0.7
 _CRACK_M: Final = 0.01
 """Half the width of the gaps that rounding and finishes leave."""
 _NOOK_M: Final = 0.3
 """Half the width of a strip that is too narrow to be a room."""
 _ALL_SLABS_SHARE = 0.5
-"""Share of the rooms' area on slabs from which the model is taken to show all slabs."""
+"""If at least this share of the rooms' area lies on slabs, the model is assumed to show all slabs."""
 _NO_SLABS_SHARE = 0.02
-"""Share of the rooms' area on slabs below which the model is taken to show no slabs."""
+"""If less than this share of the rooms' area lies on slabs, the model is assumed to show no slabs."""
 _CABINS_M2: Final = (1.2, 12.0)
-"""A hole of this size in a slab is the shaft of a lift, if a door leads into it."""
+"""Least and greatest area of a lift shaft. A hole of this size in a slab is a shaft if a door leads into the hole."""
 
 
 class StoreyFloor:
@@ -103,7 +103,7 @@ class StoreyFloor:
 
     @cached_property
     def ground(self) -> BaseGeometry:
-        """The floor, together with the wall-free slabs that are left out of it only because stairs pass over them."""
+        """The floor, together with the parts of slabs that lie under stairs and are free of walls."""
         return _merge([self.space, self._slabs.intersection(self._stairs).difference(self._solid)])
 
     def walls_within(self, shape: BaseGeometry) -> BaseGeometry:
@@ -122,7 +122,7 @@ class StoreyFloor:
 
     @cached_property
     def _slabs(self) -> BaseGeometry:
-        """The slabs at the level's height, deeper slabs that carry its rooms, and the tops of walls between them."""
+        """The slabs at the level's height, lower slabs that carry its rooms, and the tops of walls between slabs."""
         heights_m = {room.slab_m for room in self.level.rooms}
         decks = self._levels.decks
         slabs = _merge([shape for z, shape in decks if abs(z - self._elevation_m) <= STEP_M or z in heights_m])
@@ -137,7 +137,7 @@ class StoreyFloor:
 
     @cached_property
     def _unsupported(self) -> BaseGeometry:
-        """The rooms that are floor without a slab, since the model seems to lack theirs."""
+        """The rooms that count as floor although they have no slab, because the model seems to omit their slabs."""
         if not self.level.rooms or self._carried.area >= _ALL_SLABS_SHARE * self._rooms.area:
             return shapely.Polygon()
         is_shown = self._carried.area >= _NO_SLABS_SHARE * self._rooms.area
@@ -212,7 +212,10 @@ class StoreyFloor:
 
     @cached_property
     def _lifts(self) -> list[shapely.Polygon]:
-        """Shafts that the model has here or on another storey, and cars, unless a room takes their place here."""
+        """The lift shafts on this level, found from the shafts and the lift cars on all storeys.
+
+        A shaft or a car from another storey is skipped if a room takes its place on this level.
+        """
         meshes = sorted(self._structure.shafts, key=lambda it: abs(it[..., 2].min() - self._elevation_m))
         lifts: list[shapely.Polygon] = []
         for mesh in (*meshes, *self._fittings.cars):
@@ -227,7 +230,10 @@ class StoreyFloor:
         return lifts
 
     def _find_open_shafts(self) -> Iterator[shapely.Polygon]:
-        """Yield the shafts that are known only by their shape: walled, with a door, and under or in a slab's hole."""
+        """Yield the shafts that are recognised only by their shape.
+
+        Such a shaft has walls and a door, and lies in or under a hole in a slab.
+        """
         above = (shape for z, shape in self._levels.decks if STEP_M < z - self._elevation_m < 6.0)
         holes = [hole for slabs in (self._slabs, *above) for hole in _holes_of(slabs)]
         holes = [hole for hole in holes if _CABINS_M2[0] <= hole.area <= _CABINS_M2[1]]

@@ -40,13 +40,13 @@ def read_ifc(path: Path, level: str | None, containing: Floats | None) -> Enviro
 
     Args:
         path: the file.
-        level: the name of a storey, several names, or ``all``; and ``part=largest`` or ``slow=yes``. None: the
-            only storey.
+        level: the name of a storey, several names, or ``all``. ``part=largest`` or ``slow=yes`` may be added. None
+            selects the only storey.
         containing: (2,) metres: take the part of the floor that holds this point, else the largest.
 
     Raises:
-        UnreadableMap: IfcOpenShell is missing, the file is damaged or too large, or a storey has to be named or has
-            no floor.
+        UnreadableMap: IfcOpenShell is missing, the file is damaged or too large, a storey has no floor, or the model
+            has several storeys and none is named.
     """
     if not path.is_file():
         raise UnreadableMap(f"{path}: no such map file: check the path")
@@ -103,7 +103,10 @@ def _read_model(choices: Choices, containing: Floats | None, advance: Advance) -
 
 
 def _fit_to_floors(run: Run, floors: Mapping[str, StoreyFloor]) -> Stairway:
-    """Return stairs whose flights reach their floors, with a cabin without walls as the connection for persons."""
+    """Return stairs whose flights are extended to their floors.
+
+    The stairs also get a cabin, which is their area without the walls. Persons use the cabin if no flight fits.
+    """
     levels = run.stairway.levels
     if not run.ends or not floors.keys() >= set(levels):
         return run.stairway

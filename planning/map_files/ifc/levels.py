@@ -1,7 +1,7 @@
 """Finds the heights at which a model has floors. The geometry decides, and the model's storeys give the names.
 
-A room lies at the height of the slab that it stands on, whichever storey holds it. A slab without rooms is a level if
-stairs or doors lead onto it, which sets it apart from roofs and foundations.
+A room lies at the height of the slab that it stands on, even if the model assigns the room to another storey. A slab
+without rooms is a level only if stairs or doors lead onto it. This rule excludes roofs and foundations.
 """
 
 from __future__ import annotations
@@ -24,10 +24,10 @@ HALL_M2: Final = 20.0
 """Least area of a slab between two storeys that counts as a level. A smaller slab is a landing."""
 
 _LEAST_ROOMS_M2: Final = 10.0
-"""Least area of the rooms between two storeys that makes a level."""
+"""Least total area of rooms between two storeys for which a level is added."""
 _LEAST_SLAB_M2: Final = 4.0
 _UNDER_M = 0.6
-"""Greatest depth of a slab under its room. Screed is often not modelled."""
+"""Greatest depth of a slab under its room. Models often omit the layers of flooring on top of a slab."""
 
 _WITHIN_M = 1.0
 """Greatest height of a slab above the bottom of its room."""
@@ -55,7 +55,7 @@ class ModelLevel:
     above_ground_m: float
     rooms: list[Room] = field(default_factory=list)
     strays: list[Room] = field(default_factory=list)
-    """Rooms at other heights that make no level of their own."""
+    """Rooms that lie at other heights, but do not form a level of their own."""
     is_stated: bool = True
     """Whether the level has the name of a storey of the model."""
 
@@ -82,7 +82,7 @@ class Levels:
         rooms = [self._stand(space) for space in structure.spaces]
         strays = [room for room in rooms if not self._add_to_storey(room)]
 
-        # So do storeys without rooms whose slabs are in use.
+        # A storey without rooms becomes a level too, if doors or stairs lead onto its slabs.
         steps = [tread for stairs in treads for tread in stairs]
         for name, storey in sorted(self._storeys.items(), key=lambda it: not it[1].has_doors):
             here = [(own, it) for own, it in (*slabs, *roofs) if abs(it.height_m - storey.elevation_m) <= STEP_M]
@@ -117,7 +117,7 @@ class Levels:
         return shapely.union_all([*(room.shape for room in level.rooms), *slabs])
 
     def _is_taken(self, deck: Deck) -> bool:
-        """Whether a deck belongs to a level, or carries a room of one."""
+        """Whether a deck belongs to a level, or carries a room of some level."""
         rooms = (room for level in self.found.values() for room in level.rooms)
         return bool(self.at(deck.height_m)) or any(abs(room.slab_m - deck.height_m) <= _FLAT_M for room in rooms)
 
@@ -133,7 +133,7 @@ class Levels:
         return Room(space.name, space.storey, shape, bottom_m, bottom_m)
 
     def _add_to_storey(self, room: Room) -> bool:
-        """Give a room to its own storey if that lies at its height, or else to another one that does."""
+        """Add a room to a storey at the room's height, and return whether there is one. Its own storey is preferred."""
         apart_m = {name: abs(storey.elevation_m - room.height_m) for name, storey in self._storeys.items()}
         near = [name for name in apart_m if apart_m[name] <= STEP_M]
         if near:
@@ -143,7 +143,7 @@ class Levels:
         return bool(near)
 
     def _add_rooms(self, rooms: list[Room]) -> list[Room]:
-        """Make levels of the rooms that lie at no storey, the largest first. Return the rooms that are left."""
+        """Make levels of the rooms that are at no storey's height, the largest first. Return the remaining rooms."""
         left = []
         while rooms:
             largest = max(rooms, key=lambda it: it.shape.area)
@@ -157,7 +157,7 @@ class Levels:
         return left
 
     def _add_level(self, hint: str, height_m: float) -> ModelLevel | None:
-        """Add a level beside the model's storeys, and return it; None if the building would have too many storeys."""
+        """Add a level in addition to the model's storeys, and return it; None if there would be too many storeys."""
         nearest = min(self._storeys, key=lambda name: abs(self._storeys[name].elevation_m - height_m))
         name = hint or nearest
         storey = self._storeys[name]

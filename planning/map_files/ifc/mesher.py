@@ -12,9 +12,9 @@ from planning.arrays import Floats
 from planning.map_files.progress import Advance, ignore
 
 _QUICK: Final = "hybrid-cgal-simple-opencascade"
-"""The geometry kernel that is tried first. It takes a tenth of the time for windows and doors. Elements on which it
-fails go to the default kernel. The kernel ``manifold`` is quicker still, but it loses parts of walls that a roof
-cuts."""
+"""The geometry kernel that is tried first. For windows and doors, it needs a tenth of the default kernel's time.
+Elements on which it fails go to the default kernel. The kernel ``manifold`` is quicker still, but loses parts of walls
+that a roof cuts."""
 
 
 class Mesher:
@@ -39,7 +39,7 @@ class Mesher:
 
     def _make_together(self, elements: Sequence[Any], advance: Advance) -> dict[int, Floats]:
         for element in elements:
-            element.Name = element.Name or ""  # some programs write * for no name, on which the kernels fail
+            element.Name = element.Name or ""  # some programs write * for a missing name, and the kernels fail on that
         made: dict[int, Floats] = {}
         if elements:
             shapes = ifcopenshell.geom.iterator(self._settings, self._file, include=elements, geometry_library=_QUICK)

@@ -35,11 +35,11 @@ _DAMAGE: Final = (ifcopenshell.Error, OSError, RuntimeError, AttributeError, Loo
 
 
 class Model:
-    """A file in IFC. Which storey holds an element decides nothing here, as models often have that wrong.
+    """An IFC file. Models often assign an element to the wrong storey, so that assignment is only a hint.
 
     Attributes:
         shapeless: the names of the spaces without a shape.
-        failed: the number of other elements so far whose shape is faulty or missing.
+        failed: the number of elements other than spaces whose shape is faulty or missing, counted so far.
 
     Raises:
         UnreadableMap: the file is damaged, or of a version that is not read.
@@ -117,7 +117,7 @@ class Model:
     def read_fittings(self, advance: Advance) -> Fittings:
         """The walls, doors, lifts and escalators of the whole model.
 
-        Openings are not cut out of walls here, because that is far quicker in a section than in three dimensions.
+        Openings are not cut out of walls here. Cutting them later out of a horizontal section is far quicker.
         """
         uncut = Mesher(self._file, cuts_openings=False)
         hosts = self._all(*_SOLID)
@@ -185,7 +185,7 @@ def _bodies_of(elements: Iterable[Any]) -> Iterator[Any]:
 
 
 def _storey_of(element: Any) -> Any:
-    """Return the storey that holds an element, or the whole that it is a part of; None if there is none."""
+    """Return the storey that holds an element, directly or through a larger element; None if there is none."""
     seen = set()
     while element is not None and not element.is_a("IfcBuildingStorey"):
         if element.id() in seen:
@@ -209,13 +209,16 @@ def _fillings_of(opening: Any) -> list[Any]:
 
 
 def _openings_of(element: Any) -> list[Any]:
-    """Return an element's openings that are empty or hold a door. A window leaves its wall shut."""
+    """Return an element's openings that are empty or hold a door. An opening with a window counts as wall."""
     openings = (void.RelatedOpeningElement for void in getattr(element, "HasOpenings", ()))
     return [opening for opening in openings if all(it.is_a("IfcDoor") for it in _fillings_of(opening))]
 
 
 def _is_within_wall(element: Any) -> bool:
-    """Return whether an element is a window in a wall whose shape is uncut. Other walls may have openings cut."""
+    """Return whether an element is a window in a wall whose shape has no openings cut out.
+
+    Such a wall already covers the window. The shapes of other walls may have holes for their windows.
+    """
     fills = element.FillsVoids if element.is_a("IfcWindow") else ()
     walls = [void.RelatingBuildingElement for it in fills for void in it.RelatingOpeningElement.VoidsElements]
     forms = (form for wall in walls if wall.Representation for form in wall.Representation.Representations)

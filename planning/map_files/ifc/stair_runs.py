@@ -1,6 +1,7 @@
 """Cuts and joins the stairs of a model into *runs*, each of which leads from one level to the next.
 
-One element may climb several storeys, and the flights and the landing between two storeys may be three elements.
+One element of the model may climb several storeys, and must then be cut. The two flights and the landing between two
+storeys may be three elements, and must then be joined.
 """
 
 from __future__ import annotations
@@ -55,7 +56,7 @@ class Run:
     """Stairs or a ramp between two heights. Metres, frame of the model."""
 
     shape: BaseGeometry
-    """The area that the run takes from the floors that it touches."""
+    """The area that the run removes from the floors that it touches."""
     low_m: float
     high_m: float
     stairway: Stairway
@@ -81,7 +82,7 @@ class StairRuns:
         self.runs += map(self._make_escalator, escalators)
 
     def _level_at(self, tread: Deck, down_m: float = 0.0) -> ModelLevel | None:
-        """Return the level that is reached from a tread. It is expected ``down_m`` below the tread."""
+        """Return the level that is reached from a tread. The level is expected ``down_m`` below the tread."""
         near = self._levels.at(tread.height_m, NEAR_STOREY_M)
         return min(
             near,
@@ -93,7 +94,7 @@ class StairRuns:
         )
 
     def _join(self, stairs: Sequence[Stairs]) -> Iterator[Stairs]:
-        """Join stairs that end between two levels with the landing and the flight that begin there."""
+        """If stairs end between two levels, join them with the landing and the flight that begin at their end."""
         slabs = [it for it in self._levels.decks if it.shape.area < HALL_M2 and not self._levels.at(it.height_m)]
         waiting = sorted((it for it in stairs if it.treads), key=lambda it: it.treads[0].height_m)
         yield from (it for it in stairs if not it.treads)
@@ -112,7 +113,7 @@ class StairRuns:
             yield Stairs(mesh, treads, is_ramp)
 
     def _cut(self, stairs: Stairs) -> Iterator[Run]:
-        """Cut stairs into runs where they have a landing at a level, or where they begin anew at one."""
+        """Cut stairs into runs at each level where they have a landing, or where a separate flight begins."""
         mesh, treads, is_ramp = stairs
         if len(treads) < 2:
             yield self._leave_out(mesh, "the model shows no treads")

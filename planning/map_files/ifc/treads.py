@@ -29,14 +29,17 @@ _LEAST_TREAD_M2: Final = 0.08
 _RAIL_M: Final = 0.05
 """Half the width of the widest top that is a rail or a stringer, and not a tread."""
 _SAME_HEIGHT_M: Final = 0.08
-"""Height within which two tops are one tread. A tread and its finish differ by less, and two treads by more."""
+"""Greatest height difference between two surfaces of one tread, such as the tread and its covering. Two treads differ
+by more."""
 _STRAIGHT_TREAD_SHARE: Final = 0.8
-"""Least share of its bounding box that a straight tread fills. A tread that fills less is a winder."""
+"""Least share of its bounding box that a straight tread fills. A tread that fills less is a *winder*: a wedge-shaped
+tread in a turn."""
 _PARALLEL_COSINE: Final = 0.95
 """Least cosine between two legs that run the same way."""
 _STRAY_M: Final = 0.2
 _COVERED_SHARE: Final = 0.9
-"""Least share of each other that a flight and its treads must cover, if either may be off by `_STRAY_M`."""
+"""Least share of the treads that a flight must cover, and of the flight that the treads must cover. An offset of
+`_STRAY_M` is allowed."""
 
 
 class _End(NamedTuple):
@@ -83,8 +86,9 @@ def is_spiral(treads: Sequence[BaseGeometry]) -> bool:
 def trace_stairs(treads: Sequence[BaseGeometry], levels: tuple[str, str]) -> Stairway:
     """Trace stairs of two or more treads, which lead from the first level up to the second.
 
-    The centre line stays on the treads. It has the shape of an I, an L or a U if that covers them. Otherwise it passes
-    the centres of all treads, and may leave out the corners of a wide landing.
+    The centre line stays on the treads. It has the shape of an I, an L or a U, if a flight of that shape covers the
+    treads. Otherwise the line passes through the centres of all treads, and the flight may miss the corners of a wide
+    landing.
     """
     covered = shapely.union_all(treads)
     if is_spiral(treads):
@@ -138,7 +142,11 @@ def _join(first: _End, last: _End, covered: BaseGeometry) -> Floats:
 
 
 def _find_ends(treads: Sequence[BaseGeometry], covered: BaseGeometry) -> Iterator[_End]:
-    """Yield possible starts of stairs: square to their second tread, or, for winders, along a longest side."""
+    """Yield possible starts of stairs.
+
+    A start points at a right angle to the second tread. For winders, it follows one of the longest sides of the stairs'
+    outline.
+    """
     middles = shapely.get_coordinates(shapely.centroid(treads[:3]))
     corners = shapely.get_coordinates(shapely.oriented_envelope(treads[1]))  # the first tread may be rounded
     sides = np.diff(corners[:3], axis=0)
@@ -150,7 +158,7 @@ def _find_ends(treads: Sequence[BaseGeometry], covered: BaseGeometry) -> Iterato
     for side in outline[np.argsort(-np.hypot(*outline.T))[:3]]:
         axes = np.array([side, -side, (-side[1], side[0]), (side[1], -side[0])])
         ends = (_make_end(axes[(axes @ onward).argmax()], treads[0], treads[0]) for onward in np.diff(middles, axis=0))
-        # A last tread that lies beside the others misleads, and then gives an end as narrow as a tread is deep.
+        # An end tread that lies beside the others gives a false end, only as wide as a tread is deep. Skip that end.
         yield from islice((end for end in ends if end.width_m >= LEAST_WIDTH_M), 1)
 
 

@@ -25,9 +25,9 @@ _MOST_TEXTS: Final = 20_000
 
 
 def read_dxf_labels(drawing: Any, unit_m: float) -> tuple[list[Label], bool]:
-    """The lines of text that may name rooms, and whether their layers or tags say so.
+    """Return the lines of text that may name rooms, and whether their layers or tags are named after rooms.
 
-    Text on other layers counts only in a drawing that has no text on layers of rooms.
+    Text on other layers is used only if the drawing has no text on a layer that is named after rooms.
     """
     hidden = {layer.dxf.name.casefold() for layer in drawing.layers if layer.is_off() or layer.is_frozen()}
     of_rooms: list[Label] = []

@@ -1,6 +1,6 @@
 """Gives a map the named rooms that the reader of its file has found.
 
-A wrong name in an alarm sends people to the wrong room. So a room whose name is in doubt gets none.
+A wrong name in an alarm sends people to the wrong room. So a room stays unnamed if its name is in doubt.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from planning.environment.environment import Environment
 
 _WHOLE_FLOOR: Final = 0.9
-"""Share of the floor from which a polygon is taken to bear the name of the building or the level."""
+"""If a polygon covers at least this share of the floor, its name is taken to be that of the building or the level."""
 _LEAST_FLOOR: Final = 0.25
 """Least share of a room's polygon that is floor. A polygon with less is an obstacle, or lies behind walls."""
 _LEAST_ROOM_M2: Final = 0.5
@@ -32,14 +32,15 @@ _LEAST_ROOM_M2: Final = 0.5
 _LINES_APART: Final = 3.0
 """Greatest distance between two lines of one label, in heights of their letters."""
 _MOST_LINES: Final = 2
-"""Greatest number of lines in a name: its words and its number. Further lines give the flooring and the like."""
+"""Greatest number of lines in a name: one for its words and one for its number. Further lines give details such as the
+flooring."""
 
 _OF_ROBOTS: Final = re.compile(
     r"charg|dock|patrol|park|spawn|bot|clean|lift|door|waypoint|^[a-z]{0,2}[-\d ]*$", re.IGNORECASE
 )
 """Waypoints that are named after what robots do there, or are merely numbered."""
 _COMPACT: Final = 32.0
-"""Greatest ratio of a room's squared outline to its area: 16 for a square, 32 for sides of 1 to 5.8."""
+"""Greatest ratio of a room's squared perimeter to its area. A square has 16, and a rectangle of 1 by 5.8 has 32."""
 
 
 def with_own_rooms(environment: Environment, given: Sequence[Room | Label]) -> Environment:
@@ -61,7 +62,7 @@ def with_own_rooms(environment: Environment, given: Sequence[Room | Label]) -> E
 
 
 def with_named_polygons(environment: Environment, polygons: Sequence[tuple[str, BaseGeometry]]) -> Environment:
-    """The map with those named polygons (metres, map frame) as its rooms that are a part of its floor."""
+    """Return the map with named polygons (metres, map frame) as rooms. Only polygons on its floor are used."""
     rooms = []
     for name, shape in polygons:
         floor_m2 = 0.0 if shape.is_empty else float(shapely.area(environment.free_part(shape)))
@@ -91,7 +92,10 @@ def with_lettered_rooms(environment: Environment, lines: Sequence[Label], *, are
 
 
 def with_waypoint_rooms(environment: Environment, waypoints: Sequence[Label]) -> Environment:
-    """Return the map with the rooms that hold a single named waypoint. One in a corridor names only a spot in it."""
+    """Return the map with a name for each room that holds exactly one named waypoint.
+
+    Corridors stay unnamed, because a waypoint names only one spot in a corridor.
+    """
     places = [it for it in waypoints if plain_name(it.text) and not _OF_ROBOTS.search(it.text)]
     if not places:
         return environment

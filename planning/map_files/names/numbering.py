@@ -24,7 +24,8 @@ _CORRIDOR_WIDTHS: Final = 5.0
 def with_numbered_rooms(environment: Environment) -> Environment:
     """The map with a name such as "Room 3" or "Corridor 1" for each room that has none.
 
-    The numbers run as text does: in rows from the top, and from left to right. A floor of a single room gets none.
+    The numbers are in reading order: in rows from the top, and from left to right. If the floor is a single room, that
+    room gets no name.
     """
     shapes = [one for one in RoomOutlines(environment.polygon).shapes() if one.area >= _LEAST_ROOM_M2]
     if len(shapes) < 2:

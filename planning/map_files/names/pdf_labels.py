@@ -1,4 +1,4 @@
-"""Reads the text layer of a PDF plan. A scan has none, and letters in pictures are not recognised."""
+"""Reads the text layer of a PDF plan. A scanned plan has no text layer, and letters in images are not recognised."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _MOST_LETTERS: Final = 50_000
 _GAP: Final = 1.8
 """Greatest distance between the centres of two successive letters of one label, in heights of a letter."""
 _GRID: Final = 100_000
-"""Number of steps along each side of the page, in which PDFium gives positions."""
+"""Number of steps along each side of the page. PDFium gives positions as whole numbers of these steps."""
 
 
 def read_pdf_labels(plan: OriginalPlan) -> list[Label]:

@@ -13,12 +13,13 @@ from planning.map_files.pictures.layout import Layout
 from planning.map_files.pictures.strokes import Blots, at_least, grown, usual_width
 
 LARGE_M: Final = 3.0
-"""Length of a blot's diagonal above which it is not a letter, a sign or a single piece of furniture."""
+"""Length of the diagonal above which a blot (a connected patch of ink) is too large for a letter, a sign or a piece of
+furniture."""
 
 _MOST_FRAMES: Final = 4
 """Greatest number of nested frames: the table under a photographed sheet, the sheet's edge, and a double line."""
 _FRAME_LENGTH_RATIO: Final = 2.2
-"""The lines of a frame and its title block are at most this many times as long as its outline."""
+"""The lines of a frame and its title block are together at most this many times as long as the frame's perimeter."""
 _LEAST_ROOMS: Final = 4
 _BROADEST_FRAME_M: Final = 0.2
 _WINGS_APART_M: Final = 4.0
@@ -28,8 +29,8 @@ _WINGS_APART_M: Final = 4.0
 def without_frames(ink: Bools, cell_m: float) -> tuple[Bools, bool]:
     """Return the ink (h, w) without frames, and whether there were any.
 
-    A frame spans most of the sheet, and contains a building that it does not touch. So does an outer wall around a core
-    of rooms. But such a wall is broader than the core's walls, and leaves a margin on the sheet.
+    A frame spans most of the sheet, and surrounds a building without touching it. An outer wall around a core of rooms
+    looks the same. But such a wall is broader than the core's walls, and leaves a margin on the sheet.
     """
     blots = Blots(ink)
     is_kept = blots.lengths * cell_m > LARGE_M
@@ -37,7 +38,7 @@ def without_frames(ink: Bools, cell_m: float) -> tuple[Bools, bool]:
     sheet = np.array(ink.shape)
     border = np.concatenate([blots.labels[0], blots.labels[-1], blots.labels[:, 0], blots.labels[:, -1]])
 
-    # The table under a photographed sheet is ragged, and a frame that the picture cuts off falls into pieces.
+    # The table under a photographed sheet has a ragged shape. A frame that is partly outside the picture is in pieces.
     is_cut = blots.at_border()
     is_wall = np.mean(border > 0) < 0.1 and usual_width(blots.cells(is_cut)) * cell_m > _BROADEST_FRAME_M
     if (is_cut & is_kept).any() and not is_wall:
@@ -85,7 +86,7 @@ def _framed(blots: Blots, part: int, is_kept: Bools, span: float, is_table: bool
     footprint = inner.inside()
     reach = round(0.5 / cell_m)
     rim = footprint & grown(~footprint, reach)
-    is_walled = (rim & grown(within, reach)).sum() > 0.7 * rim.sum()  # racks in a hall are not
+    is_walled = (rim & grown(within, reach)).sum() > 0.7 * rim.sum()  # false for racks in a hall
     if not is_walled or inner.area_m2 < 0.1 * holes.areas[margin] * cell_m**2:
         return None
 

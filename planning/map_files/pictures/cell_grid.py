@@ -45,7 +45,7 @@ class SheetGrid:
         return [shapely.make_valid(polygon, method="structure", keep_collapsed=False) for polygon in polygons]
 
     def area_of(self, blots: Blots, part: int, margin_m: float = 0.0) -> BaseGeometry:
-        """One of some blots on this grid as an area in metres, with a margin around it."""
+        """Return the blot with the number ``part`` as an area in metres, with a margin around it."""
         reach = round(margin_m / self.cell_m)
         box, mask = blots.around(part, reach)
         return shapely.union_all(self.within(box).outlines(grown(mask, reach)))

@@ -13,14 +13,15 @@ _LEAST_ROOMS: Final = 4
 """Least number of rooms of a building. The ring between two lines of an outer wall has fewer."""
 
 _SURROUNDED: Final = 0.9
-"""Least share of a yard within the convex hull of its building. So a building may leave one side to a wall."""
+"""Least share of a yard that lies within the convex hull of its building. The share is below 1, because one side of the
+yard may be closed by a mere wall."""
 
 
 def split_off_courtyards(space: BaseGeometry) -> tuple[BaseGeometry, list[shapely.Polygon]]:
     """All floor of a plan without the courtyards that are larger than their building, and those yards. Metres.
 
-    A courtyard is a part that is a single room, amid another part that has many rooms. Smaller yards need no test,
-    because the largest part is taken.
+    A courtyard is a part of the floor that is a single room, and is surrounded by another part with many rooms. Smaller
+    yards need no test, because the reader keeps only the largest part.
     """
     parts = sorted(shapely.get_parts(space), key=lambda part: -part.area)
     for number, building in enumerate(parts[1:], 1):

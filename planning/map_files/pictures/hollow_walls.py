@@ -1,4 +1,4 @@
-"""Fills walls that are drawn as two lines, or hatched, and finds the doors that are drawn shut in the same way."""
+"""Fills walls that are drawn as two lines or hatched. Also finds closed doors that are drawn like such walls."""
 
 from __future__ import annotations
 
@@ -11,7 +11,8 @@ from planning.arrays import Bools
 from planning.map_files.pictures.strokes import Blots, at_least, closed, grown, opened, pen_width, straight
 
 THICKEST_M: Final = 0.45
-"""Greatest thickness of a hollow wall. Paper between two lines is the inside of a wall if it is nowhere wider."""
+"""Greatest thickness of a hollow wall. Paper between two lines is the inside of a wall if it is nowhere wider than
+this."""
 
 _DOORS_M: Final = (0.55, 2.4)
 _LEAST_DRAWING_M: Final = 1.5
@@ -21,7 +22,7 @@ _TALLEST_WORD_M: Final = 0.9
 _TILED_M: Final = 0.8
 _HATCHED_M: Final = 2.6
 _DOUBLE_M: Final = 0.25
-"""Distance below which two long lines are a wall, even if its ends are open."""
+"""Two long lines that are nearer to each other than this form a wall, even if the wall's ends are open."""
 _SHORTEST_PAIR_M: Final = 1.0
 _SOLID_M: Final = 0.09
 
@@ -38,20 +39,20 @@ def fill_walls(ink: Bools, cell_m: float, overprint: Bools | None = None) -> tup
         drawing |= overprint & closed(drawing, width // 2)
 
     paper = Blots(~drawing, diagonal=False)
-    # Where two walls meet, the paper is wider than in either.
+    # Where two hollow walls meet, the paper between their lines is wider than inside either wall.
     is_slim = paper.shares(~grown(drawing, width // 2)) < 0.02
     is_slim &= paper.areas < width * 4 * paper.lengths
     is_strip = is_slim & (paper.lengths * cell_m > _DOORS_M[0]) & (paper.lengths**2 > 3.5 * paper.areas)
     is_small = is_slim & (paper.lengths * cell_m <= _DOORS_M[0])
 
-    # Small cells are hatching within a wall, but tiles or furniture where they cover a broad area.
+    # Small patches of paper are hatching within a wall. If they cover a broad area, they are tiles or furniture.
     is_word = (blots.spans.min(axis=1) * cell_m < _TALLEST_WORD_M) & (blots.lengths * cell_m < 2 * _DOORS_M[1])
     is_small &= paper.shares(grown(blots.cells(is_word), 1)) == 0.0
     small = paper.cells(is_small)
     reach = round(_TILED_M / cell_m / 2)
     is_small &= paper.shares(opened(small | drawing, reach)) < 0.5
 
-    # Strips are the inside of a wall or the treads of stairs, but hatching where they cover a room.
+    # Strips of paper are the inside of a wall or the treads of stairs. If they cover a whole room, they are hatching.
     strips = closed(paper.cells(is_strip | is_small), max(2, round(0.06 / cell_m)))
     hatched = grown(opened(strips, round(_HATCHED_M / cell_m / 2)), width) & strips
     hatching, wiped = _wipe_hatching(ink, hatched, cell_m)
@@ -72,9 +73,9 @@ def fill_walls(ink: Bools, cell_m: float, overprint: Bools | None = None) -> tup
 
 
 def _wipe_hatching(ink: Bools, hatched: Bools, cell_m: float) -> tuple[Bools, Bools]:
-    """Return the lines of some hatched areas (h, w), and the areas in which they differ from walls by their width.
+    """Return the hatch lines to erase from some hatched areas (h, w), and the areas from which they are erased.
 
-    The other areas stay solid.
+    Lines are erased only where they are thinner than the walls. The other areas stay solid.
     """
     lines = np.zeros_like(ink)
     wiped = np.zeros_like(ink)
@@ -101,7 +102,9 @@ def _between_lines(thin: Bools, cell_m: float) -> Bools:
 
 
 def with_windows(walls: Bools, panes: Bools, inside: Bools, cell_m: float) -> Bools:
-    """The walls with those strips that are not the only way into a room; all masks are (h, w).
+    """Return the walls with the strips that are windows. A strip that is the only way into a room is a door.
+
+    All masks are (h, w).
 
     Args:
         walls: the walls, with gaps at the strips.

@@ -70,16 +70,16 @@ def find_ink(colours: Bytes, cell_m: float) -> Ink:
         is_ink |= closed(is_ink, 1) & (ground - light > _HAIRLINE)
 
     coloured = is_ink & (np.ptp(shares, axis=0) > _COLOURED)
-    # The rim of a coloured sign is paler, and would pass for grey.
+    # The rim of a coloured sign is paler, and would be mistaken for grey.
     coloured |= is_ink & (light > 0.45) & grown(coloured, 1)
-    # Against a coloured fill, a grey wall is neither dark nor grey. Against white it is both.
+    # Compared with a coloured fill, a grey wall looks neither dark nor grey. So compare the wall with white.
     greys, is_colour = _without_colours(colours)
     beside_colour = grown(is_colour, round(TINT_M / cell_m / 2)) & (_share_of_paper(greys, cell_m) < 1.0 - _DARK)
     coloured &= ~beside_colour
 
     red, green, blue = shares[:, coloured]
     hues = np.arctan2(np.sqrt(3) * (green - blue), 2 * red - green - blue)
-    # Walls are darker than signs, and the table under a sheet lies at the border.
+    # Weight dark cells more, as walls are darker than signs. Ignore the border, which may show the table.
     weights = np.pad((1.0 - light[centre]) ** 2, [(side.start, side.start) for side in centre])[coloured]
     counts, edges = np.histogram(hues, bins=24, range=(-np.pi, np.pi), weights=weights)
     main = coloured.copy()
@@ -94,7 +94,10 @@ def find_ink(colours: Bytes, cell_m: float) -> Ink:
 
 
 def _has_light_lines(colours: Bytes, cell_m: float) -> bool:
-    """Return whether lines are lighter than their background. Areas cannot decide: a core may fill half a sheet."""
+    """Return whether lines are lighter than their background.
+
+    Comparing the light and the dark area would mislead, because a solid core may fill half of a sheet.
+    """
     greys = colours.astype(np.int16)
     reach = max(2, round(0.3 / cell_m))
     lighter = darker = 0.0

@@ -1,8 +1,11 @@
 """Recognises a picture as a laser map, which is an occupancy grid without its YAML file, and gives its cells.
 
-A laser map shows white floor on a flat grey for unexplored space. A drawing may lie on a grey background as well. So a
-picture counts as a laser map only in three cases: it has exactly the greys that ROS saves, its background meets the
-floor without a wall between them, or the floor leads round a grey core.
+A laser map shows white floor on a uniform grey that stands for unexplored space. But a drawing may also lie on a grey
+background. So a picture counts as a laser map only in three cases:
+
+- It has exactly the greys that ROS saves.
+- Its background meets the floor without a wall between them.
+- The floor surrounds a grey area, called a core.
 """
 
 from __future__ import annotations
@@ -43,13 +46,14 @@ _BORDER_SHARE: Final = 0.7
 """Least share of a picture's border that unexplored space covers."""
 
 _JOINED_SHARE: Final = 2 / 3
-"""Least share of the white cells that is connected. A scanner has driven to all of its floor."""
+"""Least share of the white cells that is connected. In a laser map, a robot has driven through the floor, so most of
+the floor is connected."""
 
 _UNEXPLORED_PIXELS: Final = 7
 """Least width of an unexplored area, in pixels. A thinner grey may be a line, or the blur beside one."""
 
 _CORE_PIXELS: Final = 21
-"""Least width, in pixels, of a core of another grey than the background. A thinner grey may be a drawn wall."""
+"""Least width, in pixels, of a core whose grey differs from the background. A thinner grey area may be a drawn wall."""
 
 _PAGE_TOLERANCE: Final = 0.05
 """Greatest share by which the area of a sheet of paper differs from the area within its corners."""
@@ -84,7 +88,7 @@ def is_laser_map(picture: Image.Image) -> bool:
 
 
 def read_laser_cells(picture: Image.Image) -> tuple[GridCells, str]:
-    """The cells of a laser map, and what their greys were taken for, in words."""
+    """Return the cells of a laser map, and a text that says how the greys were interpreted."""
     greys = np.asarray(picture.convert("L"))[::-1]
     ground, _ = _find_ground(greys)
     if ground not in GROUNDS:

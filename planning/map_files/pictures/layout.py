@@ -1,4 +1,4 @@
-"""Estimates on a coarse raster what some walls enclose, so that readings of a plan can be compared quickly."""
+"""Estimates on a coarse raster what some walls enclose, to compare interpretations of a plan quickly."""
 
 from __future__ import annotations
 
@@ -57,7 +57,10 @@ class Layout:
         return inside[np.ix_(np.arange(self._shape[0]) // self._step, np.arange(self._shape[1]) // self._step)]
 
     def floor(self) -> tuple[Bools, float]:
-        """Return the connected floor in coarse cells, aligned with the walls' first cell, and their side in metres."""
+        """Return the connected floor as coarse cells, and the side of such a cell in metres.
+
+        The first coarse cell begins at the first cell of the walls.
+        """
         return self._floor[self._margin :, self._margin :], self._coarse_m
 
     def merged_since(self, before: Layout) -> float:

@@ -1,4 +1,7 @@
-"""Finds the letters that are as heavy as walls. Masks are (h, w) bool, and ``cell_m`` is the side of their cells."""
+"""Finds letters whose strokes are as thick as walls.
+
+Masks are (h, w) bool, and ``cell_m`` is the side of their cells.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +30,10 @@ _MOST_INK: Final = 0.65
 
 
 def small_print(marks: Bools, broad: Bools, cell_m: float) -> Bools:
-    """Return the broad cells of small marks that stand close to finer marks: bold or blurred letters, not columns."""
+    """Return the broad cells of small marks that stand close to finer marks.
+
+    Such marks are bold or blurred letters, and not columns.
+    """
     groups = Blots(grown(marks, round(_LETTER_GAP_M / 2 / cell_m)))
     letters, count = ndimage.label(marks, np.ones((3, 3)))
     group_of = np.zeros(count + 1, dtype=np.int64)
@@ -46,7 +52,7 @@ def large_print(blots: Blots, cell_m: float) -> Bools:
 
 
 def _in_words(blots: Blots, up: int, cell_m: float) -> Bools:
-    """(n + 1,) bool: the blots that are letters whose height lies along an axis of the sheet."""
+    """Return a mask (n + 1,) of the blots that are letters of a word. The letters stand upright along axis ``up``."""
     heights = blots.spans[:, up]
     widths = blots.spans[:, 1 - up]
     is_letter = (heights * cell_m > _LARGE_LETTERS_M[0]) & (heights * cell_m < _LARGE_LETTERS_M[1])

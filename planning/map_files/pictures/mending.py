@@ -1,7 +1,7 @@
 """Completes the walls with everything that is drawn like them: pieces between doors, pillars, fills, solid cores.
 
-Tests of length and width alone leave these out. Once the walls are known, their pen width and grey show what else is
-wall.
+Tests of length and width alone miss these parts. Once the first walls are known, their stroke width and their grey show
+which other strokes are walls too.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ _PILLARS_M: Final = (0.3, 1.5)
 _SAME_GREY: Final = 14
 """Number of grey levels, out of 255, within which two greys count as the same."""
 _FILLS: Final = (140, 232)
-"""Greys that are too pale for ink, and are not paper."""
+"""Range of the greys that are too pale for ink, but too dark for paper."""
 
 
 def like_walls(drawn: Bools, walls: Bools, cell_m: float) -> Bools:
@@ -33,7 +33,7 @@ def like_walls(drawn: Bools, walls: Bools, cell_m: float) -> Bools:
 
 
 def with_pieces(walls: Bools, drawn: Bools, inside: Bools, cell_m: float) -> Bools:
-    """Return the walls with the strokes of their pen width that continue a wall, or are the outline of a pillar.
+    """Return the walls, with the strokes added that are as wide as walls and continue a wall or outline a pillar.
 
     Args:
         walls: (h, w): the walls so far.
@@ -89,9 +89,9 @@ def _is_pillar(blots: Blots, part: int, filled: Bools, words: Blots, cell_m: flo
 
 
 def with_cores(walls: Bools, greys: Bytes, inside: Bools, cell_m: float) -> Bools:
-    """The walls with the broad areas that are filled in their own grey; all arrays are (h, w).
+    """Return the walls, with the broad areas added that have the same grey as the walls; all arrays are (h, w).
 
-    Only solid walls have a grey of their own: a thin black line looks grey, too.
+    The grey is measured only inside solid walls, because a thin black line looks grey too.
     """
     middles = greys[~grown(~(walls & (greys < 200)), 2)]
     if len(middles) < 0.05 * np.count_nonzero(walls) or not len(middles):
@@ -105,7 +105,7 @@ def with_cores(walls: Bools, greys: Bytes, inside: Bools, cell_m: float) -> Bool
 
 
 def with_fills(walls: Bools, ink: Ink, inside: Bools, cell_m: float) -> Bools:
-    """The walls with the pale grey between their outlines, however far apart these are; all masks are (h, w)."""
+    """Return the walls, with the pale grey fill between their outlines added, at any width; all masks are (h, w)."""
     pale = opened((ink.greys > _FILLS[0]) & (ink.greys < _FILLS[1]), 2) & inside
     in_walls = ink.greys[pale & walls & ~ink.black]
     if len(in_walls) <= 0.01 * np.count_nonzero(walls):

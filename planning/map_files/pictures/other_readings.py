@@ -1,4 +1,4 @@
-"""Picks the ways of reading a picture that are worth offering besides the one that was taken."""
+"""Picks the other interpretations of a picture, called readings, that are worth offering to the user."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from planning.map_files.pictures.layout import Layout
 MOST_OFFERED: Final = 4
 
 _DIFFERENT: Final = 0.03
-"""Least share of their area in which two floors must differ to count as different."""
+"""Two floors count as different if they differ in at least this share of their area."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,7 +36,7 @@ class OtherReading:
 def pick_readings(
     taken: Layout, tried: Sequence[tuple[str, str, str, Layout]], top_m: float
 ) -> tuple[OtherReading, ...]:
-    """The readings whose floors differ from the one taken and from each other, and are not much smaller.
+    """Return the readings whose floors differ from the chosen floor and from each other, and are not much smaller.
 
     Args:
         taken: the layout of the chosen walls.

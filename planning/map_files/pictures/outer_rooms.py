@@ -24,8 +24,8 @@ def find_outer_rooms(
 ) -> tuple[list[BaseGeometry], list[BaseGeometry]]:
     """Return the areas beside a footprint that thin lines enclose: the rooms, and the areas that may be rooms.
 
-    A room has windows towards the outside, or lies wide open to the floor. A terrace or a yard has a single line around
-    it, and a door. All areas are in metres, map frame.
+    A room has windows towards the outside, or lies wide open to the floor. In contrast, a terrace or a yard has only a
+    single line around it, and is entered through a door. All areas are in metres, map frame.
 
     Args:
         grid: the grid of the masks.
@@ -61,7 +61,7 @@ def find_outer_rooms(
             continue
         area = shapely.union_all(grid.within(at).outlines(floor))
 
-        # A room at a corner has two sides of windows. The strip within a dimension line has one long open side.
+        # A corner room has windows on two sides. The strip between a dimension line and a wall has one long open side.
         is_compact = area.convex_hull.length**2 < 24 * area.area
         most_open = 0.65 if is_glazed and is_open else 0.52 if is_glazed and is_compact else 0.4
         if (is_glazed or is_open) and open_share < most_open:

@@ -1,7 +1,7 @@
 """Reads a picture of a printed plan or of a laser map, or a page of a PDF or SVG, as a map.
 
 The map's origin is the lower left corner of the picture; x runs to the right and y up. A picture has no scale, so the
-user gives one behind its name: ``plan.png#resolution=0.025``, ``plan.jpg#length=30`` or ``plan.pdf#scale=1:100``.
+user adds one to the file name: ``plan.png#resolution=0.025``, ``plan.jpg#length=30`` or ``plan.pdf#scale=1:100``.
 """
 
 from __future__ import annotations
@@ -47,9 +47,11 @@ SHEETS_M: Final = (3.0, 600.0)
 _DRAWING_KEYS: Final = ("walls", "colour", "frame")
 _KEYS: Final = ("resolution", "length", "scale", "page", *_DRAWING_KEYS, "kind")
 _LEAST_OF_SHEET: Final = 0.1
-"""Least share of the sheet that the walls must enclose. Less may be a legend, beside a building that is too faint."""
+"""Least share of the sheet that the walls must enclose. A smaller area may be only the legend, while the building is
+too faint to be found."""
 _MOST_MISSED: Final = 0.5
-"""A floor is refused if the lines on it that may be walls are longer than this share of its own walls."""
+"""A floor is refused if too many possible walls were left on it: lines whose total length exceeds this share of the
+length of the floor's walls."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -58,8 +60,9 @@ class PictureReading:
 
     Attributes:
         floor: the floor, with its doubts.
-        grave_doubt: why the floor is probably wrong as a whole, as a sentence without a full stop; else empty.
-        remedy: the choices that may mend a grave doubt, as the start of a list; or empty.
+        grave_doubt: why the floor is probably wrong as a whole, as a sentence without a full stop. Empty if there is
+            no such reason.
+        remedy: the choices that may remove a grave doubt. The text may be empty; the caller appends more advice.
         others: the other ways of reading that were tried.
     """
 
@@ -77,8 +80,8 @@ def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Envi
     Args:
         path: an image, a PDF or an SVG.
         wanted: the choices behind ``#``; `maps/README.md` lists them.
-        containing: (2,) metres: take the part of the floor that holds this point; else the largest that is not a
-            courtyard.
+        containing: (2,) metres: take the part of the floor that holds this point. Otherwise the largest part that is
+            not a courtyard is taken.
 
     Raises:
         UnreadableMap: the file cannot be read, has no scale, or shows no building; or the floor is far smaller or
@@ -95,9 +98,9 @@ def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Envi
     return reading.floor if reading.floor.rooms else with_numbered_rooms(reading.floor)
 
 
-@np.errstate(invalid="ignore", divide="ignore")  # raised within buffers whose result is right
+@np.errstate(invalid="ignore", divide="ignore")  # shapely's buffer may warn although its result is right
 def read_picture(path: Path, wanted: str | None, containing: Floats | None = None) -> PictureReading:
-    """As :func:`read_plan`, but a floor that is in grave doubt is a result, for a user who will correct it.
+    """As :func:`read_plan`, but return a floor even if it is in grave doubt, so that the user can correct it.
 
     The rooms have no numbers, because a correction may join or split them.
     """
@@ -205,7 +208,7 @@ def _find_grave_doubt(
 
 
 def _is_beside(doubt: PlanDoubt, floor: Environment) -> bool:
-    """Whether an area lies outside a floor, and not in a hole of it, as a solid core does."""
+    """Whether an area lies outside a floor's outer ring. An area in a hole, such as a solid core, does not count."""
     return not shapely.Polygon(floor.outer).contains(shapely.Point(doubt.position))
 
 
@@ -263,7 +266,7 @@ def _read_labels(plan: OriginalPlan) -> list[Label]:
 
 def _read_walls(choices: Choices, picture: Image.Image, pixel_m: float) -> tuple[PrintedWalls, BaseGeometry]:
     """The walls as cells, and as an area in metres."""
-    from planning.map_files.pictures.ink import find_ink  # scipy is slow to import, and refusals need none
+    from planning.map_files.pictures.ink import find_ink  # scipy is slow to import, and a refused file does not need it
     from planning.map_files.pictures.printed_floor import make_solid
     from planning.map_files.pictures.walls import find_walls
 

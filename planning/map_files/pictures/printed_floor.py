@@ -20,7 +20,7 @@ GAP_M: Final = 0.3
 
 _LEAST_ROOM_M2: Final = 1.5
 _OUTLINED: Final = 0.85
-"""Least share of a shut room's outline along which something is drawn."""
+"""Least share of a shut room's outline that must run along drawn lines."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +31,7 @@ class PrintedFloor:
         space: all floor, connected or not.
         openings: the gaps in the outer walls at which the floor ends.
         beside: areas outside the walls that may be rooms, too.
-        opened: the doors that are drawn shut with their swing, each with the square metres behind it.
+        opened: the doors that are drawn shut and were recognised by their swing, each with the square metres behind it.
         thin: the thin stretches of walls that were taken for doors, each with the square metres behind it.
     """
 
@@ -48,7 +48,7 @@ def make_solid(outlines: list[BaseGeometry]) -> BaseGeometry:
 
 
 def floor_within(walls: PrintedWalls, solid: BaseGeometry) -> PrintedFloor:
-    """The floor that some walls enclose, given as cells and as an area in metres."""
+    """Return the floor that some walls enclose. The walls are given both as cells and as an area in metres."""
     grid = walls.grid
     footprint, openings = enclose(solid)
     if shapely.is_empty(footprint):
@@ -76,7 +76,7 @@ def floor_within(walls: PrintedWalls, solid: BaseGeometry) -> PrintedFloor:
 
 
 def _indoors(walls: PrintedWalls, parts: list[BaseGeometry]) -> list[BaseGeometry]:
-    """Some areas in metres without the open air between two wings, or between two storeys on one sheet."""
+    """Return the areas (metres) that are indoors. Open air between two wings or two drawn storeys is left out."""
     drawn = grown(walls.lines | walls.cells, walls.grid.count(GAP_M / 2))
     outlines = (shapely.get_coordinates(shapely.segmentize(part.boundary, 0.05)) for part in parts)
     return [part for part, at in zip(parts, outlines, strict=True) if walls.grid.sample(drawn, at).mean() > _OUTLINED]

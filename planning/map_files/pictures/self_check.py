@@ -24,11 +24,11 @@ from planning.map_files.wall_lines import widen
 _LEAST_WALL_M: Final = 1.2
 """Least length of a line that may be a wall. A shorter line is the leaf of a door, or too short to hide a person."""
 _HEAVY_M: Final = (0.07, 0.1)
-"""Range of the width from which a line is heavy. No thinner line is heavy, and every broader line is."""
+"""Range of the threshold width above which a line counts as heavy. The threshold depends on the plan's other lines."""
 _DOUBLE_M: Final = (0.07, 0.32)
 """Least and greatest distance between the two lines of a hollow wall."""
 _ROOM_M: Final = 1.2
-"""Width that separates rooms, which are wider, from doors."""
+"""Width above which a space counts as a room, and not as a door."""
 _TREADS_M: Final = (0.14, 0.42)
 _FLIGHTS_M: Final = (0.65, 3.5)
 """Least and greatest width of stairs."""
@@ -38,9 +38,10 @@ _SHADED: Final = 0.7
 _SMALL_OBSTACLES_M2: Final = (0.3, 3.0)
 _LONGEST_SMALL_OBSTACLE_M: Final = 4.0
 _HALL_M2: Final = 40.0
-"""Area behind a door that only its swing shows, above which it is in doubt. It may be a yard behind a window."""
+"""A door that is recognised only by its swing raises a doubt if the area behind it exceeds this. Such a large area may
+be a yard behind a window."""
 _ROOM_OF_LINE_M: Final = 3.0
-"""Weight of a doubtful line when doubts are sorted: it counts like a room of this depth along it."""
+"""Weight of a doubtful line when doubts are sorted. The line counts like an area of its length times this depth."""
 
 
 def find_doubts(
@@ -79,7 +80,10 @@ def _as_doubts(kind: DoubtKind, grid: SheetGrid, cells: Bools, margin_m: float) 
 
 
 def _missed_walls(walls: PrintedWalls, on_floor: Bools) -> Bools:
-    """Return the straight strokes on the floor that are drawn like walls, or separate two rooms however thin."""
+    """Return the straight strokes on the floor that are drawn like walls, or that separate two rooms.
+
+    A stroke that separates two rooms counts even if it is very thin.
+    """
     grid = walls.grid
     clear = on_floor & ~grown(walls.cells, 2)
     # Inner walls may be much thinner than those that were found, but they are heavier than furniture.
@@ -97,9 +101,9 @@ def _missed_walls(walls: PrintedWalls, on_floor: Bools) -> Bools:
 
 
 def _double_lines(printed: PrintedWalls, on_floor: Bools) -> Bools:
-    """The pairs of lines on the floor that continue the walls, if these are hollow.
+    """Return the pairs of lines on the floor that continue hollow walls. Plans with solid walls give none.
 
-    Such a pair was not filled if it is broken, or if one of its lines is faint or lies under a coloured one.
+    Such a pair was not filled as a wall if it is broken, or if one of its lines is faint or lies under a coloured line.
     """
     walls = printed.cells
     black = printed.ink.black
@@ -194,7 +198,7 @@ def _small_obstacles(walls: PrintedWalls, floor: shapely.Polygon) -> Iterator[Pl
             points = shapely.get_coordinates(core.boundary.segmentize(0.05))
             is_compact = (
                 shapely.minimum_bounding_radius(hole) < _LONGEST_SMALL_OBSTACLE_M / 2
-            )  # else walls are attached
+            )  # a larger hole has walls attached
             if is_compact and walls.grid.sample(solid, points).mean() < 0.8:
                 yield PlanDoubt("thing", hole.buffer(0.02, join_style="mitre"), hole.area)
 

@@ -1,4 +1,4 @@
-"""Opens a picture or a page of a PDF or SVG, and gives it in cells of a size that suits walls."""
+"""Opens a picture, or a page of a PDF or SVG, and resamples it to cells whose size suits the search for walls."""
 
 from __future__ import annotations
 
@@ -60,11 +60,14 @@ def open_picture(path: Path) -> tuple[Image.Image, float]:
 
 
 _ORIENTATION: Final = 0x0112
-"""The tag of Exif by which cameras say how they were held."""
+"""The Exif tag in which a camera records how it was held."""
 
 
 def _reduced(image: Image.Image, factor: int) -> Image.Image:
-    """Return the image in RGB on white, reduced by a factor. It works in strips: a whole conversion takes 300 MB."""
+    """Return the image in RGB on white, reduced by a factor.
+
+    The image is converted in strips, because converting it at once takes 300 MB.
+    """
     result = Image.new("RGB", (math.ceil(image.width / factor), math.ceil(image.height / factor)))
     for top in range(0, image.height, 256 * factor):
         strip = image.crop((0, top, image.width, min(top + 256 * factor, image.height)))
@@ -114,7 +117,8 @@ def open_page(path: Path, page: float | None, example: str) -> tuple[Image.Image
 def _user_unit(document: Any, index: int) -> float:
     """Return the points per unit of a page. Large sheets state this as ``/UserUnit``, which pdfium does not report.
 
-    So the page is saved alone: pdfium then writes its dictionary as plain text, even if the original was packed.
+    To find the value, the page is saved as a PDF of its own. pdfium then writes the page's dictionary as plain text,
+    even if the original was compressed.
     """
     import pypdfium2
 

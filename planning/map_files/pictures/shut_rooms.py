@@ -1,4 +1,7 @@
-"""Finds the doors of shut rooms: doors that show by a swing or a thin line, or else their likeliest position."""
+"""Finds the doors of rooms that are drawn shut.
+
+A door is recognised by its swing or by a thin line. For a room with neither, the likeliest position is suggested.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,7 @@ LEAST_ROOM_M2: Final = 3.0
 """Least area of a room. A smaller area that is not floor is a shaft or a cupboard."""
 
 _THIN_DOOR_SHARE: Final = 0.55
-"""A door has less than this share of the ink of the wall around it."""
+"""A piece of wall counts as a door if it has less than this share of the usual ink of the room's walls."""
 _WALLED: Final = (0.65, 0.95)
 """Least shares of a room's outline that run along heavy walls, and along any walls."""
 _THICKEST_M: Final = 1.0
@@ -32,14 +35,15 @@ _MOST_HINGES: Final = 20_000
 _OUT_M: Final = (0.02, 0.08, 0.15, 0.24)
 """Distances outside a room at which a hinge is looked for."""
 _RADIUS_SHARES: Final = (0.35, 0.45, 0.55, 0.65, 0.75)
-"""Shares of a swing's radius at which the swing must be paper, and the door's leaf must be ink."""
+"""Shares of a swing's radius at which the picture is tested. The inside of the swing must be paper there, and the
+door's leaf must be ink."""
 _AHEAD_M: Final = (0.08, 0.14, 0.2, 0.26)
 
 
 def find_swung_doors(
     grid: SheetGrid, lines: Bools, walls: Bools, parts: Sequence[BaseGeometry]
 ) -> list[tuple[shapely.Polygon, float]]:
-    """The doorways, with their swings, that join the parts of a floor; each with the area of the smaller part.
+    """Return the doorways, with their swings, that join the parts of a floor. Each comes with the smaller part's area.
 
     Areas are in metres, map frame.
 
@@ -74,7 +78,10 @@ def find_swung_doors(
 def _find_swings(
     grid: SheetGrid, lines: Bools, near: Bools, walls: Bools, room: BaseGeometry
 ) -> Iterator[tuple[Floats, Floats, Floats]]:
-    """The hinge, the jamb and the tip of the open leaf, each (2,), of the quarter circles at the border of a room."""
+    """Yield the door swings (quarter circles) at the border of a room.
+
+    Each swing is three points (2,): the hinge, the jamb on the other side of the doorway, and the tip of the open leaf.
+    """
     rings = shapely.boundary(shapely.buffer([room] * len(_OUT_M), _OUT_M, join_style="mitre"))
     hinges = shapely.get_coordinates(shapely.segmentize(rings, 0.05))
     hinges = hinges[grid.sample(near, hinges)][:_MOST_HINGES]
@@ -99,7 +106,7 @@ def _find_swings(
             first = first[is_clear]
             hinge = hinge[is_clear]
 
-        # The wall goes on beyond the jamb and behind the hinge, and not beyond the tip of the leaf.
+        # The wall must continue beyond the jamb and behind the hinge. There must be no wall beyond the tip of the leaf.
         ends = np.stack([first, first + quarter])
         ahead = np.mean([around(walls, leaf_m + out_m, hinge, ends) for out_m in _AHEAD_M], axis=0)
         tips, jambs = np.take_along_axis(ends, ahead.argsort(axis=0), axis=0)
@@ -120,7 +127,7 @@ def _find_swings(
 
 
 def _unevenness(grid: SheetGrid, lines: Bools, hinge: Floats, rays: Floats, leaf_m: float) -> float:
-    """Return by how many metres the first ink along some rays (n, 2) from a hinge (2,) departs from a circle."""
+    """Return how far an arc deviates from a circle, metres. The arc is the first ink on rays (n, 2) from a hinge."""
     radii_m = np.arange(0.75 * leaf_m, leaf_m + 0.1, grid.cell_m / 2)
     return float(np.ptp(radii_m[grid.sample(lines, hinge + radii_m[:, None, None] * rays).argmax(axis=0)]))
 
@@ -128,7 +135,7 @@ def _unevenness(grid: SheetGrid, lines: Bools, hinge: Floats, rays: Floats, leaf
 def find_thin_doors(
     grid: SheetGrid, ink: Bools, walls: Bools, parts: Sequence[BaseGeometry]
 ) -> list[tuple[shapely.Polygon, float]]:
-    """The doorways at which the wall of a shut room is only a line or two, as at a sliding door; each with its area.
+    """Return the doorways where a shut room's wall is only a line or two, as at a sliding door, with the room's area.
 
     The arguments are those of :func:`find_swung_doors`; ``ink`` (h, w) is the black ink.
     """
@@ -162,9 +169,9 @@ def is_room(area: BaseGeometry) -> bool:
 def suggest_doors(
     grid: SheetGrid, ink: Bools, floor: BaseGeometry, rooms: Sequence[BaseGeometry]
 ) -> list[BaseGeometry | None]:
-    """For each room a doorway towards the floor, where the wall has least ink; None if it lies far away.
+    """Suggest a doorway towards the floor for each room, where the wall has least ink; None for a distant room.
 
-    Rooms beside the floor get their doors first, then the rooms beside those. Areas are in metres, map frame.
+    Rooms beside the floor get their doors first, then their neighbours, and so on. Areas are in metres, map frame.
     """
     doors: list[BaseGeometry | None] = [None] * len(rooms)
     reached = [floor]
@@ -182,7 +189,10 @@ def suggest_doors(
 
 
 def _weakest_place(grid: SheetGrid, ink: Bools, room: BaseGeometry, beyond: Bools) -> tuple[BaseGeometry | None, float]:
-    """Return the doorway from a room to the cells ``beyond`` with the least ink, and its ink relative to the median."""
+    """Find the doorway that crosses the least ink between a room and the cells ``beyond``.
+
+    Returns that doorway, and its amount of ink relative to the median of all possible doorways.
+    """
     ring = max(shapely.get_parts(shapely.orient_polygons(room)), key=shapely.area).exterior
     along_m = np.arange(0.0, ring.length, 0.1)
     first, last = (

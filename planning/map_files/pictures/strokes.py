@@ -24,7 +24,7 @@ class Blots:
 
     Args:
         mask: the cells.
-        diagonal: whether cells that meet in a corner are connected, as ink is and paper is not.
+        diagonal: whether cells that meet in a corner are connected. Use True for ink, and False for paper.
 
     Attributes:
         labels: (h, w) int, the part of each cell.
@@ -74,7 +74,7 @@ class Blots:
 
 
 def _shifts(mask: Bools, width: int, sign: int) -> Iterator[Bools]:
-    """The mask, shifted to each cell of a disc."""
+    """Yield a shifted copy of the mask for each cell of a disc."""
     offsets = np.arange(width) - (width - 1) / 2
     padded = np.pad(mask, width)
     for row, column in sign * (np.argwhere(np.hypot(*np.meshgrid(offsets, offsets)) <= width / 2) - width // 2) + width:
@@ -130,7 +130,7 @@ def coarse(mask: Bools, step: int) -> Bools:
 
 
 def straight(mask: Bools, among: Bools, length: int) -> Bools:
-    """The cells on straight lines of a length that lie within a mask and have their middle ``among`` some cells."""
+    """Return the cells of all straight lines of ``length`` cells that lie in ``mask``, with a middle in ``among``."""
     half = length // 2
     padded = np.pad(mask, half)
     flat = padded.ravel()
@@ -157,7 +157,7 @@ def usual_width(mask: Bools) -> float:
 
 
 def pen_width(mask: Bools, cell_m: float, share: float) -> float:
-    """Return a quantile of the strokes' widths, in cells. This share of the strokes' length is no wider."""
+    """Return a quantile of the strokes' widths, in cells. ``share`` of the total stroke length is at most this wide."""
     cuts = []
     for lines in (mask[::3], mask[:, ::3].T):
         edges = np.flatnonzero(np.diff(lines, axis=1, prepend=False, append=False))

@@ -1,4 +1,4 @@
-"""Evaluates the CSS functions that the renderer lacks. It would leave out each line that has such a colour."""
+"""Evaluates the CSS colour functions that the renderer does not know, because it omits lines with such colours."""
 
 from __future__ import annotations
 
@@ -20,7 +20,10 @@ _LONGEST: Final = 80
 
 
 def with_plain_colours(text: str) -> str:
-    """A drawing as it looks on a light page: with the first colour of ``light-dark()``, and the values of ``var()``."""
+    """Return a drawing with plain colours, as it looks on a light page.
+
+    Each ``light-dark()`` is replaced by its first colour, and each ``var()`` by its value.
+    """
     values = {name: value.strip() for name, value in reversed(_DEFINITION.findall(text)) if len(value) <= _LONGEST}
 
     def look_up(found: re.Match[str]) -> str:
@@ -41,5 +44,5 @@ def _with_commas(found: re.Match[str]) -> str:
 
 
 def find_unknown_colour(text: str) -> str | None:
-    """The first colour of a stroke or a fill that is a function which the renderer lacks; else None."""
+    """Return the first stroke or fill colour that uses a function unknown to the renderer; None if there is none."""
     return found[1].strip() if (found := _PAINT.search(text)) else None

@@ -61,7 +61,7 @@ class SvgDrawing:
             raise self._refusal("its width or its height is out of range")
 
     def render(self, pixels: int) -> tuple[Image.Image, float]:
-        """The drawing in RGB on white with about ``pixels`` pixels, and how many metres of paper lie along one."""
+        """Return the drawing in RGB on white with about ``pixels`` pixels, and a pixel's side in metres of paper."""
         import resvg_py
 
         width, height = np.rint(self._sides * math.sqrt(pixels / self._sides.prod())).astype(int).tolist()

@@ -60,7 +60,7 @@ def _draw_dxf(plan: OriginalPlan) -> Image.Image:
     pen = ImageDraw.Draw(picture)
     for line in read_visible_lines(plan.file, plan.unit_m):
         pixels = (line - (plan.bounds[0], plan.bounds[3])) / (wide_m, -high_m)
-        if np.abs(pixels).max() < 100 * LONGEST_SIDE:  # Pillow walks along the whole line, in 32 bits
+        if np.abs(pixels).max() < 100 * LONGEST_SIDE:  # Pillow visits each pixel of a line, with 32-bit coordinates
             pen.line(pixels.ravel().tolist(), "black", 2)
     return picture
 

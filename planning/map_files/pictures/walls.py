@@ -1,7 +1,8 @@
 """Separates walls from the other ink of a plan: words, door swings, furniture, signs.
 
-No single stroke width separates them in all plans. So thinner strokes are left out step by step, and the floor shows
-when to stop: door swings have gone when the rooms are connected, and walls begin to go when rooms merge.
+No single stroke width separates them in all plans. So the thinnest strokes are removed step by step, and the resulting
+floor shows when to stop. Once the rooms are connected, the door swings have been removed. Once rooms merge, walls are
+being removed too.
 """
 
 from __future__ import annotations
@@ -28,13 +29,16 @@ BROAD_M: Final = 0.14
 """Width from which a stroke is a wall, even if it is short or bent."""
 
 _STRAIGHT_M: Final = 0.8
-"""A thinner wall is straight over this length, and the swing of a door is not."""
+"""A stroke thinner than `BROAD_M` counts as a wall only if it is straight over this length. The swing of a door is not
+straight."""
 _JOINED_SHARE: Final = 0.85
-"""Doors are open if this share of the floor is connected: lifts and cupboards are shut in any plan."""
+"""The doors count as open if this share of the floor is connected. It is below 1, because lifts and cupboards are shut
+in any plan."""
 _MERGED_SHARE: Final = 0.08
-"""Walls have gone if this share of the rooms has merged with others."""
+"""If this share of the rooms has merged with other rooms, walls have been removed."""
 _KEPT_SHARE: Final = 0.6
-"""Outer walls have gone if the building has shrunk below this share. Terraces and dimension lines account for less."""
+"""If the building has shrunk below this share of its area, outer walls have been removed. Removing terraces and
+dimension lines shrinks the building less."""
 _FINE_M: Final = 0.08
 _WINDOWS_M: Final = (0.5, 6.0)
 _SIGN_M: Final = 1.5
@@ -44,7 +48,7 @@ _MARGIN_M: Final = 2.5
 
 @dataclass(frozen=True, slots=True)
 class PrintedWalls:
-    """The walls of a plan, and what was decided on the way. All masks are (h, w) bool, and cover only the building.
+    """The walls of a plan, and the decisions that led to them. All masks are (h, w) bool, and cover only the building.
 
     Attributes:
         grid: the grid of the masks.
@@ -56,7 +60,7 @@ class PrintedWalls:
         has_frame: whether a frame was left out.
         has_colour: whether walls may be coloured.
         beyond_m2: area beside the building that only thinner strokes enclose.
-        is_emptied: whether the walls make a hall or two, where all the ink makes many rooms.
+        is_emptied: whether the walls form only a few halls, although all the ink together forms many rooms.
         other_m2: area of a second building or storey on the sheet; 0 if there is none.
         others: other readings, whose floors differ.
     """
@@ -83,8 +87,9 @@ def find_walls(
     Args:
         ink: the ink of the sheet.
         cell_m: side of a cell.
-        thinnest_m: width of the thinnest wall; None: find it.
-        colour: whether walls are drawn in colour, too; None: if black ink alone makes no building with rooms.
+        thinnest_m: width of the thinnest wall. If None, the width is found from the plan.
+        colour: whether coloured ink counts as walls too. If None, it counts only if black ink alone forms no building
+            with rooms.
         frame: whether to look for a frame.
     """
     strokes = ink.coloured & ~grown(opened(ink.coloured, round(_SIGN_M / 2 / cell_m)), 2)  # without filled rooms
@@ -144,11 +149,11 @@ def _box_around(mask: Bools, margin: int) -> tuple[slice, slice]:
 
 
 def _under_signs(ink: Ink, cell_m: float) -> Bools:
-    """The black ink, and the coloured signs that are printed over a wall, as they would leave a gap in it."""
+    """Return the black ink, with the coloured signs that cover a wall. Without these signs, the wall has a gap."""
     signs = Blots(ink.coloured)
     hides_wall = np.zeros(len(signs.areas), dtype=np.bool_)
     is_sign = (signs.lengths * cell_m < _SIGN_M) & (signs.areas * cell_m**2 > 0.05)
-    for sign in np.flatnonzero(is_sign & (signs.areas > 0.2 * signs.lengths**2)).tolist():  # and no line of hatching
+    for sign in np.flatnonzero(is_sign & (signs.areas > 0.2 * signs.lengths**2)).tolist():  # excludes hatch lines
         box, mask = signs.around(sign, 8)
         touching = grown(mask, 4) & at_least(ink.black[box] & ~grown(mask, 1), 3)
         hides_wall[sign] = ndimage.label(touching, np.ones((3, 3)))[1] >= 2
@@ -166,12 +171,12 @@ def _blue_windows(ink: Ink, cell_m: float) -> Bools:
         box, mask = bars.around(bar, 8)
         touching = np.argwhere(grown(mask, 3) & at_least(ink.black[box], 3))
         is_between = len(touching) > 0 and np.hypot(*np.ptp(touching, axis=0)) > 0.9 * bars.lengths[bar]
-        is_window[bar] = is_between and bars.areas[bar] > 0.75 * bars.hull(bar).area  # and no swing of a door
+        is_window[bar] = is_between and bars.areas[bar] > 0.75 * bars.hull(bar).area  # excludes door swings
     return grown(bars.cells(is_window), 2) & ink.coloured
 
 
 class _Drawing:
-    """Some ink, and its readings with the thinnest wall at each width in cells.
+    """Some ink, and its readings. A reading takes all strokes of at least some width, in cells, as the walls.
 
     ``overprint`` is other ink, which hides the lines that it crosses.
     """
@@ -216,9 +221,9 @@ class _Drawing:
         return np.asarray((lengths_m > LARGE_M) | is_piece | is_block | is_wall)
 
     def _loses_walls(self, width: int) -> bool:
-        """Return whether the strokes that go at a width are broad, and enclose or separate rooms.
+        """Return whether raising the least width to ``width`` removes broad strokes that enclose or separate rooms.
 
-        Opening a shut room is not worth the loss of such strokes.
+        Such strokes must stay, even if removing them would open a shut room.
         """
         if width == 1 or (width - 1) * self._cell_m < _FINE_M:
             return False
@@ -251,7 +256,7 @@ class _Drawing:
             valley += 1
 
         before = self.reading(first)[1]
-        # Terraces and dimensions have fine lines. The area that broader lines enclose is a part of the building.
+        # Terraces and dimension lines are drawn fine. An area that broader lines enclose is a part of the building.
         fine = max(first, round(_FINE_M / self._cell_m))
         for width in range(valley, first, -1):
             layout = self.reading(width)[1]

@@ -40,7 +40,7 @@ def doubt_at(kind: DoubtKind, shape: shapely.Geometry, detail: str = "") -> Plan
 
 
 def doubt_storey(floor: Environment) -> PlanDoubt:
-    """The doubt that nothing leads to a storey. It lies where the floor is widest."""
+    """Return the doubt that no stairs or lift lead to a storey. The doubt is marked where the floor is widest."""
     middle = shapely.get_point(shapely.maximum_inscribed_circle(floor.polygon, 0.1), 0)
     return PlanDoubt("storey", middle.buffer(_MARK_M, quad_segs=2), floor.area)
 
@@ -58,7 +58,7 @@ def with_parts_in_doubt(floor: Environment) -> Environment:
 
 
 def _find_door(room: shapely.Polygon, floor: shapely.Polygon, beside: shapely.Geometry) -> shapely.Polygon | None:
-    """A doorway in the middle of the longest wall between a room and the floor; None if they have none in common."""
+    """Return a doorway in the middle of the longest wall between a room and the floor; None without such a wall."""
     lines = shapely.get_parts(shapely.intersection(room.boundary.simplify(0.02), beside))
     corners = [shapely.get_coordinates(line) for line in lines if line.length >= _DOOR_M]
     sides = [side for ring in corners for side in np.stack([ring[:-1], ring[1:]], axis=1)]
@@ -74,9 +74,10 @@ def _find_door(room: shapely.Polygon, floor: shapely.Polygon, beside: shapely.Ge
 
 
 def is_settled(doubt: PlanDoubt, building: Building, storey: int) -> bool:
-    """Whether a building has the stairs or the lift that a doubt of a storey misses; building's frame.
+    """Whether a building has the stairs or the lift that a storey's doubt reports as missing; building's frame.
 
-    Of the storeys of a flat or a house that nothing joins to the rest, only the first stays in doubt.
+    A group of storeys, such as a flat or a house, may have no connection to the rest of the building. Only the first
+    storey of such a group stays in doubt.
     """
     if doubt.kind == "flight":
         return any(storey in (it.foot, it.head) and doubt.shape.intersects(it.outline(-0.1)) for it in building.flights)

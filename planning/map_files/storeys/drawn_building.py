@@ -36,8 +36,8 @@ class DrawnStairs(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fiel
     width_m: Annotated[float, Meta(ge=0.5, le=10.0)] = FLIGHT_WIDTH_M
     """The width between the walls or rails."""
     landings: bool | Annotated[tuple[tuple[float, float], ...], Meta(max_length=MOST_LANDINGS)] = False
-    """With ``true``, each turn is a level landing, as in a dog-leg. With ``false``, the steps wind round the turns. A
-    list gives each level stretch by two distances along the middle line, from the first end."""
+    """With ``true``, each turn is a level landing. With ``false``, the steps continue through the turns. A list gives
+    the start and the end of each landing, as distances along the middle line from the first end."""
     ramp: bool = False
     """Whether the flight is a ramp, which wheeled robots can use too."""
 

@@ -1,4 +1,4 @@
-"""Adds those stairs and lifts of a file to its storeys that fit, and reports the others."""
+"""Adds a file's stairs and lifts to its storeys where they fit, and reports those that do not fit."""
 
 from __future__ import annotations
 
@@ -32,7 +32,8 @@ class _Place(NamedTuple):
 def add_joints(site: Site, stairways: Sequence[Stairway], cabins: Sequence[Cabin]) -> list[str]:
     """Add the flights, then the lifts, and then the stairs that only persons take. Return the assumptions about them.
 
-    Wings are opened only after the flights between the storeys, whose landings may join a wing to its storey.
+    Wings (:mod:`planning.map_files.storeys.wings`) become storeys only after the flights between the main storeys have
+    been added. The reason is that the landing of such a flight may join a wing to its main storey.
     """
     laid = _add_flights(site, stairways)
     failed = [it for it in stairways if not _is_laid(site, it)]
@@ -57,7 +58,10 @@ def add_joints(site: Site, stairways: Sequence[Stairway], cabins: Sequence[Cabin
 
 
 def _report_stairs(site: Site, stairways: Sequence[tuple[Stairway, bool]]) -> list[str]:
-    """Raise doubts about the stairs without a flight, and list them. Each flag says if they were kept for persons."""
+    """Raise doubts about the stairs that got no flight, and list them.
+
+    Each stairway comes with a flag that says whether it was kept as a connection for persons.
+    """
     left_out: list[_Place] = []
     closed: list[_Place] = []
     for shown, is_kept in stairways:
@@ -90,9 +94,10 @@ def _find_fault(site: Site, stairway: Stairway) -> str:
 
 
 def _add_flights(site: Site, stairways: Sequence[Stairway]) -> list[Stairway]:
-    """Add the first fit of each stairway, and return the stairways that have got a flight.
+    """Add the first flight that fits for each stairway, and return the stairways that have got a flight.
 
-    A flight may block the next one in its well. The flights of that well are then laid once more, from the top down.
+    A flight may block the next flight in the same stairwell. All flights of that stairwell are then laid again, from
+    the top down.
     """
     laid: list[Stairway] = []
     well: list[Stairway] = []
@@ -160,7 +165,7 @@ def _is_closed_already(site: Site, cabin: Cabin) -> bool:
 
 
 def _add_closed(site: Site, cabin: Cabin) -> bool:
-    """Add stairs that only persons take, without the space that flights beside them need. Return whether they fit."""
+    """Add stairs that only persons take, and return whether they fit. Space that nearby flights need is left out."""
     building = number_building(site.drawn)
     numbers = {site.numbers[level] for level in cabin.doorways}
     taken = [it.outline(2.0 * RAIL_M) for it in building.flights if numbers & {it.foot, it.head}]
@@ -194,7 +199,7 @@ def _report_lifts(site: Site, lifts: Sequence[tuple[Cabin, Sequence[str]]]) -> l
     places = []
     for cabin, stops in ((site.place_cabin(cabin), stops) for cabin, stops in lifts):
         shown = [key for key in site.numbers if key in cabin.doorways]
-        if len(shown) < 2 <= len(cabin.doorways):  # it serves other levels of the file
+        if len(shown) < 2 <= len(cabin.doorways):  # the lift serves levels of the file that are not chosen
             continue
         if not stops:
             places.append(_Place("lift", cabin.fault, _name_place(cabin.shape, ())))

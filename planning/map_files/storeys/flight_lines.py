@@ -50,8 +50,8 @@ def follow_line(
     """Return the stairs along a line (n, 2), metres, that runs from the lower level to the upper one.
 
     The stairs are level where the line crosses one of ``landings``. A flight that turns back is narrowed until its legs
-    stay apart. A flight that is too short for its gates begins on the floor in front of its steps. The last fits are
-    narrower, for a landing that is shared with other stairs.
+    stay apart. A flight that is too short for its gates is extended onto the floor in front of its steps. The last
+    candidates in ``fits`` are narrower, in case a landing is shared with other stairs.
     """
     shape = shapely.LineString(line)
     path = shapely.get_coordinates(shape.simplify(STRAY_M))
@@ -79,9 +79,10 @@ def follow_line(
 def reach_floors(
     stairway: Stairway, floors: Sequence[shapely.Geometry], grounds: Sequence[shapely.Geometry]
 ) -> Stairway:
-    """Return the same stairs with further fits, which continue level from their ends until they meet the floor.
+    """Return the same stairs with further candidate flights, whose ends are extended by landings to meet the floor.
 
-    A flight is cut out of both its storeys. So a longer flight overhead separates a shorter one's end from its floor.
+    A flight is cut out of the floor of both its storeys. So a long flight can remove the floor in front of a shorter
+    flight below it.
 
     Args:
         stairway: stairs between two levels.
@@ -111,7 +112,10 @@ def reach_floors(
 def _measure_gap(
     step: Floats, outward: Floats, longer_m: float, floor: shapely.Geometry, ground: shapely.Geometry, width_m: float
 ) -> float:
-    """Return how far a flight that reaches ``longer_m`` beyond its last step (2,) must continue; inf if it cannot."""
+    """Return how much longer a flight must be to reach the floor; inf if it cannot reach it.
+
+    The flight already extends ``longer_m`` beyond its last step, which is at ``step`` (2,).
+    """
 
     def strip(from_m: float, to_m: float, share: float) -> shapely.Polygon:
         line = shapely.LineString([step + from_m * outward, step + to_m * outward])

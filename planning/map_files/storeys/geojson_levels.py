@@ -1,6 +1,6 @@
 """Reads several levels of GeoJSON as a building: venues in IMDF, OpenStreetMap's indoor tags, and files like them.
 
-Each storey has the floor that its level has by itself, and the landings and doorways of the stairs and lifts that fit.
+The floor of each storey is the floor of its level, plus the landings and doorways of the stairs and lifts that fit.
 """
 
 from __future__ import annotations
@@ -54,7 +54,7 @@ def read_levels(
         file: the file's features.
         choices: the user's choices; ``height`` is the distance between two levels.
         containing: (2,) metres, in the plane, or None.
-        bound: turns the rings of one level into its map: the part that holds a point.
+        bound: turns the rings of one level into its map. If a point is given, the part that holds it is kept.
 
     Raises:
         UnreadableMap: a level is unknown or unreadable, or the levels are too many or in no known order.
@@ -99,7 +99,7 @@ def read_levels(
     spaces = {level.name: shapely.union_all(level.parts) for level in levels}
     wells: dict[Climb, list[Shaft]] = {climb: [] for climb in CLOSED_KINDS}
     shafts = []
-    for name in elevations_m:  # including the levels that are not chosen, so that no stairs pass through one
+    for name in elevations_m:  # includes the levels that are not chosen, so that no stairs skip such a level
         on_it = [it for it in file.features if not it.levels or ids[name] in it.levels]
         find = partial(_find_shafts, file, conversion, name, drawings.get(name), spaces.get(name))
         for climb, of_kind in wells.items():
@@ -149,7 +149,7 @@ def _number_levels(file: FeatureFile, ids: Mapping[str, str]) -> dict[str, float
 
 
 def _report_unknown_levels(file: FeatureFile, ids: Mapping[str, str]) -> Iterator[str]:
-    """A sentence on the doors, walls, stairs and lifts whose level is neither a number nor one with floor."""
+    """Yield a sentence about the doors, walls, stairs and lifts whose level is not a number and has no floor."""
     known = {*ids.values(), *file.level_names}
     counting = (it for it in file.features if it.climb or it.role in (FeatureRole.OPENING, FeatureRole.SOLID))
     unknown = [
@@ -192,7 +192,10 @@ def _find_shafts(
     space: shapely.Geometry | None,
     features: Sequence[FloorFeature],
 ) -> list[Shaft]:
-    """The areas of some features on a level. Without a drawing and its floor, they have no entrances."""
+    """Return the areas of some features on a level as shafts.
+
+    If the level has no drawing or no floor, the shafts have no entrances.
+    """
     areas = [(shape, it.is_walled) for it in features for shape in _shapes_of(file, conversion, it)]
     if drawing is None or space is None or not areas:
         return [Shaft(level, shape, shapely.MultiLineString()) for shape, _ in areas]

@@ -28,17 +28,18 @@ STEEPEST_RAMP: Final = 0.25
 """Greatest slope of a ramp, as rise per run. It is chosen as three times the slope of a ramp for wheelchairs."""
 
 SHORTEST_M: Final = 2.0 * OVERLAP_M + 0.2
-"""Least length of a flight. A shorter one would let the floors of two flights above each other meet."""
+"""Least length of a flight. With a shorter flight, the floors of two flights above each other would meet."""
 
 STRAIGHT_M: Final = 0.7
-"""A flight that turns runs straight this far behind each gate. A robot heads this far beyond a gate, and the feasible
-set grows in shorter strides, so neither meets the turn while it is still in the layer of the storey."""
+"""A flight that turns must run straight for this distance behind each gate. A robot aims at a point this far beyond a
+gate, and the feasible set grows in shorter steps. So neither reaches the turn while still in the layer of the
+storey."""
 
 LEAST_RUN_M: Final = 0.2
 """Least length of a flight without its landings: one tread."""
 
 WELL_M: Final = 0.5
-"""Distance between the landings of two turns below which the turns share one landing."""
+"""If the landings of two turns are nearer to each other than this, they are merged into one landing."""
 
 ROUNDING_M: Final = 0.005
 """Extra length that a lengthened flight gets, because its ends are rounded to millimetres."""
@@ -90,7 +91,7 @@ def check_count(storeys: int) -> None:
 
 
 def _check_gates(building: Building) -> None:
-    """Raise BadBuilding unless a body that steps off a storey is on one flight only."""
+    """Raise BadBuilding if two flights begin so close together that a body could step onto both at once."""
     for number, storey in enumerate(building.storeys):
         for one, other in combinations(building.gates_of[number], 2):
             if one.strip(0, 0.0, OVERLAP_M).intersects(other.strip(0, 0.0, OVERLAP_M)):
@@ -178,7 +179,7 @@ def _find_landings(place: str, stairs: DrawnStairs, path: Sequence[Position]) ->
 
 
 def _merge(stretches: Iterable[tuple[float, float]], length_m: float, gap_m: float = 0.0) -> Stretches:
-    """Stretches in their order, within a length, in whole millimetres, and joined over gaps up to some length."""
+    """Sort stretches, clip them to the length, round them to millimetres, and join them over short gaps."""
     merged: list[tuple[float, float]] = []
     for start_m, end_m in sorted((round(max(a, 0.0), 3), round(min(b, length_m), 3)) for a, b in stretches):
         if merged and start_m <= merged[-1][1] + gap_m:

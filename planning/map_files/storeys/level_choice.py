@@ -18,7 +18,7 @@ def is_all(choices: Choices) -> bool:
 
 
 def may_be_several(choices: Choices) -> bool:
-    """Return whether the choice looks like more than one level. A level with exactly that name takes precedence."""
+    """Return whether the choice looks like more than one level. It may still be the exact name of a single level."""
     return is_all(choices) or "," in (choices.name or "")
 
 
@@ -65,5 +65,5 @@ def ground_first(heights: dict[str, float]) -> list[str]:
 
 
 def tell_of_others(choices: Choices, levels: int) -> tuple[str, ...]:
-    """Return the note that a floor is one of a file's ``levels`` levels; nothing if it is the only one."""
+    """Return a note that the floor is one of several levels of its file. ``levels`` is their number; 1 gives none."""
     return (f"one of {levels} levels; {choices.path.name}#{ALL} gives the building",) if levels > 1 else ()

@@ -1,4 +1,4 @@
-"""Makes a building from the levels of one file and the stairs and lifts that fit, and reports the others."""
+"""Makes a building from the levels of one file. Stairs and lifts are added if they fit, and reported if not."""
 
 from __future__ import annotations
 
@@ -35,7 +35,8 @@ class Level:
     name: str
     elevation_m: float
     read: Callable[[Floats | None], Environment]
-    """Reads the part of the level's floor that holds a point (2,), or else the largest part, however small."""
+    """Reads the part of the level's floor that holds a point (2,), or else the largest part. A small part is not
+    refused."""
 
     @cached_property
     def largest(self) -> Environment:
@@ -62,14 +63,16 @@ def join_levels(
     Args:
         choices: the user's choices after the name of the file.
         name: the name of the building.
-        levels: the levels in the order of the storeys. Their wings (:mod:`planning.map_files.storeys.wings`) follow.
+        levels: the levels in the order of the storeys. Their wings (:mod:`planning.map_files.storeys.wings`) become
+            further storeys after them.
         stairways: the stairs and ramps. Those that lead to other levels of the file are ignored.
         cabins: the cabins of the lifts.
         said: the reader's assumptions about the whole building.
-        containing: (2,) metres, in the plane: its storey is the part that holds it, and the others follow the stairs.
+        containing: (2,) metres, in the plane. On the level of this point, the part that holds the point becomes the
+            storey. On the other levels, the parts that the stairs lead to are taken.
 
     Raises:
-        UnreadableMap: the levels do not form a building, or little of the first one is connected.
+        UnreadableMap: the levels do not form a building, or little of the first level is connected.
     """
     if is_all(choices) and (far := _find_far_levels(levels, stairways, cabins)):
         levels = [level for level in levels if level.name not in far]
@@ -117,9 +120,10 @@ def _find_far_levels(levels: Sequence[Level], stairways: Sequence[Stairway], cab
 def _choose_parts(
     levels: Sequence[Level], stairways: Sequence[Stairway], cabins: Sequence[Cabin], containing: Floats | None
 ) -> list[Environment]:
-    """Choose for each level a part to which stairs or lifts lead from the parts chosen so far, or else the largest.
+    """Choose one connected part of each level.
 
-    A small part counts only if other stairs go on from it.
+    A part is preferred if stairs or lifts lead to it from the parts chosen so far. A small part counts only if other
+    stairs go on from it. If no part is reached, the largest part is taken.
     """
     joints = [it.doorways for it in cabins] + [it.reach for it in stairways]
     chosen: dict[str, shapely.Polygon] = {}
@@ -157,7 +161,10 @@ def _choose_parts(
 
 
 def _choose_unreached(level: Level, chosen: Sequence[shapely.Polygon]) -> shapely.Polygon:
-    """Return a level's largest part or, if that is in another building, the largest above or below chosen parts."""
+    """Return a level's largest part.
+
+    If that part is in another building, return the largest part that lies above or below the chosen parts.
+    """
     if measure_width([*chosen, level.parts[0]]) <= WIDEST_M:
         return level.parts[0]
     return next((part for part in level.parts if shapely.intersects(chosen, part).any()), level.parts[0])

@@ -1,7 +1,7 @@
-"""Makes flights of the stairs, ramps and escalators that OpenStreetMap has as ways.
+"""Makes flights from the stairs, ramps and escalators that OpenStreetMap has as ways.
 
-Mappers draw one way for each run of steps, and join the runs by short footways. A way often ends inside the area of its
-stairwell, whose rest is then the landing.
+A *way* is a polyline in OpenStreetMap. Mappers draw one way for each run of steps, and join the runs by short footways.
+A way often ends inside the area of its stairwell. The rest of that area is then the landing.
 """
 
 from __future__ import annotations
@@ -107,7 +107,7 @@ class MappedWays:
                 yield from (self._follow(way, pair) for pair in pairs if self._spaces.keys() >= set(pair))
 
     def _join_runs(self) -> Iterator[MappedWay]:
-        """Yield the runs of each flight joined into one way, from the lowest run up. A way with an incline leads up."""
+        """Yield one way for each flight, joined from its runs, the lowest first. Ways with an incline point upwards."""
         runs = [replace(it, line=it.line[:: it.feature.incline or 1]) for it in self._runs]
         starting = defaultdict(list)
         for run in (it for it in runs if it.feature.incline):
@@ -146,7 +146,7 @@ class MappedWays:
         return is_same and run.feature.climb is other.feature.climb
 
     def _share_landing(self, run: MappedWay, other: MappedWay) -> bool:
-        """Whether a run ends on a level without floor, and another one goes on from there across a gap."""
+        """Whether ``run`` ends on a level without floor, and ``other`` continues from that level across a gap."""
         own, others = ([read_level_number(id_) or 0.0 for id_ in it.feature.levels] for it in (run, other))
         is_bare = not self._called.keys() >= {*run.feature.levels} & {*other.feature.levels}
         is_between = is_bare and min(own) < max(own) == min(others) < max(others)
@@ -189,14 +189,17 @@ class MappedWays:
         middle = way.interpolate(0.5, normalized=True)
         floors = [self._spaces[level] for level in levels]
         grounds = []
-        for level in levels:  # the area in which the way lies is its own well
+        for level in levels:  # the area that contains the way is its stairwell, and no obstacle
             near = [it for it in self._obstacles[level] if around.intersects(it) and not middle.covered_by(it)]
             grounds.append(shapely.difference(around, shapely.union_all(shapely.buffer(near, RAIL_M))))
         longer = (replace(reach_floors(it, floors, grounds), doubt=it.doubt or _ADDED_LANDING_DOUBT) for it in found)
         return [it for it in longer if any(self._has_floor(fit, levels) for fit in it.fits)]
 
     def _find_directions(self, way: MappedWay, levels: tuple[str, str]) -> list[Floats]:
-        """Return a way's line from its foot up, by the levels of the ways at its ends; both directions in a tie."""
+        """Return a way's line directed from foot to head. The levels of the ways at its ends show the direction.
+
+        If these levels do not decide, both directions are returned.
+        """
         ahead, back = (
             sum(bool(self._levels_at[it]) for it in zip(ends, levels, strict=True))
             for ends in (way.ends, way.ends[::-1])
@@ -222,7 +225,7 @@ class MappedWays:
         return []
 
     def _has_floor(self, fit: Fit, levels: Sequence[str]) -> bool:
-        """Whether the lower level has floor in front of a flight's foot, and the upper one in front of its head."""
+        """Whether the lower level has floor in front of a flight's foot, and the upper level in front of its head."""
         return all(
             shapely.intersects([self._spaces[level], *added], front.interpolate(0.7 * LANDING_M)).any()
             for level, added, front in zip(levels, fit.added, _find_fronts(fit.flight), strict=True)

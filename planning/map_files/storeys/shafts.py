@@ -29,7 +29,7 @@ _THROUGH_WALL_M: Final = 0.45
 """A doorway reaches this far to either side of its door."""
 _TOUCHING_M: Final = 0.03
 _LEAST_COMMON: Final = 0.5
-"""Areas on two levels are one shaft if they have this share of the smaller one in common."""
+"""Areas on two levels belong to one shaft if they overlap by at least this share of the smaller area."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -41,7 +41,7 @@ class Shaft:
     entrances: shapely.Geometry
     """The lines across which the shaft is entered."""
     reach_m: float = _THROUGH_WALL_M
-    """Greatest distance of the floor, and of the inside of the shaft, from the entrances."""
+    """Greatest distance from an entrance to the floor on one side, and to the inside of the shaft on the other side."""
     is_open_by_guess: bool = False
     """Whether the entrances are guessed, because the file shows walls and no door there."""
 
@@ -60,9 +60,9 @@ class Shaft:
 def find_shaft(
     level: str, shape: shapely.Polygon, doors: Sequence[shapely.LineString], floor: shapely.Geometry, *, is_walled: bool
 ) -> Shaft:
-    """A shaft with those doors that lead from a level's floor into it.
+    """Return a shaft, with the doors that lead into it from the level's floor.
 
-    If it has neither doors nor walls of its own, it is open wherever it touches the floor.
+    If the shaft has neither doors nor walls of its own, it is open wherever it touches the floor.
     """
     inside = shapely.buffer(shape, -WALL_M, join_style="mitre")
     outside = shapely.intersection(floor, shape.buffer(2 * _THROUGH_WALL_M)).difference(shape)
@@ -78,7 +78,7 @@ def find_shaft(
 
 
 def open_towards(shaft: Shaft, corridors: shapely.Geometry) -> Shaft:
-    """Open a stairwell without an entrance wherever it borders a corridor. Mappers often leave out its doors."""
+    """If a stairwell has no entrance, open it wherever it borders a corridor. Mappers often leave out such doors."""
     if not shapely.is_empty(shaft.entrances):
         return shaft
     outside = shapely.intersection(corridors, shaft.shape.buffer(2 * _THROUGH_WALL_M)).difference(shaft.shape)
@@ -111,7 +111,7 @@ def stack_shafts(shafts: Sequence[Shaft], elevations_m: Mapping[str, float]) -> 
 
 
 def find_cabins(shafts: Sequence[Shaft], elevations_m: Mapping[str, float]) -> Iterator[Cabin]:
-    """Yield the lifts that run in some shafts. A cabin is the area that its shaft has on all levels."""
+    """Yield the lifts that run in some shafts. A cabin is the area that is common to all levels of its shaft."""
     for stack in stack_shafts(shafts, elevations_m):
         common = shapely.buffer(shapely.intersection_all([it.shape for it in stack]), -WALL_M, join_style="mitre")
         if isinstance(common, shapely.Polygon) and not common.is_empty:

@@ -25,7 +25,8 @@ class Fit(NamedTuple):
     added: tuple[Sequence[shapely.Geometry], Sequence[shapely.Geometry]] = ((), ())
     """The landings and doorways that become floor with this flight, on the lower and on the upper level."""
     longer_m: tuple[float, float] = (0.0, 0.0)
-    """Distances by which the flight reaches beyond its first and its last step. There must be floor under both."""
+    """Distances by which the flight reaches beyond its first and its last step. There must be floor under both
+    extensions."""
     guess: str = ""
     """The assumption that is reported if this flight is laid."""
 
@@ -36,7 +37,7 @@ class Stairway:
 
     shape: shapely.Geometry
     levels: tuple[str, ...]
-    """The lower and the upper level. A stairway without any fit may have fewer."""
+    """The lower and the upper level. If ``fits`` is empty, there may be fewer than two levels."""
     fits: Sequence[Fit] = ()
     """The candidate flights, the likeliest first."""
     fault: str = f"there are not {LANDING_M:g} m of connected floor in front of both ends, or the stairs are too tight"
@@ -44,7 +45,7 @@ class Stairway:
     guesses: tuple[str, ...] = ()
     """The assumptions that are reported if a flight fits."""
     doubt: str = ""
-    """The doubt that a user should check at these stairs if a flight fits."""
+    """The doubt that is raised about these stairs if a flight fits, for the user to check."""
     is_ramp: bool = False
     closed: Cabin | None = None
     """The fallback if no flight fits: a connection that only persons take."""

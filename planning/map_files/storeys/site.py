@@ -36,7 +36,8 @@ _BESIDE_M: Final = 1.5
 class Site:
     """A building to which stairs and lifts are added one by one.
 
-    Each storey has a *key*: the file's name of its level, or for a wing its own name.
+    Each storey has a *key*. For a main storey, the key is the name of its level in the file. For a wing
+    (:mod:`planning.map_files.storeys.wings`), the key is the wing's own name.
 
     Args:
         drawn: the building so far, with a storey for each level.
@@ -66,7 +67,7 @@ class Site:
         return [key for key, own in self._levels.items() if own == level]
 
     def open_wings(self, joints: Sequence[Reach]) -> None:
-        """Make storeys of the levels' other parts to which some stairs and lifts lead."""
+        """Add a storey for each wing: each further part of a level to which some stairs or lifts lead."""
         floors = {level: self.storey(level).floor for level in self._readers}
         storeys = [FloorPart(level, floor.polygon) for level, floor in floors.items()]
         others = [FloorPart(level, part) for level, floor in floors.items() for part in floor.cut_off]
@@ -113,7 +114,10 @@ class Site:
         return [part for key in self.keys_of(level) for part in self.storey(key).floor.cut_off]
 
     def _share_out(self, level: str, parts: Sequence[shapely.Polygon], more: Sequence[PlanDoubt] = ()) -> None:
-        """Give each of some parts, and each doubt of a level, to its nearest storey. A doubt may lie on several."""
+        """Give each of ``parts``, and each doubt of a level, to the nearest storey of that level.
+
+        A doubt that is equally near to several storeys goes to each of them.
+        """
         floors = {self.numbers[key]: self.storey(key).floor for key in self.keys_of(level)}
         doubts = [*dict.fromkeys([*more, *(it for floor in floors.values() for it in floor.doubts)])]
         shapes = [floor.polygon for floor in floors.values()]
@@ -128,7 +132,10 @@ class Site:
         self.drawn = replace(self.drawn, storeys=tuple(storeys))
 
     def doubt(self, kind: DoubtKind, shape: shapely.Geometry, keys: Sequence[str], detail: str = "") -> None:
-        """Note a doubt on the first storey of ``keys``, or of all, whose floor lies beside or around a shape."""
+        """Note a doubt on the first storey in ``keys`` whose floor lies beside or around a shape.
+
+        If ``keys`` is empty, all storeys are tried.
+        """
         for key in keys or self.numbers:
             floor = self.storey(key).floor.polygon
             if floor.dwithin(shape, _BESIDE_M) or (keys and floor.convex_hull.intersects(shape)):
@@ -148,7 +155,10 @@ class Site:
         return self.drawn.storeys[self.numbers[key]]
 
     def take(self, drawn: DrawnBuilding, added: Mapping[str, Sequence[shapely.Geometry]]) -> bool:
-        """Adopt a changed building, with more floor on the changed storeys, if it all fits. Return whether it does."""
+        """Adopt a changed building if everything fits, and return whether it does.
+
+        ``added`` has the floor to add to each changed storey, by key.
+        """
         storeys = [*drawn.storeys]
         try:
             building = number_building(drawn)

@@ -24,10 +24,10 @@ LANDING_M: Final = 0.8
 """Depth of the floor that is needed in front of a flight."""
 
 EYE_M: Final = 1.0
-"""Width below which the gap between the legs of a flight that turns back is not floor."""
+"""The gap between the two legs of a U-shaped flight is not floor if it is narrower than this."""
 
 LOST_M2: Final = 1.0
-"""Least area of floor cut off by stairs that is reported."""
+"""If stairs cut off at least this area of floor, the loss is reported."""
 
 
 def stack(drawn: DrawnBuilding) -> BuildingFloor:
@@ -159,7 +159,7 @@ def _lay_flight(building: Building, layer: int, storeys: Sequence[Environment]) 
     for gate in building.gates_of[layer]:
         landing = shapely.intersection(gate.strip(gate.storey, -OVERLAP_M, RAIL_M), storeys[gate.storey].polygon)
         pieces.append(translate(landing, (layer - gate.storey) * PITCH_M))
-    # Moving has rounded the corners, so the pieces would leave steps of less than a nanometre between them.
+    # Translation has rounded the corners. Snap the pieces, or steps of less than a nanometre would remain between them.
     joined = shapely.simplify(shapely.union_all(pieces, grid_size=1e-6), 1e-5)
     part = find_part(joined, building.gates_of[layer][0].at(layer, SILL_M))
     return Environment(part.outer, part.holes, building.name_layer(layer))

@@ -1,8 +1,8 @@
-"""Lays a flight into a stairwell of which a file shows the outline and the entrances, but no steps.
+"""Lays a flight into a stairwell for which the file shows only the outline and the entrances, and no steps.
 
-If both levels are entered at the same end of the well, the flight turns back half way. If they are entered at opposite
-ends, it is straight, and in a well like an L it turns once. Behind a door, there is a landing. Wells of other shapes
-are searched (:mod:`planning.map_files.storeys.well_paths`).
+If both levels enter the well at the same end, the flight turns back half way. If they enter at opposite ends, the
+flight is straight. In an L-shaped well, the flight turns once. A landing is placed behind each door. For wells of other
+shapes, :mod:`planning.map_files.storeys.well_paths` searches for a flight.
 """
 
 from __future__ import annotations
@@ -31,16 +31,16 @@ _LANDINGS_M: Final = (1.3, 1.0, 2.0, 2.8)
 _DOOR_M: Final = 0.6
 """Least length of an entrance that has to open onto a landing."""
 _OPEN_SHARE: Final = 0.7
-"""Share of a well's end that must be an entrance for that end to need no landing."""
+"""If at least this share of a well's end is an entrance, that end needs no landing."""
 _AROUND_M: Final = 0.5
-"""Greatest distance of a well's entrances outside it."""
+"""Greatest distance by which an entrance may lie outside its well."""
 _RECTANGLE_SHARE: Final = 0.8
-"""Share of its bounding box below which a well may have the shape of an L."""
+"""A well that fills less than this share of its bounding box may have the shape of an L."""
 
 _ASKEW_M: Final = 0.6
-"""The far wall of a well may lie this much nearer on one side."""
+"""The far wall of a well may be slanted: one end of that wall may be this much nearer than the other end."""
 _ROUND_SHARE: Final = 0.9
-"""Share of its bounding circle above which a well holds a spiral."""
+"""A well that fills more than this share of its bounding circle holds spiral stairs."""
 
 _STEEP_M: Final = 4.0
 """Length below which a flight between two doors is tried last, because it is too steep for a storey."""
@@ -98,7 +98,7 @@ class _End:
 def find_stairways(
     wells: Sequence[Shaft], climb: Climb, elevations_m: Mapping[str, float], spaces: Mapping[str, shapely.Geometry]
 ) -> Iterator[Stairway]:
-    """Yield the stairways of one kind from each well to the next above it. ``spaces`` has each level's floor."""
+    """Yield the stairways of one kind, from each well to the next well above. ``spaces`` has each level's floor."""
     for stack in stack_shafts(wells, elevations_m):
         if len(stack) == 1 and climb is not Climb.RAMP:  # a ramp on a single level is floor
             yield Stairway(stack[0].shape, (stack[0].level,), fault="no other level has stairs there")
@@ -125,7 +125,7 @@ def _find_flights(lower: Shaft, upper: Shaft, climb: Climb) -> Stairway:
         return Stairway(common, levels, fault="no door leads into the stairwell on both levels")
 
     may_search = climb is Climb.STAIRS and lower.has_doors and upper.has_doors
-    # A level may show only the steps that it does not cover, so that its entrance lies beyond the other's area.
+    # A level may show only the steps that its floor does not cover. Its entrance then lies outside the common area.
     fits = _fill(common, lower, upper) or _fill(whole, lower, upper)
     if fits is None and not may_search:
         return Stairway(common, levels, fault="the file does not show which end is the lower one")
@@ -138,7 +138,7 @@ def _find_flights(lower: Shaft, upper: Shaft, climb: Climb) -> Stairway:
 
 
 def _fill(well: BaseGeometry, lower: Shaft, upper: Shaft) -> list[Fit] | None:
-    """The flights that fill a well like a box or an L; None if both levels enter it at both ends."""
+    """The flights that fill a rectangular or L-shaped well; None if both levels have entrances at both ends."""
     ends = _find_ends(well)
     room = well.buffer(WALL_M)
     fits = (
@@ -188,7 +188,7 @@ def _straight(foot: _End, head: _End, lower: Shaft, upper: Shaft) -> Iterator[Fi
 
 
 def _turning(end: _End, well: BaseGeometry, lower: Shaft, upper: Shaft) -> Iterator[Fit]:
-    """Flights that go up one side of a well and come back on the other; first those that turn left."""
+    """Yield flights that go up one side of a well and come back on the other. Left turns come first."""
     width_m = min(0.5 * (end.width_m - BETWEEN_LEGS_M) - SIDE_M, 0.25 * end.length_m)
     sides = SIDE_M + 0.5 * width_m, end.width_m - SIDE_M - 0.5 * width_m
     turn_m = end.reach_m(well) - SIDE_M - 0.5 * width_m
@@ -206,7 +206,7 @@ def _turning(end: _End, well: BaseGeometry, lower: Shaft, upper: Shaft) -> Itera
 
 
 def _bent(ends: Sequence[_End], area_m2: float, lower: Shaft, upper: Shaft) -> list[Fit]:
-    """The flight through a well like an L, if just one direction leads from an entrance to an entrance."""
+    """The flight through an L-shaped well, if exactly one direction leads from a lower to an upper entrance."""
     fits = []
     for end in ends:
         length_m = end.length_m

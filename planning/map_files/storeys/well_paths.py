@@ -1,7 +1,7 @@
 """Searches a stairwell of any shape for flights from a door on one level to a door on the next.
 
-Each door gets a square landing. A flight runs from one landing to the other, parallel to the well's longest wall or
-square to it, on the lines that keep half its width from the walls (a Hanan grid).
+Each door gets a square landing. A flight runs from one landing to the other, parallel or at right angles to the well's
+longest wall. Its centre line follows a grid of lines that lie half a flight's width from the walls (a Hanan grid).
 """
 
 from __future__ import annotations
@@ -28,12 +28,13 @@ SIDE_M: Final = 0.1
 
 _WIDTHS_M: Final = (1.2, 0.9, 0.7)
 _SHORTEST_M = 3.0
-"""Least length of a flight. A storey can hardly be climbed within less."""
+"""Least length of a flight. A shorter flight can hardly climb a whole storey."""
 _USUAL_M = 5.0
 """Usual least length of a flight. Shorter flights are tried last."""
 _MOST_TURNS: Final = 3
 _MOST_LINES: Final = 10
-"""Greatest number of grid lines in one direction. A well with more is round or ragged, and does not show its steps."""
+"""Greatest number of grid lines in one direction. A well with more lines is round or ragged, so its shape does not show
+where the steps run."""
 _MOST_DOORS: Final = 4
 _MOST_FITS: Final = 5
 """Greatest number of flights that are tried for each width."""
@@ -71,7 +72,7 @@ class _Search:
         self._is_free = cache(lambda start, end: room.covers(shapely.LineString([start, end])))
 
     def find_fits(self, lower: Shaft, upper: Shaft) -> list[Fit]:
-        """The best flight for each pair of directions in which it leaves a landing and reaches another."""
+        """Return the best flight for each combination of start and end direction between two landings."""
         found = []
         for foot, head in product(self._find_landings(lower), self._find_landings(upper)):
             corners = np.array([foot.middle, head.middle, *shapely.get_coordinates(self._core)])
@@ -102,7 +103,7 @@ class _Search:
     def _walk(
         self, path: list[Position], axis: int, goal: Position, lines: Sequence[Sequence[float]]
     ) -> Iterator[list[Position]]:
-        """The paths to a goal that go on from the end of a path along an axis."""
+        """Yield the paths to a goal that continue ``path``, with their next leg along ``axis``."""
         x, y = path[-1]
         for value in lines[axis]:
             point = (x, value) if axis else (value, y)

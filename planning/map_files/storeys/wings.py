@@ -15,7 +15,8 @@ from planning.building_limits import MOST_STOREYS, WIDEST_M
 from planning.map_files.storeys.shown_joints import Reach
 
 ROOMY_M2: Final = 20.0
-"""Least area of a part of a level, reached by stairs, that is more than a shut stairwell."""
+"""Least area of a part of a level that counts as roomy. A smaller part that stairs lead to may be only a shut
+stairwell."""
 
 
 class FloorPart(NamedTuple):
@@ -30,8 +31,9 @@ def choose_wings(
 ) -> Iterator[FloorPart]:
     """Yield the other parts that become storeys, up to the number of storeys that a building may have.
 
-    Parts to which a joint leads from a storey come first, the largest first. Then come flats and houses that nothing
-    joins to the rest. A small part counts only if it lies on the way to a roomy one.
+    A *joint* is a stairway or a lift. Parts to which a joint leads from a storey come first, the largest first. Then
+    come flats and houses that nothing joins to the rest. A small part counts only if it lies on the way to a roomy part
+    (:data:`ROOMY_M2`).
     """
     groups = [{*_find_parts(joint, storeys, others)} for joint in joints]
     roomy = {it for it in others if it.shape.area >= ROOMY_M2}
