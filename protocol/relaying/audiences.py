@@ -1,7 +1,7 @@
 """Decides which peers get each message of this peer, by the table of :mod:`protocol.messages.traffic`.
 
-Peers that need a kind only at intervals get its latest message when their interval is over, even if no newer message
-follows.
+Some peers need a kind of message only at intervals. They get the latest message of that kind when their interval is
+over, even if no newer message follows.
 """
 
 from __future__ import annotations
@@ -18,10 +18,11 @@ from protocol.relaying.parcels import Handling, Parcel
 from protocol.relaying.routes import Routes
 
 EARLY_S: Final = 0.06
-"""A new message goes to the peers whose interval ends within this time. Otherwise they would get the older one."""
+"""A peer whose interval ends within this time gets a new message at once. Otherwise the peer would get the previous
+message."""
 
 FOR_ROUTERS: Final = frozenset({"addresses", "deployment", "map"})
-"""The only kinds for all peers that routers get too. Any other kind would take airtime for nothing."""
+"""Of the kinds of message that go to all peers, routers get only these. Any other kind would waste airtime."""
 
 
 class Said:
@@ -35,10 +36,11 @@ class Said:
         self.said_s = -math.inf
         self.repeats = False
         self.parcel: Parcel | None = None
-        """The message as it travels; None until some peer is due to get it."""
+        """The message in the form in which it is sent. None until some peer is due to get the message."""
         self.told: Peers = 0
         self.others_s = self.programs_s = -math.inf
-        """When all peers are next due to get a message, and when the peers whose programs want this kind are."""
+        """The next times at which this message is due: for all peers, and for the peers whose programs subscribe to its
+        kind."""
 
 
 class Audiences:
@@ -46,7 +48,7 @@ class Audiences:
 
     Args:
         members: the team's peers.
-        routes: the peer's routes, which also know whose programs want which kinds.
+        routes: the peer's routes, which also list the kinds to which each peer's programs subscribe.
         close: returns the peers that need every state of this peer.
     """
 
@@ -59,7 +61,10 @@ class Audiences:
         """The messages that some peers will get when their interval is over."""
 
     def say(self, handling: Handling, payload: bytes, now_s: float, *, repeats: bool) -> tuple[Said, Peers]:
-        """Take a message, and return it with the peers that get it now. With ``repeats``, it is only for programs."""
+        """Take a message, and return it with the peers that get it now.
+
+        ``repeats`` marks a message for programs only.
+        """
         said = self._said.get(handling.key) or self._said.setdefault(handling.key, Said(handling))
         said.payload = payload
         said.parcel = None
@@ -69,7 +74,7 @@ class Audiences:
         return said, self._tell(said, 0 if repeats else self.needing(handling), now_s + EARLY_S, now_s)
 
     def owed(self, now_s: float) -> Iterator[tuple[Said, Peers]]:
-        """Yield each message that is now due for some peers that lack it, with those peers."""
+        """Yield each message that has become due, together with the peers that are to get it now."""
         for said in tuple(self._owed.values()):
             if now_s >= min(said.others_s, said.programs_s) and (to := self._tell(said, 0, now_s, now_s)):
                 yield said, to

@@ -1,9 +1,9 @@
 """Floods the peers' reports of their links: decides which neighbour gets which report, and when.
 
-A report is passed on at once, and to no neighbour twice. When many peers meet, as a team does at its start, each new
-link outdates two reports, and no peer knows yet who hears whom. Passing all those reports on would fill the channel. So
-a peer that gains several links together pauses briefly. By the end of the pause, most neighbours have received the
-latest reports from their origins.
+A report is passed on at once, and never twice to the same neighbour. At the start of a team, many peers meet at once.
+Each new link then makes the reports of its two ends obsolete, and no peer knows yet who hears whom. Passing all those
+reports on would fill the channel. So a peer that gains several links together pauses briefly. By the end of the pause,
+most neighbours have received the latest reports from their origins.
 """
 
 from __future__ import annotations
@@ -19,11 +19,11 @@ from protocol.relaying.parcels import Parcel
 from protocol.relaying.routes import Routes
 
 RECENT_S: Final = 1.5
-"""A neighbour may have missed the reports from up to this long before a link changed."""
+"""When a link changes, a neighbour may have missed the reports of this many seconds before the change."""
 
 CROWD = 3
 PAUSE_S = 0.06
-"""A peer that gains `CROWD` links within this time pauses for as long. A peer in a chain gains only two."""
+"""A peer that gains `CROWD` links within this time pauses for the same time. A peer in a chain gains only two links."""
 
 
 @dataclass(slots=True)
@@ -34,11 +34,14 @@ class _Kept:
     changed_s: float
     """When that peer's report last differed from the one before."""
     having: Peers
-    """The neighbours that have sent this report, or to which a link is bringing it."""
+    """The neighbours that have sent this report to this peer, or to which this peer has already sent it."""
 
 
 class Flooding:
-    """The other peers' reports that one peer has, and owes its neighbours. Times are seconds on its own clock."""
+    """Keeps the other peers' reports, and notes which neighbours still need them.
+
+    Times are seconds on the peer's own clock.
+    """
 
     def __init__(self, routes: Routes) -> None:
         self.resumes_s = -math.inf
@@ -46,11 +49,11 @@ class Flooding:
         self._routes = routes
         self._kept: dict[int, _Kept] = {}
         self._owed: dict[int, Peers] = {}
-        """Origin → the neighbours that may lack its report."""
+        """The peer that made a report → the neighbours that may lack that report."""
         self._gained_s = deque([-math.inf], maxlen=CROWD)
 
     def keep(self, origin: int, parcel: Parcel, sender: int, now_s: float, *, is_known: bool) -> None:
-        """Keep a peer's latest report. ``is_known`` means that it has the same content as the one before."""
+        """Keep a peer's latest report. ``is_known`` means that the content is the same as in the previous report."""
         self._kept[origin] = _Kept(parcel, self._kept[origin].changed_s if is_known else now_s, 1 << sender)
 
     def owe(self, origin: int, neighbours: Peers) -> None:
@@ -73,10 +76,10 @@ class Flooding:
             self.resumes_s = now_s + PAUSE_S
 
     def take(self, linked: Peers, *, has_paused: bool) -> Iterator[tuple[Parcel, Peers]]:
-        """Yield the reports that are owed, each with those of the ``linked`` peers that are to get it.
+        """Yield each report that is still to be sent, with the ``linked`` peers that are to get it.
 
         After a pause, the origin's own neighbours are left out, because they have the report from the origin. At other
-        times they get it, because the origin's links may be failing.
+        times these neighbours get the report too, because the origin's links may be failing.
         """
         owed = self._owed
         self._owed = {}

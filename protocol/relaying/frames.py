@@ -5,7 +5,7 @@ greeting  a byte 1, the sender's number, and its introduction. Neighbours greet 
 frame     a byte 2, the sender's number, the frame's number (5 bytes, big-endian), and a :class:`Frame` as MessagePack
 ========  ==========================================================================================================
 
-In a team with credentials, the :class:`Frame` is encrypted and the head is authenticated
+In a team with credentials, the :class:`Frame` is encrypted and the header is authenticated
 (:mod:`protocol.credentials.frame_keys`). Without credentials, a checksum follows instead.
 """
 
@@ -22,7 +22,7 @@ FRAME = 2
 HEAD_BYTES: Final = 7
 
 CONTENT_BYTES: Final = 1280
-"""Greatest total length of the pieces in a frame. With all heads, a datagram then stays below 1,400 bytes."""
+"""Greatest total length of the pieces in a frame. With all headers, a datagram then stays below 1,400 bytes."""
 
 PIECE_HEAD_BYTES: Final = 12
 """Approximate length that a piece's encoding adds to its content."""
@@ -37,10 +37,11 @@ MOST_PIECES: Final = 1024
 """Number of pieces of the longest parcel."""
 
 ACKNOWLEDGED: Final = 32
-"""Number of the neighbour's frames for which a frame says whether they have arrived."""
+"""Number of the neighbour's latest frames whose arrival or loss one frame reports."""
 
 NO_ANSWER, ANSWER_LATER, ANSWER_SOON = range(3)
-"""The kinds of acknowledgement that a frame can ask for. One that may wait mostly shares a frame with data."""
+"""The kinds of acknowledgement that a frame can ask for. An acknowledgement that may wait usually shares a frame with
+data."""
 
 _Number = Annotated[int, msgspec.Meta(ge=0, lt=1 << 40)]
 
@@ -49,8 +50,8 @@ class Piece(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """A parcel, or a part of a long one."""
 
     number: _Number
-    """The piece's number on this link. A repeated piece keeps its number, and a parcel's pieces have consecutive
-    ones."""
+    """The piece's number on this link. A repeated piece keeps its number, and the pieces of a parcel have consecutive
+    numbers."""
     index: Annotated[int, msgspec.Meta(ge=0, lt=MOST_PIECES)]
     count: Annotated[int, msgspec.Meta(ge=1, le=MOST_PIECES)]
     content: bytes
@@ -62,7 +63,7 @@ class Frame(msgspec.Struct, frozen=True, array_like=True, gc=False):
     heard: _Number
     """The highest number among the neighbour's frames that have arrived; 0 if none has."""
     missed: Annotated[int, msgspec.Meta(ge=0, lt=1 << ACKNOWLEDGED)]
-    """Bit n: the frame ``heard - n`` has not arrived."""
+    """A bit mask. Bit n is set if the frame with the number ``heard - n`` has not arrived."""
     held_ms: Annotated[int, msgspec.Meta(ge=0)]
     """How long ago the frame ``heard`` arrived."""
     asks: Annotated[int, msgspec.Meta(ge=NO_ANSWER, le=ANSWER_SOON)]
@@ -73,10 +74,13 @@ class Cipher(Protocol):
     """Protects the frames between two processes."""
 
     def lock(self, head: bytes, content: bytes) -> bytes:
-        """Return the protected bytes that follow the head of a frame. No head may be used twice."""
+        """Return the protected bytes that follow the header of a frame. No header may be used twice."""
 
     def unlock(self, head: bytes, locked: bytes) -> bytes | None:
-        """Return the content of the other process's frame; None if the bytes are no such frame, or were altered."""
+        """Return the content of a frame from the other process.
+
+        Return None if the bytes are not such a frame, or were altered.
+        """
 
 
 class LinkKeys(Protocol):
@@ -93,7 +97,7 @@ class LinkKeys(Protocol):
         """
 
     def doubt(self, name: str) -> str:
-        """Return the reason why a known peer is no longer trusted; empty if it still is."""
+        """Return the reason why a known peer is no longer trusted; empty if the peer is still trusted."""
 
 
 class Checksums:
@@ -109,7 +113,10 @@ class Checksums:
         self.introduction = self._introduce(name, incarnation)
 
     def meet(self, name: str, introduction: bytes) -> Cipher | str:
-        """Return the checksums for a new process of a peer; an empty text if it is not new, or not of this team."""
+        """Return the checksums for a new process of a peer.
+
+        Return an empty text if the process is not new, or belongs to another team.
+        """
         incarnation = int.from_bytes(introduction[:8], "big")
         if introduction != self._introduce(name, incarnation) or incarnation <= self._met.get(name, -1):
             return ""

@@ -1,7 +1,7 @@
-"""Encodes parcels for one link, and shortens what recurs.
+"""Encodes parcels for one link, and replaces their recurring parts by numbers.
 
-A recurring *term* is a key, a certificate, or the votes that come with a deployment. It travels in full only until the
-neighbour has it, and as a number from then on.
+A recurring *term* is a key, a certificate, or the votes that come with a deployment. A term is sent in full until the
+neighbour has it. After that, only the term's number is sent.
 """
 
 from __future__ import annotations
@@ -15,13 +15,15 @@ from protocol.relaying.members import Peers
 from protocol.relaying.parcels import Consignment, Handling, handling_of
 
 MOST_TERMS: Final = 2048
-"""A sender that has this many terms forgets them all. A receiver keeps twice as many, so it has all that are in use."""
+"""A sender that has this many terms forgets them all. A receiver keeps twice as many terms, so it still has every term
+that the sender uses."""
 
 LINK_S: Final = 0.003
-"""The estimated time that a link adds to the age of a parcel. It cannot be measured, as no two clocks are compared."""
+"""The estimated time that a link adds to the age of a parcel. This time cannot be measured, because peers do not
+compare their clocks."""
 
 _Term: TypeAlias = int | tuple[int, Annotated[bytes, msgspec.Meta(max_length=8192)]]
-"""A term as it is sent: its number alone, or its number and the bytes for which that stands from now on."""
+"""A term as it is sent: either its number alone, or its number together with the bytes that the number stands for."""
 
 
 class _Written(msgspec.Struct, frozen=True, array_like=True, gc=False):
@@ -60,10 +62,14 @@ class Glossary:
         """The numbers of our terms that the neighbour has."""
         self._theirs: dict[int, bytes] = {}
         self._short: dict[str, list[_Term]] = {}
-        """Key → the terms of a parcel that has no ``papers``, once the neighbour has them. Most parcels have none."""
+        """Key → the numbers of the terms of a parcel without ``papers``, once the neighbour has these terms. Most
+        parcels have no ``papers``."""
 
     def write(self, one: Consignment, now_s: float) -> tuple[bytes, list[int]]:
-        """Return the bytes of a consignment, and the terms that the neighbour will know once those bytes arrive."""
+        """Encode a parcel with its addressees.
+
+        Return the bytes, and the numbers of the terms that they teach the neighbour.
+        """
         parcel = one.parcel
         taught = list[int]()
         if parcel.papers or (terms := self._short.get(parcel.handling.key)) is None:
@@ -75,7 +81,7 @@ class Glossary:
         return _encode(_Written(terms, to, age_ms, one.trail, parcel.packed, parcel.proof)), taught
 
     def _name(self, term: bytes, taught: list[int]) -> _Term:
-        """Return a term as it is sent. Its number is added to ``taught`` if the neighbour may lack it."""
+        """Return a term as it is sent. If the neighbour may lack the term, its number is added to ``taught``."""
         if (number := self._ours.get(term)) is None:
             if len(self._ours) >= MOST_TERMS:
                 self._ours = {}

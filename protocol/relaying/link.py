@@ -1,15 +1,15 @@
-"""The link from one process to a neighbour's. It decides when to send a frame, what that holds, and what to repeat.
+"""The link from one process to a neighbour. It decides when to send a frame, what the frame holds, and what to repeat.
 
-- Each frame acknowledges the neighbour's last frames. A piece is repeated if a later frame has arrived without it,
-  until its parcel expires. If no answer comes in time, the link asks again, and repeats only the most urgent parcels,
-  because it may be the answer that was lost (RFC 9002, section 6.2).
+- Each frame acknowledges the neighbour's last frames. A piece of a parcel is repeated if its frame is missing although
+  a later frame has arrived. Repetition ends when the parcel expires. If no answer comes in time, the link asks again.
+  It then repeats only the most urgent parcels, because perhaps only the answer was lost (RFC 9002, section 6.2).
 - Parcels that are due together share a frame. Only emergencies and voice never wait for other parcels.
-- On a link that loses nothing, an acknowledgement waits for a frame that goes anyway. After a loss the link is
+- On a link that loses nothing, an acknowledgement waits for a frame that is sent anyway. After a loss the link is
   *careful*: it asks for quick answers, and each frame repeats the unconfirmed voice, which keeps voice in order.
-- A link without answers is *doubted*. It sends only the most urgent parcels, and those seldom, since a real radio tries
-  each frame many times. Without any answer for a second, the link is *down*.
+- A link without answers is *doubted*. It sends only the most urgent parcels, and at long intervals, because a real
+  radio tries each frame many times. Without any answer for a second, the link is *down*.
 
-A pure core. Times are seconds on the peer's own clock.
+This module does no input or output. Times are seconds on the peer's own clock.
 """
 
 from __future__ import annotations
@@ -46,7 +46,8 @@ QUIET_S: Final = 0.33
 
 SOON_S = 0.008
 LATER_S = 0.11
-"""Longest delay of an acknowledgement, if the frame asks for it soon, and if it allows it later."""
+"""Longest delays of an acknowledgement. `SOON_S` applies if the frame asks for a quick answer, and `LATER_S` if the
+answer may wait."""
 
 DOUBTED_S: Final = 0.2
 """A link is doubted when no answer has come for this time plus two round trips."""
@@ -59,12 +60,12 @@ CAREFUL_S: Final = 3.0
 
 PRESSING = Urgency.LEADING
 PRESSING_GAP_S = 0.012
-"""Parcels that are at least as urgent as `PRESSING` need no room in the window. Parcels of exactly that urgency wait
-until the last frame is `PRESSING_GAP_S` old."""
+"""Parcels that are at least as urgent as `PRESSING` are sent even if the congestion window is full. Parcels of exactly
+that urgency wait until the last frame is `PRESSING_GAP_S` old."""
 
 UNHURRIED = Urgency.REPORTS
 UNHURRIED_S = 0.1
-"""Parcels of the urgency `UNHURRIED` wait this long for a frame that goes anyway."""
+"""Parcels of the urgency `UNHURRIED` wait this long for a frame that is sent anyway."""
 
 _REMEMBERED: Final = 256
 """Number of the latest frames whose time of sending is kept."""
@@ -79,7 +80,7 @@ class _Flight(NamedTuple):
 
 
 class Link:
-    """Both directions between this process and one of a neighbour.
+    """Both directions of the link between this process and a neighbour's process.
 
     Args:
         own: the number of this peer.
@@ -100,7 +101,7 @@ class Link:
         self._outbox = Outbox(self._glossary)
 
         self._number = self._answered = 0
-        """The number of the last frame, and the highest that the neighbour has acknowledged."""
+        """The number of the last frame sent, and the highest frame number that the neighbour has acknowledged."""
         self._times_s = [0.0] * _REMEMBERED
         self._flights: dict[int, _Flight] = {}
         self._flying_bytes = 0
@@ -112,7 +113,7 @@ class Link:
         self._careful_s = -math.inf
         """Until when the link is careful."""
         self._paused_s = -math.inf
-        """When the pause that a small window demands ends."""
+        """The time until which the link pauses because its congestion window is small."""
         self._doubted_s = math.inf
         """When the link becomes doubted, unless an answer comes."""
         self._late_s = math.inf
@@ -131,9 +132,9 @@ class Link:
         return now_s >= self._doubted_s
 
     def put(self, consignment: Consignment, gap_s: float, now_s: float, *, may_wait: bool = False) -> None:
-        """Send a consignment. Unless it is pressing, it waits until ``gap_s`` has passed since the last frame.
+        """Send a parcel. Unless the parcel is pressing, it waits until ``gap_s`` has passed since the last frame.
 
-        With ``may_wait``, it waits for a frame that goes anyway, however urgent its kind is.
+        With ``may_wait``, the parcel waits for a frame that is sent anyway, however urgent its kind is.
         """
         self._outbox.put(consignment)
         urgency = UNHURRIED if may_wait else consignment.parcel.handling.urgency
@@ -143,7 +144,7 @@ class Link:
             due_s = now_s + UNHURRIED_S
         else:
             due_s = self.sent_s + (PRESSING_GAP_S if urgency == PRESSING else gap_s)
-        if due_s < self._loaded_s or self._loaded_s < self.due_s:  # the latter: others wait for room
+        if due_s < self._loaded_s or self._loaded_s < self.due_s:  # the second test: other parcels wait for room
             self._loaded_s = min(due_s, self._loaded_s)
             self._plan(now_s)
 
@@ -152,12 +153,12 @@ class Link:
         self._answers_s = self.due_s = now_s
 
     def unconfirmed(self) -> list[Consignment]:
-        """Return the consignments that the neighbour may lack, the most urgent first."""
+        """Return the parcels that the neighbour may lack, with their addressees, the most urgent first."""
         flying = (load for flight in self._flights.values() for load, _ in flight.pieces if load.unconfirmed)
         return [load.consignment for load in dict.fromkeys((*flying, *self._outbox)) if not load.consignment.is_void]
 
     def hear(self, datagram: bytes, now_s: float) -> list[Arrived] | None:
-        """Return the parcels that a datagram completes; None if it is not a new frame of this neighbour."""
+        """Return the parcels that a datagram completes; None if the datagram is not a new frame of this neighbour."""
         reception = self.reception
         number = number_of(datagram)
         if not reception.is_new(number) or (frame := decode_frame(datagram, self._cipher)) is None:
@@ -181,7 +182,7 @@ class Link:
             return None
 
         is_late = now_s >= self._late_s
-        if is_late and (self.trips.is_free or now_s < self._careful_s):  # in a queue, a repetition only makes it longer
+        if is_late and (self.trips.is_free or now_s < self._careful_s):  # a repetition would lengthen a queue
             self._repeat_pressing()
         reception = self.reception
         is_up = now_s < self._down_s
@@ -250,7 +251,7 @@ class Link:
         return pieces, length_bytes
 
     def _last_with_room(self, now_s: float) -> int:
-        """Return the lowest urgency that the window allows to be sent now; -1 if it allows none."""
+        """Return the lowest urgency that the congestion window lets through now; -1 if it lets nothing through."""
         trips = self.trips
         flying_bytes = self._flying_bytes
         if now_s >= self._doubted_s or flying_bytes >= max(trips.window_bytes, CONTENT_BYTES):

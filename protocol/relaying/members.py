@@ -1,4 +1,4 @@
-"""The peers of a team by their numbers. Frames name a peer by one byte, and a set of peers by one bit for each."""
+"""Numbers the peers of a team. Frames name a peer by one byte, and a set of peers by one bit for each peer."""
 
 from __future__ import annotations
 
@@ -18,7 +18,8 @@ class Members:
         names: the names of all peers, in the same order at each peer; at most 255.
         name: the name of this peer.
         base: the name of the base station.
-        persons: the names of the persons' peers. These relay nothing, because the team must not depend on a person.
+        persons: the names of the persons' peers. These peers do not relay, because the team must not depend on a
+            person.
         routers: the names of the peers that relay, and do not vote.
     """
 

@@ -1,8 +1,8 @@
-"""Remembers which parcels a peer has seen, so that it delivers each only once.
+"""Remembers which parcels a peer has seen, so that the peer delivers each parcel only once.
 
-For each origin, a peer keeps the latest incarnation, the highest sequence, and one bit for each of the last
-:data:`WINDOW` sequences. Receivers of IPsec reject replays in this way (RFC 4303, section 3.4.3). Older parcels count
-as seen. So the memory does not grow with time, and forgetting needs no search.
+For each origin, a peer keeps the latest incarnation, the highest sequence number, and one bit for each of the last
+:data:`WINDOW` sequence numbers. Receivers of IPsec reject replays in this way (RFC 4303, section 3.4.3). Older parcels
+count as seen. So the memory does not grow with time, and forgetting needs no search.
 """
 
 from __future__ import annotations
@@ -11,10 +11,11 @@ from dataclasses import dataclass
 from typing import Final
 
 WINDOW: Final = 2048
-"""Number of parcels of one origin that can overtake each other. A peer sends fewer within the life of a parcel."""
+"""Number of parcels of one origin that can overtake each other. A peer sends fewer parcels than this before the first
+of them expires."""
 
 MOST_ORIGINS: Final = 256
-"""Most origins remembered at a time: operators may have any name."""
+"""Greatest number of origins that are remembered at a time. A limit is needed because operators may have any name."""
 
 _ALL: Final = (1 << WINDOW) - 1
 
@@ -29,7 +30,7 @@ class _Origin:
 
 
 class SeenParcels:
-    """Tells a new parcel from one that has come by another route before."""
+    """Distinguishes a new parcel from a parcel that has already arrived by another route."""
 
     def __init__(self) -> None:
         self._origins: dict[str, _Origin] = {}

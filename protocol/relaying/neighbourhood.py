@@ -18,11 +18,11 @@ from protocol.relaying.reception import HOLDS_S, SILENT_S
 
 WANTED_S = 0.19
 UNWANTED_S = 0.95
-"""Time between two calls of a peer that is urgently wanted, and of any other."""
+"""Time between two calls to a peer: `WANTED_S` if the peer is urgently needed, and `UNWANTED_S` otherwise."""
 
 CALLS_S: Final = 0.05
-"""In a large team, the time between two calls of a peer grows with the number of absent peers: by this much for each
-urgently wanted peer, and by four times as much for each other one."""
+"""In a large team, the time between two calls of a peer grows with the number of absent peers. Each urgently needed
+peer adds this time, and each other peer adds four times as much."""
 
 GREETS_S: Final = 0.03
 """Least time between two answers to the greetings of one process."""
@@ -30,13 +30,14 @@ GREETS_S: Final = 0.03
 GOOD = 10
 FAIR = 17
 DOUBTED = 250
-"""Some costs of a link. The cost is about ten times the transmissions that a frame and its answer need."""
+"""Three named costs of a link. A cost is about ten times the number of transmissions that a frame and its answer
+need."""
 
 _COSTS: Final = ((0.88, GOOD), (0.68, FAIR), (0.45, 35), (0.0, 80))
-"""Each cost of a link, with the least delivery ratio that earns it."""
+"""Pairs of a least delivery ratio and the cost of a link that reaches this ratio."""
 
 UNPROVEN: Final = 6
-"""A link is no better than fair until this many frames have been counted."""
+"""A link costs at least `FAIR` until this many frames have been counted."""
 
 
 class Neighbourhood:
@@ -49,7 +50,7 @@ class Neighbourhood:
         self.damaged = 0
         """Datagrams that were forged, replayed, damaged, or meant for an earlier process."""
         self.greetings: list[tuple[int, bytes]] = []
-        """The greetings that are to be sent, each with its addressee. The owner empties it."""
+        """The greetings that are to be sent, each with its addressee. The owner of this object empties the list."""
         self._members = members
         self._keys = keys
         self._greeting = encode_greeting(members.own, keys.introduction)
@@ -62,7 +63,7 @@ class Neighbourhood:
         """When each peer's last authentic greeting came."""
 
     def hear(self, datagram: bytes, now_s: float) -> list[Arrived] | None:
-        """Return the parcels in an untrusted datagram; None if it is not a new frame of the peer that it names."""
+        """Return the parcels in an untrusted datagram; None unless it is a new frame from its stated sender."""
         arrived = None
         if 2 < len(datagram) <= MOST_BYTES and (sender := datagram[1]) in self._called_s:
             if datagram[0] == GREETING:
@@ -83,7 +84,10 @@ class Neighbourhood:
                 self._call(one, now_s)
 
     def expel(self) -> None:
-        """Give up the links to peers whose credentials are no longer valid, and resume those that are valid again."""
+        """Suspend the links to peers whose credentials are no longer valid.
+
+        Resume a link when its peer's credentials are valid again.
+        """
         for one in (*self.links, *self._expelled):
             doubt = self._keys.doubt(name := self._members.names[one])
             link = self.links.pop(one, None) or self._expelled.pop(one)
@@ -107,13 +111,13 @@ class Neighbourhood:
         return tuple([names[one] for one, link in self.links.items() if link.reception.is_heard(now_s, SILENT_S)])
 
     def delivery(self, now_s: float) -> dict[str, float]:
-        """Neighbour whose link holds → the share of its frames that arrive. O(n) for n peers."""
+        """Each neighbour with a working link → the share of that neighbour's frames that arrive. O(n) for n peers."""
         names = self._members.names
         ends = ((one, link.reception) for one, link in self.links.items())
         return {names[one]: end.delivery for one, end in ends if end.is_heard(now_s, HOLDS_S)}
 
     def unanswering(self, now_s: float) -> Iterator[tuple[str, bool]]:
-        """The peers that do not answer, each with whether anything has come from it within the last second."""
+        """The peers that do not answer, each with a flag: whether the peer was heard within the last second."""
         for one in self._others:
             if (link := self.links.get(one)) is None or not link.is_up(now_s):
                 heard_s = max(self._greeted_s[one], -math.inf if link is None else link.reception.highest_s)
@@ -122,7 +126,7 @@ class Neighbourhood:
     def _call(self, peer: int, now_s: float) -> None:
         self._called_s[peer] = now_s
         link = self.links.get(peer)
-        if link is None or not link.reception.highest:  # only a frame shows that it has this peer's introduction
+        if link is None or not link.reception.highest:  # no frame yet, so the peer may lack our introduction
             self.greetings.append((peer, self._greeting))
         if link is not None:
             link.call(now_s)

@@ -1,4 +1,4 @@
-"""The parcels that wait for one link, the most urgent first. A later message replaces one that it outdates."""
+"""The parcels that wait for one link, the most urgent first. A new message replaces an obsolete one in the queue."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from protocol.relaying.glossary import Glossary
 from protocol.relaying.parcels import Consignment
 
 MOST_WAITING: Final = 256
-"""Most parcels of one urgency that wait; the oldest is dropped."""
+"""Greatest number of waiting parcels of one urgency. Beyond this number, the oldest parcel is dropped."""
 
 MOST_KEYS: Final = 2048
 """Most keys whose latest parcel is remembered."""
@@ -21,7 +21,7 @@ _PIECE_BYTES: Final = CONTENT_BYTES - PIECE_HEAD_BYTES
 
 
 class Load:
-    """A consignment on one link, until the neighbour has all its pieces."""
+    """A parcel with its addressees on one link. It is kept until the neighbour has all its pieces."""
 
     __slots__ = ("consignment", "ends_s", "is_waiting", "taught", "unconfirmed", "unsent")
 
@@ -61,7 +61,9 @@ class Outbox:
                 if new.parcel.order <= old.parcel.order and (before.unsent is None or not new.to & ~old.to):
                     old.to |= new.to
                     return
-                if before.unsent is None:  # It keeps its place, or a key that is published often would never be sent.
+                # The new message takes the old one's place in the queue. Otherwise a key that is published often would
+                # never be sent.
+                if before.unsent is None:
                     new.to |= old.to
                     before.consignment = new
                     before.ends_s = load.ends_s
@@ -77,7 +79,7 @@ class Outbox:
         self.waiting |= 1 << handling.urgency
 
     def take(self, last: int, room_bytes: int, now_s: float) -> list[tuple[Load, Piece]]:
-        """Return the next pieces that fit into ``room_bytes``, down to the urgency ``last``."""
+        """Return the next pieces that fit into ``room_bytes``. Pieces that are less urgent than ``last`` are left."""
         taken: list[tuple[Load, Piece]] = []
         while self.waiting and (urgency := (self.waiting & -self.waiting).bit_length() - 1) <= last:
             queue = self._queues[urgency]
@@ -101,7 +103,7 @@ class Outbox:
             self._glossary.confirm(load.taught)
 
     def repeat(self, load: Load, piece: Piece) -> None:
-        """Queue a lost piece again, ahead of all others of its urgency, unless a later message has outdated it."""
+        """Queue a lost piece again, ahead of all other pieces of its urgency, unless its message is obsolete."""
         own = load.consignment
         unsent = load.unsent
         if unsent is None or piece.number not in load.unconfirmed or piece in unsent:

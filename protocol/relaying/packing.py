@@ -1,8 +1,8 @@
 """The compact form of a message: Zstandard (RFC 8878) with a dictionary of typical messages.
 
 The compression is lossless, so each peer restores the bytes that the origin has signed. All peers need the same
-dictionary, which ``python -m tests.campaigns.dictionary`` makes. A kind of message that the dictionary lacks is only
-compressed less.
+dictionary, which ``python -m tests.campaigns.dictionary`` makes. A kind of message that is not in the dictionary can
+still be packed, but shrinks less.
 """
 
 from __future__ import annotations
@@ -31,7 +31,10 @@ class Packer:
         self._unpacker = zstandard.ZstdDecompressor(dict_data=_dictionary(), format=_FORMAT)
 
     def unpack(self, packed: bytes) -> bytes | None:
-        """Return the payload in an untrusted compact form; None if that is malformed, or too long for a message."""
+        """Unpack untrusted bytes into a payload.
+
+        Return None if they are malformed, or if the payload is too long for a message.
+        """
         try:
             if zstandard.get_frame_parameters(packed, format=_FORMAT).content_size > MAXIMUM_PAYLOAD_BYTES:
                 return None

@@ -1,4 +1,4 @@
-"""A parcel is a message on its way, or a packet of users' data. Its key says how peers handle it."""
+"""A parcel is a message in transit, or a packet of users' data. A parcel's key determines how peers handle it."""
 
 from __future__ import annotations
 
@@ -18,14 +18,15 @@ from protocol.relaying.members import Peers
 from protocol.relaying.packing import Packer
 
 NEIGHBOURS: Final = "neighbours"
-"""The kind in which a peer tells the others its links (:mod:`protocol.relaying.routes`). No program gets it."""
+"""The kind of message in which a peer reports its links to the other peers (:mod:`protocol.relaying.routes`). No
+program gets it."""
 
 LIFE_S: Final = 2.0
 """Age at which a parcel expires. Every message that matters has been repeated by then."""
 
 _LIVES_S: Final = {Urgency.VOICE: VOICE_LATE_S, Urgency.MAPS: 30.0, Urgency.LATEST: STALE_S}
-"""Other ages at which parcels expire: for voice and its probes, for maps, which are long and are not repeated, and for
-the lane ``latest``."""
+"""Ages at which special parcels expire. These are voice and its probes, maps, and the lane ``latest``. Maps are long,
+and are not repeated."""
 
 _LANES: Final[dict[Lane, Urgency]] = {
     "mayday": Urgency.EMERGENCY,
@@ -54,7 +55,7 @@ class Handling:
     address: keys.Address | None = None
     """The parsed key of a message; None for users' data."""
     series: str = ""
-    """The name of the sender, among whose messages the sequence rises."""
+    """The name of the sender. Sequence numbers rise among the messages of one such name."""
     audience: Audience = Audience.EVERYBODY
     others_s: float = math.inf
     latest_only: bool = False
@@ -66,7 +67,7 @@ class Handling:
 
 
 class Parcel(msgspec.Struct, frozen=True, gc=False):
-    """A message or a packet on its way, with all that stays the same from hop to hop."""
+    """A message or a packet in transit, with all fields that stay the same from hop to hop."""
 
     handling: Handling
     packed: bytes
@@ -76,20 +77,21 @@ class Parcel(msgspec.Struct, frozen=True, gc=False):
     proof: bytes = b""
     """The part of the signature that is new with each message (:func:`protocol.credentials.seal.split_seal`)."""
     papers: tuple[bytes, ...] = ()
-    """The parts of the signature that recur, such as certificates. A link carries each only once."""
+    """The parts of the signature that recur, such as certificates. A link carries each such part only once."""
 
 
 class Consignment(msgspec.Struct, gc=False):
-    """A parcel at one peer, with the peers that are to get it from there."""
+    """A parcel at one peer, together with the addressees to which this peer has to forward it."""
 
     parcel: Parcel
     to: Peers
     said_s: float
-    """When the origin sent the parcel, by this peer's clock. It is estimated from the age that each relay passes on."""
+    """When the origin sent the parcel, by this peer's clock. The time is estimated from the age that each relay passes
+    on."""
     trail: bytes = b""
-    """The numbers of the peers that have sent it so far, its origin first."""
+    """The numbers of the peers that have sent the parcel so far, beginning with its origin."""
     is_void: bool = False
-    """Whether a later message has replaced this one, or it takes another route now."""
+    """Whether a later message has replaced this message, or the parcel now takes another route."""
 
 
 Opened: TypeAlias = tuple[bytes, tuple[int, int]]
@@ -108,14 +110,14 @@ def identify(payload: bytes) -> tuple[int, int] | None:
 
 
 def open_packed(packer: Packer, packed: bytes) -> Opened | None:
-    """The message in an untrusted compact form; None if it holds none."""
+    """Unpack a message from untrusted bytes; None if they hold no message."""
     payload = packer.unpack(packed)
     return None if payload is None or (order := identify(payload)) is None else (payload, order)
 
 
 @lru_cache(maxsize=4096)  # the same few keys recur
 def handling_of(key: str) -> Handling | None:
-    """Return the rules for parcels under a key; None if the key is neither a message's nor a lane."""
+    """Return the rules for parcels under a key; None if the key is neither a message's key nor a lane."""
     for lane, urgency in _LANES.items():
         if key == lane:
             return Handling(key, urgency, _LIVES_S.get(urgency, LIFE_S))

@@ -15,14 +15,15 @@ SILENT_S: Final = 1.0
 """A link over which nothing has come for this long is gone. Neighbours send at least five frames a second."""
 
 HOLDS_S: Final = 0.65
-"""A link counts as measured for this long after its last frame."""
+"""A link counts as measured for this long after its latest frame."""
 
 COUNTED: Final = 20
 """Number of the neighbour's latest frames from which a link's delivery ratio is computed."""
 
 MOST_BEGUN = 64
 MOST_UNFINISHED = 2 * MOST_PIECES
-"""Most incomplete parcels, and most pieces that they hold together. Beyond either, the oldest parcel is dropped."""
+"""Greatest number of incomplete parcels, and greatest total number of their pieces. If either limit is exceeded, the
+oldest parcel is dropped."""
 
 _FRAMES: Final = (1 << ACKNOWLEDGED) - 1
 _PIECES_BEHIND: Final = 4096
@@ -35,17 +36,17 @@ class Reception:
     def __init__(self) -> None:
         self.highest = 0
         self.highest_s = -math.inf
-        """The highest number of a frame, and when that arrived."""
+        """The highest frame number so far, and the time at which that frame arrived."""
         self.missed = 0
-        """Bit n: the frame ``highest - n`` has not arrived."""
+        """A bit mask. Bit n is set if the frame with the number ``highest - n`` has not arrived."""
         self._first = 0
         """The first frame since the link was last gone."""
         self._piece = -1
         self._pieces = 0
-        """The highest number of a piece that has arrived, and a mask whose bit n says that the piece n before it
-        has."""
+        """The highest piece number so far, and a bit mask. Bit n is set if the piece with the highest number minus n
+        has arrived."""
         self._unfinished: dict[int, dict[int, bytes]] = {}
-        """Number of a parcel's first piece → index → content."""
+        """Number of a parcel's first piece → index of a piece within that parcel → the piece's content."""
 
     @property
     def counted(self) -> int:
@@ -59,7 +60,10 @@ class Reception:
         return 1.0 - (self.missed & ((1 << counted) - 1)).bit_count() / counted
 
     def is_heard(self, now_s: float, within_s: float) -> bool:
-        """Whether a frame has come within ``within_s``. A link's first frame may be luck, and does not count."""
+        """Whether a frame has come within ``within_s``.
+
+        A link's first frame does not count, because it may have arrived by luck.
+        """
         return now_s - self.highest_s <= within_s and self.highest > self._first
 
     def is_new(self, number: int) -> bool:
@@ -81,7 +85,7 @@ class Reception:
         self.highest_s = now_s
 
     def take(self, piece: Piece) -> bytes | None:
-        """Return the parcel that a piece completes; None if it completes none, or is a duplicate."""
+        """Return the parcel that a piece completes; None if the piece completes no parcel, or is a duplicate."""
         ahead = piece.number - self._piece
         if ahead > 0:
             self._pieces = (self._pieces << ahead | 1) & _PIECES if ahead < _PIECES_BEHIND else 1

@@ -1,15 +1,16 @@
 """One peer's part in getting each message to the peers that need it.
 
-A parcel names the peers that are to get it. Each peer on the way groups them by the first hop of their routes, so no
-link carries a parcel twice. If a link stops answering, its unconfirmed parcels take another route. This is explicit
-multicast (RFC 5058).
+A parcel names the peers that are to get it. Each peer on the way groups these addressees by the first hop of their
+routes, so no link carries a parcel twice. If a link stops answering, its unconfirmed parcels take another route. This
+is explicit multicast (RFC 5058).
 
 - A peer counts as present while there is a route to it.
-- A peer that appears gets the latest standing messages, so two partitions that meet again know of each other at once.
+- A peer that appears gets the latest messages that are still valid (*standing* messages). So two partitions that meet
+  again know of each other at once.
 - In a team with credentials, a message bears its origin's signature all the way. A message that is not authentic is
   neither delivered, passed on, nor remembered.
 
-A pure core: it knows no clock, socket or thread. Times are seconds on the peer's own clock.
+This module uses no clock, socket or thread. Times are seconds on the peer's own clock.
 """
 
 from __future__ import annotations
@@ -52,11 +53,12 @@ BEAT_S: Final = 0.1
 
 GATHER_S = 0.017
 LONGEST_S = 0.085
-"""The time that each neighbour adds between two frames on a link, and the longest such time. The neighbours of a peer
-share its channel, and each frame costs airtime however short it is."""
+"""The gap between two frames on a link grows with the number of neighbours. These are the time that each neighbour
+adds, and the longest gap. The neighbours of a peer share its channel, and even a short frame costs airtime."""
 
 DETOUR: Final = 8
-"""A parcel may take this many hops more than the team has peers. It goes in a circle only while routes change."""
+"""Greatest number of hops of a parcel, minus the number of peers in the team. A parcel goes in a circle only while
+routes change."""
 
 MAP_AGAIN_S: Final = 5.0
 """Least time between two sendings of the map."""
@@ -71,7 +73,7 @@ class Seals(Protocol):
     def judge(
         self, key: str, payload: bytes, attachment: bytes | None, *, asked: bool = False, brought_by: str = ""
     ) -> str:
-        """Return the reason why a message is refused; empty if it is authentic."""
+        """Return the reason why a message is refused; empty if the message is authentic."""
 
     def frame_keys(self, team: str) -> LinkKeys:
         """The keys for the frames of this peer."""
@@ -99,7 +101,7 @@ class Relay:
         now_s: the present time.
         close: returns the peers that need every state of this peer; None if all peers do.
         seals: signs and verifies messages; None in a team without credentials.
-        relays: whether a route may lead over other peers. A network that routes by itself needs no such routes.
+        relays: whether a route may pass through other peers. A network that routes by itself needs no such routes.
         unpack: as :func:`open_packed`; a simulation shares the results among its peers.
     """
 
@@ -122,7 +124,8 @@ class Relay:
         self.news: list[News] = []
         """The events that have not been delivered yet. The owner empties this list."""
         self.next_s = self._beat_s = now_s
-        """When to :meth:`send`. Any other call can make that earlier."""
+        """The time at which :meth:`send` has to be called next. A call of any other method can make this time
+        earlier."""
 
         self._close = close or (lambda: members.names)
         self._seals = seals
@@ -142,11 +145,11 @@ class Relay:
         self._map_s = -math.inf
 
     def say(self, key: str, payload: bytes, now_s: float, *, repeats: bool = False) -> None:
-        """Send a message of this peer. With ``repeats``, it is only for programs."""
+        """Send a message of this peer. ``repeats`` marks a message for programs only."""
         if (handling := handling_of(key)) is not None and handling.address is not None:
             self.reporting.lacks_map &= handling.address.kind != "map"
             said, to = self._audiences.say(handling, payload, now_s, repeats=repeats)
-            if handling.address.kind == "deployment":  # Its signature needs the present votes.
+            if handling.address.kind == "deployment":  # A deployment's signature needs the present votes.
                 said.parcel = self._wrap(handling, payload)
             self._tell(said, to, now_s)
 
@@ -158,9 +161,9 @@ class Relay:
             self.news.append(message)  # The reader will report what is wrong with it.
         elif not self._seen.is_new(handling.series, *order):
             if handling.address is not None and handling.address.kind == "order":
-                self.news.append(message)  # It may be a new order with used numbers, whose operator awaits a reply.
+                self.news.append(message)  # A new order may reuse old numbers, and its operator awaits a reply.
         else:
-            # Voters compare the seals of orders, so those travel as they are.
+            # Voters compare the signatures of orders, so a signature is forwarded unchanged.
             parcel = Parcel(handling, self._packer.pack(message.payload), order, message.seal)
             self._dispatch(parcel, self.members.everybody, now_s, self._own, now_s)
             self.news.append(message)
@@ -172,13 +175,13 @@ class Relay:
         self._dispatch(Parcel(handling, payload), self.members.among((to,)), now_s, self._own, now_s)
 
     def want(self, kinds: Collection[str], now_s: float) -> None:
-        """Ask for these kinds from now on, because this peer's programs subscribe to them."""
+        """Ask for these kinds of message from now on, because this peer's programs subscribe to them."""
         if (wants := tuple(sorted(kinds))) != self.reporting.wants:
             self.reporting.wants = wants
             self._report(now_s)
 
     def hear(self, datagram: bytes, now_s: float) -> None:
-        """Take an untrusted datagram. O(n) for n parcels, unless it changes the routes."""
+        """Take an untrusted datagram. O(n) for n parcels, unless the datagram changes the routes."""
         arrived = self.neighbourhood.hear(datagram, now_s)
         if arrived is None:
             if self.neighbourhood.greetings or self.neighbourhood.refusals:
@@ -254,7 +257,7 @@ class Relay:
         self._follow_routes(reached, now_s)
 
     def _follow_routes(self, before: Peers, now_s: float) -> None:
-        """Report the peers that have come or gone, and reroute the parcels that failing links hold."""
+        """Report the peers that have come or gone, and reroute the parcels that wait on failing links."""
         reached = self.routes.reached
         names = self.members.names
         self.news += [PeerVanished(names[peer]) for peer in numbers_in(before & ~reached)]
@@ -276,7 +279,7 @@ class Relay:
             kind = said.handling.address.kind
             if kind != "map":  # A peer that lacks the map asks for it.
                 self._tell(said, peers & self.routes.watchers.get(kind, 0) if said.repeats else peers, now_s)
-        if (order := self._deployment) is not None:  # its leader may be gone, and a new one has to know it
+        if (order := self._deployment) is not None:  # its leader may be gone, and a new leader needs the deployment
             assert order.handling.address is not None
             if not self.routes.reached & self.members.among((order.handling.address.speaker,)):
                 self._dispatch(order, peers & self.reporting.linked & self.members.voters, now_s, self._own, now_s)
@@ -290,7 +293,7 @@ class Relay:
             self._spread(parcel, self.reporting.linked, now_s, may_wait=may_wait)
 
     def _flood(self, now_s: float, *, may_wait: bool = False) -> None:
-        """Send the reports that are owed, at once or when a pause ends."""
+        """Send the reports that neighbours still need, at once or when a pause ends."""
         if now_s < (resumes_s := self._flooding.resumes_s):
             self._floods_s = resumes_s
             self.next_s = min(self.next_s, resumes_s)
@@ -319,7 +322,9 @@ class Relay:
 
         if self.members.forwarders >> self.members.own & 1:
             self._flooding.owe(origin, ~routes.covered(sender))
-            if self.reporting.linked >> origin & 1:  # This peer has relied on the origin to inform the peers it lost.
+            # This peer has left it to the origin to inform the origin's neighbours. The origin may have lost some of
+            # them.
+            if self.reporting.linked >> origin & 1:
                 self._flooding.catch_up(covered & ~routes.covered(origin), now_s - RECENT_S)
             self._flood(now_s, may_wait=is_known)
 
@@ -364,7 +369,8 @@ class Relay:
             key = handling.key
             seals = self._seals
             if seals is not None and (doubt := seals.judge(key, payload, seal, asked=True, brought_by=names[sender])):
-                if doubt != TOO_OLD or not (handling.lasts or address.kind == NEIGHBOURS):  # these are kept for long
+                # Such messages are kept, and may well be old.
+                if doubt != TOO_OLD or not (handling.lasts or address.kind == NEIGHBOURS):
                     self.news.append(Refused(handling.key, doubt))
                 return
 
@@ -388,7 +394,7 @@ class Relay:
             if address.kind == "deployment":
                 self._deployment = parcel
             elif address.kind == "map" and self.members.among((address.speaker,)) == self.members.base:
-                # It may be older than the memory of parcels reaches.
+                # The map may be so old that the memory of parcels would count it as seen.
                 lacked = self.reporting.lacks_map
                 self.reporting.lacks_map = False
                 return lacked
@@ -397,7 +403,8 @@ class Relay:
     def _tell(self, said: Said, to: Peers, now_s: float) -> None:
         """Send one of this peer's messages to some peers."""
         if to & self.routes.reached:
-            if said.parcel is None or said.handling.urgency is Urgency.MAPS:  # a seal counts only for some seconds
+            # A signature is valid for only some seconds.
+            if said.parcel is None or said.handling.urgency is Urgency.MAPS:
                 said.parcel = self._wrap(said.handling, said.payload)
             if said.parcel is not None:
                 self._dispatch(said.parcel, to, now_s if said.handling.lasts else said.said_s, self._own, now_s)

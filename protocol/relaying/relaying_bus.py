@@ -1,8 +1,9 @@
 """A bus that relays: it reaches all peers over another bus whose links reach only neighbours.
 
-Its user notices nothing but delay. On the bus below, peers exchange frames (:mod:`protocol.relaying.frames`). Each
-message that a peer sends or receives also goes out under its own key, for the programs that are attached to that peer.
-An operator's message enters the team at the peers that receive it.
+The user of this bus notices the relaying only as a delay. On the bus below, peers exchange frames
+(:mod:`protocol.relaying.frames`). Each message that a peer sends or receives is also published under the message's own
+key, for the programs that are attached to that peer. An operator's message enters the team at the peers that receive
+it.
 
 The user passes in the events of the bus below, and calls :meth:`RelayingBus.wake` at :attr:`RelayingBus.next_s`. Any
 call can change that time. Only one thread at a time may call the bus.
@@ -29,8 +30,8 @@ NOTES_S: Final = 0.25
 
 NetworkKind: TypeAlias = Literal["auto", "ad-hoc", "routed"]
 """How the network joins the peers. ``ad-hoc``: a peer hears only the peers within the range of its radio. ``routed``:
-the network forwards by itself, so hearing a peer says nothing about the path to it. ``auto``: routed, unless the
-network has lately shown that it is not."""
+the network forwards by itself, so a peer that is heard may be several hops away. ``auto``: the network counts as
+routed, unless it has recently failed to forward."""
 
 
 class Neighbours(Bus, Protocol):
@@ -49,7 +50,8 @@ class RelayingBus:
     Args:
         below: sends to the neighbours; listens to :data:`HEARD_KINDS`.
         relay: the pure core that relays for this peer.
-        kinds: the kinds of messages to deliver. Addressed messages are delivered only if they are for this peer.
+        kinds: the kinds of messages to deliver. Addressed messages are delivered only if they are addressed to this
+            peer.
         deliver: takes each event that arrives.
         now: returns the time on this peer's own clock, in seconds.
         network: the kind of the network, as far as it is known.
@@ -106,7 +108,10 @@ class RelayingBus:
 
     @property
     def delivery(self) -> dict[str, float] | None:
-        """Neighbour whose link holds → the share of its frames that arrive; None if the network may route them."""
+        """Each neighbour with a working link → the share of that neighbour's frames that arrive.
+
+        None if the network may forward frames by itself.
+        """
         return self.relay.neighbourhood.delivery(self._now()) if self.is_ad_hoc else None
 
     def publish(self, key: str, payload: bytes) -> None:
@@ -115,7 +120,10 @@ class RelayingBus:
         self.relay.say(key, payload, self._now())
 
     def repeat(self, key: str, payload: bytes) -> None:
-        """Send a message to programs only. Programs at other peers get it too, unless it is of a repeated kind."""
+        """Send a message to programs only.
+
+        Programs at other peers get it too, unless its kind is in ``REPEATED_KINDS``.
+        """
         self._below.repeat(key, payload)
         if route(key)[0] not in REPEATED_KINDS:
             self.relay.say(key, payload, self._now(), repeats=True)
@@ -125,7 +133,7 @@ class RelayingBus:
         self.relay.carry(to, lane, payload, self._now())
 
     def close(self) -> None:
-        """Close the bus. The other peers notice that by the silence."""
+        """Close the bus. The other peers notice only that this peer falls silent."""
         self._below.close()
 
     def take(self, event: BusEvent) -> None:
@@ -146,7 +154,7 @@ class RelayingBus:
             self._deliver_news()
 
     def wake(self) -> None:
-        """Send what is due, and notice who has come and gone."""
+        """Send the frames that are due, and notice which peers have come and gone."""
         now_s = self._now()
         relay = self.relay
         for neighbour, datagram in relay.send(now_s):

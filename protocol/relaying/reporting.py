@@ -1,4 +1,4 @@
-"""Builds a peer's reports of its own links (:class:`~protocol.relaying.routes.NeighbourReport`), and times them."""
+"""Builds a peer's reports of its own links (:class:`~protocol.relaying.routes.NeighbourReport`), and schedules them."""
 
 from __future__ import annotations
 
@@ -29,7 +29,8 @@ class Reporting:
         self.linked: Peers = 0
         """The peers to which this peer has a link."""
         self.doubted: Peers = 0
-        """All peers while one of this peer's links is doubted, since any of them may offer another route; else none."""
+        """The set of all peers while one of this peer's links is doubted, because any peer may offer another route.
+        Otherwise the empty set."""
         self._members = members
         self._routes = routes
         self._costs = (0,) * len(members.names)
@@ -38,7 +39,7 @@ class Reporting:
 
     @property
     def costs(self) -> tuple[int, ...]:
-        """The cost of this peer's link to each other peer; 0 where it has none."""
+        """The cost of this peer's link to each other peer; 0 where there is no link."""
         return self._costs
 
     @costs.setter
@@ -65,7 +66,7 @@ class Reporting:
         return msgspec.json.encode(self._last)
 
     def read(self, peer: int, payload: bytes) -> NeighbourReport | None:
-        """Return the report in a peer's payload; None if it is malformed, or older than one that is known."""
+        """Return the report in a peer's payload; None if the report is malformed, or older than a known report."""
         try:
             report = _decode(payload)
             before = self._routes.reports.get(peer)

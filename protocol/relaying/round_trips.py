@@ -1,10 +1,10 @@
 """Estimates from a link's round trips when an answer is late, and how many bytes may be under way (the *window*).
 
-A radio that cannot send at once keeps frames in a queue, in which nothing urgent can overtake. That shows as a longer
-round trip. So the window shrinks until the radio's queue is short again. The other parcels wait in the outbox, which
-sorts them by urgency.
+A radio that cannot send at once keeps frames in a queue, in which an urgent frame cannot overtake others. Such a queue
+lengthens the round trip. So the window shrinks until the radio's queue is short again. The other parcels wait in the
+outbox, which sorts them by urgency.
 
-Sources: the timer follows RFC 6298, and the window LEDBAT, RFC 6817.
+Sources: the timer follows RFC 6298, and the window follows LEDBAT, RFC 6817.
 """
 
 from __future__ import annotations
@@ -26,7 +26,8 @@ REMEMBERED_S: Final = 20.0
 """The shortest round trip is remembered for at least this long, and at most twice as long."""
 
 LONGER_S: Final = 1.0
-"""If the least window has not shortened the round trip for this long, the cause is a longer path, and no queue."""
+"""If the smallest window has not shortened the round trip within this time, the delay is due to a longer path, and not
+to a queue."""
 
 SLACK_S: Final = 0.012
 """An answer may be this much later than usual before the link asks again."""
@@ -42,16 +43,17 @@ class RoundTrips:
         self.usual_s = 0.005
         self._spread_s = 0.002
         self.patience_s = self.usual_s + SLACK_S
-        """An answer that the neighbour gives at once is late after this time."""
+        """Time after which an answer counts as late, if the neighbour was asked to answer at once."""
         self._latest_s = self._before_s = 0.0
         self._least_s = self._least_before_s = math.inf
         self._tight_s = math.inf
         self._tight_least_s = math.inf
-        """Since when the window has been at its least size without effect, and the shortest round trip since then."""
+        """The time since which the window has had its smallest size without effect, and the shortest round trip since
+        that time."""
         self._forgets_s = self._shrinks_s = -math.inf
 
     def note(self, round_trip_s: float, confirmed_bytes: int, now_s: float) -> None:
-        """Take a round trip, without the time for which the neighbour has held its answer."""
+        """Note a round trip. Its duration excludes the time for which the neighbour has held back its answer."""
         self._spread_s += 0.25 * (abs(round_trip_s - self.usual_s) - self._spread_s)
         self.usual_s += 0.125 * (round_trip_s - self.usual_s)
         self.patience_s = self.usual_s + max(4.0 * self._spread_s, SLACK_S)
@@ -62,7 +64,7 @@ class RoundTrips:
             self._forgets_s = now_s + REMEMBERED_S
         self._least_s = min(self._least_s, round_trip_s)
 
-        # The shortest of the last three counts, because a busy host delays some answers by itself.
+        # The shortest of the last three round trips counts, because a busy host also delays some answers.
         present_s = min(round_trip_s, self._latest_s, self._before_s)
         self._latest_s, self._before_s = round_trip_s, self._latest_s
         queue_s = present_s - min(self._least_s, self._least_before_s)

@@ -1,4 +1,4 @@
-"""Finds the peers that can be reached, and the first hop to each: the cheapest paths over the measured links.
+"""Finds the reachable peers, and the first hop of the cheapest path to each of them over the measured links.
 
 Each peer reports its links to all others, with its own signature. A link counts only if both of its ends report it, so
 a peer can lie only about its own links. This is link-state routing, with the expected number of transmissions as cost
@@ -19,10 +19,10 @@ from protocol.relaying.members import Members, Peers, numbers_in
 from protocol.relaying.neighbourhood import DOUBTED, FAIR
 
 APART_S: Final = 5.0
-"""A network that routes by itself joins two peers within this time, if a third one has links to both."""
+"""A network that routes by itself links two peers within this time, if a third peer has links to both."""
 
 AD_HOC_S: Final = 60.0
-"""A network counts as ad hoc for this long after it has failed to join two such peers (:data:`APART_S`)."""
+"""A network counts as ad hoc for this long after it has failed to link two peers within :data:`APART_S`."""
 
 
 class NeighbourReport(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -31,7 +31,7 @@ class NeighbourReport(msgspec.Struct, frozen=True, omit_defaults=True):
     incarnation: Count
     sequence: Count
     costs: Annotated[tuple[Annotated[int, msgspec.Meta(ge=0, le=DOUBTED)], ...], msgspec.Meta(max_length=255)]
-    """The cost of the peer's link to each other peer; 0 where it has none."""
+    """The cost of the peer's link to each other peer; 0 where there is no link."""
     wants: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
     """The kinds to which the peer's programs subscribe."""
     lacks_map: bool = False
@@ -51,17 +51,18 @@ class Routes:
         self.reached: Peers = 0
         """The other peers to which there is a route."""
         self.shares: dict[int, Peers] = {}
-        """Neighbour → the peers whose routes begin with it."""
+        """Neighbour → the peers whose routes have this neighbour as their first hop."""
         self.watchers: dict[str, Peers] = {}
         """Kind → the peers whose programs want it."""
         self._members = members
         self._passes_on = members.forwarders if relays else 0
         self._apart_s: dict[tuple[int, int], float] = {}
-        """A pair of peers without a link, to both of which a third peer has a fair link → since when that holds."""
+        """Each pair of unlinked peers that both have a fair link to a third peer → the time since which this has been
+        so."""
         self._ad_hoc_s = -math.inf
 
     def take(self, peer: int, report: NeighbourReport) -> None:
-        """Take the latest report of a peer. Call :meth:`find` afterwards, if its costs have changed."""
+        """Take the latest report of a peer. Call :meth:`find` afterwards, if the report's costs have changed."""
         before = self.reports.get(peer)
         self.reports[peer] = report
         if report.wants != (() if before is None else before.wants):
@@ -71,13 +72,13 @@ class Routes:
                     self.watchers[kind] = self.watchers.get(kind, 0) | 1 << number
 
     def covered(self, peer: int) -> Peers:
-        """Return the set of a peer and of all peers to which it reports at least a fair link."""
+        """Return the set that contains a peer, and all peers to which that peer reports a fair or better link."""
         report = self.reports.get(peer)
         costs = () if report is None else report.costs
         return sum(1 << other for other, cost in enumerate(costs) if 0 < cost <= FAIR) | 1 << peer
 
     def find(self, costs: Sequence[int]) -> None:
-        """Find the routes, given the cost of this peer's link to each other. O(n² log n) for n peers."""
+        """Find the routes, given the cost of this peer's link to each other peer. O(n² log n) for n peers."""
         own = self._members.own
         reports = self.reports
         shares = dict[int, Peers]()
