@@ -1,5 +1,5 @@
-"""Measures a recorded mission, explains its breaks of contact, and words its verdict.
+"""Measures a recorded mission, explains its breaks of contact, and writes its verdict.
 
 Start with :mod:`launcher.review.judging.report`, which measures a mission. :mod:`launcher.review.judging.recordings`
-merges and reads what its processes recorded.
+merges and reads what the mission's processes recorded.
 """

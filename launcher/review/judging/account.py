@@ -1,7 +1,8 @@
 """Finishes a recording with the review's account of the mission, so that the recording can be reviewed alone.
 
 The account contains what no peer can know: the true links, the peers that were down or cut off, the events, and the
-verdict. It also contains what the team published and measured, because only the review has the messages of all peers.
+verdict. The account also contains what the team published and measured, because only the review has the messages of all
+peers.
 """
 
 from __future__ import annotations
@@ -98,7 +99,7 @@ def follow_team(
     """Yield the middle of each control period, the peers' conditions, and the true chain to each person in contact.
 
     These are the moments and the links by which :func:`launcher.review.judging.report.measure` judges. A chain has the
-    fewest hops. A peer has no condition before its first record, and a person has none while outside.
+    fewest hops. A peer has no condition before its first record. A person has no condition while outside.
     """
     trails = trace.trails
     links = TrueLinks(trace, environment)

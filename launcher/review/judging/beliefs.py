@@ -1,6 +1,6 @@
 """Looks up what the team believed at a moment, and how far it had carried out its plan.
 
-Together they show whether the team lacked knowledge or time.
+These two facts show whether the team lacked knowledge or lacked time.
 """
 
 from __future__ import annotations
@@ -28,8 +28,8 @@ class TeamBelief(msgspec.Struct, frozen=True, kw_only=True):
     region_m2: float | None = None
     """Area of the agent's feasible set. None if the agent announced its position, or was never ranged."""
     off_m: float | None = None
-    """Distance from the centre of the feasible set to the agent. It can be large even if the set contains the agent,
-    because the set may be a ring or have several pieces."""
+    """Distance from the centre of the feasible set to the agent. The distance can be large even if the set contains the
+    agent, because the set may be a ring or have several pieces."""
     inside: bool | None = None
     """Whether the feasible set contained the agent; None if that is unknown."""
     planned_s: float | None = None
@@ -45,7 +45,7 @@ class TeamBelief(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
-    """Return the team's belief at a mission time; None if the team had neither ranged the agent nor planned.
+    """Return the team's belief at a mission time; None if the team had no range to the agent and no plan yet.
 
     Complexity: O(log n) for n records, and O(n) for each relay's track.
     """

@@ -1,4 +1,4 @@
-"""The path on which a team has believed a person to walk, and the margin that it measured along that path."""
+"""The path that a team believed a person to walk, and the link margin that the team measured along that path."""
 
 from __future__ import annotations
 
@@ -39,7 +39,8 @@ class BelievedPath:
     is_lost: Bools
     """(n,) bool: whether the team called its track too uncertain to be of use."""
     is_walked: Bools
-    """(n - 1,) bool: whether the line from a position to the next is based on fresh measurements, and is no jump."""
+    """(n - 1,) bool, one for each line from a position to the next: whether the line is based on fresh measurements,
+    and is not a jump."""
 
     @classmethod
     def of(cls, trace: MissionTrace) -> BelievedPath | None:
@@ -49,7 +50,8 @@ class BelievedPath:
         """
         name = trace.first_person
         told = (one for one in trace.told_estimates if one[1].agent == name)
-        oldest_s = math.inf if trace.persons[name].is_ranged else LASTS_S  # ranges carry a track without steps
+        # A track that rests on ranges needs no fresh steps.
+        oldest_s = math.inf if trace.persons[name].is_ranged else LASTS_S
         rows = (
             [
                 (at_s, *one.position, one.radius_m, one.is_lost, one.age_s > oldest_s)
@@ -85,7 +87,10 @@ class BelievedPath:
         return (self.positions[first : after + 1] for is_walked, first, after in runs if is_walked)
 
     def list_graded(self, trace: MissionTrace, links: MeasuredLinks) -> Iterator[tuple[MarginGrade, Floats]]:
-        """Yield each stretch (k ≥ 2, 2) that a trace's only person walked in contact, after the grade of its margin."""
+        """Yield the grade of the margin and the positions (k ≥ 2, 2) of each stretch that the person walked in contact.
+
+        The trace must have only one person.
+        """
         margins_db = np.append(np.nan, links.margins_of(trace.first_person))
         margins_db = margins_db[np.searchsorted(links.times_s, self.times_s[1:], side="right")]
         if trace.radio.links != "radio":  # a link by sight breaks at a corner, whatever its margin

@@ -33,4 +33,5 @@ CAUSE_CLAUSES: Final[Mapping[Cause, str]] = {
     "robots_behind": "{who} came too late",
     "out_of_reach": "{agent} went beyond the team's reach",
 }
-"""Each known cause as a clause. ``who`` is the peer that the diagnosis names, and ``agent`` has lost contact."""
+"""Each known cause as a clause. In a clause, ``who`` stands for the peer that the diagnosis names, and ``agent`` for
+the agent that has lost contact."""

@@ -30,7 +30,7 @@ class BreakDiagnosis(msgspec.Struct, frozen=True, kw_only=True):
     advice: Advised | None = None
     """The advice that the person's device showed before the device reacted to the break by itself."""
     advised_s: float | None = None
-    """Time for which the device had shown that advice."""
+    """Time for which the device had shown ``advice``."""
     cause: Cause = "unknown"
     """The cause of the break according to the peers' own records. ``CAUSE_CLAUSES`` has a clause for each cause."""
     who: str = ""
@@ -38,7 +38,7 @@ class BreakDiagnosis(msgspec.Struct, frozen=True, kw_only=True):
     evidence: str = ""
     """The evidence for the cause, in whole sentences."""
     remedy: str = ""
-    """A change that the user could make. It is a rule of thumb, which the review has not tried."""
+    """A change that the user could make. The change is a rule of thumb, and the review has not tested it."""
 
 
 def diagnose(seen: BreakEvidence, failed: Sequence[str] = ()) -> BreakDiagnosis | None:
@@ -46,7 +46,7 @@ def diagnose(seen: BreakEvidence, failed: Sequence[str] = ()) -> BreakDiagnosis 
 
     Args:
         seen: the records around the break.
-        failed: the ends of the link that a simulation knows to have been down, or whose radios were dead.
+        failed: those ends of the link that were down or had a dead radio, as far as a simulation knows.
     """
     if not seen.trace.obeyed and not seen.trace.measured:
         return None

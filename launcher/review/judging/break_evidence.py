@@ -30,7 +30,7 @@ DELIVERY_LAG_S: Final = 1.0
 """For this time after a link has failed, its measured delivery still includes earlier packets."""
 
 REPORT_DELAY_S: Final = 1.5
-"""Longest delay between the team's loss of the person and the report of the failed link by its ends."""
+"""Longest time from the team's loss of the person until the ends of the failed link report the failure."""
 
 PAUSE_S: Final = 2.0
 """A peer that records nothing for this long is down. A running peer records something at least once a second."""
@@ -64,17 +64,17 @@ class RobotAtBreak(msgspec.Struct, frozen=True, kw_only=True):
     leader: str | None = None
     """The elected or acting leader that gave the task."""
     is_relay: bool = False
-    """Whether the robot was an end of the link that failed, whatever its task was."""
+    """Whether the robot was an end of the link that failed, whatever the robot's task was."""
 
 
 def records_between(records: Sequence[_Entry], from_s: float, until_s: float) -> list[_Entry]:
-    """Return the entries in ``(from_s, until_s]``. Each entry begins with a mission time, by which they are sorted."""
+    """Return the entries in ``(from_s, until_s]``. The entries begin with a mission time, and are sorted by it."""
     first, last = (bisect_right(records, time_s, key=lambda one: one[0]) for time_s in (from_s, until_s))
     return [records[row] for row in range(first, last)]
 
 
 def _shown_s(advised: Sequence[tuple[float, Advised]], until_s: float, what: Sequence[str]) -> float:
-    """Return for how long the advice had been of the kinds ``what``, without interruption, at ``until_s``."""
+    """Return how long the advice had been of the kinds ``what`` without interruption, counted back from ``until_s``."""
     since_s = until_s
     for time_s, one in reversed(advised):
         if one.what not in what:
@@ -95,7 +95,7 @@ class BreakEvidence:
     """The link that failed, from the base station outward; None if it is unknown."""
     true_position: Point | None = None
     """The person's true position, given for a true break of a simulation; metres, map frame. The robots' distances are
-    measured from it."""
+    measured from this position."""
 
     @property
     def ends(self) -> tuple[str, ...]:
@@ -104,12 +104,12 @@ class BreakEvidence:
 
     @property
     def is_cut_short(self) -> bool:
-        """Whether the mission ended before the peers could report which links had outlasted the break."""
+        """Whether the mission ended before the peers could report which links still worked after the break."""
         return self.at_s + DELIVERY_LAG_S + REPORT_DELAY_S > self.trace.duration_s
 
     @property
     def is_open(self) -> bool:
-        """Whether the break lasted until the mission's end, so that its whole length is unknown."""
+        """Whether the break lasted until the mission's end, so that the break's whole length is unknown."""
         return self.at_s + self.lasted_s >= self.trace.duration_s - 1.0 / self.trace.control_hz
 
     @cached_property
@@ -126,12 +126,18 @@ class BreakEvidence:
         return dict(found)
 
     def readings(self, link: Sequence[str], from_s: float, until_s: float) -> list[tuple[float, MeasuredLink]]:
-        """Return both ends' measurements of a link between two mission times within :data:`FRESH_S` of the break."""
+        """Return both ends' measurements of a link between two mission times.
+
+        Both times must be within :data:`FRESH_S` of the break.
+        """
         return [one for one in self._readings.get(frozenset(link), ()) if from_s <= one[0] <= until_s]
 
     @cached_property
     def last_margin(self) -> tuple[float, float] | None:
-        """The link's last margin in dB, and its age in seconds. None by sight, where the margin does not matter."""
+        """The link's last margin in dB, and the age of that margin in seconds.
+
+        None for links by sight, whose margin does not matter.
+        """
         for time_s, reading in reversed(self._before):
             if math.isfinite(found_db := margin_db(reading, self.trace.radio.sensitivity_dbm)):
                 return round(found_db, 1), round(self.at_s - time_s, 2)
@@ -165,7 +171,7 @@ class BreakEvidence:
         }
 
     def is_isolated(self, peer: str) -> bool:
-        """Whether a peer's links were measured after the break, and none of them delivered."""
+        """Whether a peer's links were measured after the break, and none of them delivered any packet."""
         is_measured = any(peer in link and self.readings([*link], self.at_s, math.inf) for link in self._readings)
         return is_measured and not any(peer in link for link in self.links_after)
 
@@ -187,9 +193,11 @@ class BreakEvidence:
         return times_s + [one[0] for one in records_between(self.trace.lateness, from_s, until_s) if one[1] == peer]
 
     def find_stopping_call(self, peer: str) -> JobFailure | None:
-        """Return the call of a user's code that froze or ended a silent peer; None if the launcher has blamed no call.
+        """Return the call of a user's code that froze or ended a silent peer.
 
-        The launcher blames a frozen call only after some seconds. So a call counts if the peer was silent between the
+        The result is None if the launcher has reported no such call.
+
+        The launcher reports a frozen call only after some seconds. So a call counts if the peer was silent between the
         break and the launcher's report.
         """
         for time_s, who, failure in self.trace.failed_jobs:
@@ -200,9 +208,11 @@ class BreakEvidence:
         return None
 
     def adapter_fault(self, peer: str) -> str:
-        """The fault that a peer's sensor ``wifi`` found as the break began, and its remedy after a semicolon.
+        """Return as a text the fault that a peer's sensor ``wifi`` found as the break began.
 
-        The text is empty if the sensor found none.
+        The remedy follows after a semicolon.
+
+        The text is empty if the sensor found no fault.
         """
         subject = f"sensor wifi of {peer}: "
         faults = records_between(self.trace.leader_terms.mishaps, self.at_s - FRESH_S, self.at_s + REPORT_DELAY_S)
@@ -237,7 +247,7 @@ class BreakEvidence:
 
     @cached_property
     def is_at_limit(self) -> bool:
-        """Whether the person's own link failed where the team has said that its reach ends."""
+        """Whether the person's own link failed at a place that the team has reported as the limit of its reach."""
         person = self.trace.first_person
         here = self.position(person)
         for time_s, report in records_between(self.trace.alarms, self.at_s - LIMIT_S, self.at_s + LIMIT_S):
@@ -258,9 +268,9 @@ class BreakEvidence:
 
     @property
     def advice(self) -> tuple[Advised, float] | None:
-        """The advice that the person's device showed, and for how many seconds it had shown it.
+        """The advice that the person's device showed, and the seconds for which the device had shown it.
 
-        The device may notice a break before the team does. The advice that it then gives by itself is left out.
+        The device may notice a break before the team does. The advice that the device then gives by itself is left out.
         """
         shown = [*self._advised]
         until_s = self.at_s
@@ -271,7 +281,7 @@ class BreakEvidence:
         return (shown[-1][1], _shown_s(shown, until_s, [shown[-1][1].what])) if shown else None
 
     def advised_s(self, *what: str) -> float:
-        """Return for how long the device had shown only these kinds of advice; 0 if they came only after the break."""
+        """Return how long the device had shown only these kinds of advice; 0 if they began after the break."""
         if (advice := self.advice) is None or advice[0].what not in what:
             return 0.0
         return _shown_s(self._advised, self.at_s, what)

@@ -1,4 +1,4 @@
-"""Finds the team's response to a break that split it: the missed robot, the robots sent, and the acting leaders."""
+"""Finds the team's response to a break that split it: the silent robot, the robots sent, and the acting leaders."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from agents.wording import list_robots
 from launcher.review.trace.mission_trace import MissionTrace
 
 LEAST_ACTING_S: Final = 1.0
-"""A voter that acted as a leader for less than this time during a break has only bridged an election."""
+"""A voter that acted as a leader for less than this time during a break has only filled in during an election."""
 
 RECENT_S: Final = 3.0
-"""A robot that the team had already missed this long before a break is not reported for that break."""
+"""A robot that the team already took for silent this long before a break is not reported for that break."""
 
 
 class BreakResponse(msgspec.Struct, frozen=True, kw_only=True):
@@ -22,7 +22,7 @@ class BreakResponse(msgspec.Struct, frozen=True, kw_only=True):
     missed: str = ""
     """The first robot that a leader took for silent; empty if there was none."""
     missed_after_s: float | None = None
-    """Time from the start of the break until that robot was missed."""
+    """Time from the start of the break until a leader took the robot ``missed`` for silent."""
     sent: tuple[str, ...] = ()
     """The robots that the leaders sent to close the gap."""
     seemed_too_few: bool = False

@@ -27,13 +27,13 @@ UNDER_WAY_M: Final = 2.0
 """A robot that is farther than this from its goal has not arrived."""
 
 SOON_S: Final = 10.0
-"""If a robot arrives within this time, a slower walk of the person makes up for its delay."""
+"""If a robot arrives within this time, the person can make up for the robot's delay by walking more slowly."""
 
 SLOWEST_PACE_M_S: Final = 0.5
 """The person is never asked to keep pace with a robot that is slower than this."""
 
 STEEP_DROP_DB: Final = 15.0
-"""Drop of the signal between two readings that neither distance nor fading explains."""
+"""Least drop of the signal between two readings that is too steep to be due to distance or fading."""
 
 BESIDE_M: Final = 3.0
 """A router within this distance of another radio reaches no farther than that radio."""
@@ -65,7 +65,7 @@ def find_cause(seen: BreakEvidence, failed: Sequence[str] = ()) -> Finding:
     for peer in failed:
         if peer in seen.peers:
             return _silent(seen, peer, f"No message of {_device(seen, peer)} arrived any more.")
-    if seen.is_cut_short:  # every link would look dead, and no later rule holds unless a dead radio is ruled out
+    if seen.is_cut_short:  # all links would look dead, and the other rules need a dead radio ruled out
         return next(_went_down(seen), _CUT_SHORT)
 
     unknown = Finding("unknown", "The records do not tell why.", _add_radio(seen))
@@ -77,7 +77,10 @@ def find_cause(seen: BreakEvidence, failed: Sequence[str] = ()) -> Finding:
 
 
 def _list_repairs(seen: BreakEvidence, dead: Sequence[str], named: str) -> Iterator[str]:
-    """Yield the remedies for relays that were silent by accident, except for the peer that the cause names."""
+    """Yield the remedies for relays that were silent without an injected fault.
+
+    The peer that the cause names is left out.
+    """
     calls = {one: seen.find_stopping_call(one) for one in dead if one != named}
     yield from (_mend_code(call, one) for one, call in calls.items() if call is not None)
     if unexplained := [one for one, call in calls.items() if call is None]:
@@ -92,7 +95,7 @@ def _went_down(seen: BreakEvidence) -> Iterator[Finding]:
 
 
 def _lost_adapter(seen: BreakEvidence) -> Iterator[Finding]:
-    """A peer lost all its links as its own host found a fault of the Wi-Fi adapter."""
+    """A peer lost all its links when its own host found a fault of the Wi-Fi adapter."""
     for peer in filter(seen.is_isolated, _list_needed(seen)):
         fault, _, remedy = seen.adapter_fault(peer).partition("; ")
         if fault:
@@ -111,7 +114,7 @@ def _all_links_failed(seen: BreakEvidence) -> Iterator[Finding]:
 
 
 def _lost_own_links(seen: BreakEvidence) -> Iterator[Finding]:
-    """One peer lost all its links at once. A door cannot do that to a relay with links on both sides."""
+    """One peer lost all its links at once. A door cannot cut a relay's links on both sides."""
     for peer in filter(seen.is_isolated, _list_suspects(seen)):
         device = _device(seen, peer)
         role = seen.peers[peer].role
@@ -127,7 +130,7 @@ def _lost_own_links(seen: BreakEvidence) -> Iterator[Finding]:
 
 
 def _blocked_standing(seen: BreakEvidence) -> Iterator[Finding]:
-    """A good link failed between two peers that stood."""
+    """A good link failed between two peers that stood still."""
     if _stood_still(seen):
         evidence = "A good link failed while both its ends stood still, as it does when a door shuts between them."
         yield Finding("obstacle", evidence, f"keep the doors there open, or {_add_router(seen)}")
@@ -162,7 +165,7 @@ def _router_missing(seen: BreakEvidence) -> Iterator[Finding]:
     for router in dead:
         if seen.peers[router].role != "router" or (at := seen.position(router)) is None:
             continue
-        # Without the person's position, the router has to be the one that continues the chain from its last radio.
+        # If the person's position is unknown, the last radio of the chain has to be the router's nearest working peer.
         is_next = apart_m(at, last_at) <= min(apart_m(at, one) for one in alive)
         is_nearer = is_next if person_at is None else apart_m(at, person_at) < apart_m(last_at, person_at)
         if is_nearer and apart_m(at, last_at) > BESIDE_M:
@@ -188,7 +191,10 @@ def _blocked_moving(seen: BreakEvidence) -> Iterator[Finding]:
 
 
 def _walked_on(seen: BreakEvidence) -> Iterator[Finding]:
-    """The person ignored the advice to stop: they were warned in time, or were warned late and did not come back."""
+    """The person ignored the advice to stop.
+
+    Either the warning came in time, or it came late and the person did not come back.
+    """
     person = seen.trace.naming.call(seen.trace.first_person)
     warned_s = seen.advised_s("wait", "back")
     if (
@@ -276,12 +282,12 @@ def _stood_still(seen: BreakEvidence) -> bool:
 
 
 def _has_faded(seen: BreakEvidence) -> bool:
-    """Whether the link's signal had been measured to be weak, while an end may have moved."""
+    """Whether the link's measured signal was weak, and one end of the link may have moved."""
     return bool(seen.signals_db) and seen.signals_db[-1] < GOOD_DB and not all(map(seen.stands, seen.ends))
 
 
 def _list_suspects(seen: BreakEvidence) -> list[str]:
-    """Return the link's ends, the outer one first, and then the peers that had just had a good link to either end."""
+    """Return the link's ends, the outer end first, and then the peers with a recent good link to either end."""
     near = sorted(one for link in seen.links_before if link & {*seen.ends} for one in link)
     return [one for one in dict.fromkeys((*reversed(seen.ends), *near)) if one in seen.peers]
 
@@ -293,7 +299,10 @@ def _list_needed(seen: BreakEvidence) -> list[str]:
 
 
 def _list_dead_relays(seen: BreakEvidence) -> list[str]:
-    """Return the robots and routers that were down at the break, or that nobody heard and that left no recording."""
+    """Return the robots and routers that were down at the break.
+
+    A relay that nobody heard and that left no recording counts too.
+    """
     relays = (name for name, trail in seen.peers.items() if trail.role in ("robot", "router"))
     return [one for one in relays if seen.is_down(one) or (seen.is_isolated(one) and not seen.has_recording(one))]
 
@@ -337,7 +346,10 @@ def _at(seen: BreakEvidence, peer: str) -> str:
 
 
 def _add_router(seen: BreakEvidence) -> str:
-    """Return the remedy of placing a router at the break. It omits the person's position, which the break states."""
+    """Return the remedy of placing a router at the break.
+
+    The text omits the person's position, because the description of the break has it.
+    """
     ends = []
     for end in seen.ends:
         position = None if end == seen.trace.first_person else seen.position(end)

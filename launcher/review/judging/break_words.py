@@ -47,7 +47,7 @@ class BreakWords:
     time: str
     """Start and duration of the break, such as "20.6 s, for 9.0 s"."""
     place: str
-    """The person's position, such as "probably in Kitchen". In a crew it begins with the person's name."""
+    """The person's position, such as "probably in Kitchen". In a crew, the text begins with the person's name."""
     cause: str
     remedy: str
     """The suggested change. Its first clause can stand alone."""
@@ -94,7 +94,7 @@ def name_cause(shown: MeasuredBreak | ChainBreak, naming: Naming = PERSONS) -> s
 
 
 def name_closers(true: ChainBreak, naming: Naming = PERSONS) -> str:
-    """Return a clause on who ended a true break to which the team responded; empty for any other break."""
+    """Return a clause that names the members who ended a true break; empty unless the team responded to the break."""
     if true.response is None or not true.closed_by:
         return ""
     if robots := [name for name in true.closed_by if name != true.agent]:
@@ -238,7 +238,7 @@ def _list_true_clauses(first: ChainBreak, last: ChainBreak, naming: Naming) -> I
 
 
 def _name_shortfall(true: ChainBreak) -> str:
-    """Return a clause on how far the team was from keeping the chain."""
+    """Return a clause on the distance by which the team failed to keep the chain."""
     if true.by_radio:
         return "no other link made up for it"
     if true.short_m is None:

@@ -35,13 +35,13 @@ class BrokenMoment(msgspec.Struct, frozen=True, kw_only=True):
     gone: tuple[str, ...] = ()
     """The members that were no longer present. ``places`` has their last recorded positions."""
     links: tuple[tuple[str, str], ...] | None = None
-    """The pairs that were linked. None stands for the pairs that saw each other on the map."""
+    """The pairs that were linked. If this is None, all pairs with a line of sight on the map count as linked."""
     persons: tuple[str, ...] = (AGENT,)
     """The names of the persons; first the person whose chain broke."""
 
 
 def moment_at(trace: MissionTrace, at_s: float, environment: Environment, person: str = "") -> BrokenMoment:
-    """Return the true positions, to a centimetre, and the links in the control period that began at ``at_s``.
+    """Return the true positions (to a centimetre) and the links of the control period that began at ``at_s``.
 
     Members that had not yet come, and persons who had left, are omitted. ``environment`` is the team's map. ``person``
     names the person whose chain broke. The links of the other persons are omitted, because persons do not relay.
@@ -101,7 +101,10 @@ def measured_moment(
 
 
 def _walked_around(path: BelievedPath, at_s: float) -> slice:
-    """Return the rows of a path around a moment, up to the nearest gap and at most :data:`SHOWN_S` each way."""
+    """Return the rows of a path around a moment.
+
+    In each direction, they end at the nearest gap or after :data:`SHOWN_S`.
+    """
     first, row, after = np.searchsorted(path.times_s, (at_s - SHOWN_S, at_s, at_s + SHOWN_S), side="right")
     starts = np.flatnonzero(~path.is_walked) + 1
     return slice(max([first, *starts[starts < row]]), min([after, *starts[starts >= row]]))

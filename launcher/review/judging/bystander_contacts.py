@@ -20,11 +20,11 @@ from planning.arrays import Floats
 from protocol.messages import Point
 
 STOOD_S: Final = 1.0
-"""Time after which a bystander counts as standing. A robot needs it to see the bystander stop, and to brake."""
+"""Time after which a bystander counts as standing. A robot needs this time to see the bystander stop, and to brake."""
 
 
 class BystanderContact(msgspec.Struct, frozen=True, kw_only=True):
-    """The bodies of a robot and a bystander began to overlap."""
+    """The beginning of an overlap between the bodies of a robot and a bystander."""
 
     robot: str
     bystander: int
@@ -34,27 +34,27 @@ class BystanderContact(msgspec.Struct, frozen=True, kw_only=True):
     position: tuple[float, float]
     """Position of the robot's centre at ``at_s``; metres, map frame."""
     robot_drove: bool
-    """Whether the robot moved towards the bystander in the control period before that record."""
+    """Whether the robot moved towards the bystander in the control period before ``at_s``."""
     bystander_stood: bool
     storey: str = ""
     """In a building, the name of the storey or the flight of ``position``."""
     kind: TouchKind = "uncertain"
     """Whether the robot broke the bystander's right of way, or why not (:mod:`.right_of_way`)."""
     touched_s: float | None = None
-    """Mission time at which the discs met, between the record of ``at_s`` and the one before. None only in stored
-    figures that lack it."""
+    """Mission time at which the discs met, between the record of ``at_s`` and the previous record. None only in stored
+    figures that lack this field."""
     approach_m_s: float | None = None
-    """The robot's speed towards the bystander at ``touched_s``; negative if it moved away. None only in stored figures
-    that lack it."""
+    """The robot's speed towards the bystander at ``touched_s``; negative if the robot moved away. None only in stored
+    figures that lack this field."""
 
     @property
     def hit_standing(self) -> bool:
-        """Whether the robot drove into a bystander who stood. That is a failure with and without a scanner."""
+        """Whether the robot drove into a bystander who stood still. That is a failure even without a scanner."""
         return self.robot_drove and self.bystander_stood
 
     @property
     def hit_passing(self) -> bool:
-        """Whether the robot drove into any other bystander for whom it had to stop."""
+        """Whether the robot drove into a bystander who did not stand, and for whom the robot had to stop."""
         return self.kind == "driven_into" and not self.hit_standing
 
 

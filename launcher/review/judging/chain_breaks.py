@@ -3,9 +3,9 @@
 :mod:`launcher.review.judging.beliefs` looks up what the team believed.
 
 The shortfall is the least distance that a single robot would have had to move, to see both the agent and a member that
-was still joined to the base station. It is taken at the worst moment of the break, because it is almost zero at the
-first moment. It is a straight-line distance, so the true path may be longer. In a building, only positions on the
-agent's storey or flight are tried.
+was still joined to the base station. The shortfall is taken at the worst moment of the break, because at the first
+moment it is almost zero. It is a straight-line distance, so the true path may be longer. In a building, only positions
+on the agent's storey or flight are tried.
 """
 
 from __future__ import annotations
@@ -37,7 +37,7 @@ if TYPE_CHECKING:
     from launcher.review.judging.true_links import TrueLinks
 
 BEFORE_S: Final = 3.0
-"""Length of the period before a break in which the standing time of the robot that came too late is measured."""
+"""Length of a period before a break. The review measures how long the late robot stood still in this period."""
 
 MOMENTS: Final = 6
 """Greatest number of moments of a break that are judged."""
@@ -46,7 +46,7 @@ LEAST_S: Final = 0.15
 """Shortest break that is reported. A line of sight that grazes a corner comes and goes in less time."""
 
 NOTICED_S: Final = 1.0
-"""A fault of a driver is recorded within this time of its last pose."""
+"""A fault of a driver is recorded within this time of the driver's last pose."""
 
 
 class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
@@ -57,12 +57,13 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     link: tuple[str, str]
     """The two ends of the link that failed, from the base station outward."""
     moved: tuple[str, ...]
-    """The end of the link whose motion broke it, or both ends if neither motion alone decides. Empty if an end was no
-    longer present."""
+    """The end of the link whose motion broke the link. Both ends are named if neither motion alone decides. Empty if an
+    end was no longer present."""
     late: str = ""
     """The robot nearest to a position from which it would have kept the chain; empty if no single robot could have."""
     short_m: float | None = None
-    """Lower bound on the distance of the robot ``late`` from that position, at the worst moment of the break."""
+    """Lower bound on the distance of the robot ``late`` from a position that would have kept the chain, at the worst
+    moment of the break."""
     stood_s: float | None = None
     """Time for which the robot ``late`` had stood in the 3 s before the break."""
     believed: TeamBelief | None = None
@@ -72,18 +73,19 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     gone: tuple[str, ...] = ()
     """The ends of the link whose processes were down, or that reported no position."""
     by_radio: bool = False
-    """Whether the mission's links are by radio, so that the link grew too weak. Then no robot is named as late."""
+    """Whether the mission's links are by radio. If so, the link failed because it grew too weak, and no robot is named
+    as late."""
     shut: bool = False
-    """Whether an obstacle appeared between the link's ends, which would have stayed linked without it."""
+    """Whether an obstacle appeared between the link's ends, and the link would have held without that obstacle."""
     agent: str = AGENT
     """The person who lost contact."""
     room: str = ""
-    """The name of the room in which that person was; empty if it has none."""
+    """The name of the room in which the person was; empty if the room has no name."""
     storey: str = ""
-    """In a building, the name of the storey or the flight on which that person was."""
+    """In a building, the name of the storey or the flight on which the person was."""
     held_up: tuple[RobotWait, ...] = ()
-    """The longest hold-up of the robot ``late`` and of each robot of ``link``, from 3 s before the break until its end;
-    the longest first. Only robots that steer themselves record hold-ups."""
+    """The longest hold-up of each robot in ``late`` and ``link``, sorted by length, the longest first. Hold-ups count
+    from 3 s before the break until the break's end. Only robots that steer themselves record hold-ups."""
     closed_by: tuple[str, ...] = ()
     """The members whose motion restored contact; empty if contact never came back, or came back without motion."""
     response: BreakResponse | None = None
@@ -91,7 +93,8 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     dead_radio: str = ""
     """The end of the link whose radio could neither send nor receive, because of a fault."""
     lacks_pose: bool = False
-    """Whether the agent is a robot whose driver gave no trusted pose. Its links may then have held."""
+    """Whether the agent is a robot whose driver gave no trusted pose. If so, the agent's links may in fact have
+    held."""
     diagnosis: BreakDiagnosis | None = None
     """The measured margin, the robots' tasks, and a remedy; None if the team recorded neither margins nor tasks."""
     position: Point | None = None
@@ -203,7 +206,7 @@ def find_dead_radio(trace: MissionTrace, one: ChainBreak) -> str:
 
 
 def lacks_pose(trace: MissionTrace, one: ChainBreak) -> bool:
-    """Whether a break's agent is a robot whose driver stopped giving a trusted pose at the break."""
+    """Whether the agent of a break is a robot, and its driver stopped giving a trusted pose at the break."""
     if one.agent not in one.gone or not trace.persons[one.agent].is_robot:
         return False
     faults = (at_s for at_s, fault in trace.leader_terms.mishaps if _has_begun(fault, one.agent))
@@ -240,7 +243,7 @@ def _find_diagnosis(trace: MissionTrace, one: ChainBreak) -> BreakDiagnosis | No
 
 
 def ways_from(member: int, sees: Bools) -> dict[int, tuple[int, ...]]:
-    """Return the path with the fewest hops from a member to each member that the links ``sees`` (n, n) join to it.
+    """Return the path with the fewest hops from one member to each reachable member. ``sees`` (n, n) holds the links.
 
     This is a breadth-first search. Loading networkx would take longer than computing the whole review.
     """
@@ -255,13 +258,16 @@ def ways_from(member: int, sees: Bools) -> dict[int, tuple[int, ...]]:
 
 
 def _who_moved(before: Floats, now: Floats, a: int, b: int, links: TrueLinks) -> tuple[int, ...]:
-    """Return the end of a link whose motion alone broke it, or else both ends."""
+    """Return the end of a link whose motion alone broke the link. If there is no such end, return both ends."""
     alone = [one for one, other in ((a, b), (b, a)) if not links.direct(now[[one]], before[[other]])[0]]
     return (alone[0],) if len(alone) == 1 else (a, b)
 
 
 def _who_linked(before: Floats, now: Floats, a: int, b: int, links: TrueLinks) -> tuple[int, ...]:
-    """Return the ends whose motion made a link; none if the link came because a fault ended or an obstacle went."""
+    """Return the ends whose motion made a link.
+
+    Return no end if the link appeared because a fault ended or an obstacle vanished.
+    """
     return () if links.direct(before[[a]], before[[b]])[0] else _who_moved(now, before, a, b, links)
 
 
@@ -293,7 +299,7 @@ def _find_late(
 
 
 def _short_m(robot: Trail, place: Floats, region: shapely.Geometry, space: Space) -> float | None:
-    """Return the distance in space from a robot to a region on one level; None if it cannot get to that level."""
+    """Return the distance in space from a robot to a region on one level; None if the robot cannot reach that level."""
     if space.building is None:
         return float(shapely.distance(shapely.points(place), region))
     position = place.tolist()

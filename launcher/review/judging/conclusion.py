@@ -64,7 +64,7 @@ def conclude_run(folder: RunFolder) -> MeasuredRun:
 
 
 def review_run(folder: RunFolder) -> MeasuredRun:
-    """Measure a run, and change nothing in its folder. Without a merged recording, the records so far are measured.
+    """Measure a run, and change nothing in its folder. If the recording is not merged yet, the records so far are used.
 
     Each ordered motion is certified again, from the recording alone. The rules of leading, orders and trees are checked
     too (:mod:`launcher.review.trace.recorded_rules`).
@@ -78,7 +78,7 @@ def review_run(folder: RunFolder) -> MeasuredRun:
 
 
 def file_to_view(folder: RunFolder, run: MeasuredRun) -> Path:
-    """Return one file that shows a run with its account. Given several files, the viewer would drop the layout.
+    """Return one file that shows a run with the review's results. With several files, the viewer would drop the layout.
 
     A run that still goes on, or was killed, has no merged recording. Its records so far are merged in a temporary
     folder. That folder is kept, because the viewer outlives the command.
@@ -122,7 +122,7 @@ def _read(folder: RunFolder, recording: Path) -> tuple[Mission, Environment, Mis
 
 
 def _until_stopped(trace: MissionTrace) -> MissionTrace:
-    """Cut a trace where its peers began to stop. They end one after the other, which is no break of the chain."""
+    """Cut a trace where its peers began to stop. Peers stop one after the other, and that must not count as a break."""
     ends_s = [float(trail.times_s[-1]) for trail in trace.trails if len(trail.times_s)]
     first_s = min((end_s for end_s in ends_s if end_s > trace.duration_s - STOPPING_S), default=trace.duration_s)
     return replace(trace, duration_s=min(first_s + 1.0 / trace.control_hz, trace.duration_s))

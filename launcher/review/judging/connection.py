@@ -1,4 +1,4 @@
-"""When persons were truly seen and joined to the base station, and the shares of time that follow from it.
+"""Finds when persons were truly seen and joined to the base station, and computes the resulting shares of time.
 
 A person does not relay, so each person is judged without the others. A crew is in contact while all persons who are
 inside are in contact. Time in which nobody is inside does not count.
@@ -31,9 +31,9 @@ class Shares(msgspec.Struct, frozen=True, kw_only=True):
     agent_visible: float | None
     """Share in which a robot or the base station sees the agent."""
     chain_connected: float | None
-    """Share in which links of the mission's kind, between peers and routers, join the agent to the base station."""
+    """Share in which the mission's links between peers and routers join the agent to the base station."""
     team_connected: float | None
-    """Share in which such links join the agent and every robot to the base station."""
+    """Share in which the mission's links join the agent and every robot to the base station."""
     chain_in_sight: float | None = None
     """Share in which links with a line of sight join the agent to the base station. None if all links of the mission
     need a line of sight."""
@@ -41,7 +41,10 @@ class Shares(msgspec.Struct, frozen=True, kw_only=True):
 
 @dataclass(frozen=True, eq=False)
 class ContactSeries:
-    """The contact of one person, or of all, in t periods. The flags are (t,) bool, and false while outside."""
+    """The contact of one person, or of all, in t periods.
+
+    The flags are (t,) bool, and false while the person is outside.
+    """
 
     edges_s: Floats
     """(t + 1,) float: mission times at which the periods begin and end."""
@@ -52,9 +55,10 @@ class ContactSeries:
     chain: Bools
     team: Bools
     found: Bools
-    """Whether the person has been seen or joined by then."""
+    """Whether the person has been seen, or joined to the base station, up to that period."""
     two_ways: Bools | None
-    """Whether the chain would have survived the loss of any one relay; None if the mission did not ask for that."""
+    """Whether the chain would have survived the loss of any one relay; None if the mission did not ask for two
+    chains."""
     chain_in_sight: Bools | None = None
     """Whether links with a line of sight formed a chain; None if all links of the mission need a line of sight."""
 
@@ -122,14 +126,14 @@ class ContactSeries:
 
     @property
     def two_ways_share(self) -> float | None:
-        """Share of the time inside with two independent chains; None if it is unknown, or was not asked for."""
+        """Share of the time inside the building with two independent chains; None if unknown or not asked for."""
         if self.two_ways is None or not self.is_known or not self.inside.any():
             return None
         lengths_s = np.diff(self.edges_s) * self.inside
         return float(self.two_ways @ lengths_s / lengths_s.sum())
 
     def shares(self, since_s: float = -math.inf) -> Shares:
-        """Return the shares of the time inside since a mission time."""
+        """Return the shares of the time that the person has spent inside since a mission time."""
         lengths_s = np.diff(np.maximum(self.edges_s, since_s)) * self.inside
         seconds = float(lengths_s.sum())
         if not self.is_known:
@@ -146,7 +150,10 @@ class ContactSeries:
         )
 
     def since_found(self, deployed_s: float | None) -> Shares | None:
-        """Return the shares since the person was found; None unless that came after entering and after deployment."""
+        """Return the shares of time since the person was found.
+
+        The result is None unless the person was found later than they entered, and later than the deployment.
+        """
         found_s = self.found_s
         entered_s = self._first_s(self.inside)
         if found_s is None or deployed_s is None or found_s <= deployed_s or found_s == entered_s:
@@ -158,7 +165,10 @@ class ContactSeries:
 
 
 def members_with(trace: MissionTrace, person: str) -> list[int]:
-    """Return the indices of all members except the other persons, among a trace's trails and then its routers."""
+    """Return the indices of all members except the other persons.
+
+    The indices count a trace's trails first, and then its routers.
+    """
     trails = (*trace.trails, *trace.routers)
     return [index for index, trail in enumerate(trails) if trail.role != "tracked_agent" or trail.peer == person]
 

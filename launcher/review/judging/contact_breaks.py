@@ -1,4 +1,4 @@
-"""Lists each break of contact once, by pairing the breaks that the team measured with the true ones."""
+"""Lists each break of contact once, by pairing the breaks that the team measured with the true breaks."""
 
 from __future__ import annotations
 
@@ -18,16 +18,20 @@ class Break:
     """One loss of contact with one person. At least one of ``measured`` and ``true`` is given."""
 
     measured: MeasuredBreak | None = None
-    """The break as the team measured it; None if the team has missed it, or does not measure contact."""
+    """The break as the team measured it; None if the team has not noticed the break, or does not measure contact."""
     true: tuple[ChainBreak, ...] = ()
-    """The true breaks during the measured one, in order. The team may take several breaks for one."""
+    """The true breaks during the measured break, in order. The team may measure several true breaks as a single
+    break."""
     basis: str = ""
     """The words that introduce the truth, such as "in truth". Empty unless the mission has both measurement and
     truth."""
 
     @property
     def shown(self) -> MeasuredBreak | ChainBreak:
-        """The account that gives the break its time, place and cause: the measured one, if there is one."""
+        """The break from which time, place and cause are taken.
+
+        It is the measured break if there is one, and otherwise the true break.
+        """
         return self.measured or self.true[0]
 
     @property

@@ -1,6 +1,7 @@
 """Finds bodies that overlapped, as far as recorded poses can tell.
 
-A robot has its footprint. Two robots are apart if the footprint of either stays out of the other's enclosing disc.
+A robot's body is its footprint. Two robots are apart if the footprint of either stays out of the other's enclosing
+disc.
 """
 
 from __future__ import annotations
@@ -24,7 +25,7 @@ TOUCHING_M: Final = 1e-5
 
 
 STANDING_M_S: Final = 0.05
-"""A robot that approaches more slowly than this counts as standing. Localisation and control never let it rest
+"""A robot that approaches more slowly than this counts as standing. Localisation and control never let a robot rest
 completely."""
 
 
@@ -53,7 +54,7 @@ class _Contact:
     sure: Bools
     """(t,) bool: whether they certainly overlap."""
     apparent: Bools
-    """(t,) bool: whether they overlap if both keep to the straight line between two records."""
+    """(t,) bool: whether the bodies overlap if both keep to the straight line between two records."""
 
     def episodes(self) -> list[tuple[int, int]]:
         """Return the first row, and the row after the last, of each certain overlap."""
@@ -73,9 +74,9 @@ def find_overlaps(
 
     An overlap of two persons is left out, because the team does not cause it.
 
-    Between two records a body may have left the straight line between them, as far as its top speed allows. That is
-    half the minor axis of an ellipse whose foci are the two positions. An overlap counts only if no such detour avoids
-    it.
+    Between two records, a body may have left the straight line between the recorded positions, as far as its top speed
+    allows. The greatest detour is half the minor axis of an ellipse whose foci are the two positions. An overlap counts
+    only if no such detour avoids it.
 
     Args:
         trails: the trails of n peers.
@@ -109,7 +110,7 @@ def find_agent_contacts(
     for contact in _find_contacts(trails, places, there, times_s, product(persons, robots), building):
         begun: dict[bool, list[tuple[int, int]]] = {True: [], False: []}
         for episode in contact.episodes():
-            # They touched some rows before the overlap was certain, and the robot may have stopped since.
+            # The bodies touched some rows before their overlap became certain. The robot may have stopped in between.
             apart = np.flatnonzero(~contact.apparent[: episode[0]])
             first = int(apart[-1]) if len(apart) else episode[0]
             step = slice(first, first + 2)

@@ -1,7 +1,7 @@
 """Saves the map as a team has corrected it: as a grid for Nav2, or in the project's own format.
 
-Shut doors, and obstacles that block driving but not sight, are occupied in a grid. In the project's own format they are
-unexplored space, and so is the room behind a shut door.
+In a grid, shut doors count as occupied, and so do obstacles that block driving but not sight. In the project's own
+format, both are unexplored space, and so is the room behind a shut door.
 """
 
 from __future__ import annotations
@@ -25,23 +25,24 @@ from planning.world.corrected_floor import SEAM_M
 from protocol.messages import MapArea, MapCorrections, Point
 
 ROOM_M2: Final = 2.0
-"""Floor that obstacles cut off is a room if it is larger than this area, and otherwise the inside of a thing."""
+"""A piece of floor that obstacles cut off counts as a room if it is larger than this area. A smaller piece counts as
+the inside of an obstacle."""
 
 
 def save_corrected_map(plan: Environment, corrections: MapCorrections, path: Path, anchor: Point | None = None) -> None:
     """Write a floor plan with the team's corrections. A wall that the team only suspects to be absent stays.
 
     Areas that an operator has closed are saved as walls, so that a later team does not explore them. A wall of the
-    floor plan that scans show to be absent stays a wall, unless an operator has opened it. A building is saved with all
-    its storeys, stairs and lifts, but without the corrections on the stairs.
+    floor plan that scans show to be absent is saved as a wall, unless an operator has opened it. A building is saved
+    with all its storeys, stairs and lifts, but without the corrections on the stairs.
 
     Args:
         plan: the map that the team was given.
         corrections: one revision of the team's corrections to the map.
         path: ``.json`` for the project's own format. ``.yaml`` or ``.yml`` for an occupancy grid, whose image is
             written beside it as ``.pgm``.
-        anchor: metres, map frame. The ``.json`` format holds one connected floor: the part with this position, or else
-            the largest.
+        anchor: metres, map frame. The ``.json`` format holds one connected floor: the part that contains this position,
+            or else the largest part.
 
     Raises:
         ScenarioFault: the path has another suffix, an occupancy grid is asked for a map with several storeys, or the
@@ -60,7 +61,7 @@ def save_corrected_map(plan: Environment, corrections: MapCorrections, path: Pat
 
 
 def _save_building(plan: BuildingFloor, corrections: MapCorrections, path: Path) -> None:
-    """Correct the map of each storey as its file has it, and join the storeys again."""
+    """Correct each storey's map in the form in which its file stores it, and join the storeys again."""
     if path.suffix.lower() != ".json":
         raise ScenarioFault(
             f"{path} was not written: a grid holds one floor, and this map has storeys; name a .json file instead"
@@ -116,10 +117,10 @@ def _corrected(plan: Environment, corrections: MapCorrections, path: Path, ancho
 
 
 def _unwalled(shown: ShownFloor, saved: shapely.Polygon, permitted: shapely.Geometry) -> Environment | None:
-    """Return the saved floor together with the other areas in which a person may be; None if there are none.
+    """Return the saved floor together with the other areas in which a person may be; None without such areas.
 
     These areas are unexplored space, obstacles that stop only wheels, and the rooms behind shut doors together with
-    these doors. They count only as far as they are ``permitted``.
+    these doors. Only their parts within ``permitted`` count.
     """
     floor = shown.corrected.floor
     rooms = [part for part in shapely.get_parts(floor) if part.area > ROOM_M2 and not part.intersects(saved)]

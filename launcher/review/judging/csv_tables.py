@@ -52,7 +52,7 @@ Entry: TypeAlias = tuple[float, str, AnyRecord]
 def export_run(run_folder: RunFolder, run: MeasuredRun, folder: Path) -> None:
     """Write the tables of a run into a folder, which is created.
 
-    Contact is judged anew, as for the run's figures, because a run that was killed has recorded none.
+    Contact is judged anew, as for the run's figures, because a run that was killed has not recorded that judgement.
 
     Raises:
         OSError: a file cannot be written.

@@ -1,4 +1,4 @@
-"""Words the figures of a mission, so that the terminal and the report page show the same text."""
+"""Puts the figures of a mission into words, so that the terminal and the report page show the same text."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ CHANGES_NOTE: Final = (
 )
 
 OF_ROBOTS: Final = ("first deployment", "distance driven", "planning", "decisions", "tree", "motion")
-"""Titles of the rows that are omitted for a team without robots, in addition to titles with the word "robots"."""
+"""Titles of the rows that are omitted for a team without robots. Rows whose title contains "robots" are omitted too."""
 
 LIVE_LOGS: Final = "the recording and logs/ have all lines"
 SIMULATED_LOGS: Final = "a recording (--record FILE) has all lines"
@@ -60,7 +60,10 @@ OVERLOADED = (
 
 
 def tell_basis(metrics: Metrics) -> str:
-    """Return the end of a sentence that says that contact is judged by reported poses; empty without real robots."""
+    """Return the end of a sentence, which says that contact is judged by reported poses.
+
+    The text is empty without real robots.
+    """
     names = " and ".join(map(metrics.naming.call, metrics.real_robot_agents))
     return names and f", by the poses that {names} reported"
 
@@ -97,7 +100,7 @@ def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:
 def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]]:
     """Return rows of title and text for all other figures.
 
-    Maydays, incidents and breaks are not among them. The verdict and the report show those.
+    Maydays, incidents and breaks are left out, because the verdict and the report show them.
 
     Args:
         metrics: the figures of one mission.
@@ -198,7 +201,10 @@ def tell_succession(takeover: Takeover) -> str:
 
 
 def tell_stand_in(takeover: Takeover) -> str:
-    """Return a clause on which voter acted as a leader after a leader was lost, and how soon. There must be one."""
+    """Return a clause on which voter acted as a leader after a leader was lost, and how soon.
+
+    Some voter must have acted as a leader.
+    """
     return f"{takeover.acting} acted as a leader after {takeover.acting_after_s:.1f} s"
 
 
@@ -263,7 +269,10 @@ def _describe_driving(metrics: Metrics) -> list[tuple[str, str]]:
 
 
 def _describe_planners_off(metrics: Metrics) -> list[tuple[str, str]]:
-    """Return rows on the planners that were off, and on the stalls, which then are no incidents; none if all ran."""
+    """Return rows on the planners that were off, and on the stalls.
+
+    While a planner is off, stalls do not count as incidents. There are no rows if all planners ran.
+    """
     if not metrics.without:
         return []
 
@@ -283,7 +292,7 @@ def _describe_motion(metrics: Metrics) -> str:
 
 
 def _describe_estimate(metrics: Metrics) -> list[tuple[str, str]]:
-    """Return rows on the peers' built-in estimates; none if the agent announces its position."""
+    """Return rows on the peers' built-in estimates; no rows if the agent announces its position."""
     if (figures := metrics.estimate) is None:
         return []
 
@@ -347,7 +356,7 @@ def _describe_contacts(contacts: tuple[Overlap, ...] | None) -> str:
 
 
 def _describe_hold_ups(metrics: Metrics) -> list[tuple[str, str]]:
-    """Return rows on the longest hold-ups; none if robots never kept a person from walking on."""
+    """Return rows on the longest hold-ups; no rows if robots never kept a person from walking on."""
     longest = {"longest hold-up": metrics.longest_hold_up}
     if metrics.longest_hold_up_in_door != metrics.longest_hold_up:
         longest["longest hold-up in a door"] = metrics.longest_hold_up_in_door
@@ -370,7 +379,7 @@ def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None, what: str)
 
 
 def _describe_bystander_contacts(contacts: tuple[BystanderContact, ...] | None) -> list[tuple[str, str]]:
-    """Return a row for each kind of contact with a bystander; none if the world had no bystanders."""
+    """Return a row for each kind of contact with a bystander; no rows if the world had no bystanders."""
     if contacts is None:
         return []
     blameless = [c for c in contacts if not (c.hit_standing or c.hit_passing)]

@@ -1,6 +1,6 @@
-"""Decides whether a stated position lies in a person's room, as an operator who is told that room would judge it.
+"""Decides whether a stated position lies in a person's room, as judged by an operator who is told the room's name.
 
-A named room is one room, whatever doors it has, and two names are two rooms, with or without a door between them.
+A named room is one room, whatever doors it has. Two different names are two rooms, even without a door between them.
 Doors divide the floor that has no name, and they separate rooms of the same name. A flight of stairs is a room.
 """
 
@@ -21,10 +21,11 @@ from planning.environment.room_outlines import RoomOutlines
 from protocol.messages import Point
 
 TOLERANCE_M: Final = 0.3
-"""A position this near to the person is right even beyond the boundary of their room, unless a wall is between them."""
+"""A position this near to the person counts as right even if it is outside the person's room, unless a wall is between
+the position and the person."""
 
 WALL_M: Final = 0.3
-"""The thickness of a wall. A position that is farther off the floor is in no room."""
+"""The thickness of a wall. A position that is farther than this from the floor is in no room."""
 
 LEAST_ROOM_M2: Final = 1.5
 """Least area of unnamed floor that counts as a room when rooms are counted. A doorway, for example, is smaller."""
@@ -40,8 +41,8 @@ class FloorRooms:
     """The rooms of one floor or building.
 
     Args:
-        plan: the team's map, with the names of rooms that an operator is told. If it has no names, those of the true
-            floor count.
+        plan: the team's map, with the names of rooms that an operator is told. If this map has no names, the names of
+            the true floor are used.
         true_floor: the map with the true walls and doors; None if that is ``plan``.
     """
 
@@ -52,7 +53,7 @@ class FloorRooms:
         self.space = self._floor.space
 
     def share_right(self, pairs: Sequence[tuple[Point, Point]]) -> float | None:
-        """Return the share, from 0 to 1, of the pairs of a stated and a true position (metres) that lie in one room.
+        """Return the share, from 0 to 1, of the pairs whose stated and true position (metres) lie in the same room.
 
         The result is None without pairs, and on a floor of one room, where no other room can be named.
         """
@@ -74,7 +75,7 @@ class FloorRooms:
     def _locate(self, position: Point) -> _Place | None:
         """Return the nearest position on the floor, with its room; None for a position off the floor.
 
-        Furniture that the plan lacks counts as floor, because the team names a room there.
+        The area under furniture that the plan lacks counts as floor, because the team names a room there.
         """
         on_floor = _nearest_on(self._floor, position)
         nearest = min(on_floor, _nearest_on(self._plan, position), key=lambda one: math.dist(one, position))

@@ -1,4 +1,4 @@
-"""Finds the robots that hit a wall, an obstacle or a router while they moved, which fails a mission.
+"""Finds the robots that hit a wall, an obstacle or a router while moving. Such a hit fails a mission.
 
 There are two kinds of evidence. A track shows a contact that lasts until a record, but only in a simulated world. A
 bump is a contact that the robot itself has sensed, however short. Real robots report bumps too.
@@ -36,7 +36,7 @@ def describe_hits(
 
 
 def _describe_run_over(trace: MissionTrace, trail: Trail, router: Trail) -> str:
-    """Return a sentence if a robot drove onto a router on the floor. Driving off a dropped router is no hit."""
+    """Return a sentence if a robot drove onto a router on the floor. Driving off a dropped router is not a hit."""
     if trail.role != "robot" or not router.lies_on_floor or not len(router.times_s):
         return ""
     is_later = trail.times_s >= router.times_s[0]

@@ -2,8 +2,8 @@
 
 An agent is *held* from a "wait" or a "go back" until the advice has let them walk for 5 s. A part of a hold counts as a
 stall if it lasts 30 s or more, and the team neither makes progress nor says that it is at its limit. The team makes
-progress while a robot drives where it has not been since the hold began. So robots that only drive back and forth
-stall. An agent who walks on against the advice is not stalled.
+progress while a robot drives where it has not been since the hold began. So a team stalls even if its robots keep
+driving back and forth. An agent who walks on against the advice is not stalled.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ STEP_S: Final = 0.5
 """Time between two samples of the tracks."""
 
 NEW_GROUND_M: Final = 1.0
-"""A body makes progress when it is this far from all positions at which it has been."""
+"""A body makes progress when it is this far from all positions at which it has been before."""
 
 MINUTE_S: Final = 60.0
 
@@ -50,7 +50,7 @@ class Stall(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HoldingFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """What the advice asked of one agent while they were in the building, whether they followed it or not."""
+    """What the advice asked of one agent inside the building, whether or not the agent followed the advice."""
 
     held_s: float
     at_limit_s: float
@@ -141,7 +141,10 @@ def _find_stalls(trace: MissionTrace, name: str, spans: list[_Span], from_s: flo
 
 
 def _find_progress(trail: Trail, times_s: Floats) -> Bools:
-    """Return for each of some times (t,) whether a body has reached a position that is new since the first time."""
+    """Return (t,) bool: whether a body has reached a new position at each of some times.
+
+    A position is new if the body has not been there since the first of these times.
+    """
     places = trail.positions_at(times_s)
     visited = [places[0]]
     is_new = np.zeros(len(times_s), dtype=np.bool_)

@@ -1,6 +1,6 @@
 """The faults that were caused on purpose, by the scenario's timetable or by ``sightline fault``.
 
-No peer knows of these faults, so they are no part of a diagnosis. The review names them to show that nothing needs
+No peer knows of these faults, so a diagnosis does not use them. The review names them to show that nothing needs
 repair.
 """
 
@@ -23,12 +23,12 @@ HAMPERING: Final = ("stuck", "slow")
 """The kinds of fault that keep a robot from getting to its goal."""
 
 HEAVY_SHARE: Final = 0.5
-"""Least share of lost messages for which a fault is taken for the cause of a break. A chain outlasts lighter losses."""
+"""Least share of lost messages at which a fault counts as the cause of a break. A chain survives lighter losses."""
 
 _NOT_INJECTED: Final = ("crash", "driver", "order")
 
 NOTICED_S: Final = 1.5
-"""Longest time from a fault until the team measures the break that it has caused."""
+"""Longest time from a fault until the team measures the break that the fault has caused."""
 
 
 class InjectedFault(msgspec.Struct, frozen=True, kw_only=True):
@@ -45,8 +45,8 @@ class InjectedFault(msgspec.Struct, frozen=True, kw_only=True):
     """The links that the fault blocks completely."""
     text: str
     lost_share: float = 0.0
-    """Share of the messages that the fault drops or corrupts on the links of ``who``, or on all links if ``who`` is
-    empty."""
+    """Share of the messages that the fault drops or corrupts on the links of ``who``. If ``who`` is empty, the share
+    applies to all links."""
     is_planned: bool = False
     """Whether the scenario's timetable ordered the fault. False also if the recording does not tell."""
 

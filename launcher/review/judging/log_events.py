@@ -16,10 +16,10 @@ SAME_EVENT_S: Final = 3.0
 """Longest time between the log lines of one event. Each peer notices an event after a timeout of its own."""
 
 _NUMBER: Final = re.compile(r"(?<![\w.-])-?\d+(\.\d+)?")
-"""A measured value. The digits of a name, such as ``robot3``, do not match."""
+"""Matches a measured value. The digits in a name, such as ``robot3``, do not match."""
 
 _DETAILS: Final = re.compile(r"[:;,(]| (?:in|at|on|for|from|to) ")
-"""The subject of a line ends before its first place, cause or remedy."""
+"""Matches the first place, cause or remedy in a log line. The subject of the line ends there."""
 
 _SPLIT_LINE: Final = re.compile("leader lease|lost contact with")
 """Matches the lines that peers log on both sides of a lost relay."""
@@ -80,7 +80,10 @@ def describe_first(events: Iterable[LogEvent], most: int) -> tuple[str, ...]:
 
 
 def group_by_kind(events: Iterable[LogEvent], names: Collection[str]) -> tuple[WarningKind, ...]:
-    """Group events into kinds, ordered by first event. Events of a kind differ in numbers, places and ``names``."""
+    """Group events into kinds, ordered by their first event.
+
+    Events of one kind differ only in numbers, places and ``names``.
+    """
     kinds: dict[tuple[str, ...], list[LogEvent]] = {}
     for event in events:
         subject = _DETAILS.split(_NUMBER.sub("", event.text.removeprefix("alarm: ")), maxsplit=1)[0]
@@ -92,7 +95,10 @@ def group_by_kind(events: Iterable[LogEvent], names: Collection[str]) -> tuple[W
 
 
 def follows_a_loss(kind: WarningKind, losses_s: Iterable[float]) -> bool:
-    """Whether all warnings of a kind report the split after one loss of a peer. ``losses_s`` are mission times."""
+    """Whether all warnings of a kind report the team's split after a single loss of a peer.
+
+    ``losses_s`` holds the mission times of the losses.
+    """
     if kind.last_s is None or not _SPLIT_LINE.search(kind.first):
         return False
     return any(at_s <= kind.first_s and kind.last_s <= at_s + SAME_EVENT_S for at_s in losses_s)

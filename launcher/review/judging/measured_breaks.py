@@ -1,4 +1,4 @@
-"""Finds the breaks of contact that a team has measured itself. A real run has no ground truth for any others."""
+"""Finds the breaks of contact that a team has measured itself. A real run has no ground truth to show other breaks."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ class MeasuredBreak(msgspec.Struct, frozen=True, kw_only=True):
     link: NamedEdge | None
     """The first link from the base station that the team found broken; None if the records show none."""
     gone: tuple[str, ...] = ()
-    """The ends of that link whose records stop at the break."""
+    """The ends of ``link`` whose records stop at the break."""
     diagnosis: BreakDiagnosis | None = None
     position: Point | None = None
     """The person's believed position; metres, map frame. None if the team had no position, or had lost its track."""
@@ -55,7 +55,10 @@ def find_measured_breaks(trace: MissionTrace, rooms: Sequence[Room] = ()) -> tup
 
 
 def _list_lapses(trace: MissionTrace) -> Iterator[tuple[ChainReport, float, float]]:
-    """Yield each report of contact with the only person, the time at which it expired, and the time of the next."""
+    """Yield each report of contact with the only person, together with two times.
+
+    These are the time at which the report expired, and the time of the next report of contact.
+    """
     held = None
     lost_s = 0.0
     for time_s, chain in trace.chains:
@@ -110,7 +113,10 @@ def _list_carrying(held: ChainReport) -> list[NamedEdge]:
 
 
 def _list_broken(seen: BreakEvidence, held: ChainReport) -> Iterator[NamedEdge]:
-    """Yield the links that had carried the contact and then failed: first by their ends' records, then by reports."""
+    """Yield the links that had carried the contact and then failed.
+
+    The links found in their ends' records come first, and then the links found in reports.
+    """
     carried = _list_carrying(held)
     from_s = seen.at_s
     until_s = seen.at_s + min(REPORT_DELAY_S, seen.lasted_s)

@@ -1,4 +1,7 @@
-"""The contact that a team has measured itself. A real run has only this, while a simulation also has the truth."""
+"""The contact that a team has measured itself.
+
+A real run has only this measure. A simulation also has the true contact.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +39,7 @@ class MeasuredContact(ReportedContact, frozen=True, kw_only=True):
 
 
 def measure_contact(trace: MissionTrace, breaks: Sequence[MeasuredBreak]) -> MeasuredContact | None:
-    """Return the contact with all persons of a trace, given their breaks; None unless :func:`rests_on_reports`."""
+    """Return the contact with all persons of a trace, given their breaks; None if :func:`rests_on_reports` is false."""
     if not rests_on_reports(trace):
         return None
     spells = [one for one in list_spells(trace) if one.state != "outside"]
@@ -54,7 +57,10 @@ def measure_contact(trace: MissionTrace, breaks: Sequence[MeasuredBreak]) -> Mea
 
 
 def rests_on_reports(trace: MissionTrace) -> bool:
-    """Whether the team's reports are the measure of contact: it has probed, or nobody knows the true links."""
+    """Whether contact is measured by the team's reports.
+
+    That is so if the team has sent probes, or if the true links are unknown.
+    """
     is_probed = all(person.is_probed for person in trace.persons.values())
     return bool(trace.chains) and (is_probed or not trace.are_links_known)
 
@@ -69,7 +75,10 @@ def as_reported(trace: MissionTrace, measured: MeasuredContact | None) -> Report
 
 
 def name_truth(reported: ReportedContact | None) -> str:
-    """Return the words that introduce a figure from positions and walls, given the result of :func:`as_reported`."""
+    """Return the words that introduce a figure computed from positions and walls.
+
+    The argument is the result of :func:`as_reported`.
+    """
     return "in truth" if reported is None else "by positions and walls"
 
 

@@ -21,12 +21,16 @@ STEP_S: Final = 0.25
 """Time between two samples. A peer reports a changed link about as often."""
 
 FRESH_S: Final = 2.0 * REPEAT_S
-"""A peer that has not repeated a reading for this long has stopped measuring that link, and its curve ends there."""
+"""A peer that has not repeated a reading for this long has stopped measuring that link, and the link's curve ends
+there."""
 
 
 @dataclass(frozen=True, eq=False)
 class LinkSeries:
-    """One link at t times. Each value is the worse of its two ends, and NaN while neither end measures it."""
+    """One link at t times.
+
+    Each value is the worse of the measurements at the two ends. It is NaN while neither end measures the link.
+    """
 
     ends: NamedEdge
     """The link's ends, in this order of roles: base station, router, robot, person."""
@@ -42,7 +46,7 @@ class LinkSeries:
 
 @dataclass(frozen=True, eq=False)
 class MeasuredLinks:
-    """The links that have ever delivered anything, ordered by their time on a route, the longest first."""
+    """The links that have ever delivered anything, ordered by how long they were on a route, the longest first."""
 
     times_s: Floats
     """(t,) float, mission time."""
@@ -107,7 +111,10 @@ def _collect_readings(trace: MissionTrace) -> dict[NamedEdge, list[tuple[float, 
 
 
 def _sample(rows: list[tuple[float, ...]], times_s: Floats) -> Floats:
-    """Return the values (t, 3) of the latest row at each time. A row that is not repeated counts for one sample."""
+    """Return the values (t, 3) of the latest row at each time.
+
+    A row that is not soon followed by another row counts for only one sample.
+    """
     table = np.array([(-math.inf, math.nan, math.nan, math.nan), *rows])
     is_repeated = np.diff(table[:, 0], append=times_s.max(initial=0.0)) <= FRESH_S
     latest = np.searchsorted(table[:, 0], times_s, side="right") - 1

@@ -16,7 +16,7 @@ Entry: TypeAlias = tuple[str, str]
 
 
 def first_of(missions: MeasuredMissions) -> Metrics:
-    """Return the first mission, which represents all missions in everything that the scenario decides."""
+    """Return the first mission. It stands for all missions in everything that depends only on the scenario."""
     return next(iter(missions.values()))
 
 
@@ -26,12 +26,18 @@ def naming_of(missions: MeasuredMissions) -> Naming:
 
 
 def with_seed(missions: MeasuredMissions, seed: int) -> str:
-    """Return the prefix of a text about one mission. It names the seed if there are several, and else is empty."""
+    """Return the prefix of a text about one mission.
+
+    The prefix names the seed, and is empty if there is only one mission.
+    """
     return f"with seed {seed}, " if len(missions) > 1 else ""
 
 
 def counted_shares(metrics: Metrics) -> tuple[Shares, str]:
-    """Return the shares of time by which a mission is judged, and the words for that time. It excludes the search."""
+    """Return the shares of time by which a mission is judged, and the words for that time.
+
+    The time of the search for the person is excluded.
+    """
     if metrics.since_found is not None:
         return metrics.since_found, f"the time since {'everybody' if metrics.persons else metrics.naming.the} was found"
     if metrics.since_first_deployment is not None:

@@ -1,7 +1,7 @@
 """The times in which messages failed although the simulated links allowed contact.
 
-The shares of contact come from positions and walls. A deaf peer, a full channel or a stalled host does not change them,
-so this module compares them with the peers' own records.
+The shares of contact come from positions and walls. A peer that receives nothing, a full channel or a stalled host does
+not change these shares. So this module compares the simulated links with the peers' own records.
 """
 
 from __future__ import annotations
@@ -24,14 +24,14 @@ LEAST_S: Final = 1.0
 """Shortest outage that is reported. A shorter one is only a few lost messages."""
 
 JOINING_TIME_S: Final = 4.0
-"""Time that the peers have to hear each other once the links allow that, as at the start or after a break."""
+"""Time that the peers are given to hear each other after a link appears, such as at the start or after a break."""
 
 
 class MessageOutage(msgspec.Struct, frozen=True, kw_only=True):
     """A time in which the simulated links joined a person to the base station, but messages did not get through."""
 
     at_s: float
-    """Mission time at which a peer noticed the outage, which is about a second after the last message."""
+    """Mission time at which a peer noticed the outage. That is about a second after the last message."""
     lasted_s: float
     agent: str
     cause: str
@@ -58,7 +58,7 @@ def find_outages(trace: MissionTrace, contact: ContactSeries) -> Iterator[Messag
 
 
 def describe_outages(outages: Sequence[MessageOutage]) -> str:
-    """Return a sentence on the total and the longest of one person's outages. There must be at least one."""
+    """Return a sentence on the total and the longest of one person's outages. There must be at least one outage."""
     longest = max(outages, key=lambda one: one.lasted_s)
     total_s = sum(one.lasted_s for one in outages)
     text = f"messages failed for {total_s:.1f} s although the simulated links allowed contact"
@@ -67,7 +67,10 @@ def describe_outages(outages: Sequence[MessageOutage]) -> str:
 
 
 def _list_signs(trace: MissionTrace, contact: ContactSeries, times_s: Floats) -> Iterator[tuple[str, Bools]]:
-    """Yield each sign of failed messages in words, with (t,) bool: whether it was present at each mission time."""
+    """Yield each sign of failed messages in words.
+
+    Each comes with (t,) bool: whether the sign was present at each mission time.
+    """
     name = trace.first_person
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     person = trace.naming.call(name)
@@ -77,7 +80,7 @@ def _list_signs(trace: MissionTrace, contact: ContactSeries, times_s: Floats) ->
             (name, base, f"{person} did not hear the base station"),
         ):
             lacks = [(at_s, other not in one.last_hops) for at_s, peer, one in trace.hearings if peer == end]
-            # A peer records nothing before it has a route. A trace without any routes is no evidence.
+            # A peer records no routes before it has one. A trace without any routes proves nothing.
             yield words, _flag_at(lacks, times_s, at_first=bool(trace.hearings))
         return
 
@@ -90,7 +93,7 @@ def _list_signs(trace: MissionTrace, contact: ContactSeries, times_s: Floats) ->
 
 
 def _flag_at(changes: Sequence[tuple[float, bool]], times_s: Floats, *, at_first: bool) -> Bools:
-    """Return the value (t,) of a flag at some times (t,), given each of its changes with its time."""
+    """Return the value (t,) of a flag at some times (t,), given the flag's changes and their times."""
     values = np.array([at_first, *(value for _, value in changes)])
     return np.asarray(values[np.searchsorted([at_s for at_s, _ in changes], times_s, side="right")])
 

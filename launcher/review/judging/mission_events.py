@@ -39,7 +39,7 @@ def true_position(trace: MissionTrace, call: MaydayCall) -> Point | None:
 
 
 def _summary(trace: MissionTrace, environment: Environment, metrics: Metrics) -> Iterator[MissionEvent]:
-    """Yield the last mayday at both ends of the list, because other events would scroll it out of view."""
+    """Yield the last mayday for both ends of the list, so that other events do not scroll it out of view."""
     if metrics.maydays:
         call = metrics.maydays[-1]
         believed = f"The team believed: {call.where_later or call.where}"
@@ -83,7 +83,7 @@ def _break(trace: MissionTrace, number: int, contact_break: Break) -> Iterator[M
 
 
 def _tell_ending(true: ChainBreak, naming: Naming) -> str:
-    """Return the end of a sentence on whose motion ended a true break; empty if it ended without motion."""
+    """Return the end of a sentence that says whose motion ended a true break; empty if no motion ended it."""
     if not true.closed_by:
         return ""
     return ": " + (name_closers(true, naming) or f"{' and '.join(map(naming.call, true.closed_by))} moved")

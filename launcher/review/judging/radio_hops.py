@@ -14,7 +14,9 @@ from protocol.messages import Point
 
 
 def find_hops(trace: MissionTrace) -> Iterator[tuple[float, Hops]]:
-    """Yield the hops of messages once per control period, with its mission time in seconds; none with ideal radio.
+    """Yield the hops of messages once per control period, with the mission time in seconds.
+
+    With an ideal radio, nothing is yielded.
 
     Complexity: O(periods · peers²).
     """

@@ -1,4 +1,4 @@
-"""The mission and the map inside the recording of a simulation, which has no run folder to keep them."""
+"""The mission and the map, stored inside the recording of a simulation. A simulation has no run folder for them."""
 
 from __future__ import annotations
 

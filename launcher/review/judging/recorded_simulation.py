@@ -28,10 +28,10 @@ def record_simulation(
         file: the ``.rrd`` to write. If it is None, nothing is recorded.
         preparation: the prepared mission.
         name: the id of the recording, which distinguishes it from those of other missions.
-        live: simulates the mission with the recorder that it is given.
+        live: a function that takes a recorder, and simulates the mission with it.
 
     Raises:
-        OSError: the file cannot be written, or not all of it.
+        OSError: the file cannot be written, or can be written only in part.
     """
     if file is None:
         trace = live(None)

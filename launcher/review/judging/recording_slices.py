@@ -1,8 +1,8 @@
-"""Cuts a rerun file into shorter ones without decoding it, because rerun loads all that it compacts.
+"""Cuts a rerun file into shorter files without decoding it. Rerun loads a whole file into memory to compact it.
 
 A file has a header and then messages, each of which begins with its kind and its length (rerun's ``re_log_encoding``).
-The messages before the first chunk name the recording. A later message of that kind begins a layout, which lasts until
-its activation message.
+The messages before the first chunk name the recording. A later message of the same kind as these begins a layout. The
+layout ends with its activation message.
 """
 
 from __future__ import annotations
@@ -23,7 +23,9 @@ _ACTIVATION = 3
 
 
 def slice_recording(rrd: Path, slice_bytes: int) -> Iterator[bytearray]:
-    """Yield the contents of files of about ``slice_bytes``, which together hold all whole messages of a peer's file.
+    """Yield the contents of files of about ``slice_bytes`` each.
+
+    Together, these files hold all complete messages of a peer's file.
 
     Raises:
         OSError: the file cannot be read.
@@ -46,7 +48,7 @@ def slice_recording(rrd: Path, slice_bytes: int) -> Iterator[bytearray]:
 
 
 def is_cut_off(rrd: Path) -> bool:
-    """Whether a rerun file ends within a message. Rerun reads such a file as far as it goes, without an error."""
+    """Whether a rerun file ends within a message. Rerun reads such a file up to the cut, without an error."""
     size_bytes = rrd.stat().st_size
     with rrd.open("rb") as file:
         if not file.read(_HEADER_BYTES).startswith(_MAGIC):

@@ -33,10 +33,11 @@ from launcher.review.judging.recording_slices import is_cut_off, slice_recording
 from launcher.review.trace.packed_list import pack, unpack
 
 _AT_ONCE_BYTES = 16_000_000
-"""Size of the data that Rerun compacts in one go. It needs a few times as much memory."""
+"""Size of the data that Rerun compacts in one go. Rerun needs a few times as much memory."""
 _MERGING_S = 600.0
 _LOOPBACK = "127.0.0.1"
-"""The only address on which a viewer listens. Anybody who reaches its port can read the recording and control it."""
+"""The only address on which a viewer listens. Anybody who reaches the viewer's port can read the recording and control
+the viewer."""
 _VIEWER_HUNG_S = 300.0
 """Wall time after which a viewer counts as hung. Without a graphics card, a busy host needs a minute for a picture."""
 _VIEWER_NOTICES_S = 6.0
@@ -56,7 +57,7 @@ class RecordingFault(ValueError):
 
 
 def merge(run_folder: Path, merged: Path | None = None) -> Path:
-    """Merge the files of a run's processes, and repair those of killed processes.
+    """Merge the files of a run's processes, and repair the files of killed processes.
 
     Args:
         run_folder: the folder of the run.
@@ -93,7 +94,7 @@ def merge(run_folder: Path, merged: Path | None = None) -> Path:
 
 
 def _compact(pieces: Sequence[Path], whole: Path) -> None:
-    """Write one compact file. A long recording is compacted in slices, which are left beside that file."""
+    """Write one compact file. A long recording is compacted in slices, which remain on disk beside the compact file."""
     if sum(piece.stat().st_size for piece in pieces) <= _AT_ONCE_BYTES:
         _rewrite("optimize", pieces, whole)
         return
@@ -107,7 +108,7 @@ def _compact(pieces: Sequence[Path], whole: Path) -> None:
 
 
 def _rewrite(verb: str, files: Sequence[Path], written: Path) -> None:
-    """Run a command of ``rerun rrd``. Raise OSError with its last line if it fails."""
+    """Run a command of ``rerun rrd``. Raise OSError with its last line of output if the command fails."""
     done = subprocess.run(
         [_rerun(), "rrd", verb, "--continue-on-error", *map(str, files), "-o", str(written)],
         stdin=subprocess.DEVNULL,
@@ -156,12 +157,15 @@ def stream_records(rrd: Path) -> Iterator[tuple[float, str, AnyRecord]]:
 
 
 def _read_spans(rrd: Path) -> dict[int, list[bytes]]:
-    """Read the journal, which a file has in any order, as: number of a time span → packed rows (ns, peer, JSON)."""
+    """Read the journal, whose rows may be in any order.
+
+    Return a mapping: number of a time span → packed rows (ns, peer, JSON).
+    """
     if is_cut_off(rrd):
         raise ValueError("its end is missing")
     spans = defaultdict(list)
     with warnings.catch_warnings():
-        warnings.simplefilter("ignore")  # rerun warns about files without a footer, and reads them
+        warnings.simplefilter("ignore")  # rerun warns about files without a footer, but reads them
         reader = RrdReader(rrd)
         for chunk in chain.from_iterable(_journal(reader, store) for store in reader.recordings()):
             peer = chunk.entity_path.rpartition("/")[2]
@@ -182,7 +186,7 @@ def read_setting(rrd: Path) -> Setting:
     """
     try:
         with warnings.catch_warnings():
-            warnings.simplefilter("ignore")  # rerun warns about files without a footer, and reads them
+            warnings.simplefilter("ignore")  # rerun warns about files without a footer, but reads them
             reader = RrdReader(rrd)
             for store in reader.recordings():
                 for chunk in reader.stream(store=store).filter(content=f"/{SETTING}", components="TextDocument:text"):
@@ -208,7 +212,7 @@ def open_viewer(shown: Path | str, *more: Path) -> str:
 
     Args:
         shown: a recording, the folder with the files of a run's processes, or the address of a run that is streamed.
-        more: further files of the same recording. The viewer shows several files without their layout.
+        more: further files of the same recording. With several files, the viewer drops the layout.
     """
     files = [str(shown)]
     if isinstance(shown, Path) and shown.is_dir():
@@ -245,7 +249,7 @@ def draw_picture(rrd: Path, time_s: float, picture: Path) -> None:
 
 
 class _HeadlessViewer:
-    """A viewer without a window. Its methods raise RecordingFault if it ends or hangs."""
+    """A viewer without a window. Its methods raise RecordingFault if the viewer ends or hangs."""
 
     def __init__(self, rrd: Path) -> None:
         with socket.create_server((_LOOPBACK, 0)) as probe:
@@ -303,5 +307,8 @@ class _HeadlessViewer:
 
 
 def _rerun() -> str:
-    """Return the path of rerun's binary. Stopping its console script instead would leave the binary running."""
+    """Return the path of rerun's binary.
+
+    If rerun's console script were used, stopping the script would leave the binary running.
+    """
     return str(resources.files("rerun_cli") / "rerun")

@@ -1,4 +1,4 @@
-"""Certifies the motions of a recording again, each on the revision of the map that it names."""
+"""Certifies the motions of a recording again, each on the map revision that the motion names."""
 
 from __future__ import annotations
 
@@ -26,7 +26,8 @@ def refuted_motions(mission: Mission, plan: Environment, trace: MissionTrace) ->
         elif revision in recorded:
             floor = corrected_floor(plan, recorded[revision])
             if not any(area.kind == "seen_through" for area in recorded[revision]):
-                floor = replace(floor, opened=floor.added)  # teams that asked no questions drove on all found floor
+                # A team that asked the operator nothing drove on all the floor that it found.
+                floor = replace(floor, opened=floor.added)
             world = corrected_world(floor, mission.base_station.start, revision, plan)
             certify = certificate_judge(mission, world)
         else:

@@ -81,7 +81,7 @@ MOST_ERRORS: Final = 5
 
 
 class PlanningTimes(msgspec.Struct, frozen=True, kw_only=True):
-    """Durations of the leader's planning jobs; in virtual time they are set, not measured."""
+    """Durations of the leader's planning jobs; in virtual time, the simulation sets them."""
 
     count: int
     median_s: float
@@ -135,11 +135,11 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Each break of the chain after it was first made, with its cause. In a crew, each person has their own breaks.
     None: unknown, because the person is real."""
     message_outages: tuple[MessageOutage, ...] = ()
-    """The intervals in which messages failed although the simulated links allowed contact. The shares count them as
-    contact. Empty with a real person, and on several hosts."""
+    """The intervals in which messages failed although the simulated links allowed contact. The shares of time count
+    these intervals as contact. Empty with a real person, and on several hosts."""
     two_ways: float | None = None
     """Share of the time in which the chain would have survived the loss of any one relay. None: unknown, or the mission
-    did not ask for it."""
+    did not ask for two chains."""
     robots: int
     robots_used: int
     """Number of robots that were relays at some time."""
@@ -165,15 +165,15 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     trees: tuple[SettledProposal, ...]
     """Negotiated trees, as the leaders recorded them."""
     plans: int
-    """Number of plans of a motion in stages; 0 if robots steer themselves. A new plan begins if a robot is lost, is
-    heard again, or does not follow its plan."""
+    """Number of plans of a motion in stages; 0 if robots steer themselves. A new plan begins if a robot is lost, if a
+    lost robot is heard again, or if a robot does not follow its plan."""
     motions: int
     """Number of plans and their revisions."""
     certified: CertifiedShares | None
     """Shares of the time in which the motion was certified. None if robots steer themselves."""
     agent_certain: float | None
-    """Share of plans after which the last relay sees the person until the next plan is due, wherever they go. None if
-    robots steer themselves."""
+    """Share of the plans that guarantee that the last relay sees the person until the next plan is due, wherever the
+    person goes. None if robots steer themselves."""
     overlaps: tuple[Overlap, ...]
     """Overlaps of robots. There should be none."""
     agent_contacts: tuple[Overlap, ...] | None
@@ -184,12 +184,13 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     agent_walked: tuple[Overlap, ...] | None
     """The other ``agent_contacts``. None if the person is real."""
     longest_hold_up: PersonHoldUp | None = None
-    """The longest time for which robots kept a person from walking on. None: they never did, or the person is real."""
+    """The longest time for which robots kept a person from walking on. None: that never happened, or the person is
+    real."""
     longest_hold_up_in_door: PersonHoldUp | None = None
     """The longest hold-up in a door. None: there was none, or the person is real."""
     wall_contacts: tuple[WallContact, ...] | None = None
-    """Robots that walls stopped. None: the scenario names no true floor, and the robots have drivers, drive in stages,
-    or were recorded under the first rules."""
+    """Robots that walls stopped. None if the scenario names no true floor and no robot can be judged on the team's map.
+    That is so if the robots have drivers, drive in stages, or were recorded under the first edition of the rules."""
     thing_contacts: tuple[WallContact, ...] | None = None
     """Robots that obstacles stopped. None: the world has no things."""
     bystander_contacts: tuple[BystanderContact, ...] | None = None
@@ -208,9 +209,9 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     reported_breaks: tuple[MeasuredBreak, ...] = ()
     """The breaks of ``measured``; empty where the true links are known."""
     waiting: WaitingFigures | None = None
-    """What following the advice cost the person. None unless the person is simulated, and heeds."""
+    """What following the advice cost the person. None unless the person is simulated and follows the advice."""
     holding: dict[str, HoldingFigures] = {}
-    """Agent → how long the advice held them, and where the team stalled."""
+    """Agent → how long the advice held that agent, and where the team stalled."""
     messages: tuple[ArrivedMessage, ...] = ()
     maydays: tuple[MaydayCall, ...] = ()
     estimate: EstimateFigures | None
@@ -224,29 +225,30 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     reigns: tuple[TermInterval, ...]
     """Intervals in which peers led, by time."""
     takeovers: tuple[Takeover, ...]
-    """How long the team was without an elected leader after one was killed, paused or cut off."""
+    """How long the team was without an elected leader after a leader was killed, paused or cut off."""
     driver_troubles: tuple[str, ...]
     """What went wrong with robots' drivers, and when."""
     clock_steps: tuple[str, ...]
-    """When the launcher's wall clock was set, and by how much. That changes nothing in a run."""
+    """When the launcher's wall clock was set, and by how much. Setting the clock does not affect a run."""
     leading_faults: tuple[str, ...] | None
     """Violated rules of leading; None for a simulation, which is checked while it runs."""
     failures: tuple[str, ...]
     """One sentence for each violation that fails the mission, such as a collision of two robots."""
     noted_failures: tuple[str, ...] = ()
-    """One sentence for each violation of a rule that is newer than the recording. These do not fail the mission."""
+    """One sentence for each violation of a rule that is newer than the recording. Such violations do not fail the
+    mission."""
     setbacks: tuple[Setback, ...] = ()
     """The serious incidents that do not fail the mission, the worst first."""
     warning_kinds: tuple[WarningKind, ...] = ()
     warnings: int
-    """Number of events that peers logged as warnings. An event that several peers logged counts once, as in
-    ``errors``."""
+    """Number of events that peers logged as warnings. An event that several peers logged counts once. ``errors`` is
+    counted in the same way."""
     errors: int
     first_errors: tuple[str, ...]
     """The first errors of the log, at most :data:`MOST_ERRORS`."""
     first_warnings: tuple[str, ...]
-    """The first warnings of the log, at most :data:`MOST_ERRORS`: what the team found out about its radios, for
-    example."""
+    """The first warnings of the log, at most :data:`MOST_ERRORS`. They tell, for example, what the team found out about
+    its radios."""
     persons: dict[str, PersonFigures] = {}
     """The figures of each person who has a name."""
     batteries: dict[str, BatteryFigures] = {}
@@ -254,15 +256,15 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     driving: DrivingFigures | None = None
     """What robots that steer themselves waited for; None if they drove in stages, or never had a task."""
     without: tuple[str, ...] = ()
-    """The planners that were switched off. With any, stalls, deadlocks and contact that does not return are neither
-    failures nor setbacks."""
+    """The planners that were switched off. If any planner is off, these count neither as failures nor as setbacks:
+    stalls, deadlocks, and contact that does not return."""
     task_sources: dict[str, float] = {}
-    """The ``source`` of tasks, such as ``"policy"`` → its share, from 0 to 1, of the time in which robots had a task.
-    Empty if they drove in stages."""
+    """Each ``source`` of tasks, such as ``"policy"`` → its share, from 0 to 1, of the time in which robots had a task.
+    Empty if the robots drove in stages."""
     orders: tuple[GivenOrder, ...] = ()
     faults: tuple[TimedFault, ...] = ()
     role_faults: tuple[RoleFault, ...] = ()
-    """Which robots the faults of the relay or the escort have hit, and when."""
+    """The robots that were hit by faults aimed at the relay or the escort, and the times of these faults."""
     acting: tuple[ActingInterval, ...] = ()
     """Intervals in which voters acted as the leaders of partitions that had no elected leader, by time."""
     channel: ChannelFigures | None = None
@@ -274,16 +276,16 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     real_robot_agents: tuple[str, ...] = ()
     """The ``robot_agents`` that are real. All figures take their reported poses for the truth."""
     measured: MeasuredContact | None = None
-    """The contact that the team itself has measured. None if it has reported nothing, and in a simulation with an ideal
-    radio, in which it sends no probes."""
+    """The contact that the team itself has measured. None if the team has reported nothing. Also None in a simulation
+    with an ideal radio, where the team sends no probes."""
     alarms: tuple[RaisedAlarm, ...] = ()
     contact_began_s: float | None = None
-    """Time at which contact began, as all views show it: by the team's reports, or without reports by the truth. None:
-    never."""
+    """Time at which contact began, as all views show it. It comes from the team's reports, or from the true links if
+    there are no reports. None: never."""
     injected_faults: tuple[InjectedFault, ...] = ()
     """The faults that were caused on purpose, by time."""
     announces: bool = False
-    """Whether all agents announced their own positions, so that the team located none."""
+    """Whether all agents announced their own positions, so that the team had to locate nobody."""
 
     @property
     def incidents(self) -> tuple[Setback, ...]:
@@ -300,7 +302,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     """Compute the figures of a mission, weighted with time.
 
     Each control period is judged at its middle, at interpolated positions. A peer is present between two of its
-    samples, unless they are farther apart than the silence after which a leader gives a peer up, and for one control
+    samples, unless the gap is so long that a leader would give the peer up. A peer is also present for one control
     period after its last sample. An absent peer has no links.
 
     Args:
@@ -382,7 +384,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     things = find_thing_contacts(trace)
 
     # A violation fails the mission only if its rule existed when the mission was recorded.
-    failing_deadlocks = () if trace.without else deadlocks or ()  # a planner that is off may have resolved them
+    failing_deadlocks = () if trace.without else deadlocks or ()  # a planner that is off might have resolved them
     allowed_until = {
         FIRST_RULES: [*map(describe_deadlock, failing_deadlocks), *passer_by_failures(bystanders)],
         SECOND_RULES: describe_hits(trace, walls, things),
@@ -528,13 +530,19 @@ def _failed_jobs(trace: MissionTrace) -> Iterator[str]:
 
 
 def sample(trace: MissionTrace, times_s: Floats) -> tuple[Bools, Floats]:
-    """Return each peer's presence, (t, n) bool, and position, (t, n, 2) metres, which is meaningless while absent."""
+    """Return each peer's presence, (t, n) bool, and position, (t, n, 2) metres.
+
+    The position of an absent peer is meaningless.
+    """
     there = np.column_stack([_presence(trail, times_s, trace.control_hz) for trail in trace.trails])
     return there, np.stack([_places(trail, times_s) for trail in trace.trails], axis=1)
 
 
 def add_routers(trace: MissionTrace, there: Bools, places: Floats, times_s: Floats) -> tuple[Bools, Floats]:
-    """Extend the results of :func:`sample` by a column for each router, which is present while it stands and runs."""
+    """Extend the results of :func:`sample` by a column for each router.
+
+    A router is present while it stands and runs.
+    """
     if not trace.routers:
         return there, places
     works = (
@@ -580,7 +588,7 @@ def _certified(trace: MissionTrace) -> CertifiedShares | None:
     inside = np.array([person.is_inside(begins_s[:-1]) for person in trace.persons.values()])
     levels = np.where(inside, each, each.max(axis=0)).min(axis=0)
     judged = np.column_stack([levels >= level for level in (AGENT, TEAM, CHAIN)])
-    seconds = math.fsum(lengths_s)  # exact sums, so that rounding cannot make a stricter share the greater one
+    seconds = math.fsum(lengths_s)  # exact sums: rounding must not make a stricter share the greater one
     agent, whole, relays = (math.fsum(lengths_s[held]) / seconds if seconds > 0.0 else 0.0 for held in judged.T)
     return CertifiedShares(seconds=seconds, agent=agent, team=whole, chain=relays)
 

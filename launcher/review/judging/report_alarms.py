@@ -32,14 +32,14 @@ class RaisedAlarm(msgspec.Struct, frozen=True, kw_only=True):
 def list_alarms(trace: MissionTrace) -> tuple[RaisedAlarm, ...]:
     """Return the alarms by time.
 
-    As on the console, an alarm that only follows from a silent peer's alarm is left out. It counts only if it outlasts
-    that silence by some seconds, because a chain needs a moment to recover.
+    As on the console, an alarm is left out if it is only a consequence of a silent peer. Such an alarm counts only if
+    it outlasts the silence by some seconds, because a chain needs a moment to recover.
     """
     raised: list[RaisedAlarm] = []
     latest: dict[tuple[str, str | None], tuple[int, float]] = {}
-    """Cause and subject → the row of the latest such alarm, and when a message last had it."""
+    """Cause and subject → the row of the latest such alarm, and the time of the last message that contained it."""
     followed_s: dict[tuple[str, str | None], float] = {}
-    """Cause and subject → when such an alarm last followed from a silence."""
+    """Cause and subject → the last time at which such an alarm was a consequence of a silent peer."""
 
     for time_s, report in trace.alarms:
         for alarm in report.alarms if time_s <= trace.duration_s else ():

@@ -43,7 +43,7 @@ def measure_channel(trace: MissionTrace) -> ChannelFigures | None:
 
 
 def describe_channel(missions: Sequence[ChannelFigures]) -> str:
-    """Return in words the means over some missions of one scenario, and the busiest second of all."""
+    """Describe the channel's mean figures over some missions of one scenario, and the busiest second in any of them."""
     parts = []
     if rates := [one.bit_s for one in missions if one.bit_s is not None]:
         frames = fmean(one.frames_per_s or 0.0 for one in missions)

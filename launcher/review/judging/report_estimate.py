@@ -22,7 +22,8 @@ from protocol.keys import AGENT
 from protocol.messages import Point
 
 AT_THE_END_S: Final = 1.5
-"""A peer without records for this long at the end is gone, and is not expected to have the latest ranges."""
+"""A peer that has recorded nothing for this long before the mission's end counts as gone. It is not expected to have
+the latest ranges."""
 
 WRONG_S: Final = 1.0
 """Longest time for which the team may be sure of a wrong storey. A barometer is read at 2 Hz, and its reading takes
@@ -44,17 +45,18 @@ class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
     contained: float | None
     """Share of sets that contained the person, from 0 to 1."""
     equal: float | None
-    """Share of moments for which all peers had the same ranges two seconds later; None without comparable records."""
+    """Share of the moments whose ranges were the same at all peers two seconds later. None if there are no comparable
+    records."""
     ranges: int
     """Number of ranges measured by all peers, up to the last estimate that each has recorded."""
     unshared: float
     """Mean share of ranges that a peer lacked at the end, including those under way."""
     late: int
-    """Number of ranges, over all peers, that arrived too late to be put in their place."""
+    """Number of ranges, over all peers, that arrived too late to be used in the order of their times."""
     refused: int
     """Number of impossible measurements, summed over all peers that received them."""
     outside_until_s: float | None = None
-    """Time of the last set that did not contain the person; None if all did."""
+    """Time of the last set that did not contain the person; None if all sets contained the person."""
     longest_miss_s: float | None = None
     """The longest time for which one peer's sets did not contain the person. None unless the person is simulated and
     wears a tag."""
@@ -68,10 +70,11 @@ class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
     """Share of sets that named only one storey while the person was not on stairs. For a real person, all sets count.
     None on a single floor."""
     sure_and_wrong: int | None = None
-    """Number of sets that named only one storey, and a wrong one. On stairs, the storeys at both ends are right. None
-    on a single floor, and for a real person."""
+    """Number of sets that named only one storey, although the person was on another. On stairs, the storeys at both
+    ends count as right. None on a single floor, and for a real person."""
     longest_wrong_s: float | None = None
-    """The longest time for which one peer's sets were sure and wrong. None on a single floor, and for a real person."""
+    """The longest time for which one peer's sets named only one storey, and the wrong one. None on a single floor, and
+    for a real person."""
 
 
 def measure_estimates(
@@ -79,8 +82,8 @@ def measure_estimates(
 ) -> EstimateFigures | None:
     """Compute the figures; None if nobody recorded an estimate while the person was present.
 
-    The right room is judged if ``floor``, the team's map, is given. Storeys are judged if that map, or else
-    ``building``, has any.
+    The right room is judged if ``floor``, the team's map, is given. Storeys are judged if that map has storeys. Without
+    ``floor``, they are judged if ``building`` is given.
     """
     building = building if floor is None else floor.building
     trails = {trail.peer: trail for trail in trace.trails if trail.role == "tracked_agent"}
@@ -175,7 +178,11 @@ def describe_storeys(missions: Sequence[EstimateFigures]) -> str:
 
 
 def _longest_miss_s(held: Sequence[tuple[float, tuple[str, str], bool]]) -> float:
-    """Return the longest run of misses in (time, peer and person, inside), sorted by time. A set lasts one period."""
+    """Return the longest time for which one peer's sets missed one person.
+
+    ``held`` has (time, peer and person, whether the set contained the person), sorted by time. A set counts for one
+    recording period.
+    """
     since_s: dict[tuple[str, str], float] = {}
     longest_s = 0.0
     for time_s, whose, inside in held:
@@ -202,7 +209,7 @@ def _tolerance_m(agent: Trail, control_hz: float) -> float:
 
 
 def _holds(rings: Sequence[Sequence[Point]], place: Point, tolerance_m: float) -> bool:
-    """Whether a position is inside some rings, or within the tolerance of one. A ring within another is a hole."""
+    """Whether a position is inside some rings, or within the tolerance of a ring. A ring within another is a hole."""
     if not rings:
         return False
     begins = np.concatenate([np.asarray(ring) for ring in rings]) - place
@@ -229,7 +236,10 @@ def _equal(estimates: Sequence[tuple[float, str, Estimate]]) -> float | None:
 
 
 def _made(estimates: Sequence[tuple[float, str, Estimate]]) -> Counter[str]:
-    """Count the ranges to each person that all processes measured. A falling count belongs to a new process."""
+    """Count the ranges to each person that all processes measured.
+
+    A count that falls shows that a process has restarted.
+    """
     made: dict[tuple[str, str], int] = {}
     total: Counter[str] = Counter()
     for _, peer, estimate in estimates:

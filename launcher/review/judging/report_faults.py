@@ -1,4 +1,4 @@
-"""The faults of a mission: those that can split the team, and the robots that faults by role have hit."""
+"""Lists the faults that can split the team, and the robots that were hit by faults aimed at a role."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from launcher.review.trace.mission_trace import MissionTrace
 
 
 class RoleFault(msgspec.Struct, frozen=True, kw_only=True):
-    """A fault that named the relay or the escort, and has begun."""
+    """A fault that was aimed at the relay or the escort, and that has begun."""
 
     at_s: float
-    """Mission time at which it began. That is later than the timetable says if it had to wait."""
+    """Mission time at which the fault began. If the fault had to wait, this is later than in the timetable."""
     kind: str
     role: str
     robot: str

@@ -18,7 +18,7 @@ from planning.world.doorways import is_in_door
 from protocol.messages import Point
 
 IN_THE_WAY_M: Final = 1.0
-"""Greatest gap between the discs of a waiting person and the nearest robot at which that robot is in the way."""
+"""The nearest robot counts as in the way of a waiting person if the gap between their discs is at most this wide."""
 
 
 class PersonHoldUp(msgspec.Struct, frozen=True, kw_only=True):
@@ -32,7 +32,7 @@ class PersonHoldUp(msgspec.Struct, frozen=True, kw_only=True):
     position: Point
     """The person's position at ``at_s``; metres, in the frame of the map or the building."""
     room: str = ""
-    """The name of the room at ``position``; empty if it has none."""
+    """The name of the room at ``position``; empty if the room has no name."""
     storey: str = ""
     """In a building, the name of the storey or the flight at ``position``."""
     in_door: bool

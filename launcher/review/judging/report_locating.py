@@ -1,7 +1,8 @@
 """Compares an estimator's answers with where each person truly was.
 
-All estimators are judged by the answers that the team published, each against the truth at the time that it is for.
-The built-in estimator's answer is the published ``track`` with its radius, or else ``center`` with ``outline``.
+All estimators are judged by the answers that the team published, and each answer is compared with the truth at the time
+to which it refers. The built-in estimator's answer is the published ``track`` with its radius, or else ``center`` with
+``outline``.
 """
 
 from __future__ import annotations
@@ -47,7 +48,7 @@ class LocatingFigures(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def measure_locating(trace: MissionTrace, floor: Environment, estimator: str) -> LocatingFigures | None:
-    """Judge the published answers; None unless the team has ranged a person whose true position is known.
+    """Judge the published answers; None unless the team has ranges to a person whose true position is known.
 
     Args:
         trace: the mission's trace.

@@ -19,7 +19,7 @@ WALKS_M_S: Final = 0.05
 
 
 class WaitingFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """What following the advice cost a simulated person. Only the time in which they had a goal counts."""
+    """What following the advice cost a simulated person. Only the time in which the person had a goal counts."""
 
     waits: int
     """How often the person stopped."""
@@ -48,7 +48,7 @@ class ArrivedMessage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def measure_waiting(trace: MissionTrace) -> WaitingFigures | None:
-    """Return what the advice cost; None unless a person is simulated, and heeds. The times of a crew are added up."""
+    """Return what the advice cost; None unless a simulated person follows advice. The times of a crew are added up."""
     persons = {name: person for name, person in trace.persons.items() if person.heeded}
     if not persons:
         return None

@@ -44,8 +44,8 @@ class TrackFigures(msgspec.Struct, frozen=True, kw_only=True):
     lost: float
     """Share of tracks that were marked as lost."""
     right_room: float | None
-    """Share of the time in the right room (:mod:`launcher.review.judging.right_room`); None on a floor of one room.
-    This and the figures down to ``right_storey`` are None for a real person, whose true position is unknown."""
+    """Share of the time in the right room (:mod:`launcher.review.judging.right_room`); None on a floor of one room. All
+    fields from this one to ``right_storey`` are None for a real person, whose true position is unknown."""
     error_median_m: float | None
     """Median distance in space from the track's position to the person."""
     error_p95_m: float | None

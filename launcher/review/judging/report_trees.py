@@ -67,7 +67,10 @@ def describe_trees(proposals: tuple[SettledProposal, ...]) -> str:
 
 
 def tabulate_trees(proposals: tuple[SettledProposal, ...]) -> Table:
-    """Make a table of proposals, with the reason for each aborted one. The decisions give the other reasons."""
+    """Make a table of proposals, with the reason for each aborted proposal.
+
+    The reasons for the other proposals are listed with the decisions.
+    """
     table = Table("time", "tree", title="The team's tree: proposals by epoch and number")
     table.add_column("new links", overflow="fold")
     table.add_column("rounds")

@@ -1,11 +1,13 @@
 """Judges one touch of a robot and a passer-by: whether the robot had to be at rest, and whether it was.
 
-A robot with a scanner has to be at rest before a passer-by can touch its front, if they walk at most
-:data:`WALKING_M_S` and have been in its scans for its stopping time plus :data:`SWEEPS` sweeps, each of 0.2 s at least.
-Where scans come late, the control periods until they arrive are added.
+A robot with a scanner has to be at rest before a passer-by can touch its front. This rule has two conditions. The
+passer-by walks no faster than :data:`WALKING_M_S`. And the passer-by has been in the robot's scans for the robot's
+stopping time plus :data:`SWEEPS` sweeps, each of at least 0.2 s. If scans come late, their delay in control periods is
+added to that time.
 
-The passer-by's track is known exactly, and the robot's only at its records. A robot may have stopped or set off between
-two records. So it is blamed only if it was moving at the touch in every motion that fits these records.
+The passer-by's track is known exactly, but the robot's position is known only at its records. A robot may have stopped
+or set off between two records. So the robot is blamed only if every motion that fits these records has it moving at the
+touch.
 """
 
 from __future__ import annotations
@@ -58,7 +60,7 @@ def judge_touch(
 
     Args:
         robot: the robot's true track.
-        row: the first record at which the bodies overlap. It is not the first of the track.
+        row: the first record at which the bodies overlap. This must not be the first record of the track.
         place: returns the passer-by's true position at a mission time; metres in the plane.
         radius_m: the passer-by's radius.
         view: the walls and bodies that can hide the passer-by from the robot.
@@ -108,7 +110,7 @@ def _beyond_m(robot: Trail, time_s: float, point: Point) -> float:
 
 
 def _is_recorded(robot: Trail, from_s: float, until_s: float, longest_s: float) -> bool:
-    """Whether the records cover a span of mission time without a longer gap."""
+    """Whether the records cover a span of mission time with no gap longer than :data:`LONGEST_GAP`."""
     first = np.searchsorted(robot.times_s, from_s, side="right") - 1
     last = np.searchsorted(robot.times_s, until_s)
     return bool(first >= 0 and np.all(np.diff(robot.times_s[first : last + 1]) <= longest_s))
@@ -117,8 +119,9 @@ def _is_recorded(robot: Trail, from_s: float, until_s: float, longest_s: float) 
 def _was_moving(robot: Trail, row: int, towards: Floats, place: Callable[[float], Point], touch_m: float) -> bool:
     """Whether the robot had certainly set off before the touch, and had not yet stopped.
 
-    The periods before and after show that. If the robot stood in one of them, it may have made its step at top speed,
-    and stood for the rest of this period. Then the passer-by must not have been able to walk into the standing robot.
+    The control periods before and after the touch show this. If the robot stood in one of them, it may have driven at
+    top speed for a part of the period of the touch, and stood for the rest. In that case, the robot counts as moving
+    only if the passer-by cannot have walked into it while it stood.
     """
     from_s, until_s = robot.times_s[row - 1 : row + 1].tolist()
     start = robot.position(row - 1)

@@ -1,7 +1,7 @@
 """Measures the right room: the share of the time in which the team's published position lay in the person's room.
 
-That position is the one that an operator reads first: the ``track`` of an estimate if it has one, and else its
-``center``. :mod:`launcher.review.judging.floor_rooms` says what a room is.
+The published position is the one that an operator reads first. It is the ``track`` of an estimate, or the ``center`` of
+an estimate without a track. :mod:`launcher.review.judging.floor_rooms` says what a room is.
 """
 
 from __future__ import annotations
@@ -45,7 +45,8 @@ def list_published(trace: MissionTrace) -> Iterator[tuple[float, EstimateReport,
 def true_positions(trail: Trail, time_s: float, control_hz: float) -> tuple[Point, ...]:
     """Return the person's position at a moment, if it was recorded before and after that moment without a gap.
 
-    If the person changed the level between these records, it is given on both levels, the likelier one first.
+    If the person changed the level between these records, the position is given on both levels, the likelier level
+    first.
     """
     after = int(np.searchsorted(trail.times_s, time_s))
     if not 0 < after < len(trail.times_s) or trail.times_s[after] - trail.times_s[after - 1] > 2.0 / control_hz:

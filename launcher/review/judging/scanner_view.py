@@ -19,10 +19,10 @@ from planning.environment.floor_cast import cast_on_floor
 from protocol.messages import Point
 
 _BEFORE_STEP_M: Final = 0.3
-"""A scan cannot tell a body from a step that is less than this distance behind the body's centre."""
+"""A scan cannot distinguish a body from a stair step that is less than this distance behind the body's centre."""
 
 _ACROSS: Final = np.linspace(-0.9, 0.9, 9)
-"""Where lines of sight end on the diameter of a disc, in radii from its centre."""
+"""The points on the diameter of a disc at which lines of sight end, in radii from the disc's centre."""
 
 
 class Disc(NamedTuple):
@@ -48,8 +48,8 @@ class ScannerView:
     reach_m: float = REACH_M
     field_deg: float = 360.0
     heading: Callable[[float], float | None] | None = None
-    """Returns the direction of the middle of the field of view at a mission time, in radians. Without it, the field of
-    view hides nobody."""
+    """Returns the direction of the middle of the field of view at a mission time, in radians. If this is None, the
+    field of view hides nobody."""
 
     def shows(self, origin: Point, centre: Point, radius_m: float, time_s: float) -> bool:
         """Whether a scanner at ``origin`` sees more than half the width of a disc; metres in the plane. O(walls)."""
@@ -80,7 +80,10 @@ class ScannerView:
         return np.asarray(arms_between(np.array([origin]), np.array([place]), self.building, self.reach_m)[0])
 
     def _pieces(self, origin: Point, centre: Point) -> list[tuple[float, float, Point]]:
-        """Split the line from a scanner to a body by layer: first share, last share, and the scanner in that layer."""
+        """Split the line from a scanner to a body into one piece for each layer.
+
+        A piece has the shares of the line at which it begins and ends, and the scanner's position in that layer.
+        """
         if (building := self.building) is None or building.layer_of(origin) == building.layer_of(centre):
             return [(0.0, 1.0, origin)]
         passed = layers_along(origin, centre, building)

@@ -10,7 +10,7 @@ from agents.team.link_margins import FAILING_DB, WHOLE_SHARE
 from launcher.review.trace.mission_trace import MissionTrace
 
 SENT_BACK_S: Final = 10.0
-"""Going back for this long is more than the few steps that mend a link."""
+"""A person who goes back for this long has walked more than the few steps that restore a link."""
 
 
 class SentBack(NamedTuple):
@@ -47,7 +47,10 @@ def describe_sent_back(trace: MissionTrace, name: str, sent: SentBack) -> str:
 
 
 def _describe_weak_signals(trace: MissionTrace, name: str, sent: SentBack) -> str:
-    """Return a clause if the person's strongest link had a failing signal meanwhile, yet delivered; else empty."""
+    """Return a clause if the person's strongest link delivered packets meanwhile, although its signal was failing.
+
+    Otherwise return an empty text.
+    """
     links: dict[str, list[tuple[float, float]]] = {}
     for at_s, peer, record in trace.measured if trace.radio.links == "radio" else ():
         for one in record.links if sent.at_s <= at_s <= sent.at_s + sent.lasted_s else ():

@@ -24,16 +24,16 @@ from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import counted, in_prose
 
 GONE_S: Final = 3.0
-"""A peer that has recorded nothing for this long at the end is gone."""
+"""A peer that has recorded nothing for this long before the mission's end counts as gone."""
 
 BRIEF_S: Final = 1.0
-"""A break that is shorter than this is no setback, even if the mission ends during it."""
+"""A break that is shorter than this is not a setback, even if the mission ends during it."""
 
 GIVEN_UP_S: Final = 10.0
 """A robot that is stuck, blocked or retreating for this long at the end has given up."""
 
 STUCK_S: Final = 15.0
-"""A person whom robots hold up for this long has stepped aside and tried again in vain."""
+"""A person whom robots hold up for this long has already stepped aside and tried again, without success."""
 
 UNRANGED_S: Final = 10.0
 """A person without a range for this long may be several rooms away."""
@@ -45,7 +45,7 @@ FULL: Final = 0.9
 """A channel that is busy for this share of a second is full."""
 
 FULL_SECONDS: Final = 3
-"""Least number of seconds with a full channel that makes a setback. Fewer are only a burst."""
+"""Least number of seconds with a full channel that makes a setback. Fewer seconds are only a burst."""
 
 _NEEDS_ROBOT: Final = "cannot locate them; that takes a robot nearby"
 
@@ -69,7 +69,8 @@ SETBACKS: Final[tuple[SetbackKind, ...]] = get_args(SetbackKind)
 """The kinds of setback, the worst first."""
 
 NEEDING_ALL_PLANNERS: Final[tuple[SetbackKind, ...]] = ("contact_lost", "stall")
-"""The kinds that are setbacks only while all planners are on. Otherwise they are results of the policy under test."""
+"""The kinds that are setbacks only while all planners are on. With a planner off, these kinds are results of the policy
+under test."""
 
 
 class Setback(msgspec.Struct, frozen=True, kw_only=True):
@@ -125,7 +126,10 @@ def find_setbacks(
 def _lost_contact(
     trace: MissionTrace, name: str, figures: PersonFigures, breaks: list[ChainBreak]
 ) -> Iterator[Setback]:
-    """Yield a setback if contact never began or never came back: by the truth if known, else by the reports."""
+    """Yield a setback if contact never began or never came back.
+
+    The true links decide if they are known, and otherwise the team's reports.
+    """
     person = trace.naming.call(name)
     until_s = min(trace.persons[name].inside_s[1], trace.duration_s)
     is_made = figures.chain_made_s is not None
@@ -160,7 +164,10 @@ def _low_tags(trace: MissionTrace) -> Iterator[Setback]:
 
 
 def _lost_peers(trace: MissionTrace) -> Iterator[Setback]:
-    """Yield a setback for each base station, robot or router that ends down, or with a dead radio or battery."""
+    """Yield a setback for each base station, robot or router that is out of service at the end.
+
+    Such a peer is down, or has a dead radio or battery.
+    """
     faults = trace.leader_terms.mishaps
     injected = list_injected_faults(trace)
     for trail in (one for one in (*trace.trails, *trace.routers) if one.is_peer and one.role != "tracked_agent"):
@@ -196,7 +203,10 @@ def _failed_messages(name: str, outages: Sequence[MessageOutage]) -> Iterator[Se
 
 
 def _narrow_scanners(trace: MissionTrace) -> Iterator[Setback]:
-    """Yield a setback for each robot that stood because its scanner, on which the team relies, was too narrow."""
+    """Yield a setback for each robot that stood still because its scanner's field of view was too narrow.
+
+    This applies only if the team relies on that scanner.
+    """
     firsts: dict[str, Setback] = {}
     for at_s, one in trace.leader_terms.mishaps:
         if one.kind == "driver" and not one.over and one.text.endswith(TOO_NARROW):
@@ -216,7 +226,10 @@ def _sent_back(trace: MissionTrace, name: str) -> Iterator[Setback]:
 
 
 def _stuck(trace: MissionTrace, name: str) -> Iterator[Setback]:
-    """Yield the longest hold-up if it is long. Contact with a person who cannot walk on says little of the team."""
+    """Yield the longest hold-up if it is long.
+
+    Contact with a person who cannot walk on says little about the team's performance.
+    """
     longest = max(find_hold_ups(trace.for_person(name)), key=lambda one: one.lasted_s, default=None)
     if longest is not None and longest.lasted_s >= STUCK_S:
         who = trace.naming.call(name)
@@ -242,7 +255,10 @@ def _trouble_of(track: Track) -> str:
 
 
 def _unranged(trace: MissionTrace, name: str) -> Iterator[Setback]:
-    """Yield a setback if the base station never had a range, or had none for long, also after the last one."""
+    """Yield a setback if the base station never had a range to the person, or had no range for a long time.
+
+    The time after the last range counts too.
+    """
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     ranged_s = sorted({at_s - one.age_s for at_s, peer, one in trace.estimates if (peer, one.agent) == (base, name)})
     until_s = min(trace.persons[name].inside_s[1], trace.duration_s)

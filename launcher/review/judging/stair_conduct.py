@@ -14,10 +14,12 @@ from planning.arrays import Bools
 from planning.building import OVERLAP_M, Building
 
 NOTICE_S: Final = 1.0
-"""Time after which a robot has to know of a person on the first steps. Before that, it may be too near to stop."""
+"""Time after which a robot has to know of a person on the first steps. Before that, the robot may be too near to
+stop."""
 
 STAYS_ON_M: Final = 0.1
-"""A robot whose centre stays within this distance of a flight has not left it. Its pose may be no more exact."""
+"""A robot whose centre stays within this distance of a flight has not left the flight. The robot's pose may be wrong by
+this much."""
 
 
 class StairConduct(NamedTuple):
@@ -30,7 +32,8 @@ class StairConduct(NamedTuple):
     lift_entries: int
     """How often the centre of a robot came into a lift."""
     failures: tuple[str, ...]
-    """A sentence for each robot's first fall and first lift, and for each entry onto a person's steps."""
+    """A sentence for each robot's first fall, for its first entry into a lift, and for each time that it entered steps
+    on which a person was."""
 
 
 def judge_stairs(trace: MissionTrace, building: Building) -> StairConduct:

@@ -1,4 +1,4 @@
-"""Finds robots that drove against the body of a simulated person who crawled or lay."""
+"""Finds robots that drove against the body of a simulated person who was crawling or lying."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from planning.arrays import Bools, Floats
 def find_trampling(
     trails: tuple[Trail, ...], places: Floats, there: Bools, times_s: Floats, persons: Mapping[str, PersonTrace]
 ) -> Iterator[Overlap]:
-    """Yield the overlaps of a body that trails behind its tag with a robot that moves towards that body.
+    """Yield the overlaps in which a robot moves towards a person's body that extends behind the person's tag.
 
     The other arguments are those of :func:`launcher.review.judging.contacts.find_overlaps`. O(t n) for t rows and n
     robots.

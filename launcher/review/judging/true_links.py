@@ -41,7 +41,7 @@ class TrueLinks:
         self._least = LIVE_SHARE if trace.is_live or radio.links == "radio" else LEAST_SHARE
         self._floors = ChangingFloor(trace.true_floor or environment, trace.scenery.things)
         self.floor = self._floors.sight(0.0)
-        """The floor that :meth:`direct` uses: the floor at the start, or at the time given to :meth:`at`."""
+        """The floor that :meth:`direct` uses: the floor as it was at the start, or at the time given to :meth:`at`."""
         self.reach_m = nominal_reach_m(radio)
         """The range of a link that nothing shadows, in metres."""
         self._trace = trace
@@ -61,7 +61,10 @@ class TrueLinks:
         return other
 
     def facing(self, headings: Headings) -> TrueLinks:
-        """Return the links with the persons' bodies facing these headings. :meth:`over_time` finds them by itself."""
+        """Return the links with the persons' bodies facing these headings.
+
+        :meth:`over_time` finds the headings by itself.
+        """
         other = copy(self)
         other._coverage = self._coverage and self._coverage.facing(headings)
         return other
@@ -90,7 +93,10 @@ class TrueLinks:
         return linked
 
     def _carrying(self, linked: Bools, p: Floats, q: Floats) -> Bools:
-        """Clear ``linked`` for the pairs in sight and within reach whose radios did not carry, and return it."""
+        """Clear ``linked`` for the pairs that were in sight and within reach, but whose radios carried nothing.
+
+        Return ``linked``.
+        """
         if self._coverage is not None and linked.any():
             linked[linked] = self._coverage.direct_shares(p[linked], q[linked]) >= self._least
         return linked
@@ -104,7 +110,7 @@ class TrueLinks:
             times_s: (t,) float, mission time.
         """
         t, n = there.shape
-        # Between two records, a gate is seldom crossed half way.
+        # A position between two records may lie beyond a gate, so it is moved into the right layer.
         places = self.floor.space.settle_all(places.reshape(-1, 2)).reshape(places.shape)
         linked = np.zeros((t, n, n), dtype=np.bool_)
         linked[:, range(n), range(n)] = True
@@ -126,7 +132,8 @@ class TrueLinks:
             during = (from_s <= times_s) & (times_s < until_s)
             for one, other in (pair for pair in fault.cut if column.keys() >= set(pair)):
                 linked[during, column[one], column[other]] = linked[during, column[other], column[one]] = False
-            if fault.kind == "radio" and (deaf := column.get(fault.who[0])) is not None:  # no router hears it either
+            # Routers do not hear that radio either.
+            if fault.kind == "radio" and (deaf := column.get(fault.who[0])) is not None:
                 linked[during, deaf, peers:] = linked[during, peers:, deaf] = False
         return linked
 

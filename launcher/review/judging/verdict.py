@@ -1,7 +1,9 @@
-"""The verdict of one mission, or of several that differ in their seeds: how it went, on one screen.
+"""Writes the verdict, which says on one screen how a mission went.
 
-It says how much contact there was, how the person got on, how well they were located, and what failed. The worst news
-comes first.
+It can also cover several missions that differ only in their seeds.
+
+The verdict says how much contact there was, how the person got on, how well they were located, and what failed. The
+worst news comes first.
 """
 
 from __future__ import annotations
@@ -25,7 +27,8 @@ from launcher.review.judging.verdict_troubles import (
 )
 
 MOST_LINES: Final = 20
-"""Length of a verdict in a terminal, with the lines that name files. Maydays, failures and incidents may exceed it."""
+"""Length of a verdict in a terminal, with the lines that name files. Maydays, failures and incidents may exceed this
+length."""
 
 
 def tell_verdict(missions: MeasuredMissions, most_lines: int | None = MOST_LINES) -> list[Entry]:

@@ -72,7 +72,7 @@ def tell_contact(missions: MeasuredMissions) -> Iterator[Entry]:
 
 
 def _tell_outages(missions: MeasuredMissions) -> str:
-    """Return the end of a clause that qualifies the true share of contact; empty if no messages failed."""
+    """Return the end of a clause that adds the message outages to the true share of contact; empty without outages."""
     failed = [metrics.message_outages for metrics in missions.values() if metrics.message_outages]
     if not failed:
         return ""
@@ -84,7 +84,7 @@ def _tell_outages(missions: MeasuredMissions) -> str:
 
 
 def _tell_start(missions: MeasuredMissions) -> str:
-    """Return a clause on when contact began. The time before that counts as no break."""
+    """Return a clause on when contact began. The time before that does not count as a break."""
     began_s = [metrics.contact_began_s for metrics in missions.values() if metrics.contact_began_s is not None]
     if never := len(missions) - len(began_s):
         return f"no contact at all in {never} of them" if len(missions) > 1 else "no contact at all"
@@ -111,7 +111,7 @@ def _share_of(person: PersonFigures) -> float:
 def tell_breaks(missions: MeasuredMissions, *, is_whole: bool = False) -> Iterator[Entry]:
     """Yield the number of breaks, and two entries for each of the longest; nothing if contact never began.
 
-    With ``is_whole``, a single mission has all its breaks by time, and each break has its details.
+    With ``is_whole``, each break is given with its details, and all breaks of a single mission are listed by time.
     """
     breaks = [
         _NumberedBreak(seed, number, contact_break)
@@ -147,7 +147,7 @@ def _count(breaks: Sequence[_NumberedBreak], how: str) -> str:
 
 
 def _in_two_lines(heading: str, words: BreakWords) -> list[Entry]:
-    """Fit a break into two lines. The remedy gets the second line, or the part of it that a long headline leaves."""
+    """Fit a break into two lines. The remedy gets the second line, or the rest of that line after a long headline."""
     headline = words.headline
     if len(headline) <= TEXT_WIDTH:
         return [(heading, headline), ("  remedy", first_clauses(words.remedy))]

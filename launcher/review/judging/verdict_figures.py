@@ -40,7 +40,10 @@ def tell_further_figures(missions: MeasuredMissions) -> Iterator[Entry]:
 
 
 def tell_batteries(missions: MeasuredMissions) -> Iterator[Entry]:
-    """Yield the reliefs and the least charge, if robots have batteries. A short verdict has this too, if it fits."""
+    """Yield the reliefs and the least charge, if robots have batteries.
+
+    A short verdict also has this entry if there is room.
+    """
     if batteries := [metrics.batteries for metrics in missions.values() if metrics.batteries]:
         yield "Batteries", describe_batteries(batteries)
 
@@ -59,7 +62,10 @@ def _tell_waiting(missions: MeasuredMissions) -> Iterator[Entry]:
 
 
 def _tell_warnings(missions: MeasuredMissions) -> Iterator[Entry]:
-    """Yield the kinds of warnings in the mission with the most, except those that the loss of a peer explains."""
+    """Yield the kinds of warnings in the mission that has the most warnings.
+
+    Warnings that the loss of a peer explains are left out.
+    """
     seed = max(missions, key=lambda seed: missions[seed].warnings)
     metrics = missions[seed]
     losses_s = [one.at_s for one in metrics.setbacks if one.kind == "peer_lost" and one.at_s is not None]

@@ -40,6 +40,6 @@ def lay_out(entries: Iterable[Entry]) -> list[str]:
 
 
 def first_clauses(text: str, width: int = TEXT_WIDTH) -> str:
-    """Return as many of the first clauses of a text as fit a width, and at least one."""
+    """Return as many of the first clauses of a text as fit into a width. At least one clause is returned."""
     ends = [*(found.start() for found in _CLAUSE_END.finditer(text)), len(text)]
     return text[: max((end for end in ends if end <= width), default=ends[0])]

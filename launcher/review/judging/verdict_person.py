@@ -58,7 +58,10 @@ def tell_progress(missions: MeasuredMissions) -> Iterator[Entry]:
 
 
 def tell_located(missions: MeasuredMissions) -> Iterator[Entry]:
-    """Yield how near the team's published positions were to the truth; without a truth, how sure the team was."""
+    """Yield how near the team's published positions were to the truth.
+
+    If the truth is unknown, yield how sure the team was.
+    """
     every = missions.values()
     first = first_of(missions)
     estimates = [metrics.estimate for metrics in every if metrics.estimate is not None]
@@ -84,7 +87,10 @@ def tell_located(missions: MeasuredMissions) -> Iterator[Entry]:
 
 
 def built_in_answers(metrics: Metrics) -> LocatingFigures | EstimateFigures | None:
-    """Return the figures of the positions published by ranges, or without any, those of the peers' estimates."""
+    """Return the figures of the positions that the team published from ranges.
+
+    If there are no such figures, return the figures of the peers' estimates.
+    """
     return metrics.built_in_locating or metrics.locating or metrics.estimate
 
 

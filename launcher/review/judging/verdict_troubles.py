@@ -1,4 +1,4 @@
-"""The entries of a verdict on what went wrong, and on what was made to go wrong."""
+"""The entries of a verdict on what went wrong, and on the injected faults."""
 
 from __future__ import annotations
 
@@ -49,7 +49,10 @@ def tell_failures(missions: MeasuredMissions) -> Iterator[Entry]:
 
 
 def tell_incidents(missions: MeasuredMissions) -> Iterator[Entry]:
-    """Yield one mission's incidents, the worst first. For several, yield the first of each kind and its frequency."""
+    """Yield one mission's incidents, the worst first.
+
+    For several missions, yield the first incident of each kind, and how often that kind occurred.
+    """
     found = [(seed, incident) for seed, metrics in missions.items() for incident in metrics.incidents]
     found.sort(key=lambda entry: SETBACKS.index(entry[1].kind))
 

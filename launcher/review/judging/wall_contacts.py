@@ -23,10 +23,12 @@ from planning.environment import Environment
 from planning.environment.inflation import NothingLeft
 
 AT_WALL_M: Final = 0.5 * CLEARANCE_M
-"""A body touches a wall within this distance of the border of its free space. No planned path comes that near."""
+"""A body counts as touching a wall if it is within this distance of the border of its free space. No planned path comes
+that near."""
 
 CLEAR_M: Final = 0.05
-"""A contact ends when the body is this far from that border again. Wheels that push against a wall slide and bounce."""
+"""A contact ends when the body is this far from the border of its free space again. Wheels that push against a wall
+slide and bounce."""
 
 APART_S: Final = 0.5
 """A contact that a simulator reports ends after this time without a touch, because the robot may bounce."""
@@ -47,12 +49,13 @@ class WallContact(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def find_wall_contacts(trace: MissionTrace, plan: Environment) -> tuple[WallContact, ...] | None:
-    """Return the wall contacts of each robot that had any, by its true track; None if no robot's walls are known.
+    """Return the wall contacts of each robot that had any, by its true track; None if no robot can be judged.
 
     Args:
         trace: the mission's trace.
-        plan: the team's map. Without a true floor, its walls stop the built-in bodies. They count for robots that steer
-            themselves, except in a recording under the first rules.
+        plan: the team's map. Without a true floor, the walls of this map stop the simulated robots that have no driver.
+            These walls count only for robots that steer themselves, and not in a recording made under the first edition
+            of the rules.
     """
     if trace.testimony is not None:
         return _reported_contacts(trace.testimony, WALL)
@@ -87,7 +90,10 @@ def find_wall_contacts(trace: MissionTrace, plan: Environment) -> tuple[WallCont
 
 
 def find_thing_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
-    """Return the contacts with things; None without things. A thing that appears on a robot is no contact."""
+    """Return the contacts with things; None without things.
+
+    A thing that appears on a robot does not count as a contact.
+    """
     if trace.testimony is not None:
         return _reported_contacts(trace.testimony, THING)
     if not trace.scenery.things:

@@ -22,7 +22,8 @@ if TYPE_CHECKING:
     from launcher.review.judging.measured_links import MeasuredLinks
 
 MOST_PICTURED: Final = 24
-"""Greatest number of breaks that get a picture. The longest breaks get one, and the others are only listed."""
+"""Greatest number of breaks that get a picture. The longest breaks get a picture, and the other breaks are only
+listed."""
 
 
 class BreakCards:

@@ -1,4 +1,4 @@
-"""Shows where a team has found its plan to be wrong, or what it has explored without a plan, as SVG and words."""
+"""Shows as SVG and in words where a team has found its plan to be wrong, or what it has explored without a plan."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 WALL_TOLERANCE_M: Final = 0.15
-"""A true wall that is this near to a wall or an obstacle of the team's map is known to the team."""
+"""A true wall counts as known to the team if it is this near to a wall or an obstacle of the team's map."""
 
 AHEAD_M: Final = 1.5
 """Width of the unexplored space that is shown around the floor."""

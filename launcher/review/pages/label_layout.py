@@ -44,7 +44,7 @@ class Placed(NamedTuple):
 
 
 class LabelLayout:
-    """Places labels one by one, so that none covers an earlier one, or the boxes that are ``taken``."""
+    """Places labels one by one, so that no label covers an earlier label or a box in ``taken``."""
 
     def __init__(self, width: float, height: float, taken: Iterable[Box]) -> None:
         self._width = width

@@ -22,7 +22,7 @@ MOST_OPEN: Final = 6
 """Number of links that are shown at first. The others are folded away."""
 
 FINENESS: Final = 400
-"""Greatest number of points that are drawn of a curve. Each point is the worst value in its interval."""
+"""Greatest number of points that are drawn for a curve. Each point is the worst value in its interval."""
 
 GRID_DB: Final = 20
 
@@ -98,7 +98,7 @@ class LinkCurves:
         return np.asarray((signals_dbm - self._low_dbm) / (self._high_dbm - self._low_dbm))
 
     def _grid(self) -> str:
-        highest_dbm = int(self._high_dbm) - GRID_DB // 2  # its label stands above the line
+        highest_dbm = int(self._high_dbm) - GRID_DB // 2  # the line's label stands above it
         levels_dbm = np.arange(self._sensitivity_dbm, max(highest_dbm, self._sensitivity_dbm + 1.0), GRID_DB)
         return "".join(
             f'<i class="{"" if row else "limit"}" style="bottom:{100.0 * height:.1f}%">{level_dbm:g} dBm</i>'
@@ -106,7 +106,11 @@ class LinkCurves:
         )
 
     def _steps(self, heights: Floats, is_shown: Bools, *, is_closed: bool = False) -> Iterator[str]:
-        """Yield the points of each shown run of heights, 0 to 1 for each interval. A closed run stands on the axis."""
+        """Yield the SVG points of each stretch of a curve that is shown.
+
+        ``heights`` has a value from 0 to 1 for each interval. With ``is_closed``, each stretch begins and ends on the
+        axis.
+        """
         for first, after in np.flatnonzero(np.diff(is_shown, prepend=False, append=False)).reshape(-1, 2):
             changes = first + np.flatnonzero(np.diff(heights[first:after], prepend=np.inf))
             xs = np.repeat(self._xs[[*changes, after]], 2)

@@ -18,7 +18,7 @@ from planning.map_files.pictures.underlay import underlay_as_webp
 from planning.map_files.text_file import UnreadableMap
 
 AROUND_M: Final = 3.0
-"""Default width of the margin of map that is shown around the given positions."""
+"""Default width of the strip of map that is shown around the given positions."""
 
 EDGE_M: Final = 0.3
 """Width of the margin that is shown beyond the edge of the map."""
@@ -27,7 +27,7 @@ LONG_SIDE: Final = 320
 """Default length of a picture's longer side, in units of the picture."""
 
 FINEST: Final = 0.25
-"""Tolerance with which lines are simplified, in units of a picture. It is too small to be visible."""
+"""Tolerance with which lines are simplified, in units of a picture. An error of this size is not visible."""
 
 
 class MapSheet:
@@ -115,7 +115,8 @@ class MapSheet:
     def plan(self, environment: Environment) -> str:
         """Return the SVG of the original plan, to be drawn before the floor; empty without a readable picture.
 
-        The floor after it is translucent. The SVG holds the whole picture, so a page should have it only once.
+        The floor that is drawn over the plan is translucent. The SVG holds the whole picture, so a page should include
+        it only once.
         """
         if environment.plan is None:
             return ""

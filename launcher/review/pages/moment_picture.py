@@ -51,13 +51,13 @@ def draw_moment(
 ) -> str:
     """Draw the broken link, the members that were joined to either end, and the person's path around that moment.
 
-    In a building there is a picture for the storey of the person, and for that of either end of the link.
+    In a building there is one picture for each storey on which the person or an end of the link is.
 
     Args:
         environment: the map.
         moment: the positions and links when the chain broke.
         link: the two ends of the broken link; None if they are unknown.
-        colours: the colour of each peer, on a page that gives each its own.
+        colours: the colour of each peer, on a page that gives each peer its own colour.
         found: the team's map at that moment, to be drawn instead of ``environment``.
         naming: the words for the mission's agents.
     """
@@ -146,7 +146,10 @@ def draw_peers(
 
 
 def _make_room(place: Point, taken: Sequence[Point], sheet: MapSheet, environment: Environment) -> Point:
-    """Return the nearest point of the picture at which a disc covers no other, if one is in sight of ``place``."""
+    """Return the nearest point of the picture at which a disc covers no other disc.
+
+    Only points in sight of ``place`` are considered.
+    """
     wish = sheet.point(place)
     turns = np.exp(2j * np.pi * np.arange(16) / 16)
     for step in (0j, *np.outer(np.arange(1, 25) * RADIUS / 2, turns).ravel().tolist()):

@@ -59,7 +59,7 @@ SLOWER: Final = 3
 """Factor by which a break is slowed down, so that a viewer can read its cause."""
 
 STARTING_S: Final = 1.0
-"""Peers start one after the other. The first frame has all that start within this time."""
+"""Peers start one after the other. The first frame shows all peers that start within this time."""
 
 TRAIL_S: Final = 5.0
 """Duration of the part of a person's path that is drawn behind them."""
@@ -284,7 +284,10 @@ class MovingPicture:
                 yield tracks[after - 1][1]
 
     def _draw_strip(self, until_s: float) -> Iterator[str]:
-        """Yield the timeline up to a moment, in the colours of the band. It also shows breaks between two frames."""
+        """Yield the timeline up to a moment, in the colours of the band.
+
+        The timeline also shows breaks that fall between two frames.
+        """
         per_s = WIDTH / self._trace.duration_s
         half_s = 0.5 / self._trace.control_hz
         for colour, from_s, to_s in self._spells:
@@ -295,7 +298,7 @@ class MovingPicture:
 
     @cached_property
     def _spells(self) -> list[tuple[str, float, float]]:
-        """Each colour of the band in turn, with its first and its last moment."""
+        """The successive colours of the band, each with the first and the last moment at which it is shown."""
         spells = ((colour, [*some]) for colour, some in groupby(self._moments, lambda one: self._headline(one)[0]))
         return [(colour, some[0].time_s, some[-1].time_s) for colour, some in spells]
 
@@ -312,7 +315,10 @@ class MovingPicture:
         return "".join(parts)
 
     def _render(self, content: str, *, system: bool = False) -> Image.Image:
-        """Render an SVG's content in RGBA. The fonts of the ``system`` are slow to load, but cover more scripts."""
+        """Render an SVG's content in RGBA.
+
+        ``system`` adds the system's fonts, which are slow to load but cover more writing systems.
+        """
         svg = f'<svg xmlns="http://www.w3.org/2000/svg" width="{WIDTH}" height="{self._height}">{content}</svg>'
         png = resvg_py.svg_to_bytes(svg, style_sheet=_STYLE, font_files=_FONTS, skip_system_fonts=not system)
         return Image.open(io.BytesIO(png)).convert("RGBA")

@@ -222,7 +222,7 @@ class RunPage:
         yield f'<p class="note">{" ".join(self._remarks())}</p></section>'
 
     def _remarks(self) -> Iterator[str]:
-        """Yield the notes on what the timeline shows, and on what it lacks and why."""
+        """Yield the notes that say what the timeline shows, what is missing from it, and why."""
         naming = self._metrics.naming
         who = f"each {naming.noun}" if self._metrics.persons else naming.the
         has_steps = self._run.mission.steps
@@ -304,7 +304,7 @@ class RunPage:
             yield f"<section><details><summary><h2>Alarms</h2></summary>{table}</details></section>"
 
     def _faults(self) -> Iterator[str]:
-        """Yield the section on what failed or was made to fail, and on who led after that."""
+        """Yield the section on accidental and injected faults, and on who led after them."""
         faults = self._trace.leader_terms.mishaps
         if not faults:
             return

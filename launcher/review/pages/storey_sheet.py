@@ -17,7 +17,9 @@ from planning.environment.room_labels import text_length
 
 
 class StoreySheet(MapSheet):
-    """Positions of any layer are drawn where they lie above or below the storey. Shapes are cut to its own layer.
+    """The sheet of one storey.
+
+    A position of any layer is drawn where it lies as seen from above. Shapes are cut to the storey's own layer.
 
     Args:
         floor: the map of a building.
@@ -69,7 +71,7 @@ class StoreySheet(MapSheet):
         return [*super().written(environment, letter), *(box for _, box, _ in self._stair_labels(letter))]
 
     def _stair_labels(self, letter: float) -> Iterator[tuple[str, Box, bool]]:
-        """Yield the label of each flight and lift, its box, and whether it runs upwards."""
+        """Yield the label of each flight and lift, its box, and whether the text runs upwards."""
         for one in mark_storey(self._building, self._storey):
             west, south, east, north = shapely.bounds(one.area).tolist()
             is_upright = north - south > 1.5 * (east - west)

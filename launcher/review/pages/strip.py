@@ -1,4 +1,4 @@
-"""Rows over the time of a mission, of which the timeline and the curves of links are made.
+"""Draws rows along the time axis of a mission. The timeline and the curves of links consist of such rows.
 
 A row's boxes are placed by shares of the mission's time, so that their text keeps its size on any screen.
 """
@@ -44,6 +44,9 @@ def draw_ticks(duration_s: float) -> str:
 
 
 def ticks_of(duration_s: float) -> range:
-    """Return round times in a mission, at most :data:`MOST_TICKS` after its beginning."""
+    """Return round times for the ticks of a mission.
+
+    At most :data:`MOST_TICKS` of them follow the mission's beginning.
+    """
     step_s = next((step for step in STEPS_S if duration_s / step <= MOST_TICKS), STEPS_S[-1])
     return range(0, int(duration_s) + 1, step_s)

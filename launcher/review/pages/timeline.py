@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from planning.arrays import Floats
 
 FINENESS: Final = 600
-"""Greatest number of points that are drawn of a curve. Each point is the greatest value in its interval."""
+"""Greatest number of points that are drawn for a curve. Each point is the greatest value in its interval."""
 
 
 MOST_NUMBERS: Final = 20
@@ -198,7 +198,7 @@ class Timeline:
                 yield self._box(kind, at_s, end_s, f"{text}, from {at_s:.1f} s", text)
 
     def _nearest(self, name: str) -> Iterator[str]:
-        """Yield boxes for the radio that heard a person best. Only a team without a ranging kit reports that."""
+        """Yield boxes for the radio that heard a person best. Only a team without a ranging kit reports this radio."""
         told = ((at_s, one.nearest) for at_s, one in self._trace.told_estimates if one.agent == name and one.nearest)
         states = ((at_s, "" if nearest.age_s else nearest.name) for at_s, nearest in told)
         changes = [next(same) for _, same in groupby(states, lambda state: state[1])]

@@ -34,7 +34,7 @@ LONG_SIDE: Final = 960
 """Length of the picture's longer side, in units of the picture."""
 
 AROUND_M: Final = 6.0
-"""Width of the margin of map that is shown around the paths, to tell where in the building they are."""
+"""Width of the strip of map that is shown around the paths. It shows where in the building the paths are."""
 
 LEAST_PATH_RADIUS_M: Final = 0.5
 """The path of a member that has stayed within this distance of its start is not drawn."""
@@ -80,8 +80,8 @@ class WaysPicture:
             for name, path in paths.items()
             if name in self.tracks or trace.persons[name].is_probed or not trace.persons[name].is_known
         }
-        """The believed paths that are drawn. If the true path is known, the believed one is drawn only with steps or
-        margins."""
+        """The believed paths that are drawn. If a person's true path is known, their believed path is drawn only if
+        they have steps, or if their chain is probed."""
         self._graded = [
             one for name, path in self.believed.items() for one in path.list_graded(trace.for_person(name), links)
         ]
@@ -178,7 +178,7 @@ class WaysPicture:
             yield draw_peer(name, sheet.point(way[-1]), "agent gone", colour)
 
     def _way(self, sheet: MapSheet, trail: Trail) -> str:
-        """Return the SVG of a member's path, in pieces as far as it is known, and of its start."""
+        """Return the SVG of a member's start, and of the known pieces of the member's path."""
         if float(np.hypot(*(trail.positions - trail.positions[0]).T).max()) < LEAST_PATH_RADIUS_M:
             return ""
         gaps = np.flatnonzero(np.diff(trail.times_s) > silence_s(self._trace.control_hz)) + 1

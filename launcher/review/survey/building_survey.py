@@ -28,8 +28,8 @@ from protocol.messages import LearnedRadio, Point
 
 OPEN_OFFSET_DB: Final = 8.0
 OPEN_WALL_DB: Final = 12.0
-"""Prior standard deviations of a link's offset and of a wall's loss. Cards differ in their power, and walls range from
-glass to concrete."""
+"""Prior standard deviations of a link's offset and of a wall's loss. Wi-Fi cards differ in their power, and walls range
+from glass to concrete."""
 
 MAX_WALL_SIGMA_DB: Final = 3.5
 """Greatest standard deviation of a wall's loss at which a survey reports that loss."""
@@ -38,10 +38,11 @@ LEAST_READINGS: Final = 20
 """Least number of readings from which a survey reports the loss of a wall."""
 
 LEAST_SUPPORT: Final = 5.0
-"""Least log-likelihood ratio by which a track has to explain the signals better than arbitrary paths do."""
+"""Least log-likelihood ratio between a track and arbitrary paths. A track has to explain the signals at least this much
+better."""
 
 MOST_LEGS: Final = 200
-"""Greatest number of legs that are fitted. A longer walk is sampled evenly."""
+"""Greatest number of legs (short parts of a walk) that are fitted. A longer walk is sampled evenly."""
 
 Lack = Literal["plan", "sensors", "signals", "locating", "track", "walls"]
 """The reason why a walk cannot determine the loss of a wall."""
@@ -52,7 +53,7 @@ class Survey:
     """The result of fitting the links of a mission."""
 
     known: RadioMap | None
-    """The fitted radio map; None if there is none, for the reason in ``lack``."""
+    """The fitted radio map. None if no map could be fitted; ``lack`` then gives the reason."""
     lack: Lack | None
     sensitivity: Sensitivity | None
     failed_sensors: tuple[str, ...] = ()

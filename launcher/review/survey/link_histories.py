@@ -1,4 +1,7 @@
-"""Collects the reports that show each link's path loss: a signal strength, or that nothing arrives."""
+"""Collects the reports that show each link's path loss.
+
+A report has a signal strength, or says that nothing arrives.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,8 @@ SETTLES_S: Final = 1.5
 """Time that a radio takes to find a neighbour again after the link has returned."""
 
 ALIVE_S: Final = 1.0
-"""A peer runs at a moment if it has recorded within this time before the moment, and within this time after it."""
+"""A peer counts as running at a moment if it has one record within this time before that moment, and another within
+this time after it."""
 
 
 class LinkHistory(NamedTuple):
@@ -44,7 +48,7 @@ class LinkHistory(NamedTuple):
 def list_histories(trace: MissionTrace) -> list[LinkHistory]:
     """Return the links of all peers whose radios give believable signal strengths.
 
-    A silence counts only while both ends work, so that a router that is switched off does not pass for a wall.
+    A silence counts only while both ends work, so that a router that is switched off is not mistaken for a wall.
     """
     rows = defaultdict[tuple[str, str], list[tuple[float, float, float]]](list)
     check = SignalCheck()
@@ -74,8 +78,9 @@ def list_histories(trace: MissionTrace) -> list[LinkHistory]:
 def _find_working(name: str, trail: Trail | None, histories: list[LinkHistory], times_s: Floats) -> Bools:
     """Whether a peer's radio is known to work at some times (t,).
 
-    A relay works while it has any link. The base station and a person may be out of everybody's reach, so they count
-    while they record. A real person records no track, and counts from their first link to their last.
+    A relay works while it has any link. The base station and a person may be out of everybody's reach, so they count as
+    working while they record. A real person records no track, and counts as working from their first link to their
+    last.
     """
     own = [one.times_s[one.is_heard] for one in histories if name in (one.peer, one.other)]
     heard_s = np.sort(np.concatenate([np.zeros(0), *own]))
@@ -87,7 +92,10 @@ def _find_working(name: str, trail: Trail | None, histories: list[LinkHistory], 
 
 
 def _are_between(signs_s: Floats, times_s: Floats, within_s: float) -> Bools:
-    """Whether each of some times has one of the ascending times ``signs_s`` shortly before it, and one after it."""
+    """Whether each of some times lies shortly after one of the times ``signs_s``, and shortly before another.
+
+    The times ``signs_s`` must ascend.
+    """
     signs_s = np.concatenate([[-math.inf], signs_s, [math.inf]])
     after = np.searchsorted(signs_s, times_s)
     return np.asarray((signs_s[after] - times_s < within_s) & (times_s - signs_s[after - 1] < within_s))

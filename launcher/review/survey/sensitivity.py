@@ -13,21 +13,23 @@ from launcher.review.survey.link_histories import LinkHistory
 from planning.radio.coverage import LIVE_SHARE
 
 STEADY: Final = 5
-"""Number of reports in a row over whose median signal a link counts as having held. A single weak report may be due to
-fading."""
+"""Number of successive reports over which a link has to hold. The median of their signals counts, because a single weak
+report may be due to fading."""
 
 FADES_DB: Final = 6.0
-"""A link has faded out if its last signal was at most this far above the weakest signal that held. Other links broke at
-a wall."""
+"""A link has faded out if its last signal was at most this far above the weakest signal at which any link has held. A
+link with a stronger last signal broke at a wall."""
 
 LOSSY_SHARE: Final = 0.85
-"""Greatest last delivery of a link that has faded out. Among thick walls, even the weakest link may be strong."""
+"""A link counts as faded out only if its last delivery ratio was at most this. The signal alone does not tell, because
+among thick walls even the weakest link may be strong."""
 
 LEAST_BREAKS: Final = 2
-"""Least number of fade-outs that counts. A single break may have another cause than a weak signal."""
+"""Least number of fade-outs from which the sensitivity is inferred. A single break may have a cause other than a weak
+signal."""
 
 JOINED_S: Final = 3.0
-"""Longest time between two reports that are in a row."""
+"""Longest time between two reports that count as successive."""
 
 
 class Sensitivity(NamedTuple):
@@ -36,7 +38,7 @@ class Sensitivity(NamedTuple):
     dbm: float
     """The weakest signal at which a link has steadily delivered half of its packets."""
     breaks: int
-    """How often a link has faded out. With 0, ``dbm`` is only a bound: the radios may hear weaker signals."""
+    """How often a link has faded out. If this is 0, ``dbm`` is only a bound: the radios may hear weaker signals."""
 
 
 def find_sensitivity(histories: Sequence[LinkHistory]) -> Sensitivity | None:
@@ -57,7 +59,7 @@ def find_sensitivity(histories: Sequence[LinkHistory]) -> Sensitivity | None:
         return None
 
     by_link = Counter[frozenset[str]]()
-    for ends, own_dbm in last_dbm.items():  # both ends report the same breaks, so the greater count stands
+    for ends, own_dbm in last_dbm.items():  # both ends report the same breaks, so the greater count is used
         by_link |= Counter({frozenset(ends): int(np.count_nonzero(own_dbm <= min(held_dbm) + FADES_DB))})
     faded = by_link.total()
     return Sensitivity(float(np.ceil(min(held_dbm))), faded if faded >= LEAST_BREAKS else 0)

@@ -1,8 +1,8 @@
 """Follows a person's recorded steps again, by the walls and the ranges alone.
 
-The team's own track also weighs signal strengths, by the walls that the team believes in. This module runs the same
-particle filter without the signals. It also smooths the track: each position is drawn from the past of the particles
-that have survived the next steps, because a later turn shows which door the person had taken.
+The team's own track also weighs signal strengths, using the walls that the team believes in. This module runs the same
+particle filter without the signals. It also smooths the track. Each position is sampled from the history of the
+particles that have survived the next steps. This helps because a later turn shows which door the person had taken.
 """
 
 from __future__ import annotations
@@ -32,10 +32,11 @@ SAMPLES: Final = 32
 """The number of equally likely paths."""
 
 LEG_S: Final = 8
-"""The paths are drawn anew at each multiple of this mission time."""
+"""Duration of a leg. New paths are sampled at each multiple of this mission time."""
 
 LAG: Final = 20
-"""Seconds of further walking after which a position is drawn. Later, too few particles would differ in it."""
+"""A position is sampled after this many seconds of further walking. After a longer time, too few particles would differ
+in that position."""
 
 LONGEST_S: Final = 1200
 """Longest time of walking that is followed. Rests do not count."""
@@ -61,9 +62,9 @@ def follow_steps(
     track = follower.begin_at(person.start, START_M, 0.0)
     rng = np.random.default_rng(0)
     assert track.gait is not None
-    # The filter carries each particle's trail through its resampling. Here it gets a position for every moment.
+    # The filter carries each particle's trail through its resampling. Here, the trail gets a position for every moment.
     gait = replace(track.gait, trailed_m=-math.inf)
-    waiting = deque[tuple[int, int]]()  # the seconds that are still to be drawn, each with its moment
+    waiting = deque[tuple[int, int]]()  # the seconds that are still to be sampled, each with its moment
     column = 0
     for second, walked in _list_walks(person, steps):
         if walked is not None:
@@ -85,7 +86,10 @@ def follow_steps(
 def _draw_leg(
     gait: Gait, waiting: deque[tuple[int, int]], last: int, rng: np.random.Generator
 ) -> Iterator[tuple[float, Floats]]:
-    """Remove the seconds of the oldest leg from ``waiting``, and yield each with the same particles' positions."""
+    """Remove the seconds of the oldest leg from ``waiting``.
+
+    Yield each second with its positions, which come from the same particles throughout the leg.
+    """
     trails = gait.trails[rng.choice(len(gait.trails), SAMPLES, p=gait.weights)]
     leg = waiting[0][0] // LEG_S
     while waiting and waiting[0][0] // LEG_S == leg:

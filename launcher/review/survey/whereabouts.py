@@ -27,7 +27,7 @@ REPORTED_M: Final = 0.4
 """The standard deviation of a reported position along each axis, at the time of a signal."""
 
 TRIED: Final = 2000
-"""Number of points around a feasible set that are tried to find positions in it."""
+"""Number of candidate points that are sampled around a feasible set, to find positions inside the set."""
 
 
 class Whereabouts(NamedTuple):
@@ -120,7 +120,10 @@ def _draw_within(region: shapely.Geometry, rng: np.random.Generator) -> Floats:
 
 
 def _locate_put_down(router: Trail, carrier: Whereabouts) -> Whereabouts:
-    """Locate a router where its carrier was when it began to record. Its own position may rest on signals."""
+    """Locate a router at the position that its carrier had when the router began to record.
+
+    The router's own estimate of its position may rest on signals.
+    """
     is_first = np.diff(router.times_s, prepend=-np.inf) > 2.0 * FRESH_S
     rows, is_known = carrier.find_rows(router.times_s[is_first][np.cumsum(is_first) - 1])
     return Whereabouts(router.times_s[is_known], carrier.positions[rows[is_known]])

@@ -32,7 +32,7 @@ def find_acting(records: Sequence[tuple[float, str, AnyRecord]]) -> tuple[Acting
     """Return the acting intervals by time, given all records by time. A process that is down or hung does not act."""
     found: list[ActingInterval] = []
     acting: dict[str, tuple[float, float]] = {}
-    """Peer → the time since which it acts, and the time of its last record."""
+    """Peer → the time since which the peer has acted as a leader, and the time of its last record."""
     incarnations: dict[str, int] = {}
 
     for time_s, peer, record in records:

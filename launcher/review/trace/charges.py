@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from launcher.review.trace.mission_trace import MissionTrace
 
 RECORDED_S: Final = 2.0
-"""A record of a charge stands for at most this time. Robots record one every second."""
+"""A record of a charge stands for at most this time. Robots record their charge every second."""
 
 
 class BatteryFigures(msgspec.Struct, frozen=True, kw_only=True):
@@ -25,7 +25,8 @@ class BatteryFigures(msgspec.Struct, frozen=True, kw_only=True):
     charging_s: float
     """Total time for which the robot charged."""
     reliefs_s: tuple[float, ...]
-    """Mission times at which a leader sent the robot home to charge, and did not call it back on its way."""
+    """Mission times at which a leader sent the robot home to charge. Times after which the robot was called back on its
+    way are left out."""
 
 
 def measure_batteries(trace: MissionTrace) -> dict[str, BatteryFigures]:

@@ -1,4 +1,4 @@
-"""Finds when a team has reported contact. If peers relay, it reports contact only while its probes come back."""
+"""Finds when a team has reported contact. If peers relay, the team reports contact only while its probes come back."""
 
 from __future__ import annotations
 
@@ -38,7 +38,10 @@ class ContactSpell(NamedTuple):
 
 
 def list_spells(trace: MissionTrace) -> list[ContactSpell]:
-    """Return the spells from the first report of contact with all persons inside to the end; none without one."""
+    """Return the spells from the first report of contact with all persons inside until the end.
+
+    Without such a report, there are no spells.
+    """
     spells: list[ContactSpell] = []
     for state, same in groupby((one for one in _follow_reports(trace) if one.lasted_s > 0.0), lambda one: one.state):
         parts = list(same)
@@ -50,7 +53,7 @@ def list_spells(trace: MissionTrace) -> list[ContactSpell]:
 def find_beginning_s(trace: MissionTrace) -> float | None:
     """Return the mission time at which contact began by the team's reports; None if no report has contact.
 
-    The first report comes only when there is a leader. It says for how long the chain has held by then.
+    The first report comes only when there is a leader. That report says for how long the chain has already held.
     """
     previous_s = 0.0
     for at_s, chain in trace.chains:

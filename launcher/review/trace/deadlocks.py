@@ -1,13 +1,15 @@
 """Finds deadlocks: rings of live robots that wait for each other, while nothing outside the team holds them.
 
-A robot names only one teammate in each control period, and that name flickers. So the search works on spans of time:
+A robot names only one teammate in each control period, and the named teammate may change quickly. So the search works
+on spans of time:
 
-1. A robot *waits* for a teammate from when it names that teammate until it names the next one, across short pauses.
+1. A robot *waits* for a teammate from when it names that teammate until it names another teammate. Short pauses do not
+   end the wait.
 2. A robot is *held* if something outside the team keeps it: a person, a missing lease or task, stuck wheels, an empty
    battery, or its own silence. A robot that waits for a held robot is held, too.
 3. A robot is *caught* if it is not held, and waits in a ring or in the queue behind one.
 4. Only a robot that is caught for :data:`DEADLOCK_S` without true progress counts. Steps 3 and 4 repeat until the rings
-   consist of such robots alone. So a ring may change its members, as long as none of them gets away.
+   consist of such robots alone. So the members of a ring may change, as long as none of these robots drives away.
 
 Arrays have one row for each control period, t in all. Robots are numbered in roster order, n in all.
 """
@@ -37,7 +39,7 @@ PAUSE_S: Final = 2.0
 """A wait or a hold goes on if it is recorded again within this time."""
 
 SHORTEST_HOLD_S: Final = 1.0
-"""Shortest hold that explains why a ring stands. One late lease, for example, is shorter."""
+"""Shortest hold that explains why a ring stands. A hold due to one late lease, for example, is shorter."""
 
 HEADWAY_M: Final = 0.3
 """A robot that has truly moved this far has made progress, whatever it reports."""
@@ -61,7 +63,7 @@ class Deadlock(msgspec.Struct, frozen=True, kw_only=True):
     position: Point
     """Position of the first of ``robots``; metres, in the frame of the map or the building."""
     room: str = ""
-    """The name of the room at ``position``; empty if it has none."""
+    """The name of the room at ``position``; empty if the room has no name."""
     storey: str = ""
     """In a building, the name of the storey or the flight at ``position``."""
 
@@ -236,7 +238,10 @@ def _find_held(reports: Sequence[_Reports], pause: int, shortest_hold: int) -> B
 
 
 def _lasting(flags: Bools, positions: Floats, least: int, space: Space) -> Bools:
-    """Keep the flags (t,) in runs of at least ``least`` rows in which a robot at positions (t, 2) makes no progress."""
+    """Keep only the runs of true flags (t,) that last at least ``least`` rows while a robot makes no progress.
+
+    The robot's positions are (t, 2).
+    """
     lasting = np.zeros_like(flags)
     for first, end in _runs(flags):
         if (starts := end - first - least + 1) <= 0:
@@ -271,7 +276,10 @@ def _find_rings(waits: _Waits, shape: tuple[int, ...]) -> tuple[Bools, Bools]:
 
 
 def _group(caught: Bools, waits: _Waits) -> Iterator[set[_Span]]:
-    """Group the spans in which robots are caught, (n, t) bool. Spans that a wait joins belong to one group."""
+    """Group the spans in which robots are caught, (n, t) bool.
+
+    Two spans belong to one group if a wait connects their robots.
+    """
     spans = [[_Span(robot, *run) for run in _runs(own)] for robot, own in enumerate(caught)]
     groups = {span: {span} for own in spans for span in own}
     for (robot, other), when in waits.items():

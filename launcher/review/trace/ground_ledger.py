@@ -1,19 +1,22 @@
-"""An independent check of the argument against collisions, from the published messages and the true positions.
+"""An independent check of the rules that prevent collisions. It uses the published messages and the true positions.
 
-It shares no code with the robots or the leader. It keeps its own ledger of reserved areas (*ground*), and finds three
-kinds of breach:
+The check shares no code with the robots or the leader. It keeps its own ledger of reserved areas (*ground*), and finds
+three kinds of breach:
 
-- A robot's true disc is neither on ground that it was granted and still holds, nor where it was last on such ground.
+- A robot's true disc is outside the ground that the robot was granted and still holds. A robot may, however, stay where
+  it last was on such ground.
 - A robot reports that it holds an area that it was not granted, or has already released.
-- A grant reaches deeper into the ground of another robot than its receiver, or that receiver's path out, already does.
+- A grant reaches too deep into the ground of another robot. It may reach only as deep as the receiving robot, or that
+  robot's path out, already does.
 
-If the team may drive in partitions, the third rule holds between robots that have followed the same leader's book for a
-moment.
+If the team may drive in partitions, the third rule holds between robots that have both followed the same leader for a
+moment. A leader's *book* is its own record of the ground.
 
-Positions are metres in the map frame. A capsule is x and y of two ends, and a radius.
+Positions are metres in the map frame. A capsule is given by x and y of its two ends, and by its radius.
 
-In a building, all ground of a robot is kept in the layer in which the robot truly is, and moves with it across a gate.
-The grounds of two robots are compared in space (:mod:`launcher.review.trace.true_space`), whatever their layers are.
+In a building, all ground of a robot is kept in the layer in which the robot truly is, and moves with the robot across a
+gate. The grounds of two robots are compared in space (:mod:`launcher.review.trace.true_space`), whatever their layers
+are.
 """
 
 from __future__ import annotations
@@ -33,10 +36,10 @@ ROUNDING_M: Final = 0.01
 """Claims are rounded to centimetres."""
 
 SETTLED_S: Final = 0.5
-"""A robot may hold the ground of its former book for this long after it has answered another."""
+"""After a robot has answered a new leader, it may hold the ground from its former leader for this long."""
 
 GATE_REACH_M: Final = 4.0
-"""A robot may still get a grant for the layer that it has left, until it is this far beyond the gate."""
+"""A robot may still get a grant for the layer that it has left, until the robot is this far beyond the gate."""
 
 
 @dataclass(eq=False)
@@ -50,13 +53,13 @@ class _Entry:
     stands_on_m: float = 0.0
     """Radius of the ground that the robot holds around its position, by its last report."""
     stood_on: tuple[Capsule, ...] = ()
-    """The ground around the robot's position in its last two reports. A claim begins there, and the later report may
-    still be in transit."""
+    """The ground around the robot's position in its last two reports. A claim begins on that ground. Both reports are
+    kept, because the later report may still be in transit."""
     kept: tuple[Capsule, ...] = ()
     unanswered: dict[Authority, tuple[Capsule, ...]] = field(default_factory=dict)
     """The grants that no report confirms yet."""
     book: tuple[str, float] = ("", -math.inf)
-    """The leader that the robot's reports answer, and the time since which they do."""
+    """The leader to whom the robot's reports reply, and the time since which they have replied to that leader."""
     position: Point | None = None
     """The robot's last true position."""
 
@@ -176,7 +179,7 @@ class GroundLedger:
                 entry.anchor = self._as_held(((*entry.anchor, *entry.anchor, 0.0),), position)[0][:2]
 
     def _as_held(self, ground: tuple[Capsule, ...], position: Point | None) -> tuple[Capsule, ...]:
-        """Move ground onto a robot's level, as far as it lies on a level to which a gate near the robot leads."""
+        """Move ground onto a robot's level. Only ground on a level that a gate near the robot leads to is moved."""
         if (
             position is None
             or self._building is None
@@ -186,7 +189,7 @@ class GroundLedger:
         return tuple(self._moved(one, position) if self._is_at_gate(position, one[:2]) else one for one in ground)
 
     def _overlap(self, some: Iterable[Capsule], others: Iterable[Capsule], holders: tuple[Point, Point]) -> float:
-        """Return the greatest depth by which one robot's ground reaches into another's, given their positions, or 0."""
+        """Return the greatest depth by which one robot's ground reaches into another's; 0 if they do not overlap."""
         building = self._building
         project = self._space.project
         deepest_m = 0.0
@@ -258,6 +261,6 @@ def _nearest_pairs(one: Capsule, two: Capsule) -> Iterator[tuple[Point, Point]]:
 
 
 def _sides(one: Capsule, two: Capsule) -> tuple[float, float]:
-    """Return how far to the left of the first axis the ends of the second lie, times the length of the first."""
+    """Return how far each end of the second axis lies to the left of the first axis, times the first axis' length."""
     ax, ay, bx, by, _ = one
     return (bx - ax) * (two[1] - ay) - (by - ay) * (two[0] - ax), (bx - ax) * (two[3] - ay) - (by - ay) * (two[2] - ax)

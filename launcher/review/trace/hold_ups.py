@@ -15,7 +15,8 @@ HEADWAY_M: Final = 1.0
 """Two waits of a person belong to one hold-up if they are within this distance, and within :data:`AGAIN_S`."""
 
 AGAIN_S: Final = 10.0
-"""Longest pause between two waits of one hold-up. It suffices to step aside, rest, and come back."""
+"""Longest pause between two waits of one hold-up. This time is enough for a person to step aside, rest, and come
+back."""
 
 
 class HoldUp(NamedTuple):
@@ -29,7 +30,9 @@ class HoldUp(NamedTuple):
 
 
 def find_hold_ups(trace: MissionTrace) -> list[HoldUp]:
-    """Return the hold-ups of all persons, by time. Waits at about one position count as one, with the time between.
+    """Return the hold-ups of all persons, by time.
+
+    Waits at about one position count as one hold-up, which includes the time between them.
 
     A hold-up that has not ended lasts until the end of the trace. A person who replays a track is never held up.
     """

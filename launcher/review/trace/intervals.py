@@ -1,8 +1,8 @@
 """The intervals in which each peer led, and in which it obeyed a leader, from its own records.
 
-Every voter records whom it obeys and whether it leads (:class:`agents.records.TermChange`). If its process was killed
-or hung, the interval ends with its last record. A process that resumes records when its lease ended, and then the
-interval ends there.
+Every voter records whom it obeys and whether it leads (:class:`agents.records.TermChange`). If the voter's process was
+killed or hung, the interval ends with its last record. If the process resumes, it records the time at which its lease
+ended. The interval then ends at that time.
 """
 
 from __future__ import annotations
@@ -16,7 +16,8 @@ from agents.records import AnyRecord, TermChange
 from protocol.messages import Term
 
 SILENT_S: Final = 1.0
-"""A process without records for this long was down or hung. A running one records its track ten times as often."""
+"""A process without records for this long was down or hung. A running process records its track ten times within this
+time."""
 
 
 class TermInterval(msgspec.Struct, frozen=True, kw_only=True):

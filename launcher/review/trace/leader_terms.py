@@ -22,7 +22,7 @@ PARTING: Final = frozenset({"kill", "pause", "crash", "partition", "radio"})
 """The kinds of fault that can separate the leader from the team."""
 
 STANDS_IN_S: Final = 10.0
-"""A voter that begins to act later than this after a leader's fault does so for another reason."""
+"""If a voter begins to act as a leader more than this time after a leader's fault, that fault was not the reason."""
 
 
 class Takeover(msgspec.Struct, frozen=True, kw_only=True):
@@ -103,7 +103,7 @@ def find_leader_terms(
 
 
 def _with_acting(takeover: Takeover, acted: Sequence[ActingInterval]) -> Takeover:
-    """Return the takeover with the voter added that first acted in place of the leader."""
+    """Return a copy of the takeover that names the first voter that acted in place of the leader."""
     until_s = takeover.at_s + min(takeover.took_s or STANDS_IN_S, STANDS_IN_S)
     first = next((one for one in acted if takeover.at_s <= one.from_s < until_s and one.peer != takeover.before), None)
     if first is None:

@@ -10,8 +10,8 @@ from agents.records import AnyRecord, Track
 def without_drawings(record: AnyRecord) -> AnyRecord:
     """Return the record without a track's path and location, which no figure needs.
 
-    Only the first point of a robot's intention is kept, which shows that the robot wants to move. Paths and intentions
-    are recorded in every control period, and take half of the memory of all records.
+    Only the first point of a robot's intention is kept. That point shows that the robot wants to move. Paths and
+    intentions are recorded in every control period, and take half of the memory of all records.
     """
     if isinstance(record, Track):
         driving = record.driving

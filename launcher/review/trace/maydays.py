@@ -20,10 +20,10 @@ from protocol.carrying.mayday_answers import acknowledgement_of, ending_of, is_a
 from protocol.messages import LikelyRoom, Point
 
 LATER_S: Final = 15.0
-"""Time after a call by which the robots have been able to close in."""
+"""Time after a call that is enough for the robots to get near the caller."""
 
 SAME_S: Final = 1e-3
-"""Tolerance for comparing times. A recording keeps times more exactly than this."""
+"""Tolerance for comparing times. A recording keeps times with a finer resolution than this."""
 
 
 class CallerTrack(msgspec.Struct, frozen=True, kw_only=True):

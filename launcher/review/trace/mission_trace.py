@@ -66,12 +66,12 @@ from protocol.messages import (
 
 VELOCITY_PERIODS: Final = 1.3
 PATH_PERIODS: Final = 2.0
-"""Number of control periods for which a velocity and a path may be obeyed. The review has its own copy of these values,
-so that longer commands of the steering cannot excuse themselves."""
+"""Numbers of control periods for which a robot may obey a velocity, and a path. The review has its own copy of these
+values. So if the steering made its commands last longer, the review would not accept that as an excuse."""
 
 LIVE_VELOCITY_PERIODS: Final = 3.0
 """A live robot on wheels extends its commands up to this many control periods if its control loop runs late. No record
-says when it did."""
+says when a robot did so."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -104,7 +104,8 @@ class Trail:
     is_recording_router: bool = False
     """Whether this is a router that runs Sightline. Any other router has one record, and stands there from then on."""
     lies_on_floor: bool = False
-    """Whether this is a router that was put down during the mission. Others may be mounted out of the robots' way."""
+    """Whether this is a router that was put down during the mission. Other routers may be mounted out of the robots'
+    way."""
 
     @property
     def is_peer(self) -> bool:
@@ -127,7 +128,9 @@ class Trail:
         return gaps_m
 
     def nearing_m_s(self, row: int, arm: Floats) -> float:
-        """Return the outline's mean speed towards a point in the period that ends with a record; 0 without a period.
+        """Return the outline's mean speed towards a point in the period that ends with a record.
+
+        The speed is 0 if there is no such period.
 
         The point is at ``arm`` (2,) from the body's centre; metres, map frame. A footprint also approaches it by
         turning.
@@ -230,7 +233,8 @@ class MissionTrace:
     seed: int = 0
     """The mission's seed, which decides where the radio's shadows fall."""
     is_live: bool = False
-    """Whether real processes ran whose modelled links were either up or down, as in some stored runs."""
+    """Whether the mission was a live run in which each modelled link was simply up or down. Some stored runs are of
+    this kind."""
     real_time_factor: float = 1.0
     """Seconds of mission time in each second of a live run."""
     carried: tuple[tuple[float, str, Carried], ...] = ()
@@ -242,7 +246,7 @@ class MissionTrace:
     coverages: Sequence[tuple[float, CoverageReport]] = ()
     """The team's reports of its radio model and its coverage; empty with links by sight."""
     has_hosts: bool = False
-    """Whether the peers ran on several hosts, whose radios no model knows."""
+    """Whether the peers ran on several hosts. No model describes the radios of such hosts."""
     scenery: Scenery = NO_SCENERY
     """The things and bystanders on the true floor."""
     testimony: Testimony | None = None
@@ -263,10 +267,10 @@ class MissionTrace:
     """The breaches that :mod:`launcher.review.trace.ground_ledger` has found in a simulation of self-steering
     robots."""
     steered: Mapping[str, Sequence[tuple[float, Track]]] = field(default_factory=dict)
-    """The records of each robot's control periods, with what held it up; empty if the team drove in stages. They
-    may lack paths and most of each intention (:mod:`launcher.review.trace.lean_records`)."""
+    """The records of each robot's control periods, with what held the robot up; empty if the team drove in stages. The
+    records may lack paths and most of each intention (:mod:`launcher.review.trace.lean_records`)."""
     has_tags: bool = False
-    """Whether the persons wore tags, whose ranges have no strict bound."""
+    """Whether the persons wore tags. The error of a tag's ranges has no strict bound."""
     estimator: str = field(default=TRACK, kw_only=True)
     """The name of the estimator by which the team planned."""
     rules: int = RULES
@@ -288,7 +292,7 @@ class MissionTrace:
 
     @property
     def first_person(self) -> str:
-        """The name of the first person, who is the only one after :meth:`for_person`."""
+        """The name of the first person. A trace from :meth:`for_person` has no other person."""
         return next(iter(self.persons))
 
     @property
@@ -303,7 +307,7 @@ class MissionTrace:
 
     @property
     def are_links_known(self) -> bool:
-        """Whether the true links are known: those of persons with known tracks, on one machine."""
+        """Whether the true links are known. That needs the true tracks of the persons, and a mission on one machine."""
         return self.are_persons_known and not self.has_hosts
 
     @property

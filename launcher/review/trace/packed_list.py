@@ -18,8 +18,8 @@ Item = TypeVar("Item")
 class PackedList(Sequence[Item]):
     """Immutable values in the order in which they were added. Records take about a tenth of their usual memory.
 
-    Reading gives exact copies. The list equals any sequence of equal items, and a slice of it is a tuple. It unpickles
-    only what it has pickled itself.
+    Reading gives exact copies. The list equals any sequence of equal items, and a slice of it is a tuple. The list
+    unpickles only data that it has pickled itself.
     """
 
     def __init__(self, items: Iterable[Item] = ()) -> None:

@@ -17,7 +17,8 @@ class PersonTrace:
     """The records of one person, each kind by mission time."""
 
     is_known: bool
-    """Whether the agent's track is known: the true one of a simulated agent, or the one that a real robot reports."""
+    """Whether the agent's track is known. That is the true track of a simulated agent, or the reported track of a real
+    robot."""
     inside_s: tuple[float, float]
     """Mission times at which the person entered and left the building; inf for what did not happen."""
     advised: tuple[tuple[float, Advised], ...]

@@ -9,7 +9,8 @@ from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import TrackReport
 
 RIVALS_S: Final = 0.75
-"""Estimates that follow each other within this time may come from two partitions. The higher epoch counts."""
+"""Estimates that follow each other within this time may come from two partitions. The estimate with the higher epoch
+counts."""
 
 
 def tracks_of(trace: MissionTrace, person: str) -> list[tuple[float, TrackReport]]:

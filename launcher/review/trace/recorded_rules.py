@@ -169,7 +169,10 @@ class RecordedRules:
                     yield f"{what} at {time_s:.2f} s, {late_s:.2f} s after the order's lease had expired"
 
     def _trees(self) -> Iterator[str]:
-        """Each tree spans its members, tree numbers rise, and both ends confirm a new link before it is in force."""
+        """Each tree spans its members, and tree numbers rise.
+
+        Both ends confirm a new link before the tree comes into force.
+        """
         confirmed: dict[tuple[str, Number], dict[str, float]] = defaultdict(dict)
         for time_s, peer, answer in self._all(TreeAnswer):
             if answer.proposal is not None:
@@ -214,7 +217,7 @@ class RecordedRules:
                 yield f"{peer} switched to tree {number[0]}.{number[1]} at {time_s:.2f} s, before it was in force"
 
     def _releases(self) -> Iterator[str]:
-        """While a tree is being negotiated, the leader releases no further stages of the motion to that tree."""
+        """The leader releases no further stages of the motion to a new tree while that tree is being negotiated."""
         released: dict[tuple[str, int, int, int], list[tuple[float, int]]] = defaultdict(list)
         """Times and released stages, by leader, epoch, plan and revision."""
         for time_s, peer, order in self._all(Ordered):
@@ -246,7 +249,7 @@ class RecordedRules:
         return following < len(times_s) and times_s[following] - time_s <= SILENT_S and not restarted
 
     def _records_within(self, peer: str, time_s: float, within_s: float) -> bool:
-        """Whether a peer recorded anything in some time after a moment, and so did not hang."""
+        """Whether a peer recorded anything within some time after a moment. If so, the peer did not hang."""
         times_s = self._times_s[peer]
         return bisect_right(times_s, time_s + ROUNDING_S) < bisect_right(times_s, time_s + within_s)
 
@@ -259,7 +262,8 @@ class RecordedRules:
 def _overlaps(intervals: Sequence[TermInterval], slack_s: float) -> Iterator[tuple[TermInterval, TermInterval]]:
     """Yield the pairs of intervals of different leaders that overlap. O(n²) in the worst case.
 
-    A leader may begin a higher epoch within its lease. Peers still in the old epoch follow the same process.
+    A leader may begin a higher epoch within its lease. That is not an overlap, because peers that are still in the old
+    epoch follow the same process.
     """
     for place, interval in enumerate(intervals):
         for other in intervals[place + 1 :]:

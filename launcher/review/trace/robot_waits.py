@@ -44,7 +44,7 @@ class RobotWait(msgspec.Struct, frozen=True, kw_only=True):
     position: Point
     """The robot's position in the middle of the wait; metres, map frame."""
     room: str = ""
-    """The name of the room at ``position``; empty if it has none."""
+    """The name of the room at ``position``; empty if the room has no name."""
     storey: str = ""
     """In a building, the name of the storey or the flight at ``position``."""
     driving: DrivingReport
@@ -57,13 +57,15 @@ class DrivingFigures(msgspec.Struct, frozen=True, kw_only=True):
     seconds: float
     """The time of all robots together, each from its first task on."""
     free: float
-    """Share in which a robot drove or turned, and no limit bound it."""
+    """Share in which a robot drove or turned, and no limit slowed it."""
     resting: float
     """Share in which a robot stood at its goal."""
     waiting: dict[str, float]
-    """Cause → the share in which it made a robot stand (:func:`agents.wording.hold_up_of`); the greatest first."""
+    """Cause → the share of the time in which that cause made a robot stand (:func:`agents.wording.hold_up_of`). The
+    greatest share comes first."""
     slowed: dict[str, float]
-    """Cause → the share in which it made a robot drive more slowly than it wished; the greatest first."""
+    """Cause → the share of the time in which that cause made a robot drive more slowly than the robot wished. The
+    greatest share comes first."""
     longest_wait: RobotWait | None
     """The longest wait of one robot for another; None if no robot stood for a teammate."""
 
@@ -163,7 +165,7 @@ def _periods(
 ) -> Iterator[_Period]:
     """Yield the control periods that begin between two times, from the robot's first task on.
 
-    A record that is not soon followed by another stands for one period.
+    A record that is not soon followed by another record counts as one period.
     """
     tracks = trace.steered.get(robot, ())
     tasked = next((row for row, (_, one) in enumerate(tracks) if one.mode not in ("waiting", "holding")), len(tracks))

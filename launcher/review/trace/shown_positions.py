@@ -1,4 +1,7 @@
-"""Positions as figures and sentences give them. In a building, they are in its frame, and name their storey."""
+"""Formats positions for figures and sentences.
+
+In a building, a position is in the building's frame, and names its storey.
+"""
 
 from __future__ import annotations
 

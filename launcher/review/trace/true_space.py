@@ -1,9 +1,10 @@
 """Where bodies truly are in a building, and whether they can meet there.
 
-A position (:mod:`planning.space`) stands for a point in space: x and y in the building's frame, and the
-elevation of the floor or the step there. Two bodies *meet* if they overlap as seen from above, their floors differ by
-less than :data:`BODY_HEIGHT_M`, and neither a ceiling nor the side of a flight is between them. That is so if the
-straight line between them changes between storeys and flights only over first and last steps, however often.
+A position (:mod:`planning.space`) stands for a point in space: x and y in the building's frame, and the elevation of
+the floor or the step there. Two bodies *meet* if they overlap as seen from above, their floors differ by less than
+:data:`BODY_HEIGHT_M`, and neither a ceiling nor the side of a flight is between them. The last condition holds if the
+straight line between the bodies passes from a storey to a flight, or back, only over a first or last step. The line may
+do so any number of times.
 
 This module uses only the description of a building. It shares no geometry with the robots.
 """
@@ -25,7 +26,7 @@ BODY_HEIGHT_M: Final = 1.8
 """Height of a person. No robot is taken to be higher."""
 
 _EDGE_M: Final = 1e-6
-"""A point that is within this distance of a first or last step is on both of its sides."""
+"""A point that is within this distance of a first or last step counts as lying on both sides of that step."""
 
 
 def can_meet(one: Point, other: Point, building: Building | None, near: tuple[Point, Point] | None = None) -> bool:
@@ -35,7 +36,7 @@ def can_meet(one: Point, other: Point, building: Building | None, near: tuple[Po
         one: a position. It may lie beyond the ends of its layer, as a reserved area or a late pose can.
         other: a second position of the same kind.
         building: the building; None for a single floor.
-        near: for each of the two positions, the position of the robot in whose reserved area it lies.
+        near: for each of the two positions, the position of the robot whose reserved area contains that position.
     """
     if building is None:
         return True
@@ -71,7 +72,9 @@ def touch(one: Point, other: Point, within_m: float, building: Building | None) 
 
 
 def layers_along(start: Point, end: Point, building: Building) -> list[tuple[float, int]]:
-    """Return the layers that a straight walk passes, seen from above, each with the share of the line where it begins.
+    """Return the layers that a straight walk passes, as seen from above.
+
+    Each layer comes with the share of the line at which that layer begins.
 
     The walk begins in the layer of ``start``. Both ends are metres in the plane.
     """
@@ -88,7 +91,10 @@ def layers_along(start: Point, end: Point, building: Building) -> list[tuple[flo
 
 
 def _locate(position: Point, near: Point, building: Building) -> Point:
-    """Return the same point in the layer whose floor or steps are under it, for a body that came from ``near``."""
+    """Return the same point, placed in the layer whose floor or steps are under it.
+
+    ``near`` is the position from which the body came.
+    """
     layer = building.layer_of(position)
     point = building.in_frame(position)
     if building.flight_of(layer) is not None:
@@ -99,7 +105,8 @@ def _locate(position: Point, near: Point, building: Building) -> Point:
             (gate.storey for gate in building.gates_of[layer]),
             key=lambda storey: abs(building.storeys[storey].elevation_m - height_m),
         )
-    # The first steps of a flight take the place of a storey's floor. If two flights do, the nearer end decides.
+    # The first steps of a flight take the place of a storey's floor. If that holds for two flights, the flight with the
+    # nearer end is chosen.
     floor_m = building.storeys[layer].elevation_m
     gates = [
         gate

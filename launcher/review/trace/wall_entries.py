@@ -1,6 +1,7 @@
 """Finds the robots that were inside a wall or a thing of the true world.
 
-Built-in bodies are stopped by both. A robot with a driver is wherever its driver says, and nothing stops it.
+Walls and things stop a simulated robot that has no driver. A robot with a driver is wherever its driver says, and
+nothing stops it.
 """
 
 from __future__ import annotations
@@ -44,7 +45,8 @@ def wall_entries(trace: MissionTrace, plan: Environment) -> Iterator[str]:
 def _steps(trail: Trail) -> NDArray[np.object_]:
     """Return for each record the line from the previous position, so that a thin wall between two records counts.
 
-    A step that is longer than the robot is wide may cut a corner or be a jump of the pose. Only its end counts.
+    A step that is longer than the robot is wide may cut a corner or be a jump of the pose. So only the end of such a
+    step counts.
     """
     steps = np.asarray(shapely.points(trail.positions))
     lengths_m = np.hypot(*np.diff(trail.positions, axis=0).T)
@@ -54,7 +56,10 @@ def _steps(trail: Trail) -> NDArray[np.object_]:
 
 
 def _entered(thing: Thing, trail: Trail, steps: NDArray[np.object_]) -> Bools:
-    """Return which steps reach into a thing. A thing that appeared on the robot counts once the robot has left it."""
+    """Return which steps reach into a thing.
+
+    A thing that appeared on the robot counts only after the robot has once left it.
+    """
     shape = shapely.Polygon(thing.outline)
     from_s, until_s = thing.span_s
     is_there = (from_s <= trail.times_s) & (trail.times_s < until_s)
