@@ -1,4 +1,7 @@
-"""Finds where the team believed each caller to be at their mayday, by the same rule and words as the report."""
+"""Finds where the team believed each caller to be at the time of the mayday.
+
+It uses the same rule and the same words as the report.
+"""
 
 from __future__ import annotations
 
@@ -47,7 +50,7 @@ class CallPlaces:
                     told.popleft()
 
     def look(self, lines: Iterable[TextLine], building: Building | None) -> list[CallsFrame]:
-        """Return the frame for the open maydays among the base station's texts, if it has changed."""
+        """Return the frame for the open maydays among the base station's texts, if that frame has changed."""
         where = {}
         for line in lines:
             person = line.agents[0] if line.agents else AGENT

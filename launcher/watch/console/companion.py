@@ -1,4 +1,4 @@
-"""Companions: processes that run beside a launcher at a lower priority than the peers, and end with it."""
+"""Companions: processes that run beside a launcher at a lower priority than the peers, and end with the launcher."""
 
 from __future__ import annotations
 
@@ -17,7 +17,8 @@ from agents.runtime import call_oneself
 from launcher.describe.scenario_file.run_folder import RunFolder
 
 NICENESS: Final = 5
-"""A companion's niceness. The peers go first, and yet the operator sees what happens on a busy machine."""
+"""A companion's niceness. The peers get the processor first, but the operator can still follow the mission on a busy
+machine."""
 
 END_WITHIN_S: Final = 3.0
 
@@ -41,7 +42,7 @@ class Companion:
         self._launcher = int(os.environ[LAUNCHER])
         call_oneself(name)
         os.nice(NICENESS)
-        if os.getsid(0) == os.getpid():  # many systems share processors between sessions first
+        if os.getsid(0) == os.getpid():  # many systems schedule by session before they look at niceness
             with contextlib.suppress(OSError):
                 Path("/proc/self/autogroup").write_text(str(NICENESS), encoding="ascii")
 

@@ -21,7 +21,7 @@ class ContactLog:
 
     Args:
         mission: the team's mission.
-        keeps_s: a frame is dropped when the next one is this much older than the latest.
+        keeps_s: length of the history. A frame is dropped when its successor is this much older than the latest frame.
     """
 
     def __init__(self, mission: Mission, keeps_s: float = math.inf) -> None:
@@ -32,7 +32,10 @@ class ContactLog:
         self._linked: frozenset[str] = frozenset()
 
     def add(self, time_s: float, said: Iterable[Envelope], linked: frozenset[str]) -> list[ContactFrame]:
-        """Note the messages until a mission time, and the peers with a token then. Return the frame of any change."""
+        """Note the messages up to a mission time, and the peers that have a liveliness token at that time.
+
+        If the contact has changed, return the new frame.
+        """
         for envelope in said:
             self._view.hear(envelope, time_s)
         for name in linked ^ self._linked:

@@ -1,10 +1,10 @@
-"""The texts between person and base station, as one end knows them. Times are mission time, in seconds.
+"""The texts between person and base station, as one end of the chain knows them. Times are mission time, in seconds.
 
 This module does no input or output. The peer at this end keeps the texts and their states. This module adds the texts
-that the peer does not have: those that it has not accepted yet, and those that it has refused.
+that the peer does not have: texts that the peer has not accepted yet, and texts that the peer has refused.
 
 An operator's answers to a mayday (:mod:`protocol.carrying.mayday_answers`) are shown as states of that mayday. In a
-crew they go to the person who has called, and count for nobody else.
+crew, the answers go to the person who has called, and count for nobody else.
 """
 
 from __future__ import annotations
@@ -23,10 +23,11 @@ from protocol.carrying.notices import PastText, Receipt, digest_of
 SHOWN_CHANNELS: Final = (TEXT, MAYDAY)
 
 MOST_LINES: Final = 200
-"""Greatest number of texts that are kept. The oldest are forgotten first, but maydays only after all other texts."""
+"""Greatest number of texts that are kept. The oldest texts are forgotten first. Maydays are forgotten only after all
+other texts."""
 
 AGAIN_S: Final = 2.0
-"""A text is sent to the peer again if the peer answers, and still does not have the text after this time."""
+"""Time after which a text is sent to the peer again, if the peer's answers show that it still lacks the text."""
 
 
 class Conversation:
@@ -40,7 +41,8 @@ class Conversation:
         self._sender = sender
         self._lines: dict[str, TextLine] = {}
         self._put_s: dict[str, float] = {}
-        """Id of a line that the peer does not have → when it was last sent to the peer; minus infinity if never."""
+        """Id of a line that the peer does not have → when the line was last sent to the peer; minus infinity if
+        never."""
         self._ids: dict[tuple[str, str, float, str], str] = {}
         """Sender, channel, time and person of each text in the peer's last answer → id of its line."""
         self.has_learnt = False
@@ -79,7 +81,7 @@ class Conversation:
         content = receipt.sender, receipt.channel, receipt.digest
         if line := self._find_put(*content, receipt.agent) or self._find_put(*content, ""):
             del self._put_s[line.id]
-            agents = _named(receipt.agent)  # the others may have got a text that was for all
+            agents = _named(receipt.agent)  # if the text was for all, the other persons may have got it
             self._lines[line.id] = structs.replace(line, state="refused", reason=receipt.reason, agents=agents)
 
     def learn(self, past: Sequence[PastText], now_s: float) -> list[TextLine]:
@@ -102,7 +104,7 @@ class Conversation:
                 fields = structs.asdict(text)
                 self._add(TextLine(id=name, agents=_named(fields.pop("agent")), **fields))
 
-        if not self.has_learnt:  # what pages wrote before the peer's first answer is newer than its past
+        if not self.has_learnt:  # the peer's stored texts are older than those that pages wrote before its first answer
             self.has_learnt = True
             told = set(self._ids.values())
             self._lines = dict(sorted(self._lines.items(), key=lambda entry: entry[0] not in told))
@@ -112,7 +114,7 @@ class Conversation:
         return [self._lines[name] for name in due]
 
     def _find_put(self, sender: str, channel: str, digest: str, agent: str) -> TextLine | None:
-        """Return the oldest line with this content that has been sent, and that the peer is not known to have."""
+        """Return the oldest line with this content that has been sent to the peer, but not yet confirmed."""
         put = (self._lines[name] for name, put_s in self._put_s.items() if put_s > -math.inf)
         alike = (one for one in put if (one.sender, one.channel, one.agents) == (sender, channel, _named(agent)))
         return next((one for one in alike if digest_of(one.text.encode()) == digest), None)

@@ -1,8 +1,9 @@
-"""Access control for a page's server. It admits only its own pages, opened by somebody who knows its address.
+"""Access control for a page's server. The server admits only its own pages, and only if the user knows the address.
 
-The address contains a secret. A request must also name this server by its own address, and a page of another origin is
-refused. Browsers truthfully report the origin of a page that opens a WebSocket. So no other page in the operator's
-browser can read the mission or give orders, even if its own domain name resolves to this machine's address.
+The address contains a secret. A request must also name this server by the server's own address, and a page of another
+origin is refused. Browsers truthfully report the origin of a page that opens a WebSocket. So no other page in the
+operator's browser can read the mission or give orders, even if that page's domain name resolves to this machine's
+address.
 """
 
 from __future__ import annotations
@@ -33,7 +34,8 @@ class Door(msgspec.Struct, frozen=True, kw_only=True):
     port: int
     secret: str
     names: tuple[str, ...] = ()
-    """This machine's names in the user's own certificate; empty without one. ``address`` uses the first name."""
+    """This machine's names in the user's own certificate; empty without such a certificate. ``address`` uses the first
+    name."""
 
     @property
     def exposed(self) -> bool:
@@ -50,7 +52,7 @@ class Door(msgspec.Struct, frozen=True, kw_only=True):
         secret, slash, inside = path[1:].partition("/")
         if not slash or not hmac.compare_digest(secret.encode(), self.secret.encode()):
             return None
-        named = headers.get("Host", "")  # its port may differ from the server's, because of a tunnel
+        named = headers.get("Host", "")  # with a tunnel, the request's port may differ from the server's
         # Browsers leave the port out if it is 80 or 443.
         if re.sub(r":[0-9]+\Z", "", named).lower() not in map(_in_address, (self.host, "localhost", *self.names)):
             return None
@@ -68,7 +70,8 @@ def open_door(host: str = LOOPBACK, port: int | None = None, note: Path | None =
     Args:
         host: IP address of this machine.
         port: the port to listen on. With None, a free port is chosen.
-        note: a file that stores the address, so that a restarted server keeps it. With None, the address is new.
+        note: a file that stores the address, so that a restarted server keeps the address. With None, the address is
+            new.
 
     Raises:
         ScenarioFault: there is no such address, or the port is taken.
@@ -104,7 +107,7 @@ def is_own_address(host: str) -> bool:
 
 def _listen(host: str, port: int) -> socket.socket:
     family = socket.AF_INET6 if ip_address(host).version == 6 else socket.AF_INET
-    # Only if the protocol is named does asyncio turn off Nagle's algorithm, which would hold voice back.
+    # asyncio turns off Nagle's algorithm only if the protocol is named. That algorithm would delay voice.
     listener = socket.socket(family, socket.SOCK_STREAM, socket.IPPROTO_TCP)
     try:
         listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)  # closed connections do not count

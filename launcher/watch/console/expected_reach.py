@@ -16,14 +16,15 @@ from planning.environment import Environment
 from protocol.messages import AlarmReport, ChainReport, CoverageReport, Envelope, LearnedRadio
 
 OUT_OF_SERVICE: Final = frozenset({"robot_silent", "robot_lost", "battery_empty"})
-"""A robot with one of these alarms does not count. A robot beyond a gap has none of them."""
+"""A robot with one of these alarms does not count as a part of the team. A robot beyond a gap has none of these
+alarms."""
 
 RECENT_S: Final = 2.0
 """A report counts if it is at most this much older than the newest of its kind."""
 
 IDLE_FACTOR: Final = 30.0
-"""A change of the learned radio is applied only after this multiple of the last computation's time, because the team
-learns all the time."""
+"""The team learns its radio model all the time. So a change of that model is applied only after a pause, which is this
+factor times the duration of the last computation."""
 
 
 class Means(NamedTuple):
@@ -50,7 +51,10 @@ def find_means(mission: Mission, latest: Collection[Envelope]) -> Means:
 
 
 def _in_force(latest: Iterable[Envelope], kind: type[AlarmReport | ChainReport]) -> AlarmReport | ChainReport | None:
-    """Return the current report of a kind. If several partitions report, the choice is stable, to avoid flicker."""
+    """Return the current report of a kind.
+
+    If several partitions report, the same partition is chosen each time, to avoid flicker.
+    """
     reports = [(one.sent_at_s, one.sender, one.body) for one in latest if isinstance(one.body, kind)]
     since_s = max((sent_s for sent_s, _, _ in reports), default=0.0) - RECENT_S
     recent = {(body.epoch, sender): body for sent_s, sender, body in reports if sent_s >= since_s}
@@ -58,7 +62,9 @@ def _in_force(latest: Iterable[Envelope], kind: type[AlarmReport | ChainReport])
 
 
 def find_beyond(mission: Mission, plan: Environment, means: Means) -> ReachFrame:
-    """Return the floor beyond a team's reach. It is empty if the plan has unexplored space, which chains may cross.
+    """Return the floor beyond a team's reach.
+
+    The result is empty if the plan has unexplored space, because chains may cross that space.
 
     Raises:
         ValueError: the map cannot be planned on.

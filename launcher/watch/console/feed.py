@@ -13,8 +13,8 @@ from protocol.keys import parse
 from protocol.messages import STANDS_FOR_S, Envelope, MalformedMessage, MapCorrections, MapReport, decode, subject_of
 
 REPLIES: Final = frozenset({"order_reply", "goal_reply"})
-"""The kinds of messages of which each one counts. For other kinds, a sender's latest message replaces its earlier
-ones."""
+"""The kinds of message of which every message is kept. For any other kind, a sender's latest message replaces its
+earlier messages."""
 
 KINDS: Final = REPLIES | {
     "heartbeat",
@@ -39,7 +39,8 @@ PAST_S: Final = 300
 """Length of the history of a running team that a page gets when it opens."""
 
 Gathered: TypeAlias = dict[tuple[str, str, int], Envelope]
-"""Messages by sender, by kind together with the person concerned, and, for replies, by sequence number."""
+"""A collection of messages. A key consists of the sender, the kind with the person concerned, and a reply's sequence
+number."""
 
 
 class Feed:
@@ -64,7 +65,7 @@ class Feed:
         self._new: Gathered = {}
 
     def hear(self, event: BusEvent) -> Envelope | None:
-        """Process an event. Return its message if it has a new one."""
+        """Process an event. If the event carries a new message, return that message."""
         match event:
             case Received(key, payload):
                 return self._hear(key, payload)
@@ -108,12 +109,15 @@ class Feed:
 
 
 class PeersUp:
-    """Tracks which peers of a running team are up: those linked to this program, and those whose messages arrive.
+    """Tracks which peers of a running team are up.
+
+    A peer is up if it is linked to this program, or if its messages arrive.
 
     On several hosts a program sees only the tokens of nearby peers, which relay the messages of the others.
 
     Args:
-        grace_s: time for which a peer counts as up after its token has gone. It may only have driven out of reach.
+        grace_s: time for which a peer counts as up after its token has gone. The peer may merely have driven out of
+            reach.
     """
 
     def __init__(self, grace_s: float = 0.0) -> None:
@@ -150,7 +154,9 @@ class Past:
 
 
 def gather(gathered: Gathered, messages: Iterable[Envelope], *, replies: bool = True) -> None:
-    """Add messages to a collection. Except for replies, each replaces the last of its sender, kind and person.
+    """Add messages to a collection.
+
+    Except for replies, a message replaces the previous message with the same sender, kind and person.
 
     Args:
         gathered: the collection, which is changed in place.

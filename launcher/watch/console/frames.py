@@ -53,7 +53,8 @@ class OwnerFrame(_Frame, frozen=True, kw_only=True, tag="owner"):
     """The first frame of a person's page."""
 
     mission: str
-    """An id that differs between missions and between persons, so that a phone keeps a mayday only for this id."""
+    """An id that differs between missions and between persons, and for which a phone stores a mayday. So a stored
+    mayday is not used in another mission."""
     counts_steps: bool = False
     """Whether the page is to send the readings of the phone's motion sensors."""
 
@@ -84,18 +85,24 @@ class PlanFrame(_Frame, frozen=True, kw_only=True, tag="plan"):
 
 
 class RevisionFrame(_Frame, frozen=True, kw_only=True, tag="revision"):
-    """How the team's corrections of the map have changed since the last such frame. No page misses one."""
+    """How the team's corrections of the map have changed since the last such frame.
+
+    Every page gets every such frame.
+    """
 
     time_s: float
     """Mission time from which the revision applies. A page that plays a recording gets the later revisions too."""
     removed: tuple[int, ...]
-    """The removed areas, as indices into the areas so far."""
+    """The removed areas, as indices into the previous list of areas."""
     added: tuple[MapArea, ...]
     """The new areas. They are appended to the areas that remain."""
 
 
 class ContactFrame(_Frame, frozen=True, kw_only=True, tag="contact"):
-    """The believed contact, until the next such frame. No page misses such a frame, or judges contact itself."""
+    """The believed contact, valid until the next such frame.
+
+    Every page gets every such frame, and no page judges contact itself.
+    """
 
     time_s: float
     """Mission time from which the frame applies, as in ``revision``."""
@@ -111,8 +118,8 @@ class ReachFrame(_Frame, frozen=True, kw_only=True, tag="reach"):
 
     pitch_m: float = 0.0
     beyond: tuple[tuple[float, float, float], ...] = ()
-    """Strips of the height ``pitch_m``, as in the message ``coverage``. Empty if the team reaches all floor, or if its
-    reach is unknown."""
+    """Strips of the height ``pitch_m``, as in the message ``coverage``. Empty if the team reaches the whole floor, or
+    if its reach is unknown."""
 
 
 class MessagesFrame(_Frame, frozen=True, kw_only=True, tag="messages"):
@@ -122,8 +129,8 @@ class MessagesFrame(_Frame, frozen=True, kw_only=True, tag="messages"):
     """Mission time."""
     messages: tuple[Envelope, ...]
     is_recap: bool = False
-    """Whether the messages are the latest of each kind, however old. Each then counts from the time at which it was
-    sent."""
+    """Whether the messages are the latest of each kind, however old. If so, each message counts from the time at which
+    it was sent."""
 
 
 class PastFrame(_Frame, frozen=True, kw_only=True, tag="past"):
@@ -143,7 +150,7 @@ class TruthFrame(_Frame, frozen=True, kw_only=True, tag="truth"):
 
     time_s: float
     agent: Point
-    """The agent's position. For a crew, it is that of the first person of ``crew``."""
+    """The agent's position. For a crew, this is the position of the first person of ``crew``."""
     crew: dict[str, Point] = {}
     """The position of each simulated person of a crew."""
 
@@ -172,7 +179,7 @@ class AnswerFrame(_Frame, frozen=True, kw_only=True, tag="answer"):
 
 
 class SimulatorFrame(_Frame, frozen=True, kw_only=True, tag="simulator"):
-    """Whether the simulator that a live team follows stands still. The team sends nothing meanwhile."""
+    """Whether the external simulator of a live team is paused. The team sends nothing during a pause."""
 
     stands: bool
 
@@ -184,8 +191,8 @@ class EndedFrame(_Frame, frozen=True, kw_only=True, tag="ended"):
 
 
 TextState: TypeAlias = Literal["sending", "waiting", "delivered", "refused", "received"]
-"""The state of a text. ``sending``: the peer at this end does not have it yet. ``waiting``: that peer has it, but the
-other end does not."""
+"""The state of a text. ``sending``: the peer at this end does not have the text yet. ``waiting``: that peer has the
+text, but the other end does not."""
 
 
 class TextLine(msgspec.Struct, frozen=True, kw_only=True):
@@ -205,8 +212,8 @@ class TextLine(msgspec.Struct, frozen=True, kw_only=True):
     ending: TextState | None = None
     """The state of the text that ends a mayday; None if this end knows of none."""
     agents: tuple[str, ...] = ()
-    """At the base station of a crew: the person who has sent the text, or the persons whom it is for. Empty if it is
-    for all."""
+    """At the base station of a crew: the person who has sent the text, or the persons to whom the text is addressed.
+    Empty if the text is for all."""
     waits_for: tuple[str, ...] = ()
     """The persons of a crew who do not have the text yet."""
 
@@ -234,8 +241,8 @@ class CapacityFrame(_Frame, frozen=True, kw_only=True, tag="capacity"):
     voice_refusal: str
     """Why the peer at this end has just refused voice; empty if it has not."""
     crew: dict[str, Capacity] = {}
-    """At the base station of a crew: the capacity of the chain to each person. ``capacity`` is then the least among the
-    persons in reach."""
+    """At the base station of a crew: the capacity of the chain to each person. ``capacity`` is then the lowest capacity
+    among the persons in reach."""
     speaker: str = ""
     """The person of a crew whose voice is played."""
 
@@ -292,7 +299,7 @@ class Ask(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="ask"
     only_seen: bool = False
     """Whether the order opens only the plan's walls that scanners see through."""
     ends: OrderIds = ()
-    """The orders that a ``go_on`` or an ``open`` ends. If it is empty, the team chooses them."""
+    """The orders that a ``go_on`` or an ``open`` ends. If this is empty, the team chooses the orders."""
 
 
 class Play(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="play", forbid_unknown_fields=True):
@@ -307,7 +314,7 @@ class Play(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="pla
 class _Sending(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", forbid_unknown_fields=True):
     id: int
     token: Annotated[str, msgspec.Meta(pattern="^[0-9a-f-]{1,40}$")]
-    """An id that stays the same if the page sends this again after its connection broke."""
+    """An id that stays the same if the page sends this request again after its connection broke."""
 
 
 class Write(_Sending, frozen=True, kw_only=True, tag="write"):
@@ -330,7 +337,7 @@ class Acknowledge(_Sending, frozen=True, kw_only=True, tag="acknowledge"):
 
 
 class SpeakTo(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="speak_to", forbid_unknown_fields=True):
-    """A page says whom its voice is for from now on."""
+    """A page chooses the person who gets its voice from now on."""
 
     agent: Name | None = None
     """A person of a crew; None for all."""

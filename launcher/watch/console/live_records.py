@@ -65,8 +65,8 @@ class LiveRecords:
         self._motion: tuple[int, int, int] = (-1, -1, -1)
         self._alarms: dict[tuple[str, str | None], Alarm] = {}
         self._directing: dict[str, tuple[float, tuple[TermChange, Directed]]] = {}
-        """Each peer that has recently reported the chain → the time of its report, and the records of whether it leads
-        or acts."""
+        """Each peer that has recently reported the chain → the time of its report, and the records that say whether the
+        peer is a leader or an acting leader."""
 
     def take(self, envelope: Envelope) -> Iterator[tuple[str, AnyRecord]]:
         """Yield the records for a message, each with the peer under whose name it belongs."""
@@ -104,7 +104,10 @@ class LiveRecords:
                 self._alarms = lasting
 
     def _direct(self, sender: str, sent_at_s: float, chain: ChainReport) -> Iterator[tuple[str, AnyRecord]]:
-        """Yield records of who leads or acts, and of its gap. A peer that no longer reports counts as doing neither."""
+        """Yield records of the leader or acting leader, and of the gap that it reports.
+
+        A peer that no longer reports counts as neither.
+        """
         term = None if chain.leader is None else Term(epoch=chain.epoch, leader=sender, incarnation=0)
         records = structs.replace(_FOLLOWS, leads=term), Directed(acts=chain.acting is not None, gap=chain.gap)
         if sender not in self._directing or self._directing[sender][1] != records:
@@ -153,7 +156,7 @@ class LiveRecords:
         )
 
     def _chain(self, chain: ChainReport) -> Connectivity:
-        """Return the connectivity of the links in the leader's report, which says nothing about other links."""
+        """Return the connectivity of the links in the leader's report. The report says nothing about other links."""
         links = [
             (link, (self._places[link.ends[0]], self._places[link.ends[1]]))
             for link in chain.links

@@ -1,4 +1,4 @@
-"""A running team as pages see it: by its messages alone, like any program outside the team."""
+"""Shows a running team to pages. Like any program outside the team, it knows only the team's messages."""
 
 from __future__ import annotations
 
@@ -83,8 +83,8 @@ class LiveTeam:
         mission: the team's mission.
         now_s: returns the mission time.
         identity: the identity under which to send, in a team that has credentials.
-        cause: causes or ends a fault, and returns what was done or raises ScenarioFault. It may take seconds. None if
-            this is not the launcher's machine.
+        cause: causes or ends a fault, and returns what was done. It may raise ScenarioFault, and may take seconds. None
+            if this is not the launcher's machine.
         map_file: the team's map. It need not be on this machine.
         clock: the run's clock, which may follow a simulator; None if the run's folder is not on this machine.
     """

@@ -1,8 +1,9 @@
 """A connection to a page over plain requests, for browsers and networks that refuse its WebSocket.
 
-The page always has one request for ``down`` open, which is answered when the server has a message. The page sends with
-requests for ``up``, one at a time. The server reads no request bodies, so these requests carry messages in headers.
-Messages travel as a JSON list of texts: each is ``t`` and a text, or ``b`` and bytes in Base64.
+The page always has one request for ``down`` open. That request is answered when the server has a message. The page
+sends with requests for ``up``, one at a time. The server reads no request bodies, so these requests carry messages in
+headers. Messages travel as a JSON list of texts: each entry is either ``t`` followed by a text, or ``b`` followed by
+bytes in Base64.
 
 A page that loses a request gives the connection up, and opens a new one, as it does with a WebSocket.
 """
@@ -23,10 +24,11 @@ PREFIX: Final = "poll/"
 """The prefix of the paths ``poll/open``, ``poll/ID/down`` and ``poll/ID/up/NUMBER``."""
 
 HEADER: Final = "Sightline-Part-"
-"""Headers of this name and a number from 0 hold the parts of a page's list of messages, in Base64."""
+"""A page sends its list of messages in Base64, split over several headers. Each header has this name, followed by a
+number that counts from 0."""
 
 HOLDS_S: Final = 2.0
-"""Time after which a request for ``down`` is answered, even with nothing."""
+"""Time after which a request for ``down`` is answered, even if there is no message."""
 
 GONE_S: Final = 6.0
 """A page that has sent no request for ``down`` for this long is gone."""
@@ -75,7 +77,9 @@ class _PolledConnection:
         return msgspec.json.encode(messages)
 
     def take_up(self, number: str, headers: Mapping[str, str]) -> bytes | None:
-        """Queue the messages of an ``up`` request, and return the answer; None if it is malformed or out of turn.
+        """Queue the messages of an ``up`` request, and return the answer.
+
+        The answer is None if the request is malformed or out of order.
 
         A browser may repeat a request, and no order may count twice.
         """

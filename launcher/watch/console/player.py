@@ -47,12 +47,12 @@ class Film(Protocol):
     reel: Reel
     """The moments that have happened so far."""
     duration_s: float
-    """Mission time at which the film ends. It may be later than the end of the reel."""
+    """Mission time at which the film ends. The reel, which stores the moments so far, may end earlier."""
     orders: tuple[str, ...]
     """The kinds of request that a page may send."""
 
     def go_on(self, time_s: float) -> None:
-        """Extend the reel until a mission time, or for as long as pages can wait."""
+        """Extend the reel up to a mission time. Stop earlier if pages would have to wait too long."""
 
     def ask(self, ask: Ask, reply: Reply) -> None:
         """Send a page's request to the team, at the end of the reel."""
@@ -78,7 +78,7 @@ class Player:
         self._speed = 1.0
         self._paused = False
         self._wanted_s: float | None = None
-        """The mission time to which a page wants to go, while the film has not come that far."""
+        """The mission time to which a page wants to jump, while the film has not reached that time yet."""
 
         self._shown = 0
         """Number of moments that pages have got."""
@@ -169,7 +169,7 @@ class Player:
         """Do nothing."""
 
     def _follow_reel(self) -> list[ConsoleFrame]:
-        """Process the moments that the reel has gained. Return their changes of contact."""
+        """Process the moments that were added to the reel. Return their changes of contact."""
         moments = self._film.reel.moments
         frames: list[ConsoleFrame] = []
         for number in range(self._judged, len(moments)):
@@ -180,7 +180,7 @@ class Player:
         return frames
 
     def _news(self, count: int) -> list[ConsoleFrame]:
-        """Return the frames for the first ``count`` moments, as far as pages do not have them yet."""
+        """Return the frames for the first ``count`` moments, except those that pages already have."""
         frames: list[ConsoleFrame] = []
         if count > self._shown:
             said = self._film.reel.between(self._shown, count)

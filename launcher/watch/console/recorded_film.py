@@ -32,7 +32,8 @@ class RecordedFilm:
 
     def __init__(self, folder: RunFolder | Path) -> None:
         self.reach: ExpectedReach | None = None
-        """The team's expected reach. None for the recording of a simulation, which has only the outlines of its map."""
+        """The team's expected reach. None for the recording of a simulation, because such a recording has only the
+        outlines of its map."""
         if isinstance(folder, Path):
             setting = read_setting(folder)
             self.reel = make_reel(stream_records(folder), setting.mission)

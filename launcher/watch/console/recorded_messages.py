@@ -1,6 +1,6 @@
 """Reconstructs the messages of a mission from its records.
 
-A recording contains the messages that operators got. For a recording in an older format without them, chain and region
+A recording contains the messages that operators got. A recording in an older format lacks them, so its chain and region
 are reconstructed from what the peers knew. Simulated bodies are shown at their true positions, whereas the original
 messages had the positions that the robots believed.
 """
@@ -56,7 +56,7 @@ PRESENT_S: Final = 2.0
 """A peer that has recorded nothing for this long was down."""
 
 UNTIL_NEXT_S: Final = 86400.0
-"""Validity of reconstructed advice. Only changes of the advice are recorded, so each has to outlast the longest
+"""Validity of reconstructed advice. Only changes of the advice are recorded, so each advice has to outlast the longest
 mission."""
 
 FATAL_FAULTS: Final = ("kill", "crash")

@@ -27,7 +27,7 @@ SNAPSHOT_MOMENTS: Final = 100
 """Number of moments between two snapshots of the latest messages."""
 
 MOST_PAST: Final = 600
-"""Greatest number of frames in the history. A longer mission has frames of more than a second."""
+"""Greatest number of frames in the history. A longer mission has frames that cover more than a second each."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +46,7 @@ class Instant:
 
     @classmethod
     def of(cls, time_s: float, said: tuple[Envelope, ...], up: frozenset[str], places: Mapping[str, Point]) -> Instant:
-        """Return a moment at which the persons truly were at ``places``; metres, map frame."""
+        """Return a moment at which the persons' true positions were ``places``; metres, map frame."""
         return cls(time_s, said, up, next(iter(places.values()), None), {} if AGENT in places else places)
 
 
@@ -117,7 +117,10 @@ class Reel:
         return tuple(known.values())
 
     def between(self, first: int, last: int) -> tuple[Envelope, ...]:
-        """Return the messages from moment ``first`` until before ``last``. Of most kinds, only the latest is kept."""
+        """Return the messages from moment ``first`` up to, but excluding, ``last``.
+
+        For most kinds, only the latest message is kept.
+        """
         return _said(self.moments[number] for number in range(len(self.moments))[first:last])
 
     def thinned(self) -> tuple[MessagesFrame, ...]:

@@ -32,7 +32,7 @@ from protocol.messages import (
 REPEAT_S: Final = 0.25
 
 GOAL_WITHIN_S: Final = 8.0
-"""Longest time for which a goal waits for its person's reply."""
+"""Longest time to wait for a person's reply to a goal."""
 
 
 @dataclass
@@ -137,7 +137,7 @@ class Requests:
                 self._say(request.body)
 
     def _follow(self, request: _Request) -> None:
-        """Tell the page who has confirmed so far, or the result of a request whose time is over."""
+        """Tell the page who has confirmed so far. If the request's time is over, tell the result instead."""
         tally = request.tally
         number = request.id
         now_s = max(self._now_s, request.begun_s)

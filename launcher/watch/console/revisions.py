@@ -1,4 +1,4 @@
-"""The revisions of the team's map as pages get them: each as its difference from the one before."""
+"""The revisions of the team's map as pages get them. Each revision is sent as its difference from the previous one."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ class RevisionLog:
         self._latest = PLAN
 
     def add(self, time_s: float, corrections: MapCorrections) -> RevisionFrame | None:
-        """Note the revision that is known at a mission time. Return its frame; None unless the revision is newer."""
+        """Note the revision that is known at a mission time. Return its frame; None if the revision is not new."""
         if corrections.revision <= self._latest.revision:
             return None
         patch = patch_between(self._latest, corrections)

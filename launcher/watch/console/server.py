@@ -46,8 +46,8 @@ POLL_PERIOD_S: Final = 0.1
 """Time between two polls of the source."""
 
 MOST_WAITING: Final = 20
-"""Greatest number of ``messages`` frames, and of packets of voice, that wait for a page. Beyond it, the oldest is
-dropped."""
+"""Greatest number of ``messages`` frames, and of packets of voice, that wait for a page. Beyond this number, the oldest
+is dropped."""
 
 _MOST_ALIKE: Final[dict[type, int]] = {MessagesFrame: MOST_WAITING, TextsFrame: 1, CapacityFrame: 1}
 """The kinds of frames that a slow page may miss, because later ones replace them."""
@@ -62,7 +62,7 @@ Texts: TypeAlias = Sequence[tuple[ConsoleFrame, bytes]]
 """Frames, each with its encoded JSON."""
 
 TakeMotion: TypeAlias = Callable[[bytes], Awaitable[str]]
-"""Passes a batch of a phone's readings on, and returns why it was not taken; empty if it was."""
+"""Passes on a batch of a phone's readings. Returns why the batch was refused, or an empty text if it was taken."""
 
 Result = TypeVar("Result")
 
@@ -255,7 +255,10 @@ class _Numbered(msgspec.Struct):
 
 
 def number_of(text: str | bytes) -> int:
-    """Return the number of a request, even of a malformed one, so that the page knows which one is answered."""
+    """Return the number of a request, even of a malformed request.
+
+    The page needs the number to match the answer to its request.
+    """
     try:
         return msgspec.json.decode(text, type=_Numbered).id
     except msgspec.DecodeError:

@@ -37,8 +37,8 @@ def serve_until_told(
         door: where the server listens.
         listener: a socket that is bound to the door's address.
         protection: encrypts the traffic.
-        enough: is called once a second, and also ends the server if it returns True.
-        farewell: tells the pages why the server has ended. If it is empty, they try to connect again.
+        enough: is called once a second, and ends the server if it returns True.
+        farewell: tells the pages why the server has ended. If this is empty, the pages try to connect again.
         talk: joins the pages to an end of the chain.
         folders: the folders with the page's files.
         take_motion: takes the readings of a phone.

@@ -52,7 +52,9 @@ def show(
 
 
 def protect(door: Door, keep: Path | None = None) -> tuple[ssl.SSLContext | None, str]:
-    """Return the TLS context for a door and its certificate's fingerprint; None and an empty text on loopback.
+    """Return the TLS context for a door, and the certificate's fingerprint.
+
+    On the loopback interface, return None and an empty text.
 
     Args:
         door: where the server listens.

@@ -1,4 +1,4 @@
-"""Grades signals for the console's curves and the phone's meter, by the margins that the team itself goes by."""
+"""Grades signals for the console's curves and the phone's meter, with the margins that the team itself uses."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""A simulation as pages see it. It runs only as far as they have played it, and takes their requests there."""
+"""A simulation as pages see it.
+
+The simulation runs only as far as pages have played it, and takes their requests at that point.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +33,7 @@ from protocol.buses.bus import BusEvent
 NAME: Final = "console"
 
 PATIENCE_S: Final = 0.08
-"""Longest time for which the simulation runs at once. Pages wait for their next frame meanwhile."""
+"""Longest time for which the simulation runs without a pause. Pages wait for their next frame meanwhile."""
 
 
 class SimulatedFilm:
@@ -63,7 +66,7 @@ class SimulatedFilm:
         self._requests.building = environment.building
 
     def go_on(self, time_s: float) -> None:
-        """Simulate until this time, or for as long as pages can wait."""
+        """Simulate up to a mission time. Stop earlier if pages would have to wait too long."""
         begun_s = time.monotonic()
         while self.reel.ends_s + MOMENT_S < time_s + 1e-6 and time.monotonic() < begun_s + PATIENCE_S:
             ends_s = round(self.reel.ends_s + MOMENT_S, 3)

@@ -70,7 +70,7 @@ def open_site(
         accompany: talks with a page that has opened its WebSocket, until the page is gone.
         most_bytes: greatest length of a message from a page.
         protection: encrypts the traffic; None if no other machine can reach the server.
-        made: returns the response for a name that is no file in the folders, or None.
+        made: returns the response for a name that matches no file in the folders, or None.
         polls: talks with pages whose WebSocket is refused. With None, these pages get no connection.
     """
 

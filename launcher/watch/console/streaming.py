@@ -1,6 +1,7 @@
 """Streams a running mission to rerun's viewer: ``python -m launcher.watch.console.streaming RUN PORT``.
 
-It listens to the team as the console does, in a process of its own that ends with its parent. Viewers may come and go.
+The stream listens to the team as the console does, in a process of its own that ends with its parent. Viewers may come
+and go.
 """
 
 from __future__ import annotations

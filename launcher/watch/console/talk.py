@@ -20,14 +20,14 @@ if TYPE_CHECKING:
 
 ASK_S: Final = 2.0
 HURRY_S: Final = 0.25
-"""Times between two queries for the peer's texts. ``HURRY_S`` applies while texts wait for the peer, or the peer does
-not answer. Each arrival and each receipt causes a query at once."""
+"""Times between two queries for the peer's texts. ``ASK_S`` is the usual time. ``HURRY_S`` applies while texts wait for
+the peer, or the peer does not answer. Each arrival and each receipt causes a query at once."""
 
 STANDS_S: Final = 3.0
 """Greatest age of a capacity, or of a refusal of voice, that pages still get. The peer repeats both once a second."""
 
 PAUSE_S: Final = 0.3
-"""A speaker who is silent for this long leaves the turn to others."""
+"""A speaker who is silent for this long loses the turn, so that others can speak."""
 
 
 class SpeakersTurn:
@@ -71,8 +71,8 @@ class Talk:
         self._speaking = SpeakersTurn()
         self._hearing = SpeakersTurn()
         self._capacities: dict[str, tuple[Capacity, float]] = {}
-        """Person of a crew, or "" → the latest capacity, and when it came. The dictionary is replaced as a whole,
-        because other threads read it."""
+        """Name of a crew's person, or "" → the latest capacity and the time at which it arrived. The dictionary is
+        replaced as a whole, because other threads read it."""
         self._refusal = "", -math.inf
         self._told: list[ConsoleFrame] = []
         self._client = DataClient(team, peer.name, peer.endpoint, self._hear, identity, (*SHOWN_CHANNELS, VOICE))
@@ -132,7 +132,7 @@ class Talk:
         self._open = False
         self._changed.set()
         self._client.close()
-        self._following.join(ANSWER_WITHIN_S)  # it may be in zenoh, where no thread must be when the process ends
+        self._following.join(ANSWER_WITHIN_S)  # no thread may be inside zenoh when the process ends
 
     def _hear(self, tidings: Tidings) -> None:
         now_s = self._now_s()
@@ -149,7 +149,7 @@ class Talk:
             self.play(tidings.payload)
 
     def _follow_texts(self) -> None:
-        """Query the peer for its texts, and send it those that it lacks, until this link is closed."""
+        """Query the peer for its texts, and send the peer the texts that it lacks, until this link is closed."""
         while self._open:
             past = self._client.past_texts()
             with self._lock:

@@ -1,4 +1,4 @@
-"""A person's page beside a launcher, with which it ends: ``python -m launcher.watch.device RUN LISTENER PERSON``."""
+"""Serves a person's page until the launcher ends: ``python -m launcher.watch.device RUN LISTENER PERSON``."""
 
 from __future__ import annotations
 

@@ -91,7 +91,10 @@ class AdviceSource:
         return [MessagesFrame(time_s=now_s, messages=())]
 
     def look(self) -> list[ConsoleFrame]:
-        """Return the signal if it has changed, and the advice after each message of the peer and once a second."""
+        """Return the signal if it has changed.
+
+        Also return the advice after each message of the peer, and once a second.
+        """
         for event in self._inbox.wait(0.0):
             if event is not None:
                 self._feed.hear(event)

@@ -34,7 +34,7 @@ def serve_device(folder: RunFolder, certificate: CertificateBundle | None = None
 
     Args:
         folder: the folder of the run on this host.
-        certificate: the user's own certificate. With None, the pages keep the one that they had before.
+        certificate: the user's own certificate. With None, the pages keep their previous certificate.
     """
     from launcher.watch.device.phone_page import page_served  # imported late, because a router serves no page
 
@@ -56,7 +56,9 @@ def serve_device(folder: RunFolder, certificate: CertificateBundle | None = None
 
 
 def _choose_address(mission: Mission, person: RosterEntry) -> str:
-    """Return the address for a person's page: this host's hotspot if that is up, and else their peer's address.
+    """Return the address for a person's page.
+
+    That is this host's hotspot if it is up, and otherwise the address of the person's peer.
 
     The page stays on 127.0.0.1 unless the team has keys and other machines can reach that peer.
     """

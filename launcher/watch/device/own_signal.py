@@ -1,6 +1,6 @@
 """The signal for the meter of the person's page: how well the team's radios receive the person's device.
 
-The device measures no link itself, but its peer gets the others' reports. So the signal ends when contact does.
+The device measures no link itself, but its peer gets the others' reports. So no signal is shown while contact is lost.
 """
 
 from __future__ import annotations
@@ -40,7 +40,9 @@ class OwnSignal:
             del self._carriers[body.router]
 
     def frame(self, now_s: float) -> SignalFrame:
-        """Return the strongest signal at a radio that is linked to the base station, or else at any radio.
+        """Return the strongest signal at a radio that is linked to the base station.
+
+        If there is no such signal, the strongest signal at any radio is returned.
 
         A router that is still carried does not count, because it receives its carrier well anywhere.
         """

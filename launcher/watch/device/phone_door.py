@@ -74,7 +74,8 @@ class PhoneDoor:
         Args:
             port: the port to listen on from now on. With None, the page uses its previous port, or else the person's
                 port in :data:`PAGE_PORTS`. If that is taken, the page takes a free one for this run, and warns.
-            certificate: the user's own certificate, to be used from now on. With None, the page keeps its previous one.
+            certificate: the user's own certificate, to be used from now on. With None, the page keeps its previous
+                certificate.
 
         Raises:
             ScenarioFault: there is no such address, or the given port is taken.

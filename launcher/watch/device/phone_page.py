@@ -34,7 +34,8 @@ FOLDERS: Final = (Path(__file__).resolve().parent / "page", PAGE)
 """The folders in which the page's files are looked for."""
 
 DOOR: Final = "SIGHTLINE_DOOR"
-"""Environment variable that tells the server its door. Other users can read a process's arguments, but not this."""
+"""Environment variable that tells the server its door. Other users can read a process's arguments, but not its
+environment."""
 
 
 @contextlib.contextmanager
@@ -72,14 +73,14 @@ def page_served(
 def serve_phone(
     folder: RunFolder, person: str, door: Door, listener: socket.socket, enough: Callable[[], bool]
 ) -> None:
-    """Serve the person's page until a signal ends this process. With credentials, it sends as the person's peer.
+    """Serve the person's page until a signal ends this process. With credentials, the page sends as the person's peer.
 
     Args:
         folder: the folder of the run.
         person: the name of the person whose page it is.
         door: the door that :meth:`PhoneDoor.open` has returned.
         listener: a socket that is bound to the door's address.
-        enough: is called once a second, and also ends the server if it returns True.
+        enough: is called once a second, and ends the server if it returns True.
 
     Raises:
         ScenarioFault: the folder is not that of a run.

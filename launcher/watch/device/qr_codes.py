@@ -15,7 +15,7 @@ from segno.helpers import make_wifi_data
 from launcher.terminal import out, tell
 
 _COLOURS: Final = "#ffffff on #000000"
-"""White on black, because the characters draw the light modules. Not every phone reads the negative that a light
+"""White on black, because the characters draw the code's light squares. Not every phone reads the negative that a light
 terminal would show."""
 
 

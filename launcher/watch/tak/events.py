@@ -30,7 +30,8 @@ UNKNOWN: Final = "9999999.0"
 """The value for a height or an error that is not known."""
 
 TYPES: Final = {"tracked_agent": "a-f-G-U-C", "base_station": "a-f-G-I", "robot": "a-f-G-E-V", "router": "a-f-G-E"}
-"""The event type of each role. All are friendly and on the ground: a unit, an installation, a vehicle, equipment."""
+"""The event type of each role. All types are friendly and on the ground: a unit, an installation, a vehicle,
+equipment."""
 
 _CONTACT: Final = {True: ("IN CONTACT", 0x00A040), False: ("NO CONTACT", 0xE02020), None: ("CONTACT UNKNOWN", 0xE0A000)}
 
@@ -94,7 +95,7 @@ def describe_status(
             places[person.name], errors_m[person.name] = disc.center, disc.radius_m
         mayday = "MAYDAY, " if person.name in calling else ""
         labels[person.name] = f"{name_of(mission, person.name)}: {mayday}{_in_words(person)}{warn_of(person.place)}"
-        # A person without steps gets no mark of their own here, because that would claim a position.
+        # A person without steps gets no mark of their own here, because a mark would suggest a known position.
         if person.nearest is not None and person.likely is None and person.state != "outside":
             radio = person.nearest.name
             if (mark := radio if radio in places else mission.base_station.name) in places:
@@ -138,7 +139,7 @@ def describe_status(
 
 
 def warn_of(place: PersonPlace) -> str:
-    """Return the suffix for the label of a person's mark if that mark is only a lost track; else an empty text."""
+    """Return a suffix for the label of a person's mark. The suffix is empty unless the mark shows a lost track."""
     return ", track lost" if place.disc is None and place.likely is not None and place.likely.is_lost else ""
 
 
@@ -167,7 +168,7 @@ def make_event(uid: str, kind: str, point: GlobePoint, error_m: float | None, un
         uid: the event's identifier.
         kind: the event's type in Cursor on Target.
         point: the event's position.
-        error_m: the radius around that position that contains the true one; None if it is unknown.
+        error_m: the radius around that position that contains the true position; None if the radius is unknown.
         unix_s: the present time.
         lasts_s: time until the event goes stale.
     """

@@ -33,7 +33,7 @@ from protocol.credentials.holders import LAUNCHER
 
 SENDS_S: Final = 1.0
 LOOKS: Final = 5
-"""Time between two sets of events, and how often the team's messages are read meanwhile."""
+"""The time between two sets of events, and the number of times that the team's messages are read in that time."""
 
 _ADDRESS: Final = re.compile(r"(tcp|udp|tls)://[A-Za-z0-9.-]+:([0-9]{1,5})\Z")
 
@@ -48,7 +48,7 @@ def feed_tak(folder: RunFolder, address: str, ended: threading.Event) -> None:
 
     Raises:
         ScenarioFault: address or anchor does not fit, PyTAK is not installed, or TAK does not answer at first.
-        KeyFault: the team has keys, and those of the launcher are missing or void; or a file for TLS is unfit.
+        KeyFault: the team has keys, but the launcher's keys are missing or void; or a file for TLS cannot be used.
     """
     if (parts := _ADDRESS.match(address)) is None or not 0 < int(parts[2]) < 65536:
         raise ScenarioFault(f"--to {address}: write tcp://HOST:PORT, udp://HOST:PORT or tls://HOST:PORT")
@@ -88,7 +88,10 @@ class _HeardTeam:
         self._talk_events = TalkEvents(self._mission, self._anchor, self._building)
 
     async def listen(self) -> None:
-        """Read the team's messages for ever, even while TAK does not answer, so that no old one is taken for new."""
+        """Read the team's messages for ever, even while TAK does not answer.
+
+        Otherwise an old message could be mistaken for a new one.
+        """
         while True:
             for event in self._inbox.wait(0.0):
                 if event is not None:

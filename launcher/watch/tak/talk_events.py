@@ -1,4 +1,6 @@
-"""The texts at the base station as Cursor on Target: each is a chat message, and a mayday is an emergency too.
+"""Converts the texts at the base station to Cursor on Target.
+
+Each text is a chat message. A mayday is also an emergency.
 
 The elements are those that ATAK sends for its own "911 Alert" and for GeoChat.
 """
@@ -32,7 +34,7 @@ _NO_XML: Final = re.compile("[^\t\n\r -\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]
 
 
 class TalkEvents:
-    """Decides which events about the texts one connection to TAK has to get. It does no input or output.
+    """Decides which events for the texts have to be sent over one connection to TAK. It does no input or output.
 
     A new connection needs a new instance, because nobody knows what TAK got before a break. A text keeps its
     identifier.
@@ -81,7 +83,10 @@ class TalkEvents:
         return maydays
 
     def _author(self, line: TextLine) -> str:
-        """Return the peer that a text comes from, or the sending program if a crew's text comes from no person."""
+        """Return the peer that a text comes from.
+
+        If a crew's text does not come from a person, return the sending program.
+        """
         if line.state != "received":
             return self._mission.base_station.name
         if line.agents:
@@ -92,7 +97,10 @@ class TalkEvents:
         return self._mission.epoch_unix_s + time_s / self._mission.real_time_factor
 
     def _event(self, uid: str, kind: str, place: PersonPlace, unix_s: float) -> tuple[Element, Element]:
-        """Return an event and its detail. Without a position it is placed at the base station, with unknown error."""
+        """Return an event and its detail.
+
+        An event without a position is placed at the base station, with unknown error.
+        """
         disc = place.mark
         center, error_m = (self._mission.base_station.start, None) if disc is None else (disc.center, disc.radius_m)
         event = make_event(uid, kind, on_globe(self._anchor, center, self._building), error_m, unix_s, LASTS_S)

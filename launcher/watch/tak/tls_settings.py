@@ -1,4 +1,4 @@
-"""Gives PyTAK the user's certificates in the one form that it reads throughout: PEM without a password."""
+"""Gives PyTAK the user's certificates as PEM without a password. That is the only form that all parts of PyTAK read."""
 
 from __future__ import annotations
 

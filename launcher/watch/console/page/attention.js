@@ -10,7 +10,7 @@ import { called, lasting, sentence } from "./words.js";
 
 /** @typedef {{key: string, kind: "" | "over" | "none" | "quiet", words: [keyof HTMLElementTagNameMap, string][]}} Entry */
 
-/** @type {Record<string, (who: string) => string>} an alarm's own text is about the time in which it stood */
+/** @type {Record<string, (who: string) => string>} texts for ended alarms, whose own text is out of date */
 const ENDED = {
   chain_broken: (who) => `Contact with ${who} is back`,
   out_of_reach: (who) => `The chain reaches ${who} again`,
@@ -30,7 +30,7 @@ const ENDED = {
  * @param {HTMLElement} list
  * @param {Moment} moment
  * @param {Verdict} verdict on that moment
- * @param {[string, string][]} calls that no operator has ended: who has called, and from where
+ * @param {[string, string][]} calls the caller and the position of each open mayday
  */
 export function showAttention(list, moment, verdict, calls) {
   /** @type {Entry[]} */
@@ -86,14 +86,14 @@ function withoutAlarm({ peers }, { standing, title }) {
 }
 
 /**
- * An alarm that has ended is no good news if a worse one has taken its place, or its cause is back.
+ * Whether the end of an alarm is good news. It is not if a worse alarm has replaced the alarm, or if the cause is back.
  * @param {Alarm} alarm
  * @param {Moment} moment
  */
 function isMended({ cause, who }, { peers, chain }) {
   const robot = peers.get(who ?? "");
-  if (cause === "at_limit") return false; // the person may as well have walked on
-  if (cause === "track_from_start") return false; // it also ends by time alone
+  if (cause === "at_limit") return false; // the alarm also ends if the person has walked on
+  if (cause === "track_from_start") return false; // this alarm also ends after some time
   if (cause === "team_split") return Boolean(chain?.holds);
   return cause === "nobody_leads" ? Boolean(chain?.leader) : !isGone(robot) && !robot?.lost;
 }
@@ -103,12 +103,15 @@ function entry(key, kind, ...words) {
   return { key, kind, words };
 }
 
-/** A silent robot's alarm tells of those that follow from it. @param {Alarm} alarm */
+/**
+ * Whether an alarm is independent. An alarm that follows from a robot's silence is mentioned in that robot's alarm.
+ * @param {Alarm} alarm
+ */
 function standsAlone({ follows_from }) {
   return !follows_from;
 }
 
-/** What identifies an alarm while it lasts. @param {Alarm} alarm */
+/** The key that identifies an alarm while it lasts. @param {Alarm} alarm */
 function subject({ cause, who }) {
   return `${cause} ${who ?? ""}`;
 }

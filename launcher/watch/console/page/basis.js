@@ -1,4 +1,4 @@
-/** Says what on the map is the team's belief, and what is the truth of a simulation. */
+/** Says which parts of the map show the team's belief, and which show the truth of a simulation. */
 
 import { listRobots } from "./gap.js";
 import { theAgent } from "./naming.js";

@@ -4,15 +4,15 @@ import { DUTIES, lasting, sentence } from "./words.js";
 
 /** @import {Moment, Peer} from "./types.js" */
 
-/** A lower charge is drawn in a warning colour. */
+/** A charge below this value is drawn in a warning colour. */
 export const LOW = 0.2;
 
-/** The charge, rounded down so that it promises nothing. @param {NonNullable<Peer["battery"]>} battery */
+/** The charge, rounded down so that it is never overstated. @param {NonNullable<Peer["battery"]>} battery */
 export function percent({ charge }) {
   return `${Math.floor(100 * charge + 1e-6)}\u00a0%`;
 }
 
-/** What a robot does about its battery; empty if it works as any other. @param {Peer} peer */
+/** What a robot does about its battery; empty if the robot works normally. @param {Peer} peer */
 export function dutyOf({ battery }) {
   return battery?.duty ? DUTIES[battery.duty] : "";
 }
@@ -20,7 +20,7 @@ export function dutyOf({ battery }) {
 /**
  * How long the team can keep up its work.
  * @param {Moment} moment
- * @returns {[string, string] | null} in short, and in a sentence; null: no robot says its charge
+ * @returns {[string, string] | null} a short text and a sentence; null if no robot reports its charge
  */
 export function describeOutlook({ relief, peers }) {
   if (![...peers.values()].some(({ battery }) => battery)) return null;

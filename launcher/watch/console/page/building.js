@@ -1,8 +1,9 @@
 /**
- * The storeys of a building, and in which of them a position is, as in planning/building.py.
+ * The storeys of a building, and the storey of each position, as in planning/building.py.
  *
  * Storeys and flights are layers that lie side by side in one plane. A *position* is a point of that plane, and nobody
- * may see its x. What is drawn or written is in the building's *frame*. On a single floor, the two are the same.
+ * is ever shown its x. Everything that is drawn or written is in the building's *frame*. On a single floor, the two are
+ * the same.
  */
 
 import { distance_m } from "./words.js";
@@ -12,13 +13,17 @@ import { distance_m } from "./words.js";
 /** Distance along x from one layer to the next. */
 const PITCH_M = 1009;
 
-/** By how many layers a position of a building lies beyond another. @param {Point} position @param {Point} other */
+/**
+ * The number of layers by which one position in a building lies beyond another position.
+ * @param {Point} position
+ * @param {Point} other
+ */
 export function layersBeyond(position, other) {
   return Math.floor((position[0] - other[0]) / PITCH_M + 0.5);
 }
 
 /**
- * A position of a building as it lies above or below the layer of another one.
+ * A position in a building, moved vertically into the layer of another position.
  * @param {Point} position
  * @param {Point} other
  * @returns {Point}
@@ -28,7 +33,7 @@ export function beside(position, other) {
 }
 
 export class Building {
-  /** @param {MapBuilding | null} said null: a single floor, which has no storeys */
+  /** @param {MapBuilding | null} said null for a single floor, which has no storeys */
   constructor(said = null) {
     this.storeys = said?.storeys ?? [];
     this.flights = said?.flights ?? [];
@@ -69,7 +74,7 @@ export class Building {
     return flight ? flight.foot === storey || flight.head === storey : this.layerOf(position) === storey;
   }
 
-  /** The storey of a position. On a flight, it is the one at the nearer end. @param {Point} position */
+  /** The storey of a position. On a flight, this is the storey at the nearer end. @param {Point} position */
   storeyOf(position) {
     const flight = this.flightAt(position);
     if (!flight) return this.layerOf(position);

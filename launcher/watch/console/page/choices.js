@@ -1,11 +1,11 @@
-/** What an operator can ask, by what they point at. */
+/** The requests that an operator can make, depending on what the operator points at. */
 
 import { noun, theAgent } from "./naming.js";
 import { called } from "./words.js";
 
 /** @import {Askable, Instruction, Mission, Moment, OrderInForce, Peer, Point, Wish} from "./types.js" */
 
-/** How long a fault lasts: as long as those of the keys on the launcher's terminal. */
+/** Duration of a fault. Faults that are caused by keys on the launcher's terminal last equally long. */
 const FAULT_S = 5;
 
 const AREA_ORDERS = /** @type {const} */ ([
@@ -83,7 +83,7 @@ export function sending({ name, role }, place, there) {
 }
 
 /**
- * Says that a person with steps is at a place.
+ * The choice that tells the team the position of a person with steps.
  * @param {string} name
  * @param {boolean} isCrew
  * @param {Point} place
@@ -97,7 +97,8 @@ export function locating(name, isCrew, place, there) {
 }
 
 /**
- * The same for each person with a track, or for the selected one. Only a single choice has a key.
+ * The choices to locate each person with a track, or the selected person. A key is offered only if there is one
+ * choice.
  * @param {Moment} moment
  * @param {string | null} selected
  * @param {Point} place
@@ -153,7 +154,7 @@ export function choicesForArea(box, storey) {
 }
 
 /**
- * The answer that robots may drive where scanners see through a wall of the plan.
+ * The operator's answer that lets robots drive where scanners see through a wall of the plan.
  * @param {Point[]} area around that place
  * @param {string} there the place in words
  * @returns {Choice}

@@ -1,4 +1,4 @@
-/** Asks the operator before a request that is dangerous. */
+/** Asks the operator to confirm a dangerous request. */
 
 /** @import {Question} from "./choices.js" */
 

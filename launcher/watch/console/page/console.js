@@ -1,4 +1,4 @@
-/** What the operator sees and can do; puts the parts together. */
+/** Puts together the parts of the console: all that the operator sees and can do. */
 
 import { showAttention } from "./attention.js";
 import { describeBasis } from "./basis.js";
@@ -46,10 +46,10 @@ import { called, clock, lasting } from "./words.js";
 /** @import {Choice} from "./choices.js" */
 /** @import {Askable, FloorMap, Frame, Mission, MissionFrame, Moment, Peer, Playing, Point, Source, TextLine} from "./types.js" */
 
-/** Time between two looks at words and lists; the map is quicker. */
+/** Time between two updates of the texts and lists. The map is updated more often. */
 const WORDS_MS = 250;
 
-/** A running team that is silent for longer is worth a word. */
+/** The page shows a notice if a running team is silent for longer than this. */
 const SILENT_MS = 3000;
 
 /** Delay with which the base station's probes show that contact is back. */
@@ -86,7 +86,7 @@ export class OperatorConsole {
   stack = new Stack(part("storeys"), (storey) => this.chooseStorey(storey));
   storeys = new StoreyChoice();
   revisions = new Revisions();
-  /** @type {import("./types.js").Reach | null} of the present only */
+  /** @type {import("./types.js").Reach | null} the team's reach, which is known only for the present */
   reach = null;
   ordered = new OrderedAreas();
   questions = new Questions(
@@ -108,7 +108,7 @@ export class OperatorConsole {
   playing = null;
   /** @type {Moment | null} the latest one */
   latest = null;
-  /** @type {Moment | null} an earlier one that the operator looks at */
+  /** @type {Moment | null} the earlier moment that the operator looks at */
   past = null;
   /** @type {string | null} robot or person whose goal the operator points at next */
   sends = null;
@@ -197,13 +197,13 @@ export class OperatorConsole {
     document.body.classList.toggle("building", this.chart.building.hasStoreys);
   }
 
-  /** @param {MissionFrame} frame the first one of a connection */
+  /** @param {MissionFrame} frame the first frame of a connection */
   start({ mission, source, orders }) {
     const before = this.mission;
     setNaming(mission.naming);
     if (before?.team !== mission.team || before.epoch_unix_s !== mission.epoch_unix_s) {
       this.history = new History();
-      // All simulations start at the same time, so that time identifies only a live run.
+      // All simulations start at the same time, so the start time identifies only a live run.
       this.questions.begin(source === "live" ? `${mission.team}/${mission.epoch_unix_s}` : null);
       this.storeys.resume();
       this.latest = null;
@@ -260,8 +260,9 @@ export class OperatorConsole {
   }
 
   /**
-   * Go to the storey of whoever is kept in the centre, or else of the selected person, a caller, or the first person.
-   * The storey stays while the operator is about to give an order on it.
+   * Go to the storey of whoever is kept in the centre. Failing that, follow the selected person, a caller, or the first
+   * person.
+   * The map stays on its storey while the operator is about to give an order on it.
    */
   followStorey() {
     const { chart, shown } = this;
@@ -293,7 +294,7 @@ export class OperatorConsole {
     const now = this.verdict();
     const { standing, title, detail, remedy = "" } = past ? judgePast(past, now) : now;
     const headline = this.mayday.show() ? "MAYDAY" : now.title;
-    document.title = `${headline} · ${this.mission?.team ?? "Sightline"}`; // is seen while another page is in front
+    document.title = `${headline} · ${this.mission?.team ?? "Sightline"}`; // visible while another page is in front
     if (document.hidden) return;
     this.writeTalk();
     document.body.dataset.standing = standing;
@@ -359,7 +360,7 @@ export class OperatorConsole {
     };
   }
 
-  /** Simulations and recordings have messages to read, and no way to answer. */
+  /** Simulations and recordings show their messages, but the operator cannot answer. */
   writeTalk() {
     const { talk } = this;
     part("talk").hidden = !talk.chain && !talk.lines.length;
@@ -372,7 +373,7 @@ export class OperatorConsole {
     showCapacity(talk, this.isHeard && !this.past ? this.latest : null);
   }
 
-  /** Whether the latest moment is the present one, as far as the page can tell. */
+  /** Whether the latest moment is the present, as far as the page can tell. */
   get isHeard() {
     const isSilent = this.ended || performance.now() - this.heard_ms > SILENT_MS;
     return this.connected && !(this.source === "live" && isSilent);
@@ -404,7 +405,7 @@ export class OperatorConsole {
     if (part("hint").textContent !== text) part("hint").textContent = text;
   }
 
-  /** For how long the leader of a moment had led, or its acting leader had acted. @param {Moment} moment */
+  /** How long the leader, or the acting leader, had been in office at a moment. @param {Moment} moment */
   ledFor({ time_s, chain }) {
     let since_s = Math.floor(time_s);
     const isSame = (/** @type {Moment | null} */ then) =>
@@ -435,7 +436,7 @@ export class OperatorConsole {
   }
 
   /**
-   * What can be ordered for a peer, or else at a place.
+   * The orders that can be given for a peer or, without a peer, at a position.
    * @param {Moment} moment
    * @param {Point | null} place
    * @param {Peer | null} peer
@@ -444,7 +445,7 @@ export class OperatorConsole {
     const { chain, peers, persons, isCrew } = moment;
     const [standing, crew] = [chain?.instructions ?? [], this.mission?.crew ?? {}];
     if (peer?.role === "tracked_agent") {
-      if (!isCrew) return []; // the orders about a person are about their place in a crew
+      if (!isCrew) return []; // orders for a person only concern their role in a crew
       return choicesForPerson(peer, crew[peer.name], standing, this.may, Boolean(this.talk.chain));
     }
     if (peer || !place) return peer ? choicesFor(peer, standing, this.may) : [];
@@ -457,7 +458,7 @@ export class OperatorConsole {
     ];
   }
 
-  /** Let the operator mark an area next, or not. Orders are about the present map. @param {boolean} on */
+  /** Switch the marking of an area on or off. Orders always refer to the present map. @param {boolean} on */
   setMarking(on) {
     this.chart.marking = on && this.may.includes("order");
     [this.chart.box, this.sends, this.locates] = [null, null, null];
@@ -466,7 +467,7 @@ export class OperatorConsole {
     this.write();
   }
 
-  /** Two clicks, or the keyboard's cursor, mark an area too. @param {Point} place */
+  /** An area can also be marked with two clicks, or with the keyboard's cursor. @param {Point} place */
   markCorner(place) {
     if (this.chart.box) return this.offerArea([this.chart.box[0], place]);
     this.chart.box = [place, place];
@@ -483,14 +484,17 @@ export class OperatorConsole {
     this.menu.open(title, choices, this.chart.toWindow(box[1]));
   }
 
-  /** Frame the place of a question on the map, or none. @param {[Point, Point] | null} box */
+  /**
+   * Draw a frame on the map around the place that a question is about. With null, remove the frame.
+   * @param {[Point, Point] | null} box
+   */
   pointOut(box) {
     if (this.chart.marking || part("confirmation").matches("[open]")) return;
     this.chart.box = box;
     this.chart.touch();
   }
 
-  /** Take the marks of a menu off the map. An area stays while the operator is asked about it. */
+  /** Remove a menu's marks from the map. A marked area stays while the operator is asked about it. */
   unmark() {
     if (!this.chart.marking && !part("confirmation").matches("[open]")) this.chart.box = null;
     this.setTarget(null);
@@ -528,7 +532,7 @@ export class OperatorConsole {
     this.chart.touch();
   }
 
-  /** Show the map as it was; simulations and recordings go on from there. @param {number} time_s */
+  /** Show the map as it was at a time. Simulations and recordings continue from that time. @param {number} time_s */
   lookAt(time_s) {
     if (this.playing) {
       this.feed.play({ at_s: Math.min(this.playing.duration_s, Math.max(0, time_s)) });

@@ -1,4 +1,4 @@
-/** The persons of a crew: how each of them stands, in the page's head and in a list. */
+/** Shows the state of each person of a crew, in the page's header and in a list. */
 
 import { linkKey } from "./link_reports.js";
 import { fill, keep } from "./lists.js";
@@ -12,7 +12,7 @@ import { ADVICE, counselOf, isWithheld, lasting, reasonOfAdvice, shortened } fro
 const STATES = { at_risk: "at risk", given_up: "given up", sought: "searched for" };
 
 /**
- * How a person of a crew stands, and that in a few words.
+ * The state of a person of a crew, and a few words that describe it.
  * @param {{contact: Pick<PersonContact, "holds" | "state"> | null, outside: boolean}} person
  * @returns {{standing: Standing | "outside", words: string, note: string}} `note` is empty if all is well
  */
@@ -28,7 +28,7 @@ export function standingOf({ contact, outside }) {
 }
 
 /**
- * Why the team keeps a person before the others, if it does.
+ * The reason why the team gives a person priority over the others, if there is one.
  * @param {Moment} moment
  * @param {string} name
  */
@@ -88,7 +88,7 @@ export function showPersons(list, moment, calling, selected, choose) {
 }
 
 /**
- * The last link of a person's route, with its signal if that is measured; or for how long there has been no contact.
+ * The last link of a person's route, with its measured signal. Without contact, the time since contact was lost.
  * @param {Person} person
  * @param {Moment} moment
  */

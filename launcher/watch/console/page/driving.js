@@ -6,7 +6,7 @@ import { shortened } from "./words.js";
 /** @import {Mission, Peer} from "./types.js" */
 
 /**
- * Which limit binds, such as "waits for robot5 in the door"; empty for a robot that drives in stages.
+ * The limit that holds a robot back, such as "waits for robot5 in the door"; empty for a robot that drives in stages.
  * @param {Peer} robot
  * @param {Rooms} rooms
  * @param {Mission["hold_ups"]} holdUps

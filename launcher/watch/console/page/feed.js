@@ -1,20 +1,20 @@
-/** The connection to the server. It comes back by itself, and does without a WebSocket where that is refused. */
+/** The connection to the server. It reconnects by itself, and uses plain requests if a WebSocket is refused. */
 
 import { PolledSocket } from "./polled_socket.js";
 
 /** @import {Answer, Frame, Play, Wish} from "./types.js" */
 
-/** Time until the first try to connect again, and between later ones at most. */
+/** The wait before the first attempt to reconnect, and the longest wait between later attempts. */
 const AGAIN_MS = 500;
 const PATIENT_MS = 5000;
 
-/** A try that takes longer is given up: the system's own repetitions become ever rarer. */
+/** An attempt that takes longer than this is given up, because the system's own retries come at growing intervals. */
 const CONNECTS_MS = 5000;
 
-/** Voice is dropped while this many bytes wait to be sent: about 0.4 s of it. */
+/** Voice is dropped while this many bytes wait to be sent. That is about 0.4 s of voice. */
 const WAITING_BYTES = 1000;
 
-/** @returns {WebSocket | null} null: the browser has none, or forbids it */
+/** @returns {WebSocket | null} null: the browser has no WebSocket, or forbids it */
 function openWebSocket() {
   const address = new URL("feed", location.href);
   address.protocol = address.protocol === "https:" ? "wss:" : "ws:";
@@ -30,7 +30,9 @@ export class Feed {
   #socket = null;
   /** Whether messages can be sent now. */
   isOpen = false;
-  /** Whether the next try is made with plain requests. The two kinds take turns until a WebSocket has worked. */
+  /**
+   * Whether the next attempt uses plain requests. Plain requests and WebSockets alternate until a WebSocket has worked.
+   */
   #polls = false;
   #hasWebSocket = false;
   #asked = 0;
@@ -39,7 +41,7 @@ export class Feed {
   #open = new Map();
 
   /**
-   * @param {(frame: Frame) => void} take is called with each frame but answers
+   * @param {(frame: Frame) => void} take is called with each frame that is not an answer
    * @param {(connected: boolean) => void} changed is called when the connection comes or goes
    * @param {(packet: ArrayBuffer) => void} hear is called with each packet of voice
    */
@@ -63,7 +65,7 @@ export class Feed {
     setTimeout(() => socket === this.#socket && !this.isOpen && this.hangUp(), CONNECTS_MS);
   }
 
-  /** Give the connection up without waiting for the other side, and make a new one. */
+  /** Drop the connection without waiting for the server, and open a new connection. */
   hangUp() {
     const socket = this.#socket;
     if (!socket) return;
@@ -80,7 +82,7 @@ export class Feed {
   /**
    * Ask something of the team.
    * @param {Wish} wish
-   * @param {(answer: Answer) => void} waits is called with each answer that another one follows
+   * @param {(answer: Answer) => void} waits is called with each preliminary answer
    * @returns {Promise<Answer>}
    */
   ask(wish, waits) {
@@ -106,7 +108,7 @@ export class Feed {
     if (this.#socket && this.isOpen && this.#socket.bufferedAmount < WAITING_BYTES) this.#socket.send(packet);
   }
 
-  /** @param {string | null} agent the person of a crew whom voice is for from now on; null: all */
+  /** @param {string | null} agent the person of a crew who gets the voice from now on; null: all */
   speakTo(agent) {
     this.#send({ kind: "speak_to", agent });
   }

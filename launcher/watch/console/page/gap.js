@@ -4,7 +4,7 @@ import { listed } from "./words.js";
 
 /** @import {Chain, Gap, Peer} from "./types.js" */
 
-/** Greatest number of robots that are named. Further ones are counted. */
+/** Greatest number of robots that are named. Further robots are only counted. */
 const MOST_NAMED = 4;
 
 /** @param {string[]} names */
@@ -39,7 +39,7 @@ export function closingOf(chain, name) {
   return chain.gap.is_assumed ? "should be closing the gap" : "closes the gap";
 }
 
-/** Why a peer is not there. @param {Peer} peer */
+/** The reason why a peer is absent. @param {Peer} peer */
 export function absenceOf({ lost, absence }) {
   if (absence) return absence === "silent" ? "silent" : "beyond the gap";
   return lost ? "not localised" : "no contact";

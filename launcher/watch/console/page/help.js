@@ -27,7 +27,7 @@ const marked = (mark, there) => (context, colours) => {
   drawRobot(context, [32, 16], { ...robot, radius: 7, heading_rad: null, there, mode: "arrived" }, colours);
 };
 
-/** @type {[string | (() => string), Drawing][]} of ranges and steps, which only persons have */
+/** @type {[string | (() => string), Drawing][]} the entries on ranges and steps, which only persons have */
 const ESTIMATE_SIGNS = [REGION, ...LIKELY_SIGNS, ESTIMATOR].map(({ meaning, draw }) => [
   meaning,
   (context, colours) => draw(context, [32, 16], colours),
@@ -129,7 +129,7 @@ export function showHelp(dialog, keys, colours, hasStoreys) {
   });
   dialog.replaceChildren(heading("Symbols", "keys-title"), list(signs), heading("Keys"), list(pressed), close);
   dialog.showModal();
-  dialog.scrollTop = 0; // the focus on its last button has scrolled it
+  dialog.scrollTop = 0; // focusing the last button has scrolled the dialog
   for (const [canvas, draw] of drawings) draw(prepared(canvas), colours);
 }
 

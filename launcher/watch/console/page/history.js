@@ -1,4 +1,4 @@
-/** The moments that the page has seen, one a second. */
+/** The moments that the page has seen, one for each second. */
 
 import { beside } from "./building.js";
 
@@ -10,7 +10,7 @@ export class History {
   /** @type {(Moment | undefined)[]} by whole second of mission time */
   #seconds = [];
   #first = 0;
-  /** Seconds between moments that a server has told of later; its steps are larger in a long mission. */
+  /** Seconds between the past moments that a server has sent afterwards. The steps are larger in a long mission. */
   step_s = 1;
 
   /** @param {Moment} moment */
@@ -21,14 +21,14 @@ export class History {
     while (this.#seconds.length - this.#first > MOST) delete this.#seconds[this.#first++];
   }
 
-  /** First and last second that there is a moment of; null if there is none. */
+  /** The first and the last second for which a moment is stored; null if no moment is stored. */
   get span() {
     while (this.#first < this.#seconds.length && !this.#seconds[this.#first]) this.#first++;
     return this.#first < this.#seconds.length ? { from_s: this.#first, to_s: this.#seconds.length - 1 } : null;
   }
 
   /**
-   * The latest moment up to then, unless it is much older.
+   * The latest moment up to a time, unless that moment is much older than the time.
    * @param {number} time_s
    */
   at(time_s) {
@@ -50,7 +50,8 @@ export class History {
   }
 
   /**
-   * Where somebody has been, oldest first; each place is the mean of three, as regions jump about.
+   * The positions at which somebody has been, oldest first. Each is the mean of three positions, because regions jump
+   * about.
    * @param {(moment: Moment) => Point | null | undefined} place
    * @param {number} from_s
    * @param {number} to_s

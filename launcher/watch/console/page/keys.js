@@ -1,4 +1,4 @@
-/** The keyboard, and the buttons that do the same. */
+/** The keyboard shortcuts, and the buttons that have the same effects. */
 
 import { showHelp } from "./help.js";
 import { readPalette } from "./map/palette.js";

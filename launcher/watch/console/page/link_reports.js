@@ -1,4 +1,4 @@
-/** The signals that the peers have measured of their links. No signal is ever taken from the radio's model. */
+/** The signals that the peers have measured on their links. No signal is ever taken from the radio's model. */
 
 /** @import {LinkReport, Reading, SignalScale} from "./types.js" */
 
@@ -8,11 +8,11 @@ export function linkKey(ends) {
 }
 
 export class LinkReports {
-  /** @type {Map<string, {body: LinkReport, time_s: number}>} the latest of each peer */
+  /** @type {Map<string, {body: LinkReport, time_s: number}>} the latest report of each peer */
   latest = new Map();
 
   /**
-   * The worse of what the two ends of each link have lately measured. A link that either end has lost has no signal.
+   * For each link, the worse of the recent measurements at its two ends. A link that either end has lost has no signal.
    * @param {number} now_s
    * @param {SignalScale} scale
    * @returns {Map<string, Reading>} by `linkKey`; only the links that have a signal

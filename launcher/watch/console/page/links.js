@@ -1,4 +1,4 @@
-/** The links of the chain: whether each holds, on what that rests, and what they carry together. */
+/** The links of the chain: whether each link holds, the evidence for that, and what the chain carries. */
 
 import { fill, keep, part, setText } from "./lists.js";
 import { called, sentence, share, shortened } from "./words.js";
@@ -20,7 +20,7 @@ export function linkHolds({ holds, sees, rests_on = "map" }) {
 }
 
 /**
- * How a link is drawn. One that does not hold is a gap if a person behind it is not known to be in contact.
+ * How a link is drawn. A broken link is drawn as a gap if a person behind it is not known to be in contact.
  * @param {ChainLink} link
  * @param {Chain} chain
  */
@@ -31,7 +31,7 @@ function kindOf(link, chain) {
 
 /**
  * The lines of a map, the lowest first: the planned links, and the routes over them. A planned link is faint unless
- * it leads to a person without a route, where it shows the gap.
+ * it leads to a person without a route. In that case, the link shows the gap.
  * @param {Chain} chain
  * @returns {{ends: string[], kind: LinkKind, persons: string[]}[]} `persons` are those of a crew whom the line serves
  */
@@ -96,7 +96,7 @@ export function showLinks(list, { chain, isCrew }) {
 }
 
 /**
- * The links of a tree, branch by branch, each with the number of links before it.
+ * The links of a tree, branch by branch, each with the number of links between it and the root.
  * @param {ChainLink[]} links
  */
 function branching(links) {

@@ -1,4 +1,4 @@
-/** Writes into the page, always as text, and changes only what is new. */
+/** Writes into the page, always as plain text. Only content that has changed is rewritten. */
 
 /** @param {string} id */
 export function part(id) {
@@ -11,7 +11,7 @@ export function setText(element, text) {
 }
 
 /**
- * Bring a list up to date, and leave alone what stays: whoever reads or touches it is not disturbed.
+ * Update a list. Unchanged entries are left alone, so that a user who reads or touches the list is not disturbed.
  * @template Item
  * @param {HTMLElement} list
  * @param {Item[]} items
@@ -32,7 +32,7 @@ export function keep(list, items, key, write) {
 }
 
 /**
- * Write texts into the parts of an entry, which is made the first time.
+ * Write texts into the parts of an entry. The entry is created at the first call.
  * @param {HTMLElement} entry
  * @param {[keyof HTMLElementTagNameMap, string][]} parts
  */

@@ -23,7 +23,7 @@ const SIREN = [
   [720, 0.25],
 ];
 
-/** Time from one siren to the next. It rests while voice arrives. */
+/** Time from one siren to the next. The siren pauses while voice arrives. */
 const AGAIN_MS = 2500;
 
 export class MaydayBanner {
@@ -41,7 +41,7 @@ export class MaydayBanner {
     this.#page = page;
   }
 
-  /** Those whose mayday no operator has ended. */
+  /** The persons whose mayday no operator has ended. */
   get callers() {
     return this.#lastCalls.map(([caller]) => caller);
   }
@@ -82,7 +82,8 @@ export class MaydayBanner {
   /** Bring banner and siren up to date. Return whether a mayday waits for an operator. */
   show() {
     const [talk, open] = [this.#talk, this.#open];
-    const waiting = talk.chain ? open.filter(({ acknowledgement }) => !acknowledgement) : []; // a film takes no answer
+    // A simulation or a recording cannot be answered.
+    const waiting = talk.chain ? open.filter(({ acknowledgement }) => !acknowledgement) : [];
     const calls = waiting.length ? waiting : open;
     const last = calls.at(-1);
     part("mayday").hidden = !document.body.classList.toggle("called", Boolean(last));

@@ -10,7 +10,7 @@ export function noun() {
   return naming.robots.length ? "agent" : "person";
 }
 
-/** The agent, for a sentence that does not know which: "the person", "the agent", or the only robot's name. */
+/** The words for the agent in a general sentence: "the person", "the agent", or the name of the only robot. */
 export function theAgent(article = "the") {
   const [first, second] = naming.robots;
   return naming.has_persons || second || first === "agent" ? `${article} ${noun()}` : first;

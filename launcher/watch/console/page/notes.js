@@ -1,4 +1,4 @@
-/** Shows each order as asked, then as confirmed, partly confirmed or refused, and by whom. */
+/** Shows each order: first as requested, and then as confirmed, partly confirmed or refused, with who has replied. */
 
 import { sentence } from "./words.js";
 

@@ -1,8 +1,8 @@
 /**
- * Makes one state of all that was last heard, so that no two panels contradict each other.
+ * Combines the latest messages into one state, so that no two panels contradict each other.
  *
  * The team's report of the chain, its alarms and the peers' own messages come at different rates, and each stays valid
- * for another time. Two rules join them:
+ * for a different time. Two rules combine them:
  *
  * 1. Contact is what the server says (launcher/watch/console/contact_log.py).
  * 2. An alarm stands only while the state shows its cause.
@@ -16,7 +16,7 @@ import { linkHolds } from "./links.js";
 const OF_CONTACT = ["chain_broken", "out_of_reach"];
 
 /**
- * @param {Moment} heard the last word of each source
+ * @param {Moment} heard the latest message of each source
  * @param {ContactFrame | null} believed the server's judgement at that time
  * @returns {Moment}
  */
@@ -41,7 +41,7 @@ export function reconcile(heard, believed) {
   const routed = persons.flatMap(({ contact }) => contact.route);
   const relays = routed.length ? new Set(routed.filter((name) => peers.get(name)?.role === "robot")) : heard.relays;
   const judged = { ...heard, peers, persons, relays, contact: believed.team };
-  if (!told) return { ...judged, alarms: [], over: [] }; // they are as old as the last report
+  if (!told) return { ...judged, alarms: [], over: [] }; // the alarms are as old as the last report
   const contacts = persons.map(({ contact }) => contact);
   /** @type {Chain} */
   const chain = {
@@ -64,7 +64,8 @@ export function reconcile(heard, believed) {
 }
 
 /**
- * The route to a person who is in contact. A recording may have none; the planned links then serve if all hold.
+ * The route to a person who is in contact. A recording may have no route. The planned links are then used if they all
+ * hold.
  * @param {Chain | PersonContact} report
  * @param {string} person
  */
@@ -74,13 +75,14 @@ function routeOf({ route, links }, person) {
   return isWhole ? [...new Set(links.flatMap(({ ends }) => ends))] : [];
 }
 
-/** Whether a peer has spoken, and is silent now. @param {Peer | undefined} peer */
+/** Whether a peer was heard before, and is silent now. @param {Peer | undefined} peer */
 export function isGone(peer) {
   return Boolean(peer?.mode && !peer.up && peer.role !== "tracked_agent");
 }
 
 /**
- * The console may still hear a robot that the team has lost. One that a gap has cut off is shown as it is heard.
+ * The console may still hear a robot that the team has lost. A robot that a gap has cut off is shown as the console
+ * hears it.
  * @param {Peer} peer
  * @param {Moment} heard
  * @returns {Peer}
@@ -92,7 +94,7 @@ function asTheTeamHears(peer, { alarms, chain }) {
   if (peer.up && !isLost) return peer;
   const unheard = chain?.unheard?.find(({ robot }) => robot === peer.name);
   if (!unheard?.position) return { ...peer, up: false };
-  // A console that was opened later has never heard the robot, and knows only its start.
+  // A console that was opened later has never heard the robot, and knows only the robot's start position.
   const place = peer.mode ? peer.place : unheard.position;
   return { ...peer, up: false, place, absence: unheard.is_cut_off ? "cut_off" : "silent" };
 }

@@ -26,7 +26,7 @@ import {
 /** @import {Mission, Moment, Peer, Person} from "./types.js" */
 
 /**
- * Let a long name go on in the next line after `_`.
+ * Let a long name wrap to the next line after `_`.
  * @param {string} name
  */
 function breakable(name) {
@@ -57,7 +57,7 @@ function describeAdvice(advice, hasCalled) {
 /**
  * @param {Moment} moment
  * @param {number} led_s
- * @returns {[string, string]} who leads or acts, and more about that
+ * @returns {[string, string]} the leader or acting leader, and details
  */
 function describeLeader({ chain, peers }, led_s) {
   if (chain?.acting)
@@ -70,7 +70,7 @@ function describeLeader({ chain, peers }, led_s) {
 
 /**
  * @param {Moment} moment
- * @returns {[string, string]} whom the chain cannot do without, and what that means
+ * @returns {[string, string]} the members that the chain depends on, and what that means
  */
 function describeIndispensable({ chain }) {
   if (!chain?.indispensable) return ["–", chain?.holds === false ? "there is no chain" : "not known"];
@@ -113,7 +113,7 @@ export function showFacts(list, moment, led_s, calling) {
     facts.push(["Robots", `${there.length} of ${robots.length} available`, roles.filter((words) => words).join(", ")]);
   }
   if (chain?.routers) facts.push(["Routers", ...countRouters(chain.routers)]);
-  if (isCrew) facts.splice(0, 2); // the list of persons has these
+  if (isCrew) facts.splice(0, 2); // the list of persons shows these two facts
   if (outlook) facts.push(["Batteries", ...outlook]);
   facts.push(["Cannot do without", ...describeIndispensable(moment)]);
   if (list.children.length !== facts.length) list.replaceChildren(...facts.map(() => document.createElement("div")));
@@ -217,7 +217,7 @@ function showRouter(button, moment, { name, absence }, rooms) {
 function showCharge(gauge, battery) {
   gauge.hidden = !battery;
   if (!battery) return;
-  gauge.role = "img"; // or screen readers would announce each change
+  gauge.role = "img"; // otherwise screen readers would announce each change
   gauge.ariaLabel = `battery ${percent(battery)}`;
   gauge.style.setProperty("--charge", `${100 * battery.charge}%`);
   gauge.classList.toggle("low", battery.charge < LOW);

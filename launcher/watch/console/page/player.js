@@ -21,7 +21,7 @@ export function showPlayer(page) {
 
 /** @param {Playing} playing */
 function isOver({ at_s, duration_s }) {
-  return at_s > duration_s - 0.01; // it is told in thousandths
+  return at_s > duration_s - 0.01; // the time is reported in thousandths of a second
 }
 
 /** @param {Playing} playing */

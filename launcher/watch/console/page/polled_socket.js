@@ -1,4 +1,7 @@
-/** What the feed needs of a WebSocket, over plain requests. The server's `page_polling.py` describes them. */
+/**
+ * The part of a WebSocket that the feed needs, built on plain requests. The server's `page_polling.py` describes the
+ * requests.
+ */
 
 /** The server answers each request within 2 s. */
 const ANSWERS_MS = 6000;

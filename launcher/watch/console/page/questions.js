@@ -7,7 +7,10 @@ import { keep } from "./lists.js";
 /** @import {Rooms} from "./rooms.js" */
 /** @import {MapArea, Point} from "./types.js" */
 
-/** A place that was left closed includes all within this distance, and all that it grows into. */
+/**
+ * A place that the operator has left closed includes everything within this distance, and everything that it grows
+ * into.
+ */
 const AROUND_M = 1;
 
 const KEY = "sightline-left-closed";
@@ -23,7 +26,7 @@ export class Questions {
   /**
    * @param {HTMLElement} section
    * @param {(choice: Choice) => void} choose
-   * @param {(box: Box | null) => void} point marks a place on the map, or none
+   * @param {(box: Box | null) => void} point marks a place on the map, or removes the mark
    */
   constructor(section, choose, point) {
     this.section = section;
@@ -33,7 +36,7 @@ export class Questions {
 
   /**
    * Ask about every place, except those that were left closed in this browser during the same run.
-   * @param {string | null} run tells it from all other runs; null: the answers last only as long as the page
+   * @param {string | null} run identifies the run; null: the answers last only as long as the page
    */
   begin(run) {
     this.#run = run;
@@ -100,7 +103,11 @@ function recall(run) {
   }
 }
 
-/** Add a place to those of a run, and forget any other run. @param {string} run @param {MapArea} area */
+/**
+ * Store a place that was left closed in a run, and forget the places of any other run.
+ * @param {string} run
+ * @param {MapArea} area
+ */
 function remember(run, area) {
   try {
     localStorage.setItem(KEY, JSON.stringify({ run, areas: [...recall(run), area] }));

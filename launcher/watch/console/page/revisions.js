@@ -6,7 +6,7 @@
 const NONE = [];
 
 export class Revisions {
-  /** @type {{time_s: number, areas: MapArea[]}[]} oldest first; they share the areas that stay */
+  /** @type {{time_s: number, areas: MapArea[]}[]} oldest first; revisions share their unchanged areas */
   #all = [];
 
   /** @param {RevisionFrame} frame */
@@ -16,7 +16,7 @@ export class Revisions {
     this.#all.push({ time_s, areas: [...kept, ...added] });
   }
 
-  /** The areas at a mission time: the same list for as long as a revision holds. @param {number} time_s */
+  /** The areas at a mission time. The same list is returned as long as a revision is valid. @param {number} time_s */
   at(time_s) {
     return this.#all.findLast((revision) => revision.time_s <= time_s)?.areas ?? NONE;
   }

@@ -1,14 +1,14 @@
-/** The named rooms of the map: which one holds a position, and where its name can stand. */
+/** The named rooms of the map: which room contains a position, and where a room's name can stand. */
 
 import { Building } from "./building.js";
 import { place } from "./words.js";
 
 /** @import {MapRoom, Point} from "./types.js" */
 
-/** A position this near to a room counts as in it, as it does in the team's alarms. */
+/** A position this near to a room counts as inside the room, as in the team's alarms. */
 const DOORWAY_M = 0.15;
 
-/** Number of positions along each side of a room among which its most open position is sought. */
+/** Number of candidate positions along each side of a room, in the search for the room's most open position. */
 const SAMPLES = 15;
 
 /** @typedef {{name: string, at: Point, width_m: number, height_m: number}} Space for a name, centred on `at` */
@@ -76,7 +76,11 @@ function depth(ring, point) {
   return (isInside ? 1 : -1) * Math.min(...distances);
 }
 
-/** The most open position of a room; of nearly equal ones, the most central. @param {MapRoom} room @returns {Space} */
+/**
+ * The most open position of a room. Among nearly equal positions, the most central is chosen.
+ * @param {MapRoom} room
+ * @returns {Space}
+ */
 function spaceOf({ name, outline }) {
   const [xs, ys] = [0, 1].map((axis) => {
     const values = outline.map((point) => point[axis]);

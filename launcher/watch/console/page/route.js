@@ -1,4 +1,4 @@
-/** The chain in the page's head, as on a line's sign: base station, robots, person. */
+/** Draws the chain in the page's header, like the stops of a bus line: base station, robots, person. */
 
 import { linkHolds, linkKind } from "./links.js";
 import { called, shortened } from "./words.js";
@@ -7,7 +7,8 @@ import { called, shortened } from "./words.js";
 /** @import {Moment} from "./types.js" */
 
 /**
- * Stops from the base station on, each with the link that leads to it: the route, or else the planned chain.
+ * The stops, beginning at the base station, each with the link that leads to it. They follow the route, or the planned
+ * chain if there is no route.
  * @param {Moment} moment
  * @returns {{name: string, role: "base" | "robot" | "person", link: LinkKind | null}[]}
  */

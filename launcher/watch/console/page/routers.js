@@ -4,7 +4,7 @@ import { called } from "./words.js";
 
 /** @import {Moment, RouterStatus} from "./types.js" */
 
-/** A radio that has not heard the person for longer is only the last one that did. */
+/** A radio that has not heard the person for longer than this is described only as the last radio that heard them. */
 const HEARS_S = 2;
 
 /** @param {Moment} moment @param {string} name @returns {RouterStatus | undefined} */
@@ -27,7 +27,11 @@ export function countRouters(routers) {
   return [`${routers.length - carried - silent} of ${routers.length} in use`, others.filter(Boolean).join(", ")];
 }
 
-/** Whom a radio hears best, in a team without a ranging kit; empty if nobody. @param {Moment} moment @param {string} radio */
+/**
+ * The persons whom a radio hears best, in a team without a ranging kit; empty if there are none.
+ * @param {Moment} moment
+ * @param {string} radio
+ */
 export function describeNearness({ persons }, radio) {
   const near = persons.filter(({ estimate, outside }) => !outside && estimate?.nearest?.name === radio);
   const words = near.map(({ name, estimate, untold_s, contact }) => {

@@ -29,7 +29,7 @@ export function showSignals(section, moment, history) {
   section.classList.toggle("measured", isMeasured);
   const lack = links.length ? `None is measured on the ${moment.isCrew ? "routes" : "route"}.` : "No route is known.";
   setText(part("signals-note"), isMeasured ? `last ${SHOWN_S} s; dashed: ${inDbm(scale.sensitivity_dbm)}` : lack);
-  // The width depends on the team's size, or the timeline would jump whenever the route changes.
+  // The width depends on the team's size. Otherwise the timeline would jump whenever the route changes.
   section.style.setProperty("--most", String(moment.peers.size - 1));
   const list = part("curves");
   const listed = list.children.length;
@@ -62,7 +62,7 @@ export function describeReading({ signal_dbm }, scale) {
 }
 
 /**
- * The links of each person's latest route, from the base station on. A link that persons share is listed once.
+ * The links of each person's latest route, beginning at the base station. A link that persons share is listed once.
  * @param {Moment[]} moments oldest first
  */
 function routedLinks(moments) {
@@ -81,7 +81,8 @@ function routedLinks(moments) {
 }
 
 /**
- * Each reading of a link once, oldest first, and whether the link has had a signal ever since the reading before.
+ * The distinct readings of a link, oldest first. Each says whether the link has had a signal all the time since the
+ * previous reading.
  * @param {string} key
  * @param {Moment[]} moments
  */

@@ -1,4 +1,4 @@
-/** What both pages call a signal. launcher/watch/console/signal_scale.py sets the steps between the grades. */
+/** The words of both pages for a signal. launcher/watch/console/signal_scale.py sets the steps between the grades. */
 
 /** @import {SignalScale} from "./types.js" */
 

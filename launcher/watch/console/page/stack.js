@@ -1,4 +1,4 @@
-/** All storeys of a building in a small stack: who is on each, and the chain through them. A click chooses one. */
+/** Shows all storeys of a building in a small stack, with their members and the chain. A click chooses a storey. */
 
 import { climbed } from "./building.js";
 import { linesOf } from "./links.js";
@@ -18,7 +18,9 @@ import { called, shortened } from "./words.js";
 /** A storey is seen at a slant: its far side lies this far to the right, as a share of the picture's width. */
 const SLANT = 0.22;
 
-/** Room around the picture of a storey, and for the words above it; the second if the rows are low. */
+/**
+ * Margin around the picture of a storey, and room for the words above it. `LOW_WORDS_PX` applies if the rows are low.
+ */
 const MARGIN_PX = 10;
 const WORDS_PX = 42;
 const LOW_WORDS_PX = 20;
@@ -138,7 +140,12 @@ export class Stack {
     }
   }
 
-  /** From the frame to a storey's picture. @param {HTMLCanvasElement} canvas @param {Building} building @param {number} storey */
+  /**
+   * The transform from the frame to a storey's picture.
+   * @param {HTMLCanvasElement} canvas
+   * @param {Building} building
+   * @param {number} storey
+   */
   #slant({ clientWidth, clientHeight }, building, storey) {
     const [[left, right], [bottom, top]] = this.#spans;
     const row_px = clientHeight / building.storeys.length;

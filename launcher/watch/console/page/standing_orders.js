@@ -1,4 +1,7 @@
-/** The orders in force: their list, with who has confirmed each, and the closed areas that no revision has yet. */
+/**
+ * Lists the orders in force, with who has confirmed each order. Also finds the closed areas that are in no revision
+ * yet.
+ */
 
 import { keep, setText } from "./lists.js";
 import { instruction, sentence } from "./words.js";
@@ -17,7 +20,7 @@ function ordersOf(chain) {
 
 /**
  * @param {OrderInForce} standing
- * @param {string[]} voters who could confirm it
+ * @param {string[]} voters the peers that could confirm the order
  */
 function describeConfirmations({ ids, unconfirmed = [] }, voters) {
   if (!ids.length) return "";
@@ -62,7 +65,8 @@ export class OrderedAreas {
   #last = null;
 
   /**
-   * The areas of a revision, and those that a team without a leader has closed: the same list until either changes.
+   * The areas of a revision, plus the areas that a team without a leader has closed. The same list is returned until
+   * either part changes.
    * @param {MapArea[]} revised
    * @param {Moment["chain"]} chain
    */

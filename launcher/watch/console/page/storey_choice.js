@@ -1,4 +1,4 @@
-/** Which storey the map shows: that of whoever is followed, until the operator chooses one. */
+/** Chooses the storey that the map shows. The map follows a person or a robot, until the operator chooses a storey. */
 
 import { placeOf } from "./map/scene.js";
 import { storeysOf } from "./whereabouts.js";
@@ -6,13 +6,16 @@ import { storeysOf } from "./whereabouts.js";
 /** @import {Building} from "./building.js" */
 /** @import {Moment} from "./types.js" */
 
-/** The likeliest storey may change back and forth. The map leaves one that is still possible only after this time. */
+/**
+ * The likeliest storey may change back and forth. So the map waits this long before it leaves a storey that is still
+ * possible.
+ */
 const STEADY_S = 2;
 
 export class StoreyChoice {
-  /** Whether the map goes from storey to storey with somebody. */
+  /** Whether the map follows somebody from storey to storey. */
   follows = true;
-  /** Mission time at which that somebody was last on the storey that is shown. */
+  /** Mission time at which the followed person or robot was last on the shown storey. */
   #there_s = -Infinity;
 
   /**

@@ -1,4 +1,4 @@
-/** The last minutes: contact, how well the person's place is known, who led, and what failed. */
+/** The timeline of the last minutes: contact, how well the person's position is known, who led, and what failed. */
 
 import { standingOf } from "./crew.js";
 import { FONT } from "./map/marks.js";
@@ -18,16 +18,16 @@ const END_PX = 7;
 const LEAST_S = 60;
 const ROWS = { contact: 1, place: 17, leader: 33, faults: 48, axis: 65 };
 
-/** Height of the row of one person of a crew. Their rows take the place of the first one. */
+/** Height of the row of one person of a crew. The persons' rows replace the first row. */
 const PERSON_PX = 12;
 
-/** Least width with which a break or a doubt is drawn, however short it is. */
+/** Least width with which a break or a time of doubtful contact is drawn, however short it is. */
 const LEAST_PX = 3;
 
 /** A region of this radius fills its row. */
 const FULL_M = 5;
 
-/** Alarms of something that has failed. The others are about the contact, or warn of what may come. */
+/** The alarms that report a failure. The other alarms are about the contact, or are early warnings. */
 const FAULTS = new Set(["robot_lost", "robot_stuck", "link_dead", "router_silent", "battery_empty", "sensor_failed"]);
 
 /** @typedef {{from_s: number, to_s: number}} Span */
@@ -139,7 +139,7 @@ export class Strip {
   /**
    * @param {CanvasRenderingContext2D} context
    * @param {Contacts} contacts
-   * @param {number} known_s until when the page knows the mission
+   * @param {number} known_s the mission time up to which the page has data
    * @param {Palette} colours
    */
   #drawContacts(context, { changes }, known_s, colours) {
@@ -246,7 +246,7 @@ export class Strip {
 }
 
 /**
- * The stretches of a span of time in which contact stood alike.
+ * The intervals within a span of time in which the state of contact stayed the same.
  * @param {ContactFrame[]} changes
  * @param {string | null} person of a crew; null: the only one
  * @param {Span} span
@@ -282,7 +282,10 @@ function whoLeads({ chain }) {
   return chain?.leader ?? (chain?.acting ? `${shortened(chain.acting, 11)} acts` : null);
 }
 
-/** Names of those who have spoken and are silent, except those that a gap has cut off. @param {Moment} moment */
+/**
+ * Names of the peers that were heard before and are silent now, except the peers that a gap has cut off.
+ * @param {Moment} moment
+ */
 function whoIsGone({ peers }) {
   return [...peers.values()]
     .filter((peer) => isGone(peer) && peer.absence !== "cut_off")

@@ -1,4 +1,4 @@
-/** What the team has said, as one moment after the other. */
+/** Collects the team's messages into a sequence of moments. */
 
 import { Contacts } from "./contacts.js";
 import { LinkReports } from "./link_reports.js";
@@ -7,31 +7,37 @@ import { PersonNews } from "./person_news.js";
 
 /** @import {Alarms, Battery, Chain, Coverage, Deployment, Envelope, Mission, MessagesFrame, Moment, Peer, Point, Relief} from "./types.js" */
 
-/** Somebody who speaks for the team with an earlier epoch counts only after such a silence. */
+/** A report for the team with an earlier epoch counts only after a silence of this length. */
 const SILENCE_S = 2;
 
-/** A peer that says nothing for longer is not there, whatever its process does. */
+/** A peer that is silent for longer than this counts as absent, even if its process runs. */
 const SILENT_S = 2;
 
-/** Reports come twice a second, and an election takes a second or two: what is older may not be true any more. */
+/**
+ * Reports come twice a second, and an election takes a second or two. A report that is older than this may be out of
+ * date.
+ */
 const OLD_S = 4;
 
 /** A body that is slower than this has no heading of its own. */
 const STANDS_M_S = 0.05;
 
-/** A leader tells the coverage every two seconds. After this time the robots may be elsewhere. */
+/** A leader publishes the coverage every two seconds. After this time, the robots may be elsewhere. */
 const COVERS_S = 7;
 
-/** Time for which a console that hears both sides of a gap keeps to the leader's report: until the next report. */
+/**
+ * A console may hear both sides of a gap. It then keeps to the leader's report for this long, which is until the next
+ * report.
+ */
 const LEADER_FIRST_S = 0.8;
 
 export class Team {
   contacts = new Contacts();
   /** @type {Map<string, Peer>} */
   #peers = new Map();
-  /** @type {Set<string> | null} whose processes are up; null: nobody has said it yet */
+  /** @type {Set<string> | null} the peers whose processes are up; null: not reported yet */
   #up = null;
-  /** @type {Map<string, number>} when somebody was heard last */
+  /** @type {Map<string, number>} when each peer was last heard */
   #heard_s = new Map();
   /** @type {{body: Chain, time_s: number, sender: string} | null} */
   #chain = null;
@@ -73,7 +79,7 @@ export class Team {
     }
   }
 
-  /** @param {string[]} names of those whose processes are up */
+  /** @param {string[]} names of the peers whose processes are up */
   setUp(names) {
     this.#up = new Set(names);
   }
@@ -89,7 +95,8 @@ export class Team {
   /** @param {MessagesFrame} frame */
   take(frame) {
     if (frame.time_s < this.#time_s) {
-      this.#chain = this.#relief = this.#coverage = this.#alarms = this.#deployment = null; // wound back
+      // The playback has jumped back.
+      this.#chain = this.#relief = this.#coverage = this.#alarms = this.#deployment = null;
       this.#batteries.clear();
       this.#links.latest.clear();
       for (const news of this.#persons.values()) news.forget();
@@ -106,7 +113,7 @@ export class Team {
     return reconcile(this.#heard(), this.contacts.at(this.#time_s));
   }
 
-  /** The last word of each source. @returns {Moment} */
+  /** The latest message of each source. @returns {Moment} */
   #heard() {
     const untold_s = this.#chain && this.#time_s - this.#chain.time_s;
     const placements = this.#deployment?.placements ?? [];
@@ -144,7 +151,8 @@ export class Team {
   }
 
   /**
-   * A robot's own word on its charge goes first; the leader's is all there is of a robot out of the console's reach.
+   * A robot's own report of its charge takes precedence. For a robot out of the console's reach, only the leader's
+   * report is known.
    * @param {string} name
    * @param {Relief | null} relief
    * @returns {Peer["battery"]}
@@ -157,11 +165,11 @@ export class Team {
     return { charge: known.charge, endurance_s: known.endurance_s, duty };
   }
 
-  /** @param {Envelope} envelope @param {number} time_s from which it counts */
+  /** @param {Envelope} envelope @param {number} time_s the time from which the message counts */
   #hear({ sender, body }, time_s) {
     const peer = this.#peers.get(sender);
     if (peer && body.kind === "links") this.#links.latest.set(sender, { body, time_s });
-    if (!peer || peer.role === "router") return; // the report of the chain has all else about routers
+    if (!peer || peer.role === "router") return; // all else about routers comes from the report of the chain
     this.#heard_s.set(sender, time_s);
     if (body.kind === "state" || body.kind === "intent") {
       const [x, y] = body.velocity;
@@ -196,7 +204,8 @@ export class Team {
   }
 
   /**
-   * A second voice never deposes the leader. Its news of a break counts if the leader may be beyond the gap.
+   * A report from a second sender never replaces the leader. Its news of a break counts if the leader may be beyond the
+   * gap.
    * @param {string} sender
    * @param {Chain} body
    * @param {number} time_s
@@ -217,7 +226,7 @@ export class Team {
   }
 
   /**
-   * Whether a report comes from a side without the leader, while that leader is heard too.
+   * Whether a report comes from the side of a gap without the leader, while the console hears the leader too.
    * @param {string} sender
    * @param {{epoch: number}} body
    */
@@ -228,7 +237,7 @@ export class Team {
   }
 
   /**
-   * Whether a report counts, given the one before.
+   * Whether a report counts, given the previous report.
    * @param {{epoch: number}} body
    * @param {{body: {epoch: number}, time_s: number} | null} before
    */

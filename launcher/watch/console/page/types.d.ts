@@ -1,4 +1,7 @@
-/** What server and page say to each other. The messages' bodies are those of docs/reference/messages. Metres, seconds, radians. */
+/**
+ * The frames that server and page exchange. The messages' bodies are those of docs/reference/messages. Metres, seconds,
+ * radians.
+ */
 
 /** In a building, a position is a point of the plane of building.js. */
 export type Point = [number, number];
@@ -37,7 +40,7 @@ export interface FloorRings {
   unexplored_holes: Point[][];
 }
 
-/** In a building, its own rings are those of layer 0. */
+/** In a building, the map's own rings are those of layer 0. */
 export interface FloorMap extends FloorRings {
   name: string;
   rooms: MapRoom[];
@@ -98,10 +101,10 @@ export interface RevisionFrame {
 export interface Contact {
   /** Null: nobody can tell. */
   holds: boolean | null;
-  /** The mission time from which on that has been so. */
+  /** The mission time since which this state has lasted. */
   since_s: number;
   by_map: boolean;
-  /** What speaks against the team's report of a chain; empty: nothing. */
+  /** The evidence against the team's report of a chain; empty if there is none. */
   doubt: string;
 }
 
@@ -123,7 +126,7 @@ export interface Instruction {
 
 export interface OrderInForce {
   order: Instruction;
-  /** The orders behind it, which taking it back ends. */
+  /** The orders behind this entry. Taking the entry back ends them. */
   ids: string[];
   unconfirmed?: string[];
   /** The polygon of a `close`. */
@@ -150,7 +153,7 @@ export interface Driving {
   stalled?: boolean;
 }
 
-/** All within a radius of a segment: x and y of each end, and the radius. */
+/** All points within a radius of a segment: x and y of each end, and the radius. */
 export type Capsule = [number, number, number, number, number];
 
 export interface State {
@@ -208,13 +211,13 @@ export interface Estimate {
   within_m: number | null;
   /** The radio that hears the person best; only without a ranging kit. */
   nearest?: { name: string; age_s: number };
-  /** Only of a person with steps. Empty fields are left out. */
+  /** Present only for a person with steps. Empty fields are left out. */
   track?: Pick<Track, "position" | "radius_m"> & Partial<Track>;
   /** The answer of the scenario's own estimator, if it has one. */
   estimator?: { name: string; position: Point; radius_m: number | null; outline: Point[][] };
   /** Where the person is, in the words of all views. */
   text: string;
-  /** Those on which the person may be, that of the centre first; empty on a single floor. */
+  /** The storeys on which the person may be, first the storey of the centre; empty on a single floor. */
   storeys: string[];
 }
 
@@ -245,7 +248,7 @@ export interface PersonContact {
 /** A gap in the chain, and what is done about it. Empty fields are left out. */
 export interface Gap {
   position: Point;
-  /** The robot that fell silent last is first. */
+  /** The robot that fell silent last comes first. */
   silent?: { robot: string; position: Point }[];
   closers?: string[];
   closes_in_s?: number | null;
@@ -271,7 +274,7 @@ export interface Chain {
   /** Empty without a crew. */
   persons: PersonContact[];
   text: string;
-  /** The acting leader of the base station's part, while that has no elected one. */
+  /** The acting leader of the base station's partition, while that partition has no elected leader. */
   acting?: string | null;
   gap?: Gap | null;
   unheard?: { robot: string; position: Point | null; is_cut_off: boolean }[];
@@ -287,7 +290,7 @@ export interface RouterStatus {
   is_heard: boolean;
   position: Point | null;
   carrier: string | null;
-  /** Of a position that is only an estimate. */
+  /** Present only if the position is an estimate. */
   error_m?: number;
 }
 
@@ -378,7 +381,7 @@ export interface SignalFrame {
   signal_dbm: number | null;
 }
 
-/** What the ends of a link have measured, and when the later of them reported a signal. */
+/** The measurements of a link's two ends, and the latest time at which either end reported a signal. */
 export interface Reading {
   signal_dbm: number;
   delivery: number;
@@ -407,7 +410,7 @@ export interface Envelope {
 }
 
 export type Source = "live" | "simulation" | "recording";
-/** The server counts `locate` as an `order`. It is the only one that a team without robots is offered. */
+/** The server counts `locate` as an `order`. `locate` is the only order that is offered for a team without robots. */
 export type Askable = "order" | "locate" | "goal" | "fault";
 
 export interface MissionFrame {
@@ -442,7 +445,7 @@ export interface Answer {
   doubt?: "waiting" | "partly" | "unknown" | null;
   /** Who has confirmed an order, and who has not. */
   who?: string;
-  /** Whether the page has made this answer up, because there is no connection. */
+  /** Whether the page has created this answer itself, because there is no connection. */
   unanswered?: boolean;
 }
 
@@ -460,7 +463,9 @@ export interface TextLine {
   acknowledgement: TextState | null;
   /** The state of the text that ends a mayday. */
   ending: TextState | null;
-  /** In a crew: the person who has sent it, or those whom it is for; empty: it is for all. */
+  /**
+   * In a crew: the person who has sent the text, or the persons to whom it is addressed. Empty if the text is for all.
+   */
   agents: string[];
   waits_for: string[];
 }
@@ -528,23 +533,23 @@ export interface Wish {
 
 export type Play = { at_s: number } | { speed: number } | { paused: boolean };
 
-/** A base station or robot, as last heard; the person, if it announces its way. */
+/** The latest state of a base station, of a robot, or of a person who announces their route. */
 export interface Peer {
   name: string;
   role: Role;
   up: boolean;
   lost: boolean;
-  /** Why it is not up, if the team says so: it has fallen silent itself, or a gap has cut it off. */
+  /** Why the peer is not up, if the team says so: the peer has fallen silent, or a gap has cut it off. */
   absence?: "silent" | "cut_off";
   mode: Mode | null;
   place: Point | null;
   heading_rad: number | null;
   path: Point[];
-  /** Null unless it is a robot that steers itself. */
+  /** Null unless the peer is a robot that steers itself. */
   driving: Driving | null;
-  /** The ground that it holds; empty in a recording. */
+  /** The ground that the robot holds; empty in a recording. */
   ground: Capsule[];
-  /** Of a robot; null: it says no charge. The duty is null while no leader reports one. */
+  /** A robot's battery; null if the robot reports no charge. The duty is null while no leader reports a duty. */
   battery: { charge: number; endurance_s: number | null; duty: Duty | null } | null;
 }
 
@@ -552,7 +557,7 @@ export interface Peer {
 export interface Person {
   name: string;
   estimate: Estimate | null;
-  /** The estimate's track, as old and as wide as it is by now; null without steps. */
+  /** The estimate's track, with its present age and radius; null without steps. */
   track: Track | null;
   /** The person is at most this far from the estimate's centre; null: nothing is known. */
   within_m: number | null;
@@ -563,9 +568,12 @@ export interface Person {
   truth: Point | null;
   /** The advice in force, and whether the person's own peer reports it; null: none is known. */
   advice: { body: Advice; onDevice: boolean } | null;
-  /** As the server judges it, with the links that the team has lately reported; null before its first report. */
+  /**
+   * The contact as the server judges it, with the links that the team has lately reported; null before the team's first
+   * report.
+   */
   contact: PersonContact | null;
-  /** Whether the person has not come in yet, or has left, by the last report however old. */
+  /** Whether the person has not come in yet, or has left. The last report decides, however old it is. */
   outside: boolean;
 }
 
@@ -575,24 +583,24 @@ export interface Moment {
   peers: ReadonlyMap<string, Peer>;
   relays: ReadonlySet<string>;
   routers: ReadonlyMap<string, Point>;
-  /** Of each router whose position is only an estimate. */
+  /** Has an entry for each router whose position is only an estimate. */
   routerErrors_m: ReadonlyMap<string, number>;
-  /** Of the person, or of all persons of a crew; null before the team's first report. */
+  /** The contact of the person, or of all persons of a crew; null before the team's first report. */
   contact: Contact | null;
-  /** What was said last of the chain, with the server's judgement of contact; null: nothing lately. */
+  /** The latest report of the chain, with the server's judgement of contact; null if there is no recent report. */
   chain: Chain | null;
-  /** How long nobody has said anything of the chain; null: nobody ever has. */
+  /** Time since the last report of the chain; null if there has never been one. */
   untold_s: number | null;
-  /** One, or a crew in the order of the scenario. */
+  /** The only person, or the persons of a crew in the order of the scenario. */
   persons: Person[];
   isCrew: boolean;
   alarms: Alarm[];
   over: Alarm[];
-  /** What a leader has lately said of the batteries. */
+  /** A leader's recent report on the batteries. */
   relief: Relief | null;
-  /** What a leader has lately said of the radio's reach. */
+  /** A leader's recent report on the radio's reach. */
   coverage: Coverage | null;
-  /** Of each link whose signal is measured, by the key of link_reports.js. */
+  /** The reading of each link whose signal is measured, by the key of link_reports.js. */
   signals: ReadonlyMap<string, Reading>;
   signalScale: SignalScale;
   /** Whether links pass walls. */

@@ -1,4 +1,4 @@
-/** Is the person safe? One sentence, and what it rests on. */
+/** Says in one sentence whether the person is safe, and gives the evidence. */
 
 import { describeGap } from "./gap.js";
 import { linkHolds } from "./links.js";
@@ -64,7 +64,7 @@ export function judge(moment) {
 }
 
 /**
- * The alarm that says that a person is not located. A broken contact goes before a lost track.
+ * The alarm that says that a person is not located. A broken contact takes precedence over a lost track.
  * @param {Moment} moment
  * @param {boolean} isInContact
  */
@@ -74,10 +74,10 @@ function alarmOfPosition({ alarms }, isInContact) {
 }
 
 /**
- * The worst that is true of any person of a crew.
+ * The verdict for a crew: the worst state of any of its persons.
  * @param {Moment} moment
  * @param {Chain} chain
- * @param {string} since for how long contact with all of them has been as it is
+ * @param {string} since how long the crew's state of contact has lasted
  * @returns {Verdict}
  */
 function judgeCrew(moment, chain, since) {
@@ -130,7 +130,8 @@ function judgeCrew(moment, chain, since) {
 }
 
 /**
- * The same while the operator looks at an earlier moment. The band is then never green, but red for a present break.
+ * The verdict while the operator looks at an earlier moment. The band is then never green. It is red if contact is
+ * broken at present.
  * @param {Moment} past
  * @param {Verdict} now
  * @returns {Verdict}
@@ -145,8 +146,8 @@ export function judgePast(past, now) {
 }
 
 /**
- * The same if the server is not there, or has nothing more to say.
- * @param {Moment | null} moment the last one known
+ * The verdict if the server cannot be reached, or has nothing more to send.
+ * @param {Moment | null} moment the last known moment
  * @param {string} title
  * @param {string} why
  * @returns {Verdict}
@@ -162,7 +163,10 @@ function aboutGap({ gap, holds }) {
   return words && ` ${words.replace(/^the /, "The ")}.`;
 }
 
-/** Why the server does not believe that a person is in contact; empty if it has no reason. @param {Moment} moment */
+/**
+ * Why the server does not believe that a person is in contact; empty if there is no such reason.
+ * @param {Moment} moment
+ */
 function describeDoubt({ contact }) {
   return contact?.doubt ? `The team reports a chain, but ${contact.doubt}.` : "";
 }

@@ -5,23 +5,29 @@ import { lasting, within } from "./words.js";
 
 /** @import {Person, Track} from "./types.js" */
 
-/** The team estimates twice a second. A sentence that is older no longer says where the person is now. */
+/** The team estimates twice a second. A sentence that is older than this no longer says where the person is now. */
 export const CURRENT_S = 1.5;
 
-/** A region or a track that is older, or larger, is not a place any more. */
+/** A region or a track that is older or larger than these limits no longer counts as a position. */
 export const FRESH_S = 2;
 const PLACE_M = 3;
 
-/** A storey with a lesser chance does not count, and a room with a greater one is sure enough for a full sign. */
+/**
+ * A storey with a probability below the first value does not count. A room with a probability above the second value
+ * gets a full sign.
+ */
 const POSSIBLE = 0.05;
 const SURE = 0.8;
 
-/** No point stands for a region that reaches `WHOLE_M` from its centre, or `PARTED_M` if it is a ring or in pieces. */
+/**
+ * A region is not shown as a point if it reaches `WHOLE_M` from its centre. For a ring, or a region in pieces, the
+ * limit is `PARTED_M`.
+ */
 const WHOLE_M = 3;
 const PARTED_M = 1.5;
 
 /**
- * Whether there is a track, and it stands for a position.
+ * Whether there is a track, and that track is good enough to count as a position.
  * @param {Track | null | undefined} track
  * @returns {track is Track & {is_lost: false}}
  */
@@ -47,7 +53,10 @@ export function isSure(person) {
   return (estimate?.age_s ?? 0) < FRESH_S && (within_m ?? 0) < PLACE_M && (estimate?.rooms.length ?? 0) <= 1;
 }
 
-/** Whether the page joins a person's positions to a trail. A track brings its own path. @param {Person} person */
+/**
+ * Whether the page joins a person's positions into a trail. A track already has its own path.
+ * @param {Person} person
+ */
 export function hasTrail(person) {
   return !person.track && !isSpread(person);
 }

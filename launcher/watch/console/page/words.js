@@ -25,7 +25,7 @@ export function counselOf({ what, way }) {
   return what === "wait" && way.length > 1 && distance_m(way[0], way[way.length - 1]) > THERE_M ? "move" : what;
 }
 
-/** @type {Record<Duty, string>} empty: the robot works as any other */
+/** @type {Record<Duty, string>} empty: the robot works normally */
 export const DUTIES = {
   in_use: "",
   being_relieved: "being relieved",
@@ -69,7 +69,7 @@ export function place([x, y]) {
 }
 
 /**
- * A distance that is a bound; it is rounded up so that it stays one.
+ * A distance that is an upper bound. It is rounded up, so that it remains a bound.
  * @param {number} bound_m
  */
 export function within(bound_m) {
@@ -131,7 +131,8 @@ export function reasonOf(decided) {
 }
 
 /**
- * The same for an advice. It may outlast a break, so it speaks of that in the past.
+ * Who has decided on an advice, and why. An advice may outlast a break, so the text mentions the break in the past
+ * tense.
  * @param {{source?: string, reason?: string} | undefined} advice
  */
 export function reasonOfAdvice(advice) {

@@ -32,7 +32,10 @@ export function showAdvice(advice, whyNone, building) {
 export const PUT_DOWN = "Put a radio down here";
 const WHERE = "By a wall, clear of doors, with a view both ways.";
 
-/** Ask for a radio. The advice holds for a person who keeps it. @param {Advice} advice */
+/**
+ * Ask the person to put a radio down. The advice itself applies to a person who keeps the radio.
+ * @param {Advice} advice
+ */
 export function showRouterRequest(advice) {
   document.body.dataset.advice = "router";
   document.title = `${PUT_DOWN} · Sightline`;
@@ -43,12 +46,12 @@ export function showRouterRequest(advice) {
 }
 
 /**
- * Show an open mayday. A caller is not told to walk on, but still how to get back into contact.
+ * Show an open mayday. A caller is not told to walk on, but is still told how to get back into contact.
  * @param {string} progress how far the call has come
  * @param {boolean} isAcknowledged
  * @param {Advice | null} advice null: none is in force
  * @param {Building} building
- * @returns {string} what is left to say of the advice
+ * @returns {string} the part of the advice that is still shown
  */
 export function showMayday(progress, isAcknowledged, advice, building) {
   document.body.dataset.advice = isAcknowledged ? "acknowledged" : "mayday";

@@ -1,4 +1,4 @@
-/** Tries at the start what the person will rely on, and says what does not work. */
+/** Tests at the start everything that the person will rely on, and says what does not work. */
 
 import { fill, keep, part, setText } from "./lists.js";
 import { ScreenLock } from "./screen.js";
@@ -10,7 +10,7 @@ import { listed } from "./words.js";
 /** @import {Talk} from "./talk/talk.js" */
 /** @import {StepReadings} from "./step_readings.js" */
 
-/** @typedef {{name: string, works: boolean | null, text: string}} Finding `works` is null while it is tried */
+/** @typedef {{name: string, works: boolean | null, text: string}} Finding `works` is null during the test */
 
 /** @type {Tune} */
 const TEST = [[880, 0.4]];
@@ -42,7 +42,7 @@ export class Checks {
     };
   }
 
-  /** Bring the elements up to date. What does not work stays in sight, also if it fails later. */
+  /** Update the elements. A failed check stays visible, even if it fails only later. */
   show() {
     const lines = this.#talk.lines.length;
     if (lines > this.#lines) this.#isOpen = false; // the findings cover the messages
@@ -79,7 +79,7 @@ export class Checks {
     this.#deafness = await this.#talk.microphone.check();
   }
 
-  /** @returns {Finding[]} what fails comes first */
+  /** @returns {Finding[]} the failed checks first */
   #findings() {
     const sounds = this.#played && !isMuted();
     const [screen, deafness] = [this.#screen.fault, this.#deafness];
@@ -107,14 +107,17 @@ export class Checks {
   }
 }
 
-/** What the page says before the first touch, when it knows only what the browser lacks. @param {boolean} steps */
+/**
+ * The page's text before the first touch. At that time, the page knows only which features the browser lacks.
+ * @param {boolean} steps
+ */
 function invitation(steps) {
   const lacks = [!navigator.wakeLock && "keep the screen on", !("AudioEncoder" in window) && "carry voice"];
   const known = lacks.some(Boolean) ? ` This browser cannot ${lacks.filter(Boolean).join(" or ")}.` : "";
   return `Tap here to turn on and check ${steps ? "steps, " : ""}sound, screen and microphone.${known}`;
 }
 
-/** Play a tone; whether the loudspeaker's clock runs. A page cannot know the volume. */
+/** Play a tone, and return whether the loudspeaker's clock runs. A page cannot know the volume. */
 async function plays() {
   const [before_s, until_ms] = [audio.currentTime, performance.now() + PLAYS_MS];
   audio.resume().catch(() => {});

@@ -1,4 +1,4 @@
-/** The button with which the person says that they are leaving the building, and takes that back. */
+/** The button with which the person says that they are leaving the building, or takes that back. */
 
 import { part, setText } from "./lists.js";
 
@@ -23,7 +23,8 @@ export class LeavingButton {
   }
 
   /**
-   * Show what the person has said last. The texts outlast a reload, and the advice outlasts old texts.
+   * Show what the person has said last. The texts survive a reload. If these texts are too old to be kept, the advice
+   * is used.
    * @param {Advice | null} advice null: none is in force
    */
   show(advice) {

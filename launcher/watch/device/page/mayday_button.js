@@ -10,10 +10,10 @@ import { signal } from "./talk/sound.js";
 /** @import {Talk} from "./talk/talk.js" */
 /** @import {TextState} from "./types.js" */
 
-/** Time for which the button must be held. A touch by accident is shorter. */
+/** Time for which the button must be held. An accidental touch is shorter. */
 const HOLD_MS = 2000;
 
-/** The end of a mayday stays under the advice for this long, and then among the messages only. */
+/** The end of a mayday is shown under the advice for this long. After that, it is shown only among the messages. */
 const SHOWN_MS = 60000;
 
 /** @type {Tune} */
@@ -34,7 +34,7 @@ export class MaydayButton {
   open;
   #talk;
   #timer = 0;
-  /** The last answer to a mayday, and since when this page knows it. */
+  /** The last answer to a mayday, and the time at which this page learned of it. */
   #answered = { at_s: /** @type {number | null} */ (null), text: "", at_ms: 0 };
 
   /** @param {Talk} talk */
@@ -51,7 +51,8 @@ export class MaydayButton {
   }
 
   /**
-   * How far the open mayday has come, and what has become of one that is over; each is empty if there is none.
+   * Two texts: the progress of the open mayday, and the outcome of an ended mayday. Each is empty if there is no such
+   * mayday.
    * @returns {{progress: string, isAcknowledged: boolean, outcome: string}}
    */
   look() {
@@ -62,7 +63,7 @@ export class MaydayButton {
     if (call && answer && (call.at_s !== this.#answered.at_s || answer !== this.#answered.text)) {
       this.#answered = { at_s: call.at_s, text: answer, at_ms: performance.now() };
       signal(ANSWERED);
-      setTimeout(() => say(answer)); // after the advice that comes back with the end
+      setTimeout(() => say(answer)); // after the advice, which returns when the mayday ends
     }
     const ended = done === "ended" && performance.now() < this.#answered.at_ms + SHOWN_MS ? `✓ ${answer}` : "";
     return {

@@ -1,4 +1,4 @@
-/** The signal meter: how well the team's best radio receives the person's own. */
+/** The signal meter. It shows how well the team's best radio receives the person's radio. */
 
 import { part, setText } from "./lists.js";
 import { gradeOf, inDbm } from "./signal_words.js";
@@ -7,7 +7,7 @@ import { sentence, shortened } from "./words.js";
 /** @import {SignalFrame} from "./types.js" */
 
 /**
- * @param {SignalFrame | null} frame null: the server has not said
+ * @param {SignalFrame | null} frame null: the server has sent no signal yet
  * @param {boolean} isCutOff whether the base station does not answer; a strong signal must not reassure then
  */
 export function showMeter(frame, isCutOff) {

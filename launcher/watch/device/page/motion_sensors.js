@@ -21,16 +21,19 @@ export async function askForMotion() {
 }
 
 export class MotionSensors {
-  /** Whether the last event had a force, and no turning rate. */
+  /** Whether the last event had a force, but no turning rate. */
   lacksGyroscope = false;
   /** @type {number | null} the bearing of the phone's top */
   #compass_deg = null;
-  /** @type {Axes} the upward direction in the phone's axes, by its orientation */
+  /** @type {Axes} the upward direction in the phone's axes, according to the phone's orientation */
   #up = [0, 0, 0];
-  /** The sum of the forces along that direction. */
+  /** The sum of the forces along the upward direction. */
   #upward_m_s2 = 0;
 
-  /** @param {(reading: Reading) => void} take is called with each reading, whose force is yet to be `signed` */
+  /**
+   * @param {(reading: Reading) => void} take is called with each reading, before `signed` has corrected the sign of its
+   *   force
+   */
   constructor(take) {
     window.addEventListener("devicemotion", (event) => this.#move(event, take));
     for (const kind of ["deviceorientation", "deviceorientationabsolute"])
@@ -65,14 +68,14 @@ export class MotionSensors {
     if (beta === null || gamma === null) return;
     const level = Math.cos(beta * RAD);
     this.#up = [-level * Math.sin(gamma * RAD), Math.sin(beta * RAD), level * Math.cos(gamma * RAD)];
-    // Safari says heading 0 with a negative accuracy if it has none.
+    // Safari reports the heading 0 with a negative accuracy if it has no heading.
     if (typeof heading === "number") this.#compass_deg = (accuracy ?? -1) < 0 ? null : Math.round(heading);
     else if (absolute && alpha !== null) this.#compass_deg = Math.round((level < 0 ? 540 : 720) - alpha) % 360;
   }
 }
 
 /**
- * Three values times a factor, rounded; null unless the browser has given all.
+ * Three values times a factor, rounded; null unless the browser has given all three.
  * @param {(number | null | undefined)[]} values @param {number} factor @param {number} digits
  */
 function axes(values, factor, digits) {

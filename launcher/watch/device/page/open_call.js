@@ -11,7 +11,9 @@ const KEY = "sightline mayday";
 export class OpenCall {
   /** @type {TextLine | null} the call as last seen; null: none is open */
   #kept = null;
-  /** Names the mission and the person. The page has the same address in the next mission. */
+  /**
+   * Identifies the mission and the person. This is needed because the page has the same address in the next mission.
+   */
   #mission = "";
   #stored = "";
   #talk;
@@ -64,7 +66,7 @@ export class OpenCall {
     try {
       localStorage.setItem(KEY, stored);
     } catch {
-      // A browser may refuse storage. The radio's own memory of the call then has to do.
+      // A browser may refuse storage. The radio's own memory of the call then has to suffice.
     }
   }
 }

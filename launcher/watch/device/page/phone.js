@@ -1,4 +1,4 @@
-/** The person's page: puts its parts together. It shows an advice only for as long as that is valid. */
+/** Puts together the parts of the person's page. The page shows an advice only while that advice is valid. */
 
 import { showAdvice, showMayday, showRouterRequest } from "./advice.js";
 import { Building } from "./building.js";
@@ -19,7 +19,7 @@ import { counselOf } from "./words.js";
 
 const SHOW_MS = 200;
 
-/** The server speaks at least once a second. A browser may need minutes to notice that a connection is dead. */
+/** The server sends a frame at least once a second. A browser may need minutes to notice that a connection is dead. */
 const SILENT_MS = 4000;
 
 class Phone {
@@ -46,7 +46,7 @@ class Phone {
   advice = null;
   /** @type {SignalFrame | null} */
   signal = null;
-  /** When the advice came, by both clocks: one stands while a phone sleeps, and the other can be set. */
+  /** When the advice came, by two clocks. One clock stops while a phone sleeps, and the other clock can be set. */
   advised = { steady_ms: 0, wall_ms: 0 };
   heard_ms = performance.now();
   ended = "";
@@ -118,7 +118,7 @@ class Phone {
   }
 }
 
-/** The phones of a crew look alike, so each says whose it is. @param {string} name */
+/** The phones of a crew look alike, so each phone shows its owner's name. @param {string} name */
 function showOwner(name) {
   setText(part("owner"), name);
   document.title = `${name} · Sightline`;

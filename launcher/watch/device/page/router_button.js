@@ -4,7 +4,7 @@ import { part, setText } from "./lists.js";
 
 /** @import {Talk} from "./talk/talk.js" */
 
-/** The button outlasts the request by this time, because unpacking a radio takes both hands. */
+/** The button stays for this long after the request has ended, because unpacking a radio takes both hands. */
 const STAYS_MS = 20000;
 
 export class RouterButton {
@@ -24,7 +24,7 @@ export class RouterButton {
 
   /**
    * Show or hide the button.
-   * @param {string} router the one that the advice asks for; empty: none
+   * @param {string} router the router that the advice asks for; empty: none
    * @returns {boolean} whether the person has yet to follow that request
    */
   show(router) {

@@ -4,7 +4,7 @@ export class ScreenLock {
   /** @type {WakeLockSentinel | undefined} */
   #lock;
 
-  /** Browsers give the lock up whenever the page is hidden, and some grant it only after a touch. */
+  /** Browsers release the wake lock whenever the page is hidden, and some browsers grant it only after a touch. */
   constructor() {
     for (const chance of ["visibilitychange", "pointerup"]) document.addEventListener(chance, () => this.keepAwake());
     this.keepAwake();

@@ -1,4 +1,7 @@
-/** Tells the advice to a person who does not look: by a tune, a vibration and a word, again while it is not obeyed. */
+/**
+ * Signals the advice by a tune, a vibration and a word, for a person who does not look at the phone. The signal is
+ * repeated while the advice is not obeyed.
+ */
 
 import { PUT_DOWN } from "./advice.js";
 import { say } from "./speech.js";
@@ -10,7 +13,7 @@ import { ADVICE, isWithheld } from "./words.js";
 
 /** @typedef {Advice["what"] | "move" | "none" | "router"} Counsel */
 
-/** @type {Record<Counsel, Tune>} each has a rhythm of its own, for a phone that only vibrates */
+/** @type {Record<Counsel, Tune>} each tune has a rhythm of its own, for a phone that only vibrates */
 // biome-ignore format: one tune a line
 const TUNES = {
   go: [[660, 0.1], [990, 0.15]],
@@ -33,8 +36,8 @@ export class Signals {
   /**
    * Signal what is due.
    * @param {Counsel} what is in force
-   * @param {boolean} stands whether the person is known to stand, which obeys all but "Go back"
-   * @param {boolean} talks whether voice goes out or comes in; the page then speaks only of a change
+   * @param {boolean} stands whether the person is known to stand still; that obeys every advice except "Go back"
+   * @param {boolean} talks whether voice goes out or comes in; the page then announces only a change
    * @param {boolean} hasCalled whether the person's mayday is open; the page then does not tell them to walk on
    */
   tell(what, stands, talks, hasCalled) {

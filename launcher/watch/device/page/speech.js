@@ -1,11 +1,11 @@
 /** Says a few words, where the browser can speak. */
 
-/** Whether the browser has a voice. Its list may fill only a moment after the page has asked first. */
+/** Whether the browser has a voice. The list of voices may stay empty for a moment after the page's first query. */
 export function canSpeak() {
   return Boolean(window.speechSynthesis?.getVoices().length);
 }
 
-/** Say a text instead of what is being said; an empty one only ends that. @param {string} text */
+/** Interrupt any speech, and say a text. An empty text only interrupts. @param {string} text */
 export function say(text) {
   const speech = window.speechSynthesis;
   if (!speech) return;

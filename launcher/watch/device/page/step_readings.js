@@ -1,7 +1,8 @@
 /**
  * Sends the phone's raw readings to the person's radio, which finds the steps in them (agents/peer/phone_inlet.py).
  *
- * One batch is under way at a time, and the page keeps it until the radio has taken it. So a stall loses nothing.
+ * One batch is under way at a time, and the page keeps the batch until the radio has taken it. So a stalled connection
+ * loses nothing.
  */
 
 import { askForMotion, MotionSensors } from "./motion_sensors.js";
@@ -16,7 +17,7 @@ const AGAIN_MS = 1000;
 
 const MOST_READINGS = 120;
 
-/** The radio does not wait longer for readings (LATE_S in agents/sensing/step_counter.py). */
+/** The radio waits no longer than this for readings (LATE_S in agents/sensing/step_counter.py). */
 const KEPT_S = 20;
 
 /** Sensors that have been silent for this long give no readings. */
@@ -26,9 +27,9 @@ export class StepReadings {
   /** Whether the team locates the person by this phone. */
   isWanted = false;
   #sensors = new MotionSensors((reading) => this.#keep(reading));
-  /** Tells this page from that on another phone, and from itself before a reload. */
+  /** Distinguishes this page from the page on another phone, and from the same page before a reload. */
   #page = Math.random().toString(36).slice(2);
-  /** @type {Reading[]} those that the radio has not taken yet, the oldest first */
+  /** @type {Reading[]} the readings that the radio has not taken yet, the oldest first */
   #kept = [];
   #read_ms = -Infinity;
   #isDenied = false;
@@ -42,17 +43,17 @@ export class StepReadings {
     this.#send();
   }
 
-  /** Ask for the sensors. Call it during a touch. */
+  /** Ask for access to the sensors. Call this during a touch. */
   async ask() {
     this.#isDenied = await askForMotion();
   }
 
-  /** Why no steps are counted; empty if they are, and null while that is unknown. */
+  /** Why no steps are counted; empty if steps are counted, and null while that is unknown. */
   get fault() {
     if (this.#sensors.lacksGyroscope)
       return "This phone has no gyroscope, so the team cannot follow you. Take another.";
     if (performance.now() <= this.#read_ms + SILENT_MS) return this.#refusal;
-    // Safari keeps a refusal until it ends, and has no setting for it.
+    // Safari remembers a refusal until Safari is closed, and has no setting to undo it.
     if (this.#isDenied)
       return "The motion sensors were refused, so the team cannot follow you. Quit the browser, open this page again, and allow them.";
     return "The phone gives no readings, so the team cannot follow you. Allow motion sensors for this page.";

@@ -1,17 +1,18 @@
 /**
- * Whether the phone is at rest, so that the person obeys "Wait here". A phone that cannot tell never says so.
+ * Detects whether the phone is at rest, which shows that the person obeys "Wait here". A phone that cannot tell never
+ * counts as at rest.
  *
- * The step detector cannot tell this: a person who crawls on makes no steps, and the page repeats its warnings also
+ * The step detector cannot tell this: a crawling person makes no steps, and the page repeats its warnings also
  * while it cannot reach the radio, where that detector runs.
  */
 
-/** Any movement from the spot shakes a carried phone by more than this, and breathing by much less. */
+/** Any movement away from the spot shakes a carried phone by more than this. Breathing shakes it much less. */
 const SHAKE_M_S2 = 1;
 
 /** The phone is at rest after this time without a shake. */
 const RESTS_MS = 2000;
 
-/** Readings that are farther apart may have missed a shake. */
+/** Readings that are farther apart than this may have missed a shake. */
 const GAP_MS = 500;
 
 /** The resting level follows the readings with this time constant. */

@@ -6,11 +6,11 @@ import { distance_m } from "./words.js";
 /** @import {Building} from "./building.js" */
 /** @import {Point} from "./types.js" */
 
-/** A smaller bend is no turn, and a shorter stretch is not told. */
+/** A smaller bend than this does not count as a turn, and a shorter stretch is not mentioned. */
 const TURN_RAD = Math.PI / 5;
 const STRETCH_M = 0.5;
 
-/** More stretches cannot be read at a glance. */
+/** Greatest number of stretches that are described. More could not be read at a glance. */
 const MOST_TOLD = 3;
 
 /**

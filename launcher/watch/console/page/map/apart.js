@@ -1,10 +1,13 @@
-/** Moves signs apart that would cover each other, so that each can be seen and touched. */
+/** Moves overlapping signs apart, so that each sign can be seen and touched. */
 
 import { distance_m as distance } from "../words.js";
 
 /** @import {Moment, Point} from "../types.js" */
 
-/** @typedef {{name: string, at: Point, radius: number, ease: number}} Sign pixels; what has more ease moves farther */
+/**
+ * @typedef {{name: string, at: Point, radius: number, ease: number}} Sign pixels; a sign with a greater `ease` moves
+ *   farther
+ */
 
 const BASE_PX = 13;
 const PERSON_PX = 16;
@@ -34,7 +37,7 @@ export function placeSigns({ peers, relays, persons, isCrew }, screen, radius) {
 }
 
 /**
- * Places near the true ones, at which signs do not overlap. O(n²).
+ * Positions near the true positions, chosen so that signs do not overlap. O(n²).
  * @param {Sign[]} signs
  * @returns {Map<string, Point>} pixels, by name
  */

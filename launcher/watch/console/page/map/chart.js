@@ -1,4 +1,4 @@
-/** The map on the page: draws when something has changed, and turns hands into places. */
+/** The map on the page. It redraws when something has changed, and converts clicks and touches into positions. */
 
 import { Building } from "../building.js";
 import { Rooms } from "../rooms.js";
@@ -29,7 +29,10 @@ const TAP_PX = 8;
 
 export class Chart {
   view = new View();
-  /** What is shown. `target` and `box`, and all that is given to the chart, are positions of its building. */
+  /**
+   * The view that is shown. `target`, `box` and all positions that are given to the chart are positions of its
+   * building.
+   */
   shown = new StoreyView(this.view, new Building(), 0);
   colours = readPalette();
   /** @type {Moment | null} */
@@ -38,7 +41,7 @@ export class Chart {
   selected = null;
   /** @type {Point | null} */
   target = null;
-  /** Whether dragging marks an area, and does not move the map. */
+  /** Whether dragging marks an area, instead of moving the map. */
   marking = false;
   /** @type {[Point, Point] | null} opposite corners of the marked area, metres */
   box = null;
@@ -64,7 +67,7 @@ export class Chart {
   #joints = new Joints(this.shown);
   /** @type {Space[]} for the names of this storey's rooms, in the frame */
   #spaces = [];
-  /** @type {Point[]} of all storeys, in the frame, so that the view stays when the storey changes */
+  /** @type {Point[]} points of all storeys, in the frame, so that the view does not move when the storey changes */
   #corners = [];
   /** @type {Reach | null} */
   #reach = null;
@@ -118,7 +121,10 @@ export class Chart {
     return this.rooms.building;
   }
 
-  /** Show another storey. The cursor and an area that is being marked come along. @param {number} storey */
+  /**
+   * Show another storey. The cursor, and an area that is being marked, move to that storey too.
+   * @param {number} storey
+   */
   setStorey(storey) {
     if (!this.#map) return;
     const shown = new StoreyView(this.view, this.building, storey);
@@ -294,7 +300,7 @@ export class Chart {
   #lift(event) {
     this.#fingers.delete(event.pointerId);
     const { box } = this;
-    // Later, because the browser would take this very event for a click beside the menu that opens.
+    // This is delayed. Otherwise the browser would take this event for a click outside the menu that opens.
     if (this.#boxed && box) setTimeout(() => this.marked(box));
   }
 

@@ -1,4 +1,4 @@
-/** How the differences from the plan look. They differ by pattern, too, and not by colour alone. */
+/** The appearance of the differences from the plan. The kinds differ in pattern, and not only in colour. */
 
 import { hatching } from "./palette.js";
 
@@ -9,7 +9,7 @@ import { hatching } from "./palette.js";
  * @typedef {object} Look
  * @property {string} name for the legend
  * @property {string} meaning for the help
- * @property {AreaKind[]} kinds of the areas that are drawn so; none if the floor draws it by itself
+ * @property {AreaKind[]} kinds the kinds of area with this look; none if the floor draws the look itself
  * @property {keyof Palette} colour
  * @property {number} fill opacity
  * @property {number} [hatch] gap between slanted lines, pixels; they replace the plain fill
@@ -35,7 +35,7 @@ export const GAINED = {
   fill: 0.55,
 };
 
-/** @type {Look[]} later ones are drawn over earlier ones */
+/** @type {Look[]} later looks are drawn over earlier looks */
 export const LOOKS = [
   UNEXPLORED,
   GAINED,

@@ -1,9 +1,9 @@
-/** Where the team's radios reach, which places they pass badly, and where no chain can reach. */
+/** Shows where the team's radios reach, which places weaken their signals, and where no chain can reach. */
 
 /** @import {Look} from "./corrections.js" */
 /** @import {Coverage, Reach, Strip} from "../types.js" */
 
-/** The side of a place, and the least loss with which one is drawn. */
+/** The side length of a place, and the least loss at which a place is drawn. */
 const PLACE_M = 1.5;
 const SHOWN_DB = 4;
 

@@ -13,10 +13,11 @@ const STUB_PX = 60;
 const BADGE_PX = 10;
 
 /**
- * The stub points to where the other end is as seen from above. If that is hardly anywhere else, it points up or down.
+ * The stub points towards the other end, as seen from above. If that end is almost directly above or below, the stub
+ * points up or down.
  * @param {CanvasRenderingContext2D} context
  * @param {StoreyView} view
- * @param {[Point, Point]} ends the position that is shown, and the one that is not
+ * @param {[Point, Point]} ends the position that is shown, and the position on the other storey
  * @param {{name: string, storeys: string[]}} other who is at that other end, and on which storeys a person may be
  * @param {LinkKind} kind
  * @param {Palette} colours

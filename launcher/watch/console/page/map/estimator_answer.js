@@ -8,7 +8,7 @@ import { outlined } from "./floor.js";
 /** @import {Person, Point} from "../types.js" */
 /** @import {StoreyView} from "./storey_view.js" */
 
-/** Half the width of the cross, pixels. It reaches beyond the person's sign, which often lies on it. */
+/** Half the width of the cross, pixels. The cross is wider than the person's sign, which often covers its centre. */
 const ARM = 12;
 
 /** @type {Sign} */
@@ -18,7 +18,7 @@ export const ESTIMATOR = {
   draw: (context, middle, colours) => stroke(context, crossAt(middle, 6), colours, []),
 };
 
-/** The estimator's answer for a person; null if there is none, or if it is old. @param {Person} person */
+/** The estimator's answer for a person; null if there is no answer, or if the answer is old. @param {Person} person */
 export function answerOf({ estimate, untold_s, outside }) {
   return !outside && untold_s < FRESH_S ? (estimate?.estimator ?? null) : null;
 }

@@ -1,9 +1,9 @@
 /**
- * Draws walls, unexplored space, and what differs from the plan. Only when the view or the map changes, for maps can
- * have many corners.
+ * Draws walls, unexplored space, and what differs from the plan. It redraws only when the view or the map changes,
+ * because maps can have many corners.
  *
- * Borders are stroked first, and the floor is filled over them. That leaves of each stroke what is outside the floor,
- * and nothing of the seams between its pieces.
+ * Borders are stroked first, and the floor is filled over them. So only the strokes outside the floor stay visible,
+ * and the seams between the floor's pieces are hidden.
  */
 
 import { GAINED, LOOKS, paint, UNEXPLORED } from "./corrections.js";
@@ -23,7 +23,7 @@ import { drawRoomNames } from "./room_names.js";
 const WALL_PX = 2.5;
 const WALL_M = 0.12;
 
-/** Pieces of floor may miss each other by this, as each outline is simplified by itself. */
+/** Pieces of floor may be this far apart although they touch, because each outline is simplified separately. */
 const SEAM_M = 0.05;
 
 export class Floor {

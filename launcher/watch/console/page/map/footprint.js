@@ -1,4 +1,4 @@
-/** The outline of a robot that is no disc, to scale. */
+/** Draws the outline of a robot that is not round, to scale. */
 
 import { outlined } from "./floor.js";
 

@@ -1,4 +1,4 @@
-/** Marks round the sign of a robot or a router: the chain depends on it, it is silent, or it closes the gap. */
+/** Marks around the sign of a robot or a router. They show that it is indispensable, is silent, or closes the gap. */
 
 /** @import {Palette} from "./palette.js" */
 /** @import {Point} from "../types.js" */

@@ -1,4 +1,4 @@
-/** Draws the ground that a robot holds, and where it wants to be in the next seconds. */
+/** Draws the ground that a robot holds, and the positions at which the robot plans to be in the next seconds. */
 
 /** @import {Capsule, Point} from "../types.js" */
 
@@ -11,7 +11,7 @@ export function drawGround(context, capsules, colour) {
   context.save();
   context.globalAlpha = 0.16;
   context.fillStyle = colour;
-  context.beginPath(); // one path, so that overlaps are no darker
+  context.beginPath(); // one path, so that overlaps are not darker
   for (const [x0, y0, x1, y1, radius] of capsules) {
     const across = Math.atan2(y1 - y0, x1 - x0) + Math.PI / 2;
     context.moveTo(x0 + radius * Math.cos(across), y0 + radius * Math.sin(across));
@@ -24,9 +24,9 @@ export function drawGround(context, capsules, colour) {
 }
 
 /**
- * A dot for each moment: they are far apart where the robot wants to be fast.
+ * Draws a dot for each moment. The dots are far apart where the robot plans to drive fast.
  * @param {CanvasRenderingContext2D} context
- * @param {Point[]} points pixels, from the robot on
+ * @param {Point[]} points pixels, beginning at the robot
  * @param {string} colour
  */
 export function drawIntention(context, points, colour) {

@@ -10,7 +10,7 @@ import { markCoverage } from "./coverage.js";
 /** @import {StoreyView} from "./storey_view.js" */
 /** @import {Coverage, Point, Reach} from "../types.js" */
 
-/** The depth of a step. Fewer are drawn where they would be nearer than `TREAD_PX` pixels. */
+/** The depth of a step. Fewer steps are drawn if they would be closer together than `TREAD_PX` pixels. */
 const TREAD_M = 0.3;
 const TREAD_PX = 4;
 
@@ -21,7 +21,7 @@ const WORDS_M = 2.4;
 /** @typedef {{path: Point[], width_m: number}} Steps the middle line from the foot to the head, in the frame */
 
 export class Joints {
-  /** @type {Space[]} for the words that say where each leads */
+  /** @type {Space[]} the spaces for the labels that say where each flight or lift leads */
   spaces = [];
   /** @type {(Steps & {layer: number, near: Path2D, radio: [Look, Path2D][]})[]} `near`: the half at this storey */
   #flights = [];
@@ -60,7 +60,7 @@ export class Joints {
   }
 
   /**
-   * In a stairwell one flight lies above another. Then the half of each is seen that is nearer to this storey.
+   * In a stairwell, one flight lies above another. Of each flight, the half that is nearer to this storey is shown.
    * @param {CanvasRenderingContext2D} context in metres of the frame
    * @param {number} pixel metres
    * @param {Palette} colours
@@ -157,7 +157,7 @@ export function drawCabin(context, cabin, pixel, colours) {
   context.restore();
 }
 
-/** The least and the greatest x of some points, and the same of y. @param {Point[]} points */
+/** The least and the greatest x of some points, and their least and greatest y. @param {Point[]} points */
 export function spans(points) {
   return [0, 1].map((axis) => [
     points.reduce((least, point) => Math.min(least, point[axis]), Infinity),
@@ -171,7 +171,8 @@ function length_m(path) {
 }
 
 /**
- * The point `at_m` along a path, which goes straight on beyond its ends; its direction there, and the corners before.
+ * The point at the distance `at_m` along a path, the path's direction there, and the corners before that point. Beyond
+ * its ends, the path continues in a straight line.
  * @param {Point[]} path
  * @param {number} at_m
  * @returns {{at: Point, way: Point, passed: Point[]}}
@@ -196,7 +197,7 @@ function direction(from, to) {
   return [(to[0] - from[0]) / apart, (to[1] - from[1]) / apart];
 }
 
-/** What a flight covers. @param {Steps} flight */
+/** The area that a flight covers. @param {Steps} flight */
 function band({ path, width_m }) {
   const ways = path.slice(1).map((point, i) => direction(path[i], point));
   const [left, right] = [width_m / 2, -width_m / 2].map((side_m) =>

@@ -1,4 +1,7 @@
-/** Names beside the signs. No name covers another: a needed one moves away on a line, and others are left out. */
+/**
+ * Draws names beside the signs, without overlaps. Where there is no room, a needed name moves away and gets a line to
+ * its sign. Other names are left out.
+ */
 
 import { FONT } from "./marks.js";
 
@@ -7,7 +10,7 @@ import { FONT } from "./marks.js";
 
 const HEIGHT_PX = 17;
 
-/** Where a name can stand, right of and below its sign; the best first. */
+/** The offsets (right, down) from a sign at which its name can stand; the best first. */
 const PLACES = [
   [1, 0],
   [-1, 0],

@@ -1,4 +1,6 @@
-/** Draws what is only probable: the circle around a person with steps or a router put down, and the path walked. */
+/**
+ * Draws what is only probable: the circle around a person with steps or around a dropped router, and the walked path.
+ */
 
 import { isLocated } from "../whereabouts.js";
 
@@ -35,7 +37,7 @@ const ROUTER_ERROR = {
 
 export const LIKELY_SIGNS = [CIRCLE, WALKED, ROUTER_ERROR];
 
-/** Those of the signs above that a moment has. @param {Moment} moment */
+/** The signs from the list above that occur in a moment. @param {Moment} moment */
 export function likelySignsOf({ persons, routerErrors_m }) {
   const hasTrack = persons.some((person) => !person.outside && isLocated(person.track));
   return [...(hasTrack ? [CIRCLE, WALKED] : []), ...(routerErrors_m.size ? [ROUTER_ERROR] : [])];

@@ -7,7 +7,8 @@
 /** @typedef {CanvasRenderingContext2D} Context */
 
 /**
- * A robot: an arrow while it drives, two bars while it holds or gives way, else a dot. Its nose shows its heading.
+ * A robot's sign. It has an arrow while the robot drives, two bars while the robot holds or gives way, and otherwise a
+ * dot. Its nose shows the heading.
  * @param {Context} context
  * @param {Point} at pixels
  * @param {{radius: number, mode: Mode | null, heading_rad: number | null, relay: boolean, there: boolean}} robot
@@ -144,7 +145,7 @@ export function drawBase(context, [x, y], colours) {
  * @param {Context} context
  * @param {Point} at pixels
  * @param {Palette} colours
- * @param {boolean} fresh whether the place is known well enough to be a place
+ * @param {boolean} fresh whether the position is known well enough to be shown as a point
  * @param {boolean} [isRobot]
  */
 export function drawPerson(context, [x, y], colours, fresh, isRobot = false) {
@@ -202,7 +203,7 @@ export function drawRing(context, at, radius, colour) {
 }
 
 /**
- * Joins a sign that had to move aside to its place.
+ * Draws a line from a sign that was moved aside to its true position.
  * @param {Context} context
  * @param {Point | null} place
  * @param {Point | undefined} sign
@@ -260,7 +261,7 @@ export function linkColour(kind, colours) {
 }
 
 /**
- * A link of the chain: whole if it holds, faint if it is only planned, and with a cross if it breaks the chain.
+ * A link of the chain: solid if it holds, faint if it is only planned, and with a cross if it breaks the chain.
  * @param {Context} context
  * @param {Point} from pixels
  * @param {Point} to pixels

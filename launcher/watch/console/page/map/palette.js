@@ -52,7 +52,7 @@ export function prepared(canvas) {
 }
 
 /**
- * Slanted lines, for what must differ by more than its colour.
+ * Slanted lines, for areas that have to differ in more than colour.
  * @param {CanvasRenderingContext2D} context
  * @param {string} colour
  * @param {number} gap_px

@@ -16,10 +16,10 @@ import { hatching } from "./palette.js";
 /** @import {Estimate, Moment, Person, Point, Track} from "../types.js" */
 /** @import {StoreyView} from "./storey_view.js" */
 
-/** Opacity of the region of a person whose likely position is shown, which comes first. */
+/** Opacity of a person's region while their likely position is shown too. The likely position has to stand out. */
 const BEHIND_TRACK = 0.45;
 
-/** A room with a lesser chance is not named, as in the team's sentences. */
+/** A room with a lower probability than this is not named, as in the team's sentences. */
 const LEAST_STATED_CHANCE = 0.2;
 
 /** @type {Sign} */
@@ -33,7 +33,10 @@ export const REGION = {
   },
 };
 
-/** What the legend says of persons and routers. A region needs a name only beside a circle. @param {Moment} moment */
+/**
+ * The legend's entries for persons and routers. A region needs an entry only if a circle is shown too.
+ * @param {Moment} moment
+ */
 export function signsOf(moment) {
   const hasBoth = moment.persons.some(({ track, estimate }) => isLocated(track) && estimate?.outline.length);
   const hasAnswer = moment.persons.some(answerOf);
@@ -41,7 +44,8 @@ export function signsOf(moment) {
 }
 
 /**
- * Draw an estimator's answer, and a person's path, circle and region. The context puts each below what is there already.
+ * Draw an estimator's answer, and a person's path, circle and region. The context draws each of them below what is
+ * already there.
  * @param {CanvasRenderingContext2D} context
  * @param {StoreyView} view
  * @param {Palette} colours
@@ -75,7 +79,7 @@ export function drawWhereabouts(context, view, colours, person, place, share) {
  */
 function drawRegion(context, view, colours, { outline }, share, isAlone) {
   const rings = outline.filter(([corner]) => view.shows(corner));
-  // Layers overlap at the end of a flight, and one path would make a hole of that.
+  // Layers overlap at the end of a flight. A single path would draw that overlap as a hole.
   for (const layer of new Set(rings.map(([corner]) => view.building.layerOf(corner)))) {
     const own = rings.filter(([corner]) => view.building.layerOf(corner) === layer);
     paintRegion(
@@ -111,7 +115,7 @@ function paintRegion(context, path, colours, share, isAlone) {
 }
 
 /**
- * Words for a person who may be on this storey, and has their sign on another.
+ * The label for a person who may be on this storey, but whose sign is on another storey.
  * @param {StoreyView} view
  * @param {Palette} colours
  * @param {Person} person
@@ -131,7 +135,8 @@ export function noteStorey(view, colours, person) {
 }
 
 /**
- * Draw a person's sign, unless the region is too spread for one. In a crew, a ring and a word mark those who need attention.
+ * Draw a person's sign, unless the region is too large for a sign. In a crew, a ring and a word mark the persons who
+ * need attention.
  * @param {CanvasRenderingContext2D} context
  * @param {Palette} colours
  * @param {Moment} moment
@@ -158,7 +163,7 @@ export function markPerson(context, colours, moment, person, at) {
 /**
  * The words beside a person's sign that say where they are, and how sure that is.
  * @param {Person} person
- * @param {boolean} isCrew whose labels are short, because the list of persons says the rest
+ * @param {boolean} isCrew in a crew, labels are short, because the list of persons says the rest
  */
 function describePlace(person, isCrew) {
   const { track, estimate, within_m } = person;

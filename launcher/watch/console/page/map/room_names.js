@@ -1,4 +1,4 @@
-/** Writes the names of rooms onto the floor. A name that does not fit into its room appears when one zooms in. */
+/** Writes the names of rooms onto the floor. A name that does not fit into its room appears when the user zooms in. */
 
 import { FONT } from "./marks.js";
 

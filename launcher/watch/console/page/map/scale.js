@@ -3,7 +3,7 @@
 const LONGEST_PX = 140;
 
 /**
- * Give the bar the greatest length of 1, 2 or 5 times a power of ten that fits.
+ * Give the bar the greatest round length that fits. A round length is 1, 2 or 5 times a power of ten.
  * @param {HTMLElement} bar
  * @param {number} px_per_m
  */

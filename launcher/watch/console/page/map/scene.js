@@ -1,4 +1,4 @@
-/** Draws the team on the map. In a building, that is whoever is on the storey that is shown, or on its flights. */
+/** Draws the team on the map. In a building, only the members on the shown storey and on its flights are drawn. */
 
 import { dutyOf, LOW } from "../batteries.js";
 import { escortOf } from "../driving.js";
@@ -24,11 +24,14 @@ import { uncoverNames } from "./room_names.js";
 /** @import {Capsule, Moment, Peer, Person, Point} from "../types.js" */
 /** @import {StoreyView} from "./storey_view.js" */
 
-/** However far the map is zoomed out, the smallest robot has the first radius, and larger ones up to the second. */
+/**
+ * Least radii of robots on a map that is zoomed out. The smallest robot has the first radius. Larger robots have up to
+ * the second radius.
+ */
 const ROBOT_PX = 9;
 const LARGE_ROBOT_PX = 14;
 
-/** Opacity of what does not concern the selected person. */
+/** Opacity of everything that does not concern the selected person. */
 const FADED = 0.25;
 
 /**
@@ -40,7 +43,7 @@ const FADED = 0.25;
  * @property {Point | null} target
  * @property {boolean} truth whether to show where the person really is
  * @property {ReadonlyMap<string, number>} radii_m of each robot
- * @property {ReadonlyMap<string, Point[]>} footprints of the robots that are no discs: metres ahead and to the left
+ * @property {ReadonlyMap<string, Point[]>} footprints of the robots that are not round: metres ahead and to the left
  * @property {Box[]} roomNames where the names of rooms stand, pixels
  */
 
@@ -104,7 +107,8 @@ export function drawScene(context, view, colours, moment, extras) {
 }
 
 /**
- * Draw a router. Only its label says that it is nearest to a person, because a ring would pass for their position.
+ * Draw a router. Only its label says that it is nearest to a person, because a ring could be mistaken for the person's
+ * position.
  * @param {CanvasRenderingContext2D} context
  * @param {Palette} colours
  * @param {Moment} moment
@@ -174,7 +178,7 @@ function drawWay(context, view, colours, peer, place) {
   context.save();
   context.strokeStyle = context.fillStyle = colour;
   context.lineWidth = 1.5;
-  context.globalAlpha = peer.driving ? 0.45 : 1; // its intention says more
+  context.globalAlpha = peer.driving ? 0.45 : 1; // the robot's intention is more informative
   context.setLineDash([5, 4]);
   for (const piece of view.pieces([place, ...peer.path.slice(1)])) {
     context.beginPath();
@@ -188,7 +192,7 @@ function drawWay(context, view, colours, peer, place) {
 }
 
 /**
- * The ground of a robot that steers itself, which it also keeps while it is silent, and its intention.
+ * The ground and the intention of a robot that steers itself. The robot keeps its ground while it is silent.
  * @param {CanvasRenderingContext2D} context
  * @param {StoreyView} view
  * @param {Palette} colours
@@ -212,7 +216,7 @@ function drawSteering(context, view, colours, peer, place) {
  * @param {Palette} colours
  * @param {Moment} moment
  * @param {(name: string) => Point | null} position
- * @param {Person | undefined} chosen whose chain stands out from the tree
+ * @param {Person | undefined} chosen the person whose chain is highlighted in the tree
  * @returns {Label[]} for the links that lead to another storey
  */
 function drawChain(context, view, colours, { chain, persons }, position, chosen) {
@@ -345,7 +349,7 @@ function drawTruth(context, at, colours) {
 }
 
 /**
- * Whose sign is at a point of the screen; a single person has none of their own to touch.
+ * The peer whose sign is at a point of the screen. A single person has no sign that can be touched.
  * @param {Moment} moment
  * @param {Map<string, Point>} signs pixels
  * @param {Point} at pixels

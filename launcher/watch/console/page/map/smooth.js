@@ -1,4 +1,4 @@
-/** Lets signs glide from one place to the next, as messages come ten times a second and less often. */
+/** Lets signs glide from one position to the next, because messages come at most ten times a second. */
 
 import { distance_m } from "../words.js";
 import { placeOf } from "./scene.js";
@@ -8,7 +8,10 @@ import { placeOf } from "./scene.js";
 const LEAST_MS = 60;
 const MOST_MS = 500;
 
-/** Nobody walks that far between two messages: they were not heard, or time was wound. */
+/**
+ * Nobody walks this far between two messages. A longer jump means that messages were lost, or that the playback has
+ * jumped.
+ */
 const JUMP_M = 2;
 
 export class Gliding {
@@ -20,7 +23,7 @@ export class Gliding {
   /**
    * @param {Moment} moment
    * @param {number} now_ms
-   * @param {boolean} still whether to be there at once
+   * @param {boolean} still whether signs jump to their positions at once
    */
   aim(moment, now_ms, still) {
     for (const name of moment.peers.keys()) {

@@ -1,4 +1,4 @@
-/** One storey on the screen, with the flights that touch it: positions to pixels and back. A single floor is storey 0. */
+/** Converts between positions and pixels for one storey and the flights that touch it. A single floor is storey 0. */
 
 /** @import {Building} from "../building.js" */
 /** @import {Coverage, FloorMap, MapArea, Point, Reach, Strip} from "../types.js" */
@@ -29,7 +29,10 @@ export class StoreyView {
     return this.building.touches(position, this.storey);
   }
 
-  /** "above" or "below" for a position that counts for another storey, and else empty. @param {Point} position */
+  /**
+   * "above" or "below" for a position that belongs to another storey; otherwise an empty text.
+   * @param {Point} position
+   */
   sideOf(position) {
     const [{ storeys }, own] = [this.building, this.building.storeyOf(position)];
     if (own === this.storey) return "";
@@ -46,7 +49,7 @@ export class StoreyView {
     return this.building.place(this.#view.toMap(pixels), this.storey);
   }
 
-  /** The position on this storey that lies above or below another. @param {Point} position */
+  /** The position on this storey that lies above or below a given position. @param {Point} position */
   bring(position) {
     return this.building.place(this.building.inFrame(position), this.storey);
   }
@@ -86,7 +89,11 @@ export class StoreyView {
       });
   }
 
-  /** What a coverage says of one layer, in the frame. @param {Coverage | null} coverage @returns {Coverage | null} */
+  /**
+   * The part of a coverage that concerns one layer, in the frame.
+   * @param {Coverage | null} coverage
+   * @returns {Coverage | null}
+   */
   coverageOf(coverage, layer = this.storey) {
     const { building } = this;
     if (!coverage || !building.hasStoreys) return coverage;
@@ -99,7 +106,7 @@ export class StoreyView {
     };
   }
 
-  /** The same of a reach. @param {Reach | null} reach @returns {Reach | null} */
+  /** The part of a reach that concerns one layer, in the frame. @param {Reach | null} reach @returns {Reach | null} */
   reachOf(reach, layer = this.storey) {
     return reach && this.building.hasStoreys ? { ...reach, beyond: this.#stripsOf(reach.beyond, layer) } : reach;
   }

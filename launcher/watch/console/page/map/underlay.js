@@ -18,7 +18,7 @@ export class Underlay {
   }
 
   /**
-   * Blend the picture with the floor and its walls, so that its paper hides neither of them.
+   * Blend the picture with the floor and its walls, so that the picture's background does not hide them.
    * @param {CanvasRenderingContext2D} context in metres of the map frame
    * @param {Palette} colours
    */

@@ -10,7 +10,7 @@ const TOP_PX = 44;
 const BOTTOM_PX = 16;
 const MOST_PX_PER_M = 400;
 
-/** Least margin around the floor of a map that grows. Its bounds move in steps, so that the view mostly rests. */
+/** Least margin around the floor of a map that grows. The map's bounds move in steps, so that the view seldom moves. */
 const AHEAD_M = 1;
 const GROWTH_M = 3;
 
@@ -23,11 +23,11 @@ export class View {
   center = [0, 0];
   /** @type {[number, number, number, number]} least x, least y, greatest x, greatest y of the map */
   #bounds = [0, 0, 1, 1];
-  /** Whether the whole map is to be seen, however large the screen becomes. */
+  /** Whether the whole map stays visible when the size of the screen changes. */
   whole = true;
 
   /**
-   * The view follows the map's size, unless the user has moved it.
+   * The view follows the map's size, unless the user has moved the view.
    * @param {Point[]} outline of the map
    * @param {boolean} grows whether the map has unexplored space
    */
@@ -90,7 +90,7 @@ export class View {
   }
 
   /**
-   * Come a step nearer to having a place in the middle.
+   * Move the view one step towards having a position in its middle.
    * @param {Point} place
    * @param {number} share of the way
    */

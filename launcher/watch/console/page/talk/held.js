@@ -23,7 +23,7 @@ export function whileHeld(button, press, release) {
     event.preventDefault();
     set(true);
   };
-  button.oncontextmenu = (event) => event.preventDefault(); // a long touch would open it
+  button.oncontextmenu = (event) => event.preventDefault(); // a long touch would open the context menu
   for (const end of ["pointerup", "pointercancel", "keyup", "blur"]) button.addEventListener(end, () => set(false));
   window.addEventListener("blur", () => set(false));
   document.addEventListener("visibilitychange", () => set(false));

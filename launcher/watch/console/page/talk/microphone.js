@@ -11,7 +11,10 @@ const OPUS = {
   opus: { frameDuration: 20000, complexity: 5 },
 };
 
-/** To open a microphone takes long enough to lose a word. So it stays open for the next sentence, and sends nothing. */
+/**
+ * Opening a microphone takes long enough to lose a word. So the microphone stays open for the next sentence, but sends
+ * nothing.
+ */
 const OPEN_MS = 60000;
 
 /** A microphone that gives nothing but zeros for this long is dead. */
@@ -24,22 +27,22 @@ const NO_MICROPHONE = "The browser finds no microphone. Use messages.";
 const REFUSALS = new Map([
   ["NotAllowedError", "This page may not use the microphone. Allow it in the browser’s settings."],
   ["NotFoundError", NO_MICROPHONE],
-  ["OverconstrainedError", NO_MICROPHONE], // as WebKit says it
+  ["OverconstrainedError", NO_MICROPHONE], // WebKit's name for this error
 ]);
 
 export class Microphone {
-  /** Why it cannot be used; empty if it can. */
+  /** Why the microphone cannot be used; empty if it can. */
   fault = "";
   /** @type {AudioEncoder | null} */
   #encoder = null;
-  /** @type {Promise<() => void> | null} resolves to what closes the microphone */
+  /** @type {Promise<() => void> | null} resolves to the function that closes the microphone */
   #opened = null;
   /** @type {Promise<AudioWorkletNode> | null} */
   #capture = null;
   #wanted = false;
   #closing = 0;
   #samples = 0;
-  /** Whether a sample has come that is not zero. */
+  /** Whether a sample other than zero has arrived. */
   #hasHeard = false;
 
   /** @param {(packet: ArrayBuffer) => void} send */
@@ -56,11 +59,14 @@ export class Microphone {
     if ((await this.#prepare()) && this.#wanted) this.#encoder ??= this.#makeEncoder();
   }
 
-  /** Open it and listen, without sending. @returns {Promise<string>} why it cannot be used; empty if it can */
+  /**
+   * Open the microphone and listen, without sending.
+   * @returns {Promise<string>} why it cannot be used; empty if it can
+   */
   async check() {
     if (!(await this.#prepare())) {
       const { fault } = this;
-      this.fault = ""; // the caller tells it, and here it would hide news of the chain
+      this.fault = ""; // the caller shows the fault; here it would hide news of the chain
       return fault;
     }
     this.#hasHeard = false;
@@ -76,12 +82,12 @@ export class Microphone {
     [this.#wanted, this.#encoder] = [false, null];
     encoder?.flush().then(
       () => encoder.close(),
-      () => {}, // its own callback has told the fault
+      () => {}, // its own callback has reported the fault
     );
     this.#closing = setTimeout(() => this.#close(), OPEN_MS);
   }
 
-  /** Open it unless it is open. Return whether it can be used. */
+  /** Open the microphone unless it is open. Return whether it can be used. */
   async #prepare() {
     clearTimeout(this.#closing);
     try {
@@ -131,7 +137,8 @@ export class Microphone {
     await audio.audioWorklet.addModule(new URL("capture.js", import.meta.url));
     const node = new AudioWorkletNode(audio, "capture", { channelCount: 1, channelCountMode: "explicit" });
     node.port.onmessage = ({ data }) => this.#encode(data);
-    node.connect(audio.destination); // it stays silent; some browsers run only what leads to the loudspeaker
+    // The node is silent, but some browsers run only nodes that lead to the loudspeaker.
+    node.connect(audio.destination);
     return node;
   }
 

@@ -29,13 +29,13 @@ export function isMuted() {
 
 /** @param {Tune} tune */
 export function playTune(tune) {
-  if (isMuted()) return; // or it would sound later, when it is not true any more
+  if (isMuted()) return; // otherwise the tune would sound later, when it is out of date
   let at_s = audio.currentTime;
   for (const [pitch_hz, lasts_s] of tune) {
     if (pitch_hz) {
       const tone = new OscillatorNode(audio, { type: "triangle", frequency: pitch_hz });
       const loudness = new GainNode(audio, { gain: 0 });
-      loudness.gain.setTargetAtTime(0.6, at_s, 0.005); // a step would click
+      loudness.gain.setTargetAtTime(0.6, at_s, 0.005); // a sudden change would click
       loudness.gain.setTargetAtTime(0, at_s + lasts_s - 0.03, 0.005);
       tone.connect(loudness).connect(audio.destination);
       tone.start(at_s);

@@ -3,10 +3,10 @@
 import { NO_OPUS } from "./microphone.js";
 import { audio, isMuted, SAMPLES_HZ } from "./sound.js";
 
-/** Sound begins this long after its first packet, so that later packets may be late by as much. */
+/** Playback begins this long after the first packet, so that later packets may be late by the same time. */
 const BUFFER_S = 0.08;
 
-/** Sound that would have to wait for longer is dropped. */
+/** Sound that would have to wait for longer than this is dropped. */
 const LATE_S = 0.4;
 
 /** A speaker counts as speaking for this long after a packet. */

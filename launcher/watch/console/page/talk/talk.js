@@ -12,7 +12,7 @@ import { Speaker } from "./speaker.js";
 /** @import {Tune} from "./sound.js" */
 
 /**
- * @typedef {object} Ends how a page calls the two ends of the chain
+ * @typedef {object} Ends a page's names for the two ends of the chain
  * @property {string} near
  * @property {string} far
  * @property {string} unlinked says that the near end does not answer the page's server
@@ -29,7 +29,7 @@ export class Talk {
   /** @type {CapacityFrame | null} null: the server has offered no talk */
   chain = null;
   speaker = new Speaker();
-  /** Whether the lines include all that the near end keeps. */
+  /** Whether the lines include all texts that the near end keeps. */
   isWhole = false;
   /** Whether the other end is a crew. */
   isCrew = false;
@@ -39,11 +39,11 @@ export class Talk {
   regained = new Set();
   /** @type {string[] | null} ids of the lines that stand above the others, and never scroll; null: the page has none */
   pinned = null;
-  /** @type {TextLine[] | null} null: the server has told none yet */
+  /** @type {TextLine[] | null} null: the server has sent no lines yet */
   #told = null;
-  /** @type {Map<string, {sending: Sending, refusal: string}>} what the peer is not known to have, by token */
+  /** @type {Map<string, {sending: Sending, refusal: string}>} the texts that the peer is not known to have, by token */
   #unsent = new Map();
-  /** Where the list stood when it last showed its end. */
+  /** The scroll position at which the list last showed its end. */
   #end_px = 0;
   #feed;
   #ends;
@@ -67,7 +67,7 @@ export class Talk {
     };
   }
 
-  /** The server's texts, and behind them those that it does not have. @returns {TextLine[]} */
+  /** The server's texts, followed by the texts that the server does not have. @returns {TextLine[]} */
   get lines() {
     const unsent = [...this.#unsent.values()].filter(({ refusal }) => !refusal).map(({ sending }) => sending);
     const lines = (this.#told ?? []).map((line) => {
@@ -87,13 +87,13 @@ export class Talk {
     return lines;
   }
 
-  /** What the chain carries to the chosen person, or to all who are reached; null: the near end is silent. */
+  /** What the chain carries to the chosen person, or to all persons in reach; null if the near end is silent. */
   get capacity() {
     if (!this.#feed.isOpen || !this.chain) return null;
     return this.to ? (this.chain.crew[this.to] ?? null) : this.chain.capacity;
   }
 
-  /** Why nothing gets to the other end at present; empty if something does. */
+  /** Why nothing reaches the other end at present; empty if messages get through. */
   get obstacle() {
     const { capacity, to, isCrew } = this;
     if (!capacity) return this.#ends.unlinked;
@@ -101,7 +101,7 @@ export class Talk {
     return isCrew && !to ? "no device answers" : `${to ? `the device of ${to}` : this.#ends.far} does not answer`;
   }
 
-  /** Choose whom texts and voice are for. @param {string | null} person of a crew; null: all */
+  /** Choose the person who gets texts and voice. @param {string | null} person of a crew; null: all */
   address(person) {
     this.to = person;
     this.#feed.speakTo(person);
@@ -114,7 +114,7 @@ export class Talk {
     if (frame.kind !== "texts") return;
     const before = this.isWhole && this.#told && new Set(this.#told.map(({ id }) => id));
     [this.#told, this.isWhole] = [frame.lines, frame.is_whole];
-    // A server that ends forgets the texts that its peer has not taken. The page then gives them to the next one.
+    // A server that ends forgets the texts that its peer has not taken. The page then gives them to the next server.
     for (const { id, state } of frame.lines) if (state !== "sending") this.#unsent.delete(id);
     if (before && frame.lines.some(({ id, state }) => state === "received" && !before.has(id))) signal(ARRIVED);
     this.show();
@@ -139,7 +139,7 @@ export class Talk {
     this.show();
   }
 
-  /** Send what has waited for a connection. */
+  /** Send everything that has waited for a connection. */
   resend() {
     if (this.to) this.#feed.speakTo(this.to);
     for (const [token, { sending, refusal }] of this.#unsent) if (!refusal) this.#offer(token, sending);
