@@ -1,8 +1,9 @@
-"""Finds the direct neighbours in a batman-adv mesh, and the delivery ratio of the link from each.
+"""Finds the direct neighbours in a batman-adv mesh, and the delivery ratio of the link from each neighbour.
 
-Each node announces itself once an interval, by a broadcast that is not repeated. The kernel's table says when each
-neighbour was last heard, and keeps a lost one for minutes. So the gaps between these times give the link's delivery.
-The table's ``tq`` is of no use for that: it rates a whole route, and lags behind a robot.
+Each node announces itself once in each interval, by a broadcast that is not retransmitted. The kernel's table says when
+each neighbour was last heard. It keeps a lost neighbour for minutes. The gaps between the times at which a neighbour
+was heard give the link's delivery ratio. The table's ``tq`` is of no use for this purpose, because it rates a whole
+route, and changes too slowly for a moving robot.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ from itertools import pairwise
 from typing import Final
 
 GONE: Final = 2.5
-"""Number of intervals without being heard after which a node is no neighbour."""
+"""A node that has not been heard for this many intervals is no longer a neighbour."""
 
 COUNTED: Final = 8.5
 """Number of intervals over which the delivery is counted."""
@@ -48,7 +49,7 @@ class Announcements:
                 times_s.append(heard_s)
             while times_s[0] < times_s[-1] - COUNTED * self.interval_s:
                 times_s.popleft()
-            if len(times_s) > 1 and silences_s[address] <= GONE * self.interval_s:  # a single one may be luck
+            if len(times_s) > 1 and silences_s[address] <= GONE * self.interval_s:  # one announcement may be luck
                 sent = sum(max(round((later - one) / self.interval_s), 1) for one, later in pairwise(times_s))
                 shares[address] = (len(times_s) - 1) / sent
         return shares if now_s >= self._began_s + GONE * self.interval_s else None

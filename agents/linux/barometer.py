@@ -28,8 +28,8 @@ class IioBarometer:
     """The sensor ``barometer``.
 
     Args:
-        device: the chip's ``name`` or the name of its folder in sysfs, or the folder's absolute path; empty: the only
-            barometer of the host.
+        device: the chip's ``name``, the name of its folder in sysfs, or the folder's absolute path. If this is empty,
+            the host's only barometer is used.
     """
 
     def __init__(self, _name: str, *, device: str = "") -> None:
@@ -61,7 +61,7 @@ class IioBarometer:
             self._changed_s = now_s
         frozen = f"{self._channel.parent} repeats one pressure; check the barometer's wiring, or reload its driver"
         self._trouble = frozen if now_s >= self._changed_s + FROZEN_S else ""
-        return pressure_pa  # also a repeated one, so that the team raises its alarm
+        return pressure_pa  # even a frozen value, so that the team raises its alarm
 
     def trouble(self) -> str:
         """Return the present problem with its remedy; empty if there is none."""
@@ -69,7 +69,7 @@ class IioBarometer:
 
 
 def _find_channel(device: str) -> Path:
-    """The path with which the names of a barometer's files begin."""
+    """The common beginning of the paths of a barometer's files, such as ``…/iio:device0/in_pressure``."""
     is_path = Path(device).is_absolute()
     folders = [Path(device)] if is_path else sorted(DEVICES.glob("iio:device*"))
     channels = [

@@ -1,6 +1,6 @@
 """The direct neighbours in a batman-adv mesh, from the JSON of ``batctl``.
 
-The mesh forwards below IP, so that every peer seems to hear every other. Only its own table knows the true links.
+The mesh forwards below IP, so every peer seems to hear every other peer. Only the mesh's table shows the true links.
 """
 
 from __future__ import annotations
@@ -20,16 +20,17 @@ from agents.linux.faults import Unreadable, check_texts
 READS_EVERY_S: Final = 0.4
 
 SETTINGS_EVERY_S: Final = 10.0
-"""Time after which the host's own addresses and its interval are read again."""
+"""Time after which the host's own addresses and its interval of announcements are read again."""
 
 ANSWERS_S: Final = 1.5
 """Longest wait for ``batctl``."""
 
 QUICKEST_S = 1.0
-"""Shortest interval of announcements that is assumed. Shorter ones cannot be told apart."""
+"""Shortest interval of announcements that is assumed. Announcements at shorter intervals cannot be told apart."""
 
 SLOWEST_S = 2.0
-"""Longest interval of announcements that is accepted. With a longer one, a robot outruns the table."""
+"""Longest interval of announcements that is accepted. With a longer interval, the table changes too slowly for a moving
+robot."""
 
 SYSTEM_PROGRAMS: Final = "/usr/sbin:/sbin:/usr/local/sbin"
 """The folders in which batctl may be installed. An ordinary user's PATH may lack them."""
@@ -91,7 +92,7 @@ class BatmanNeighbours:
         return self._neighbours
 
     def addresses(self) -> tuple[str, ...]:
-        """The MAC addresses of the interfaces under the mesh. The neighbours' tables have these, not that of bat0."""
+        """The MAC addresses of the interfaces under the mesh. Neighbours list these addresses, and not that of bat0."""
         return self._addresses
 
     def trouble(self) -> str:

@@ -1,10 +1,10 @@
-"""Selects the signal strengths in a Wi-Fi card's station table that can be believed.
+"""Selects the plausible signal strengths from a Wi-Fi card's station table.
 
 Fading scatters the power of single frames by up to 5.6 dB, so the driver's mean is preferred. In mac80211 each frame
-enters that mean with a weight of 1/8. Ten beacons and ten keep-alives a second make it lag by about 0.4 s.
+enters that mean with a weight of 1/8. At ten beacons and ten keep-alives a second, the mean lags by about 0.4 s.
 
-Some drivers report 0 or a positive power now and then, and a mesh keeps a station that has left in the table for
-half an hour (Linux, ``net/wireless/mesh.c``).
+Some drivers report an impossible power now and then: 0 dBm or more. A mesh also keeps a departed station in the table
+for half an hour (Linux, ``net/wireless/mesh.c``).
 """
 
 from __future__ import annotations
@@ -20,11 +20,11 @@ WEAKEST_DBM: Final = -120
 """The weakest signal that a Wi-Fi card can receive. The least value that the kernel can report is -128."""
 
 USELESS_S: Final = 3.0
-"""Time after which a card is reported if it hears stations, but gives no possible signal."""
+"""A card is reported if it hears stations for this long, but gives only impossible signal strengths."""
 
 SPOILED_S: Final = 30.0
-"""Time for which no mean counts after an impossible power. Such powers enter the driver's means too, and most pass
-unseen."""
+"""After an impossible power, the driver's means are ignored for this long. Impossible powers spoil these means too, and
+most such powers fall between two readings of the table."""
 
 
 class Station(NamedTuple):
@@ -36,11 +36,11 @@ class Station(NamedTuple):
     signal_dbm: int | None
     """Signal strength of the last frame; None if the driver does not report it."""
     mean_dbm: int | None = None
-    """The driver's moving average of the latest frames; None: it keeps none."""
+    """The driver's moving average of the latest frames; None if the driver keeps no average."""
 
 
 class StationSignals:
-    """Keeps the last possible signal of each station, so that an impossible one does not make a link come and go."""
+    """Keeps the last plausible signal of each station, so that an impossible value does not interrupt a link."""
 
     def __init__(self) -> None:
         self._last: dict[str, tuple[float, float]] = {}
@@ -69,7 +69,7 @@ class StationSignals:
         return {address: signal_dbm for address, (signal_dbm, at_s) in self._last.items() if now_s <= at_s + FRESH_S}
 
     def is_useless(self, now_s: float) -> bool:
-        """Whether the card hears stations, and has long given no possible signal of any."""
+        """Whether the card hears stations, but has given no plausible signal for :data:`USELESS_S`."""
         return self._useless_since_s is not None and now_s >= self._useless_since_s + USELESS_S
 
 

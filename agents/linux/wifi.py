@@ -33,7 +33,8 @@ class WifiSignals:
     """The sensor ``wifi``.
 
     Args:
-        interface: such as ``wlan0``; empty: the host's only Wi-Fi interface, or its only ad hoc or mesh one.
+        interface: a name such as ``wlan0``. The default is the host's only ad hoc or mesh interface. If the host has no
+            such interface, the default is its only Wi-Fi interface.
     """
 
     def __init__(self, _name: str, *, interface: str = "") -> None:
@@ -100,7 +101,7 @@ def _name_of(interface: Any) -> str:
 
 
 def _check_up(name: str) -> None:
-    """Raise Unreadable if an interface is down. Its table of stations is then empty, as if it were out of reach."""
+    """Raise Unreadable if an interface is down. Its empty table of stations would look like being out of reach."""
     state = net_if_stats().get(name)
     if state is not None and "up" not in state.flags.split(","):  # `isup` is false also for a client out of reach
         raise Unreadable(f"{name} is down; switch flight mode off, and keep the host awake")

@@ -1,7 +1,8 @@
-"""Tells an operator of orders that this voter has dropped for their envelopes or their sequence numbers.
+"""Tells an operator of orders that this voter has dropped because of a bad envelope or sequence number.
 
-Orders overtake each other, so a dropped one may well arrive again and count. A refusal would end the operator's
-repetitions. So the refusal is delayed, and is withdrawn if the order arrives in a valid envelope meanwhile.
+Orders overtake each other, so a dropped order may well arrive again and be valid. An immediate refusal would make the
+operator stop repeating the order. So the refusal is delayed. It is withdrawn if the order arrives in a valid envelope
+meanwhile.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ WAITS_S: Final = 2.0
 """Time from the first dropped message of an order to its refusal."""
 
 MOST_WAITING: Final = 64
-"""Greatest number of delayed refusals. Further orders get a reply only to a later repetition."""
+"""Greatest number of delayed refusals. A further order gets its reply only when it is repeated later."""
 
 
 class _Dropped(NamedTuple):

@@ -1,4 +1,4 @@
-"""The component of a voter that keeps its ledger equal to the ledgers of the voters that it hears."""
+"""The component that keeps a voter's ledger equal to the ledgers of the other voters in reach."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ class LedgerKeeper:
         self._others = tuple(voter for voter in voters if voter != allegiance.name)
         self._exchange = Exchange(allegiance.name, voters.index(allegiance.name))
         self._unmatched: dict[str, LedgerReport] = {}
-        """Voter → its latest report, until this voter has a ledger with that digest."""
+        """Voter → its latest report. The report is kept until this voter's own ledger has the same digest."""
         self._noted: object = None
         """Digest and flags of this voter's own last confirmation."""
         self._doubted: set[str] = set()
@@ -51,7 +51,7 @@ class LedgerKeeper:
 
     @property
     def next_s(self) -> float:
-        """Time at which a reply is due. For everything else, the body's events call this component often enough."""
+        """Time at which a reply is due. Other work needs no timer, as the body's events call this component often."""
         return self._exchange.next_s
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
@@ -85,7 +85,7 @@ class LedgerKeeper:
         self._exchange.hear(voter, report, book.ledger, now_s)
 
     def _is_sound(self, entry: LedgerEntry, beside: Sequence[LedgerEntry], now_s: float) -> bool:
-        """Whether an entry is valid, and does not name too many orders once it is merged with its other versions."""
+        """Whether an entry is valid. All its versions together may end at most ``MOST_ENDED`` other orders."""
         order = entry.order
         briefing = self._briefing
         if object_to_form(order, briefing.team, briefing.planning) or entry.subject not in subjects_of(order):
@@ -95,7 +95,7 @@ class LedgerKeeper:
         return len(named) <= MOST_ENDED and self._notary.vouches_for(entry, now_s)
 
     def _match(self) -> None:
-        """Take each report with this voter's own digest as a confirmation of all entries."""
+        """Count a report as a confirmation of all entries if its digest equals the digest of this voter's ledger."""
         ledger = self._book.ledger
         for voter in [voter for voter, report in self._unmatched.items() if report.digest == ledger.digest]:
             report = self._unmatched.pop(voter)

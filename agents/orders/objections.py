@@ -19,8 +19,8 @@ LONGEST_M: Final = 200.0
 """Greatest extent of an area, along either axis."""
 
 MOST_AREA_ORDERS: Final = {"close": KEPT_AREAS // 4, "open": KEPT_AREAS // 2}
-"""Number of ``close`` and ``open`` orders together after which a run refuses each kind. The rest of the ledger is room
-for the orders of partitions that merge."""
+"""Kind of order → the number of orders for areas after which a run refuses that kind. ``close`` and ``open`` orders
+count together. The rest of the ledger is kept free for the orders of partitions that merge."""
 
 NO_CREW: Final = "this mission has no crew: give an order that names no agent"
 
@@ -111,7 +111,7 @@ def _object_to_locating(order: OperatorOrder, team: Team) -> str:
 
 
 def _object_to_name(order: OperatorOrder, crew: Sequence[str]) -> str:
-    """Return the reason to refuse an order about a person if it names no person of this mission."""
+    """Return the reason to refuse an order that should name a person of this mission, but does not."""
     if not crew:
         return "" if order.agent is None else NO_CREW
     if order.agent not in crew:

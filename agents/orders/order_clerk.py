@@ -1,10 +1,12 @@
 """The component of a voter that enters operators' orders in its ledger, and replies.
 
-Every voter takes ``hold``, and ``leave`` for a robot, at once: no voter could object to these where another does not.
-The other orders depend on what a voter knows, so one voter in a partition should judge them. The leader does at once.
-Any other voter waits for a later repetition, which comes only if nobody has refused the order meanwhile.
+Every voter takes two orders at once: ``hold``, and ``leave`` for a robot. All voters always agree on these two. The
+other orders depend on what a voter knows, so only one voter in a partition should judge them. The leader judges them at
+once. Any other voter waits until the operator repeats the order. That happens only if nobody has refused the order
+meanwhile.
 
-Only the leader accepts an order: when a majority has confirmed it, and the deployment or the map has it.
+Only the leader accepts an order. It does so once a majority has confirmed the order, and the deployment or the map
+reflects the order.
 """
 
 from __future__ import annotations
@@ -36,19 +38,21 @@ LOOKING: Final = "checking a position"
 """Name of the job that finds out whether a robot can go somewhere, or an area can be closed."""
 
 LEADERLESS_S: Final = 0.4
-"""Time for which the first voter of a partition without a leader waits before it judges an order."""
+"""In a partition without a leader, the first voter of the roster waits this long before it judges an order."""
 
 STAND_IN_S: Final = 2.0
-"""Time for which any other voter that does not lead waits before it judges an order."""
+"""Time for which a voter waits before it judges an order, unless it is the leader or the first voter of a partition
+without a leader."""
 
 REPLY_S: Final = 0.2
-"""Least time between two equal replies of the voter that speaks for its partition."""
+"""Least time between two equal replies of the voter that speaks for its partition. That voter is the leader, or the
+first voter if there is no leader."""
 
 STAND_IN_REPLY_S: Final = 1.0
-"""Least time before each reply of any other voter."""
+"""Least time before each reply of a voter that does not speak for its partition."""
 
 OPEN_S: Final = 10.0
-"""Time after the last repetition of an order for which the operator is told of news."""
+"""The operator gets news of an order for this long after the order's last repetition."""
 
 REMEMBERED: Final = 64
 """Greatest number of orders whose replies are remembered."""
@@ -74,7 +78,7 @@ class _Request:
 
 
 class OrderClerk:
-    """Judges the orders that operators send, and tells them which voters have confirmed.
+    """Judges the orders that operators send, and tells the operators which voters have confirmed each order.
 
     It needs no timer of its own, because the body's events call it often.
 
@@ -85,7 +89,7 @@ class OrderClerk:
         notary: checks run and signature of an order.
         team_map: has the map in force.
         position_of: returns the position of a robot, including this one; None if that robot is not heard.
-        object_to_sending: returns why a robot's battery does not let it be sent anywhere at a mission time, or "".
+        object_to_sending: takes a robot and a mission time. Returns why the robot's battery forbids a trip, or "".
     """
 
     hears = frozenset({"order", "ledger"})
@@ -114,7 +118,7 @@ class OrderClerk:
         self._dropped = DroppedOrders()
         self._open_until_s = -math.inf
         self._looking: tuple[_Request, int, OrderProof | None] | None = None
-        """The order that a job is checking, the time at which it was given, and its proof."""
+        """The order that a job is checking, the time at which that order was given, and the order's proof."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Judge an order if it is this voter's turn, and reply."""
@@ -206,7 +210,7 @@ class OrderClerk:
         )
 
     def _locate(self, request: _Request, given_ms: int, proof: OrderProof | None) -> str:
-        """As :meth:`_take` for ``locate``, whose time says when the person was at the position."""
+        """As :meth:`_take`, for ``locate``. The order's time says when the person was at the position."""
         arrived_s = self._notary.began_s + request.first_s
         if not self._notary.has_keys and request.order.given_s is None:  # its envelope may have any time
             given_ms = round(1e3 * arrived_s)

@@ -11,7 +11,7 @@ from agents.tracking.late_steps import LateSteps
 
 
 class PersonLocator:
-    """Hands the latest ``locate`` for each person to their track. The feasible set never learns of it.
+    """Hands the latest ``locate`` for each person to that person's track. The feasible set is not affected.
 
     Args:
         book: has this voter's ledger.
@@ -28,7 +28,7 @@ class PersonLocator:
         self._began_s = began_s
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - it reads only the ledger
-        """Pass the orders on. A track takes each of them once."""
+        """Pass the orders on. A track ignores an order that it has taken before."""
         for entry in self._book.ledger.locations:
             if (track := self._tracks.get(entry.order.agent)) is not None and entry.order.place is not None:
                 track.place(entry.order.place, max(entry.given_ms / 1e3 - self._began_s, 0.0))

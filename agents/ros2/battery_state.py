@@ -11,14 +11,16 @@ ON_CHARGER: Final = (1, 4)
 """``POWER_SUPPLY_STATUS_CHARGING`` and ``POWER_SUPPLY_STATUS_FULL``."""
 
 UNKNOWN: Final = 0
-"""``POWER_SUPPLY_STATUS_UNKNOWN``, as from a TurtleBot 4 even on its dock. A positive current then means charging."""
+"""``POWER_SUPPLY_STATUS_UNKNOWN``. A TurtleBot 4 reports this status even on its dock. With this status, a positive
+current means charging."""
 
 OVERFULL: Final = 1.2
-"""Greatest valid charge. A robot that derives it from the voltage reports a little more than 1 when it is full."""
+"""Greatest valid charge. A robot that derives the charge from the voltage reports a little more than 1 for a full
+battery."""
 
 
 def battery_of(message: Any, topic: str, full: float = 1.0, empty: float = 0.0) -> Battery:
-    """Return the battery's state from ``percentage``, or from ``charge`` and ``capacity`` if that is not measured.
+    """Return the battery's state from ``percentage``. If that field is not measured, use ``charge`` and ``capacity``.
 
     Args:
         message: the received message.

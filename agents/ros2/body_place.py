@@ -1,7 +1,7 @@
 """Tracks the pose of a body from its odometry and from a localiser's poses in the map.
 
 Odometry is always fresh, but drifts. A localiser such as AMCL publishes a pose now and then, and mostly only while the
-robot drives. Together they give the pose at any time. One of them is enough if it is fresh and in the frame of the map.
+robot drives. Together they give the pose at any time. One source alone is enough if it is fresh and in the map's frame.
 """
 
 from __future__ import annotations
@@ -28,25 +28,26 @@ ROUNDING: Final = 1e-9
 """Greatest variance that counts as zero. AMCL computes a difference of squares, which can be just below zero."""
 
 KEPT: Final = 100
-"""Number of odometry poses that are kept, to be compared with poses that come late."""
+"""Number of odometry poses that are kept, to be compared with the localiser's poses, which come late."""
 
 FITS_S: Final = 0.2
-"""Greatest time between a pose's stamp and the nearest odometry. An older pose dates from before the subscription."""
+"""Greatest time between a pose's stamp and the stamp of the nearest odometry. A pose beyond this limit was published
+before the driver subscribed."""
 
 PACE_S: Final = 0.07
-"""Time before the last pose over which the velocity is measured, to extrapolate a track."""
+"""The velocity for extrapolating a track is measured over this period before the last pose."""
 
 AHEAD_S: Final = 0.5
 """Longest time for which a track is extrapolated beyond its last pose."""
 
 
 class BodyPlace:
-    """The latest pose of a body, and those of the last seconds.
+    """The latest pose of a body, and its poses of the last seconds.
 
     Args:
         frame: the frame of the map.
         odometry, localisation: the topics of the two sources; empty: there is none.
-        is_spread: whether the localiser's covariance is the spread of a filter, and no bound on its error.
+        is_spread: whether the localiser's covariance is only the spread of a filter, and does not bound the error.
     """
 
     def __init__(self, frame: str, odometry: str, localisation: str, *, is_spread: bool = False) -> None:
@@ -63,7 +64,8 @@ class BodyPlace:
         self._heard_s = -math.inf
         self._pose: Pose | None = None
         self._recent: deque[tuple[float, Place]] = deque(maxlen=KEPT)
-        """Stamp and pose, in the odometry's frame, of the last poses. A localiser's jumps do not show here."""
+        """Stamp and pose of each recent pose, in the odometry's frame. A localiser's jumps do not show in this
+        frame."""
 
     def hear_odometry(self, message: Any, now_s: float) -> None:
         """Process a ``nav_msgs/Odometry``.
@@ -132,7 +134,7 @@ class BodyPlace:
         return self._pose
 
     def sensor_pose(self, message: Any, mount: Place) -> Pose | None:
-        """Return a sensor's pose at the stamp of its message; None if no pose of the body has a stamp near to that.
+        """Return a sensor's pose at the stamp of its message; None if the body has no pose near that time.
 
         Args:
             message: a message with a header.
@@ -142,12 +144,12 @@ class BodyPlace:
         return None if place is None else Pose(*composed(self.frame, composed(place, mount)))
 
     def was_heard_at(self, stamp_s: float) -> bool:
-        """Whether a pose has a stamp within :data:`FITS_S` of this one."""
+        """Whether a recent pose has a stamp within :data:`FITS_S` of ``stamp_s``."""
         return any(abs(at_s - stamp_s) <= FITS_S for at_s, _ in self._recent)
 
     @property
     def newest_stamp_s(self) -> float:
-        """The stamp of the last pose. There must have been one."""
+        """The stamp of the last pose. At least one pose must have arrived."""
         return self._recent[-1][0]
 
     def silent_s(self, now_s: float) -> float:
@@ -190,7 +192,7 @@ class BodyPlace:
             error_m: the error of that pose.
             stamp_s: the pose's stamp, in the robot's time.
             now_s: the time of its arrival.
-            odometry: the same pose in the odometry's frame; None if there is no other frame than the map's.
+            odometry: the same pose in the odometry's frame; None if the odometry is in the map's frame.
             is_spread: whether the error is only the spread of a filter.
         """
         if self._recent and is_overtaken(stamp_s, now_s, self.newest_stamp_s, self._heard_s):
@@ -221,7 +223,7 @@ def place_at(track: Iterable[tuple[float, Place]], stamp_s: float) -> Place | No
         return None
     at_s, place = nearest[0]
     other_s, other = nearest[-1]
-    # A robot that turns would otherwise smear far walls. Beyond the last pose, this goes on for one period at most.
+    # Without interpolation, a turning robot would smear far walls. Extrapolation is limited to one period of the poses.
     share = max((stamp_s - at_s) / (other_s - at_s), -1.0) if other_s != at_s else 0.0
     u, v, turn = composed(inverted(place), other)
     return composed(place, (share * u, share * v, share * turn))
@@ -244,7 +246,7 @@ def error_of(message: Any) -> float:
 
 
 def bound_of(variance: float) -> float:
-    """Return the greatest error that is assumed for a variance, in the unit of its root; NaN if it is invalid."""
+    """Return the error bound for a variance, in the unit of the standard deviation; NaN for an invalid variance."""
     if abs(variance) <= ROUNDING:
         return 0.0
     return SIGMAS * math.sqrt(variance) if variance > 0.0 else math.nan

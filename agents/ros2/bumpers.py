@@ -25,13 +25,15 @@ MEANINGS: Final = {
     STALL: "its wheels have stalled",
     WHEEL_DROP: "a wheel has left the floor",
 }
-"""The types of detection that stop a robot. The reversing limit and the proximity of an object do not."""
+"""The types of detection that stop a robot. The types for the reversing limit and for a nearby object do not stop
+it."""
 
 HOLDS_S: Final = 1.0
-"""Time for which a detection counts. The base's own reflex backs away at once, and the map needs time to follow."""
+"""Time for which a detection counts. The base backs away at once by its own reflex, but the map needs time to get the
+obstacle."""
 
 NEW_S: Final = 0.3
-"""Time after a detection for which the robot is still near the position at which it met the obstacle."""
+"""For this long after a detection, the robot is still near the position at which it met the obstacle."""
 
 MOST_KEPT: Final = 16
 """Queue depth of the subscription. A Create 3 reports 62 times a second, and a touch may be in only one report."""
@@ -62,7 +64,7 @@ class Bumpers:
         return MEANINGS[self._type] if now_s < self._felt_s + HOLDS_S else ""
 
     def has_bumped(self, now_s: float) -> bool:
-        """Whether the robot has just met an obstacle that belongs in the map. A lifted robot has not."""
+        """Whether the robot has just met an obstacle that belongs in the map. Being lifted does not count."""
         return now_s < self._felt_s + NEW_S and self._type != WHEEL_DROP
 
 

@@ -1,9 +1,10 @@
 """ROS 2 messages as bytes: plain CDR (XCDR version 1 of OMG DDS-XTypes), which rmw_zenoh carries as its payload.
 
-Cyclone DDS does the same for DDS, but it has no Python wheels for the ARM computers of most robots.
+Cyclone DDS has such an encoder too, but it has no Python wheels for the ARM computers of most robots.
 
-Four bytes name the byte order. The fields follow in their order, each aligned to its own size, counted from the end of
-those four bytes. A sequence begins with its length as uint32; so does a string, whose length includes a final zero.
+The first four bytes name the byte order. The fields follow in their order. Each field is aligned to its own size, and
+offsets count from the end of those four bytes. A sequence or a string begins with its length as uint32. The length of a
+string includes a final zero.
 """
 
 from __future__ import annotations
@@ -62,7 +63,7 @@ def _write(body: bytearray, element: str, values: Sequence[Any]) -> None:
 
 
 class _Reader:
-    """Reads values one after another. A false length soon runs into the end of the bytes, which raises struct.error."""
+    """Reads values one after another. With a wrong length, it reads past the end, which raises struct.error."""
 
     def __init__(self, body: bytes, byte_order: str) -> None:
         self._body = body

@@ -27,8 +27,9 @@ SAID_AGAIN: Final = 4
 """Number of ticks after which a path is published again."""
 
 RENEWED_M: Final = 1.0
-"""Distance driven after which a path starts anew at the robot. An aborted goal can then be sent again: Nav2 looks for
-the robot only near the start of a path, by default within half the width of the local costmap."""
+"""After the robot has driven this far, the path is published anew from the robot's position. This lets an aborted goal
+be sent again, because Nav2 looks for the robot only near the start of a path. By default, it looks within half the
+width of the local costmap."""
 
 SAME_M: Final = 0.02
 """Greatest shift of the waypoints for which a path counts as unchanged. Each scan corrects the pose a little."""
@@ -63,7 +64,7 @@ class VelocityCommands:
         latency_s: time from a command until a pose shows its effect.
         limits: the robot's limits.
         header: gives stamp and frame; None: the stamps are zero.
-        monitored_at: the topic on which a collision monitor would subscribe; empty: none is looked for.
+        monitored_at: the topic on which a collision monitor would subscribe; empty: do not look for a monitor.
     """
 
     def __init__(
@@ -113,13 +114,14 @@ class VelocityCommands:
 
 
 class WayCommands:
-    """Publishes the path as ``nav_msgs/Path``, again and again while it may be driven. An empty path means: stand.
+    """Publishes the path as ``nav_msgs/Path``, and repeats it while the robot may drive. An empty path means "stop".
 
     Args:
         node: a node in the robot's ROS domain.
         topic: the topic of the path.
         frame: the frame of the map.
-        speed_topic: the topic of the greatest speed in m/s, a ``std_msgs/Float64`` before each path; empty: none.
+        speed_topic: the topic on which the speed limit in m/s is published before each path, as ``std_msgs/Float64``.
+            If this is empty, no limit is published.
     """
 
     def __init__(self, node: Node, topic: str, frame: str, speed_topic: str = "") -> None:
@@ -136,7 +138,7 @@ class WayCommands:
         self._ticks = 0
 
     def tick(self, pose: Pose, way: Sequence[Point], speed_m_s: float) -> None:
-        """Publish the path. The message stays the same for :data:`RENEWED_M`, as each new one is a new goal."""
+        """Publish the path. The message stays the same for :data:`RENEWED_M`, as each new message is a new goal."""
         here = pose.x_m, pose.y_m
         pairs = zip(way[:0:-1], self._way[:0:-1], strict=False)
         is_same = len(way) <= len(self._way) and all(math.dist(new, old) <= SAME_M for new, old in pairs)

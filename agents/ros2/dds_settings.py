@@ -12,11 +12,13 @@ from xml.sax.saxutils import quoteattr
 from agents.ros2.middleware import LOOPBACK
 
 OWN_FILE: Final = "CYCLONEDDS_URI"
-"""The variable with a user's own configuration. Its name also stands for the interfaces that it chooses."""
+"""The environment variable with a user's own configuration. As the name of an interface, it means "the interfaces that
+this configuration chooses"."""
 
 CABLE = "usb0"
 CABLE_ADDRESS = "192.168.186.3"
-"""Address of a TurtleBot 4's computer on the cable to its base. Its stock ``CYCLONEDDS_URI`` names only Wi-Fi."""
+"""Address of a TurtleBot 4's computer on the cable to the mobile base. The robot's stock ``CYCLONEDDS_URI`` names only
+Wi-Fi."""
 
 _GET_ADDRESS: Final = 0x8915
 """``SIOCGIFADDR`` of ``linux/sockios.h``."""
@@ -32,12 +34,12 @@ _DISCOVERY: Final = (
     "<Peers><Peer address={address}/></Peers></Discovery>"
 )
 """Settings for discovery. A node with ROS's defaults announces itself only by multicast, and only on the interfaces
-that were up at its start. So this node probes the ports of its own machine once a second, and never gives a silent port
-up."""
+that were up at its start. So this node probes the ports of its own machine once a second, including ports that have
+never answered."""
 
 
 def choose_interface(stated: str) -> str:
-    """The stated address; without one, that of the cable to a Create 3, else :data:`OWN_FILE`, else loopback."""
+    """Return the stated address. The defaults, in order: the cable to a Create 3, :data:`OWN_FILE`, and loopback."""
     if stated:
         return stated
     if _address_of(CABLE) == CABLE_ADDRESS:

@@ -23,7 +23,7 @@ class Endpoint(NamedTuple):
 
 
 class GraphNode(Node, Protocol):
-    """A node that can list the graph. Both middlewares' nodes can."""
+    """A node that can list the graph. The nodes for DDS and for rmw_zenoh both implement this protocol."""
 
     def endpoints(self) -> list[Endpoint]:
         """The endpoints of other nodes in this domain, as far as they have been discovered. May wait for a second."""

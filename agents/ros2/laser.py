@@ -1,12 +1,14 @@
-"""Turns each ``sensor_msgs/LaserScan`` into a scan in the map, in which each ray has the pose of its own moment.
+"""Turns each ``sensor_msgs/LaserScan`` into a scan in the map. Each ray gets the scanner's pose at the ray's time.
 
-ROS defines the stamp as the time of the first ray, and the rays as following each other in time. Real drivers keep to
-neither. The LDS-01 and LDS-02 of a TurtleBot 3 are stamped after their last ray. They and the RPLIDAR spin clockwise,
-and their drivers list the rays counter-clockwise, so the first ray of a message is the last in time (ROBOTIS-GIT's
-hls_lfcd_lds_driver and ld08_driver, Slamtec's rplidar_ros). No message says so. The reader therefore tries each timing
-whenever the robot begins to turn, and keeps the one under which the surroundings stay in place.
+ROS defines the stamp as the time of the first ray, and lists the rays in the order of time. Real drivers break both
+rules. The LDS-01 and LDS-02 of a TurtleBot 3 stamp a scan after its last ray. These two scanners and the RPLIDAR spin
+clockwise, but their drivers list the rays counter-clockwise. So the first ray of a message is the last in time
+(ROBOTIS-GIT's hls_lfcd_lds_driver and ld08_driver, Slamtec's rplidar_ros). The messages do not reveal their timing. The
+reader therefore tries each timing whenever the robot begins to turn. It keeps the timing under which the surroundings
+stay in place.
 
-The robot's clock may differ from this machine's. So a scan is dated against the stamp of the robot's newest pose.
+The robot's clock may differ from this machine's clock. So a scan's age is measured against the stamp of the robot's
+newest pose.
 """
 
 from __future__ import annotations
@@ -29,16 +31,19 @@ TIMINGS: Final = ((0.0, 1.0), (1.0, 0.0), (-1.0, 0.0), (0.0, -1.0), (0.0, 0.0))
 and simulators use the last."""
 
 LONGEST_S: Final = 0.5
-"""Longest duration of a sweep. A message that states more has its ``time_increment`` in another unit."""
+"""Longest duration of a sweep. If a message implies a longer sweep, its ``time_increment`` is in a wrong unit."""
 
 POSES: Final = 5
-"""Number of poses of the scanner in one sweep. A robot changes its turning rate within that time."""
+"""Number of poses of the scanner in one sweep. Several are needed, because the robot's turning rate changes during a
+sweep."""
 
 STILL_RAD: Final = 0.02
-"""Greatest turn, within a sweep before and after its stamp, for which a scan is right under every timing."""
+"""If the robot turns less than this, a scan is right under every timing. The turn is measured from one sweep before the
+scan's stamp to one sweep after it."""
 
 TURNS_RAD: Final = 0.06
-"""Least turn, within a sweep before and after its stamp, for which a scan tells the timings apart."""
+"""If the robot turns more than this, a scan shows which timing is right. The turn is measured as for
+:data:`STILL_RAD`."""
 
 COMPARED_S: Final = 1.2
 """Greatest time between two scans that are compared, because the odometry drifts."""
@@ -50,7 +55,7 @@ APART_M: Final = 0.2
 """Cap on the misfit of a single hit, because people move."""
 
 FADES: Final = 0.95
-"""Share of their weight that the earlier comparisons keep at each new one."""
+"""Factor by which the weight of all earlier comparisons shrinks at each new comparison."""
 
 
 class _Still(NamedTuple):
@@ -98,7 +103,7 @@ class LaserReader:
             body: the robot's recent poses.
             frame: the odometry's frame in the map.
             mount: the scanner's pose on the robot: metres ahead and to the left, and its heading in radians.
-            is_upside_down: whether the scanner hangs, so that its angles run clockwise.
+            is_upside_down: whether the scanner is mounted upside down, so that its angles run clockwise.
             silent_s: time since the newest pose arrived.
 
         Raises:
@@ -170,7 +175,10 @@ class LaserReader:
 
 
 def _ranges_m(message: Any, no_echo: str) -> Floats:
-    """The ranges by REP 117: a hit that is too near is at the least range, and other values below that are failures."""
+    """Return the ranges by REP 117. A hit that is too near (-inf) gets the least range.
+
+    Any other value below the least range is a failure, and becomes NaN.
+    """
     ranges_m = np.array(message.ranges, dtype=np.float64)
     if no_echo == "zero":
         ranges_m[np.isnan(ranges_m) | (ranges_m == 0.0)] = math.inf

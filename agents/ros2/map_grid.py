@@ -34,9 +34,10 @@ OUTER_WALL_M: Final = 0.05
 
 
 def map_grid(environment: Environment, frame: str, areas: Collection[MapArea] = (), storey: int = 0) -> Any:
-    """Draw the map as a grid. Walls thinner than a cell are in it. Cells outside and in unexplored space are unknown.
+    """Draw the map as a grid. Even a wall that is thinner than a cell is drawn.
 
-    All that stops wheels is occupied. The cells of all revisions lie on one lattice, unless the map outgrows it.
+    Cells outside the building and in unexplored space are unknown. Every obstacle for wheels is occupied. The cells of
+    all revisions are aligned with each other, unless the map grows so large that the cells have to grow.
 
     Args:
         environment: the floor plan.

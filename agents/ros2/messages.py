@@ -80,7 +80,7 @@ class Field(NamedTuple):
 
 
 class OwnType(str):
-    """The name of a message type, together with its fields. It serves wherever a key of :data:`DEFINITIONS` does."""
+    """The name of a message type, together with its fields. It can be used like any key of :data:`DEFINITIONS`."""
 
     fields: tuple[Field, ...]
 
@@ -92,7 +92,7 @@ class OwnType(str):
 
     @cached_property
     def python_class(self) -> type[Any]:
-        """See :func:`message_type`. Types of the same name may differ, so no cache by name can hold it."""
+        """See :func:`message_type`. The class is not cached by name, because types of the same name may differ."""
         return _make_class(self)
 
 

@@ -23,7 +23,7 @@ class Receiver(Protocol):
     """Keeps the latest messages of one topic."""
 
     def take(self) -> Any:
-        """The oldest message that is kept and has not been taken; else None. Never waits."""
+        """Take the oldest message from the queue; None if the queue is empty. Never waits."""
 
 
 class Node(Protocol):
@@ -38,7 +38,7 @@ class Node(Protocol):
     def subscription(self, topic: str, kind: str, *, latched: bool = False, depth: int = 1) -> Receiver:
         """Create a subscription that keeps ``depth`` messages.
 
-        A latched one is for latched publishers, and also gets the messages that they keep.
+        A latched subscription matches only latched publishers, and also gets the messages that they have kept.
         """
 
     def subscribed_types(self, topic: str) -> set[str]:

@@ -44,7 +44,7 @@ class MissionStatus:
 
     Args:
         frame: the frame of the map.
-        persons: the persons' peer names. If there are several, each has topics that end with the name.
+        persons: the persons' peer names. With several persons, each person's topics end with that person's name.
         building: the building; None on a single floor.
         with_steps: the persons whose steps are counted.
     """
@@ -122,7 +122,7 @@ def _position(name: str, estimate: EstimateReport | None) -> dict[str, Any]:
 
 
 def _alarms(report: AlarmReport | None) -> dict[str, Any]:
-    """One status has all alarms, because viewers go on showing a status that is no longer published."""
+    """Put all alarms into one status, because viewers keep showing a status that is no longer published."""
     if report is None:
         return _status("alarms", STALE, _SILENT)
     if not report.alarms:

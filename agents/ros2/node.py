@@ -36,7 +36,7 @@ class Subscription:
         self._reader = reader
 
     def take(self) -> Any:
-        """The oldest message that is kept and has not been taken; else None."""
+        """Take the oldest message from the queue; None if the queue is empty."""
         while samples := self._reader.take(1):
             if samples[0].sample_info.valid_data:  # other samples say that a publisher has left
                 return samples[0]
@@ -44,7 +44,7 @@ class Subscription:
 
 
 class _Publisher:
-    """Publishes on a topic. The node has no thread, so each message also makes it update its view of the graph."""
+    """Publishes on a topic. The node has no thread, so it updates its view of the graph with each message."""
 
     def __init__(self, writer: DataWriter[Any], look: Callable[[], object]) -> None:
         self._writer = writer
@@ -65,7 +65,8 @@ class _Discovery:
         self._own = participant.guid
         self._alive: dict[Any, Endpoint] = {}
         self.id_bytes: dict[Any, int] = {}
-        """For each other endpoint on the graph's own topic, the size of the ids in its release of ROS."""
+        """Each foreign endpoint on the topic ``ros_discovery_info`` → the size of the ids in that endpoint's release of
+        ROS."""
 
     def endpoints(self) -> list[Endpoint]:
         """The endpoints of other nodes on ROS topics."""
@@ -154,7 +155,7 @@ class Ros2Node:
         return _Publisher(writer, self._look)
 
     def subscription(self, topic: str, kind: str, *, latched: bool = False, depth: int = 1) -> Subscription:
-        """Create a subscription. It is best-effort, which matches every publisher, unless it is latched."""
+        """Create a subscription. Unless it is latched, it is best-effort, and so matches every publisher."""
         history = Policy.History.KeepLast(depth)
         wanted = _reliable(latched, depth) if latched else Qos(Policy.Reliability.BestEffort, history)
         reader = DataReader(self._participant, self._topic(topic, kind), _hashed(kind, wanted))
@@ -178,7 +179,7 @@ class Ros2Node:
         """Do nothing: Cyclone DDS leaves the domain when the node and its publishers are garbage collected."""
 
     def _look(self) -> list[Endpoint]:
-        """Return the subscriptions of other nodes, and announce this node in a form that all of them can read."""
+        """Return the subscriptions of other nodes. Also announce this node in a form that all those nodes can read."""
         subscriptions = self._readers.endpoints()
         self._entry.publish(max(self._readers.id_bytes.values(), default=LONG_ID))
         return subscriptions

@@ -1,7 +1,8 @@
 """The message that makes a participant of DDS a node in the graph of ROS 2. Source: ros2/rmw_dds_common.
 
-Its ids have 24 bytes in Humble, and 16 since Iron, under the same name of the type. A newer node reads the long form as
-an empty list. A node of Humble reads wrong lengths from the short form, and may run out of memory.
+The ids in this message have 24 bytes in Humble, and 16 bytes since Iron, although the type's name is the same. A newer
+node reads the long form as an empty list. A node of Humble reads wrong lengths from the short form, and may run out of
+memory.
 """
 
 from __future__ import annotations

@@ -16,16 +16,18 @@ from agents.ros2.middleware import LOOPBACK
 from agents.ros2.ranging.topics import range_topics
 
 LAST_DOMAIN: Final = 232
-"""The greatest ROS domain. The ports of greater domains do not exist in DDS."""
+"""The greatest ROS domain. For a greater domain, DDS would need port numbers that do not exist."""
 
 ESTIMATES: Final = ("amcl_pose", "pose")
 """The topics on which AMCL and slam_toolbox publish their poses with a covariance."""
 
 MONITORED: Final = "cmd_vel_smoothed"
-"""The default input of Nav2's collision monitor, whose output is ``cmd_vel`` (``collision_monitor_node.cpp``)."""
+"""The default input topic of Nav2's collision monitor. The monitor's output is ``cmd_vel``
+(``collision_monitor_node.cpp``)."""
 
 MOST_BLIND_M: Final = 2.0
-"""Greatest value of a lidar's least range. It has to stay below the shortest reach that a scenario can state."""
+"""Upper limit of ``cloud_least_m``. This limit must be below the shortest reach of a scanner that a scenario can
+state."""
 
 _TOPIC: Final = re.compile(r"/?\w+(/\w+)*", re.ASCII)
 _ENDPOINT: Final = re.compile(r"[a-z]+/[^/?#\s]+:[0-9]{1,5}([?#].*)?")
@@ -62,7 +64,7 @@ class Ros2Options:
     ``"twist"`` and ``"twist_stamped"`` fix the type. ``"path"`` sends ``nav_msgs/Path``
     (docs/reference/ros2.md#with-nav2s-controller)."""
     command_topic: str = ""
-    """The topic of the commands, whose stamp and frame come from the odometry. If you name a topic, the driver
+    """The topic of the commands. Their stamp and frame come from the odometry. If you name a topic, the driver
     publishes there, and does not look for Nav2's collision monitor. Default: ``cmd_vel`` or the input of Nav2's
     collision monitor, and ``way`` for paths."""
     frame: str = "map"
@@ -95,7 +97,7 @@ class Ros2Options:
     namespace: str | None = None
     """The namespace of the robot's topics. ``""`` means none. Default: the robot's name."""
     tf: str = "auto"
-    """The topic of the transforms. The static ones are on that name plus ``_static``. ``"auto"`` takes ``tf`` in the
+    """The topic of the transforms. Static transforms are on that name plus ``_static``. ``"auto"`` takes ``tf`` in the
     robot's namespace, or else ``/tf`` with namespaced frames. ``""`` means none."""
     base_frame: str = ""
     """The frame of the robot's body. Default: the odometry's child frame."""
@@ -116,7 +118,7 @@ class Ros2Options:
     battery_empty: float = 0.0
     """The ``percentage`` at which the robot switches its motors off."""
     wheel_m_s: float | None = None
-    """The greatest speed of each wheel. With it, the robot slows down to turn. It needs ``axle_m``."""
+    """The greatest speed of each wheel. If this is given, the robot slows down to turn. It needs ``axle_m``."""
     axle_m: float | None = None
     """The distance between the wheels."""
     pressure: str = ""
@@ -130,8 +132,9 @@ class Ros2Options:
     """The direction that the robot faces at its start, counter-clockwise from the map's x axis. The localiser that
     ``sightline prepare`` sets up begins with this heading (docs/reference/hosts.md#the-localiser)."""
     no_echo: str = "inf"
-    """How the scanner reports a ray without an echo. ``"inf"``: as infinity, and the ray may have failed. ``"zero"``:
-    also as 0 or NaN. ``"free"``: as infinity, and only if nothing is within reach (docs/reference/ros2.md#scans)."""
+    """How the scanner reports a ray without an echo. With ``"inf"``, such a ray is infinite, but an infinite ray may
+    also have failed. With ``"zero"``, it may also be 0 or NaN. With ``"free"``, a ray is infinite only if nothing is
+    within reach (docs/reference/ros2.md#scans)."""
     body_sectors_deg: Sequence[Sequence[float]] = ()
     """The sectors in which the scanner sees the robot's own body, such as ``[[170, -170]]``. Each runs
     counter-clockwise from its first angle to its second, and 0 is the robot's forward direction."""
@@ -141,9 +144,11 @@ class Ros2Options:
     """The topic of a 3D lidar's ``sensor_msgs/PointCloud2``. ``sightline prepare`` then sets up a service that turns it
     into the topic ``scan`` (docs/reference/ros2.md#a-3d-lidar)."""
     cloud_heights_m: tuple[float, float] = (0.05, 0.5)
-    """The lowest and the highest points of that cloud that count as obstacles, above the origin of the body's frame."""
+    """The lowest and the highest height at which the lidar's points count as obstacles, above the origin of the body's
+    frame."""
     cloud_least_m: float = 0.1
-    """The distance from the body's origin at which that cloud begins. The robot treats all nearer floor as unseen."""
+    """The distance from the body's origin at which the lidar's points begin. The robot treats all nearer floor as
+    unseen."""
 
     def __post_init__(self) -> None:
         topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf", "pressure", "hazards", "cloud"
@@ -176,7 +181,7 @@ class Ros2Options:
 
     @property
     def is_usual_localiser(self) -> bool:
-        """Whether the pose comes from AMCL or a similar localiser, whose covariance is a spread and no bound."""
+        """Whether the pose comes from AMCL or a similar localiser, whose covariance does not bound the error."""
         return self.localisation.rpartition("/")[2] in ("", *ESTIMATES)
 
     @property
@@ -186,7 +191,7 @@ class Ros2Options:
 
     @property
     def monitored_at(self) -> str:
-        """The full name of the topic on which a collision monitor may take velocities; empty if none is looked for."""
+        """The full name of a collision monitor's input topic; empty if the driver does not look for a monitor."""
         return "" if self.command_topic or self.command == "path" else self.resolve(MONITORED)
 
     @property
@@ -290,7 +295,7 @@ def _check_text(key: str, value: object) -> None:
 
 
 def _is_sector(given: object) -> bool:
-    """Whether a value is a pair of angles in degrees. More than half a turn means that they are swapped."""
+    """Whether a value is a pair of angles in degrees. A sector of over 180° is rejected as having swapped angles."""
     if not (isinstance(given, list | tuple) and len(given) == 2):
         return False
     are_angles = all(type(angle) in (int, float) and abs(angle) <= 360.0 for angle in given)

@@ -24,7 +24,7 @@ NO_HASH: Final = "TypeHashNotSupported"
 
 _BEST_EFFORT: Final = "2"
 _TRANSIENT_LOCAL: Final = "1"
-"""The numbers of these two policies in a token, which are those of ``rmw/types.h``."""
+"""The numbers that stand for best effort and transient-local in a token, as in ``rmw/types.h``."""
 
 
 @dataclass(frozen=True)
@@ -73,13 +73,13 @@ def tokens_on(domain: int, topic: str, role: str) -> str:
 
 
 def type_in(token: str) -> tuple[str, str]:
-    """The type, such as ``geometry_msgs/Twist``, and its hash, in a token that :func:`tokens_on` matches."""
+    """Return the type, such as ``geometry_msgs/Twist``, and the type's hash from a token of :func:`tokens_on`."""
     on_wire, hashed = token.split("/")[10:12]
     return ros_name(on_wire), hashed
 
 
 def marked_kind(kind: str, hashed: str) -> str:
-    """The type, or ``another version of`` it if its hash shows other fields than Sightline knows."""
+    """Return the type's name. If the hash differs from the known hash, the name begins with "another version of"."""
     return f"another version of {kind}" if kind in DEFINITIONS and hashed not in (NO_HASH, type_hash(kind)) else kind
 
 
@@ -112,8 +112,8 @@ def endpoint_in(token: str) -> Endpoint | None:
 def attachment(sequence: int, unix_ns: int, token: str) -> bytes:
     """The 33 bytes that go with each message: its number from 1, its time, and the GID of its publisher.
 
-    rmw_zenoh counts lost messages by GID, so a GID has to be unique. Like rmw_zenoh, this takes a hash of the
-    publisher's token, but BLAKE2 in place of XXH3.
+    rmw_zenoh counts lost messages by GID, so a GID has to be unique. The GID is a hash of the publisher's token, as in
+    rmw_zenoh. This function uses BLAKE2 in place of XXH3.
     """
     return struct.pack("<qqB", sequence, unix_ns, 16) + hashlib.blake2b(token.encode(), digest_size=16).digest()
 

@@ -26,7 +26,7 @@ from agents.ros2.transport import open_node
 from protocol.messages import Point
 
 DISCOVERY_S: Final = 3.0
-"""Time for discovery, before it counts as a fault that no node subscribes to the commands."""
+"""Time allowed for discovery. After this time, it is a fault if no node subscribes to the commands."""
 
 TURNING_RAD_S: Final = 0.5
 """Rate at which a robot turns to localise. It is slow enough for a scanner with 5 Hz."""
@@ -60,7 +60,8 @@ class Ros2Driver(Driver):
         self._turned_from: Place | None = None
         """The odometry's pose at which the robot began to turn on the spot; None: it does not turn."""
         self._frame: Place | None = None
-        """The localiser's correction in the last pose. The next scan gets it, too, even if a new one has come."""
+        """The localiser's correction that the last pose has used. The next scan uses the same correction, even if a
+        newer correction has arrived."""
         self._unsent = ""
         """The reason why the last command could not be published."""
         self._may_turn = options.turn_to_localise
@@ -93,7 +94,7 @@ class Ros2Driver(Driver):
         threading.Thread(target=self._live, name=f"ROS 2 of {name}", daemon=True).start()
 
     def follow_simulator(self, clock: SimulatorClock) -> None:
-        """Use the time of a team that follows the simulator. Then neither its pace nor a pause is a fault."""
+        """Use the time of a team that follows the simulator. The simulator may then run at any pace, or pause."""
         with self._lock:
             self._simulator = clock
             self._discovered_s = clock.now_s() + DISCOVERY_S
@@ -129,10 +130,11 @@ class Ros2Driver(Driver):
         return self._limits if takes_velocities else None
 
     def set_velocity(self, speed_m_s: float, turning_rad_s: float, valid_for_s: float) -> None:
-        """Publish a velocity at once. The thread of this driver repeats it while the base's timeout would end it early.
+        """Publish a velocity at once.
 
-        A later repetition would restart that timeout, and the base would keep the velocity for longer than the guard
-        allows for if this process died.
+        This driver's thread repeats the velocity only while the base's timeout would end it before ``valid_for_s``. A
+        later repetition would restart that timeout. If this process then died, the base would keep the velocity for
+        longer than the guard assumes.
         """
         with self._lock:
             self._way = ()
@@ -197,7 +199,7 @@ class Ros2Driver(Driver):
         return {to for topic in range_topics(options.ranges, options.resolve) for to in topic.targets}
 
     def caveat(self) -> str:
-        """Report that another node drives the robot, or a problem with the clock or a topic of the pose; else empty."""
+        """Report that another node drives the robot, or a problem with the clock or a pose topic; otherwise empty."""
         with self._lock:
             is_taken = isinstance(self._commands, VelocityCommands) and self._commands.outlet.is_taken
             return TAKEN if is_taken else self._locator.caveat(self._now_s())
@@ -269,7 +271,7 @@ class Ros2Driver(Driver):
         """Process the new messages, and publish a command. Without a fresh pose, the command is to stand still."""
         if (pose := self._listen(now_s)) is None:
             self._until_s = 0.0
-        elif self._pace > 0.0:  # without /clock no command would run out, though the robot may still move
+        elif self._pace > 0.0:  # without /clock a command would never expire, but the robot may move
             if now_s < self._until_s and self._way:
                 self._commands.tick(pose, self._way, self._speed_m_s)
                 return
@@ -299,7 +301,7 @@ class Ros2Driver(Driver):
         return pose
 
     def _has_strayed(self) -> bool:
-        """Whether the robot is not on the spot where it began to turn, or was not told to turn."""
+        """Whether the robot has left the spot where it began to turn. Also True if it was not told to turn."""
         began = self._turned_from
         odometry = self._locator.odometry
         return began is None or odometry is None or math.dist(began[:2], odometry[:2]) > STRAYS_M

@@ -1,4 +1,4 @@
-"""The topic of a robot's laser scans, each placed by the pose that the robot had at its stamp."""
+"""The topic of a robot's laser scans. Each scan is placed in the map by the robot's pose at the scan's stamp."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from agents.ros2.options import Ros2Options
 
 
 class ScanTopic:
-    """Subscribes to the topic that the option ``scan`` names, if it names one."""
+    """Subscribes to the topic that the option ``scan`` names, unless that option is empty."""
 
     def __init__(self, node: Node, options: Ros2Options, locator: Locator) -> None:
         topic = options.resolve(options.scan)

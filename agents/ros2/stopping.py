@@ -1,8 +1,9 @@
-"""Finds out whether a robot's base stops by itself when commands cease, by moving it a few centimetres.
+"""Finds out whether a robot's base stops by itself when commands cease. The test moves the robot a few centimetres.
 
-The base gets one command to creep forwards, then nothing for a second, then zeros. Its odometry shows whether it stood
-before the zeros came, and for how long it kept the command. Odometry may be late, so the silence is timed from
-the first motion that it shows.
+The base gets one command to creep forwards. A second without commands follows, which is called the *silence*. After
+that, the base gets zero velocities ("zeros"). The odometry shows whether the base stood still before the zeros came,
+and for how long it kept the command. Odometry may be late, so the silence is timed from the first motion that the
+odometry shows.
 """
 
 from __future__ import annotations
@@ -22,14 +23,14 @@ from agents.ros2.twists import CommandHeader, TwistPublisher
 SPEED_M_S: Final = 0.05
 
 SILENCE_S: Final = 1.0
-"""Time from the command until the first zero, unless the stated timeout needs more."""
+"""Time from the command until the first zero. The silence is longer if the robot's stated timeout needs that."""
 
 ZEROS_S: Final = 1.0
-"""Time for which zeros are published: before the command, while the base discovers the publisher, and after the
-silence."""
+"""Time for which zeros are published. This happens twice: before the command, so that the base can discover the
+publisher, and after the silence."""
 
 MOVED_M: Final = 0.003
-"""Least distance within :data:`WINDOW_S` that shows that a base has obeyed the command."""
+"""A base has obeyed the command if it moves at least this far within :data:`WINDOW_S`."""
 
 STANDS_M_S: Final = 0.01
 """Mean speed below which a base counts as standing."""
@@ -58,7 +59,7 @@ class Stopping(NamedTuple):
     """The result of the test."""
 
     moved_m: float
-    """Distance from the start to the end of the silence."""
+    """Distance between the robot's positions before the command and at the end of the silence."""
     after_s: float | None
     """Time from the command until the odometry showed a standstill; None if the base moved throughout the silence."""
     stands_now: bool
@@ -69,8 +70,8 @@ class Stopping(NamedTuple):
     def kept_s(self, latency_s: float) -> float:
         """Return the time for which a base with this latency has kept the command; infinite if it did not stop.
 
-        The distance is the best measure: delays do not change it, and braking adds what the acceleration has lost. The
-        measured time counts if the base was slower than it was told.
+        The distance driven is the best measure. Delays do not change that distance, and braking adds as much as the
+        acceleration has lost. The measured time counts instead if the base drove more slowly than commanded.
         """
         if self.after_s is None:
             return math.inf
@@ -89,7 +90,7 @@ def silence_s(options: Ros2Options) -> float:
 
 
 def try_stopping(node: Node, options: Ros2Options, wait_s: float) -> Stopping:
-    """Run the test, in the main thread. A signal ends the silence at once, and takes effect after the zeros.
+    """Run the test, in the main thread. A signal ends the silence at once, but is handled only after the zeros.
 
     Args:
         node: a node in the robot's ROS domain.
@@ -167,7 +168,7 @@ class _Base:
                 raise Inconclusive(unheard)
 
     def watch(self, for_s: float, *, zeros: bool, unless: Sequence[int] = ()) -> list[_Sample]:
-        """The odometry of the next ``for_s``, or until ``unless`` has an entry."""
+        """Collect the odometry for ``for_s`` seconds. Stop early as soon as the list ``unless`` is not empty."""
         samples = []
         zero_s = -math.inf
         until_s = time.monotonic() + for_s
@@ -207,7 +208,7 @@ class _Base:
 
 
 def _find_delay_s(samples: Sequence[_Sample], began_s: float) -> float | None:
-    """Time from the command until the samples begin to move faster than drift; None if they never do."""
+    """Time from the command until the samples show a motion faster than drift; None if they never do."""
     first = 0
     for last, sample in enumerate(samples):
         while first + 1 < last and samples[first + 1].arrived_s <= sample.arrived_s - WINDOW_S:

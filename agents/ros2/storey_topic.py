@@ -7,7 +7,7 @@ from agents.ros2.middleware import Node, Publisher
 
 
 class StoreyTopic:
-    """A latched topic of ``std_msgs/String``, which exists only from the first storey on."""
+    """A latched topic of ``std_msgs/String``. The topic is created at the first call of :meth:`publish`."""
 
     def __init__(self, node: Node, topic: str) -> None:
         self._node = node

@@ -1,7 +1,8 @@
 """Tells whether somebody else drives a robot, from the velocities that reach its base.
 
-ROS does not say who has published a message. But the driver knows what it has published itself. That comes back
-unchanged, or once and no faster if it has passed a collision monitor. Whatever is left is another node's.
+ROS does not say who has published a message. But the driver knows its own commands. A direct command reaches the base
+unchanged. A command that passes a collision monitor arrives once, and may be slowed down. Any other command is
+*surplus*, and comes from another node.
 """
 
 from __future__ import annotations
@@ -17,16 +18,18 @@ ECHO_S: Final = 1.0
 """Longest time that a command of the driver takes to reach the base."""
 
 YIELDS_S: Final = 2.0
-"""Time for which the other node keeps the robot after its last command. A keyboard sends one for each keystroke."""
+"""The driver yields the robot to another node for this long after that node's last command. A keyboard sends only one
+command for each keystroke."""
 
 STREAM = 3
-"""Number of surplus commands within ``STREAM_S`` that show that another node sends them, even if they are zeros."""
+"""This many surplus commands within ``STREAM_S`` show that another node drives the robot, even if they are zeros."""
 
 STREAM_S = 0.4
 """Time within which surplus commands are counted."""
 
 WATCHDOG_TIMEOUTS: Final = 1.5
-"""Longest counting period, in timeouts. A watchdog sends one zero after each timeout, so it stays below ``STREAM``."""
+"""Longest period in which surplus commands are counted, in command timeouts. A watchdog sends one zero after each
+timeout, so it sends fewer than ``STREAM`` zeros in this period."""
 
 
 @dataclass(slots=True)
@@ -44,7 +47,7 @@ class _Sent:
 
 
 class TakeoverWatch:
-    """Compares what reaches one base with what the driver has published. Times are seconds, and never fall.
+    """Compares the commands that reach a base with the driver's commands. Times are seconds, and never decrease.
 
     Args:
         timeout_s: the command timeout of the base or its watchdog; 0 if it is not known.
@@ -63,7 +66,7 @@ class TakeoverWatch:
         self._sent.append(_Sent(now_s, wheels, is_monitored))
 
     def hear(self, wheels: Wheels, since_s: float, now_s: float) -> None:
-        """Process a command that has reached the base between two times."""
+        """Process a command that has reached the base between ``since_s`` and ``now_s``."""
         causes = [one for one in self._sent if one.at_s >= since_s - ECHO_S and one.explains(wheels)]
         if (cause := next((one for one in causes if not one.has_returned), None)) is not None:
             cause.has_returned = cause.is_monitored  # rmw_zenoh may deliver a direct command under two keys

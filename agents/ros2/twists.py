@@ -20,10 +20,10 @@ _NS: Final = 1_000_000_000
 class CommandHeader:
     """Stamp and frame for commands, taken from the robot's latest odometry.
 
-    ros2_control's ``diff_drive_controller`` drops a command whose stamp is older than its timeout, and replaces only a
-    stamp of exactly zero. Nav2's velocity smoother may add some milliseconds to a stamp, so a zero does not survive it.
-    The time of this machine would fail if the clocks differ, and in a simulator. So the stamp is that of the odometry
-    plus the time since the odometry arrived. With ``use_sim_time``, it is the time of ``/clock``.
+    ros2_control's ``diff_drive_controller`` drops a command whose stamp is older than its timeout. It accepts a stamp
+    of exactly zero, but Nav2's velocity smoother may add some milliseconds to such a stamp. This machine's time would
+    be wrong if the clocks differ, and in a simulator. So a command's stamp is the odometry's stamp plus the time since
+    the odometry arrived. With ``use_sim_time``, the stamp is the time of ``/clock``.
     """
 
     def __init__(self) -> None:
@@ -66,8 +66,8 @@ class TwistPublisher:
     Args:
         node: a node in the robot's ROS domain.
         topic: the full name of the topic.
-        stamped: True for ``TwistStamped``, False for ``Twist``. None: each of the two from the moment that a node
-            subscribes to it. If nodes disagree, both are published, since any of them may be the base.
+        stamped: True for ``TwistStamped``, False for ``Twist``. With None, each type is published as soon as a node
+            subscribes to that type. So both types may be published, since any of the subscribers may be the base.
         header: gives stamp and frame.
     """
 

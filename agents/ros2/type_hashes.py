@@ -13,7 +13,7 @@ _TYPE_IDS: Final = {
     "int8": 2, "uint8": 3, "int16": 4, "uint16": 5, "int32": 6, "uint32": 7, "int64": 8, "uint64": 9, "float32": 10,
     "float64": 11, "bool": 15, "byte": 16, "string": 17,
 }  # fmt: skip
-"""The constants of ``type_description_interfaces/FieldType``, as are the next five."""
+"""The constants of ``type_description_interfaces/FieldType``. The next five constants come from the same message."""
 _NESTED: Final = 1
 _BOUNDED_STRING: Final = 21
 _ARRAY: Final = 48
@@ -24,7 +24,7 @@ _SEQUENCE: Final = 144
 def type_hash(kind: str) -> str:
     """The RIHS01 hash of a type such as ``geometry_msgs/Twist``: SHA-256 of its description in JSON.
 
-    A name that Sightline knows has the hash of the whole type, even if only its first fields are read.
+    A type that Sightline knows gets the hash of its full definition, even if only its first fields are read.
     """
     return _known_hash(str(kind)) if kind in DEFINITIONS else _hash(kind)
 

@@ -1,12 +1,10 @@
-"""Decides whether and where a velocity is published, so that the robot's own safeguards keep the last word.
+"""Decides whether and where a velocity is published, so that the robot's own safeguards can overrule the driver.
 
-=================================  ================================================================================
-while                              the outlet
-=================================  ================================================================================
-a collision monitor has been seen  publishes to the monitor, for good. Zeros go to the base, too, in case it dies
-another node drives the robot      publishes nothing, after one zero that ends its own last command
-the robot is told to stand         publishes zeros until the robot has stood for :data:`RESTS_S`, and then nothing
-=================================  ================================================================================
+- Once a collision monitor has been seen, all velocities go to that monitor. Zeros also go straight to the base, in case
+  the monitor dies.
+- While another node drives the robot, the outlet publishes nothing. It first ends its own last command with one zero.
+- While the robot is told to stand still, the outlet publishes zeros. The zeros end once the robot has stood for
+  :data:`RESTS_S`.
 """
 
 from __future__ import annotations
@@ -39,7 +37,7 @@ class VelocityOutlet:
         topic: the topic on which the base receives velocities.
         stamped: True for ``TwistStamped``, False for ``Twist``, None for the type that is subscribed.
         header: gives stamp and frame.
-        monitored_at: the topic on which a collision monitor would subscribe; empty: none is looked for.
+        monitored_at: the topic on which a collision monitor would subscribe; empty: do not look for a monitor.
         timeout_s: the command timeout of the base or its watchdog; 0 if it is not known.
     """
 
@@ -56,7 +54,7 @@ class VelocityOutlet:
         self._watch = TakeoverWatch(timeout_s)
         self._last = REST
         self._now_s = self._stirred_s = 0.0
-        """The time of the last poll, and the last time at which the robot was not known to rest."""
+        """The time of the last poll, and the last time at which the robot may have been moving."""
         self._rests_at: Place | None = None
 
     @property
@@ -69,7 +67,7 @@ class VelocityOutlet:
         before_s = self._now_s
         self._now_s = now_s
         kinds = self._node.subscribed_types(self._topic) & {TWIST, TWIST_STAMPED}
-        self._heard = {  # a subscription of any other type would pass for the base's, as the watchdog sees it
+        self._heard = {  # the watchdog would mistake a subscription of another type for the base's
             kind: self._heard.get(kind) or self._node.subscription(self._topic, kind, depth=MOST_KEPT) for kind in kinds
         }
         for receiver in self._heard.values():

@@ -73,11 +73,11 @@ class ZenohNode:
         return _Publisher(self._graph, topic, kind, latched)
 
     def subscription(self, topic: str, kind: str, *, latched: bool = False, depth: int = 1) -> Receiver:
-        """Create a subscription. A latched one asks the caches of publishers, also of those that come later."""
+        """Create a subscription. A latched subscription queries the caches of all present and future publishers."""
         return _Subscription(self._graph, topic, kind, latched, depth)
 
     def subscribed_types(self, topic: str) -> set[str]:
-        """The message types with which other nodes subscribe to a topic. A type with other fields is marked."""
+        """The types with which other nodes subscribe to a topic. Another version of a known type is marked as such."""
         return {marked_kind(kind, hashed) for kind, hashed in self._graph.types(topic, SUBSCRIPTION)}
 
     def endpoints(self) -> list[Endpoint]:
@@ -127,7 +127,7 @@ class _Graph:
         return {type_in(token) for token in self._watches[topic, role].tokens() if not self._node.owns(token)}
 
     def serve_humble(self) -> None:
-        """Give an endpoint a second key once a node of Humble, whose keys have no type hash, is on its topic."""
+        """Give an endpoint a second key, without the type hash, once a node of Humble uses the endpoint's topic."""
         for endpoint in tuple(self._hashed_only):
             others = self.types(endpoint.topic, SUBSCRIPTION if endpoint.role == PUBLISHER else PUBLISHER)
             if (endpoint.kind, NO_HASH) in others:
@@ -173,7 +173,7 @@ class _Endpoint(ABC):
 
     @abstractmethod
     def declare(self, session: Any, key: str, token: str, /) -> None:
-        """Create the zenoh entity for a key expression; ``token`` will stand for it in the graph."""
+        """Create the zenoh entity for a key expression. ``token`` will represent that entity in the graph."""
 
 
 class _Publisher(_Endpoint):

@@ -1,11 +1,11 @@
 """Decides which commands to send to a kit and when, and what its silence means. It does no I/O.
 
 1. Greet the kit every second until it answers. Some boards reboot when their port is opened.
-2. Send the commands that set it up, and those that start its reports.
-3. Whenever reports cease for a while, start them again. The kit may have rebooted. A command that toggles the
-   reports is left out while they are known to be on: a tag without anchors is silent, too.
+2. Send the commands that set the kit up, and the commands that start its reports.
+3. Whenever reports cease for a while, start them again, because the kit may have rebooted. But a tag without anchors is
+   silent, too. So a command that toggles the reports is left out while the reports are known to be on.
 
-A kit without a role keeps the one that it has. It is told nothing while it reports.
+If no role is given, the kit keeps its present role. Such a kit gets no commands while it reports.
 """
 
 from __future__ import annotations
@@ -25,7 +25,8 @@ SILENT_S: Final = 4.0
 """Time without an intelligible message after which a kit is reported."""
 
 STAYS_ON_S: Final = 60.0
-"""Time after the last evidence for which reports count as switched on. The sign of a reboot may have been lost."""
+"""Reports count as switched on for this long after the last evidence. The time is limited because the sign of a reboot
+may have been lost."""
 
 
 class Conversation:
@@ -33,7 +34,7 @@ class Conversation:
 
     Args:
         kit: the parser, which has read nothing yet.
-        role: the role that the kit is to have; None: it keeps its own.
+        role: the role that the kit is to have; None: the kit keeps its present role.
         now_s: the time, by any steady clock.
         stands_alone: whether the kit must later take up its role without a computer.
     """
@@ -88,7 +89,7 @@ class Conversation:
         return [message for message in messages if isinstance(message, KitRange)] if has_role else []
 
     def _hear_reply(self, reply: Reply) -> None:
-        if reply.refusal and self._sent:  # a greeting may be refused for the noise before it
+        if reply.refusal and self._sent:  # a greeting may be refused merely because noise came before it
             self._refusal = f"{self._sent} with '{' '.join(reply.refusal.split())[:60]}'"
         if reply.has_restarted:
             self._is_off = True

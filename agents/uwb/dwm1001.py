@@ -25,12 +25,13 @@ _ANCHOR: Final = re.compile(rf",AN(\d),([0-9A-Fa-f]{{4}}),{_PLACE},{_RANGE}")
 _LEC: Final = re.compile(rf"DIST,(\d)((?:{_ANCHOR.pattern})+)(?:,POS,(?:(?!DIST).)*)?\s*$")
 _LES: Final = re.compile(rf"([0-9A-Fa-f]{{4}})\[{_PLACE}\]={_RANGE}(?!\S)")
 _SHELL: Final = Step(b"\r\r\r\r", 0.5)
-"""The command that opens the shell: two Enters, after one that wakes a module in low-power mode. Within the shell,
-Enter repeats the last command, which may be ``lec``, so the number of Enters is even."""
+"""The command that opens the shell. The first Enter wakes a module in low-power mode, and two more open the shell.
+Within the shell, Enter repeats the last command, which may be the toggle ``lec``. So a fourth Enter makes the number
+even."""
 _UPTIME: Final = Step(b"ut\r")
 """A command that Enter may repeat without harm."""
 _NO_SHELL: Final = b"\x40\x01\x01"
-"""The reply to any text outside the shell, where a module takes text for an unknown binary request."""
+"""The reply to any text outside the shell. In that mode, a module takes text for an unknown binary request."""
 
 
 class Dwm1001(TextKit):
@@ -53,7 +54,7 @@ class Dwm1001(TextKit):
         return said
 
     def read(self, line: str) -> Iterator[Said]:
-        """The ranges of a line. A fast tag sometimes splices two reports, so one of ``lec`` counts only as a whole."""
+        """The ranges of a line. A report of ``lec`` counts only if complete, as a fast tag may mix two reports."""
         if (report := _LEC.search(line)) is not None:
             anchors = _ANCHOR.findall(report[2])
             if [int(place) for place, _, _ in anchors] == [*range(int(report[1]))]:
@@ -64,7 +65,7 @@ class Dwm1001(TextKit):
 
     @staticmethod
     def address(given: str, index: int, *, is_tag: bool) -> str:
-        """The four hexadecimal digits on the module's label, which cannot be changed. A tag needs none."""
+        """The module's fixed address: the four hexadecimal digits on its label. A tag needs no address."""
         if is_tag and not given:
             return f"tag {index}"
         if (digits := re.fullmatch(r"(?:DW|0X)?([0-9A-F]{4})", given.upper())) is None:
@@ -73,12 +74,12 @@ class Dwm1001(TextKit):
 
     @staticmethod
     def set_up(role: Role, *, stands_alone: bool) -> Sequence[Step]:  # noqa: ARG004 - a module keeps its role anyway
-        """Join one network as a tag at 10 Hz, or as an anchor. The first anchor initiates. The module resets."""
+        """Join the network as a tag at 10 Hz, or as an anchor. The first anchor is the initiator. The module resets."""
         mode = b"nmt" if role.is_tag else b"nmi" if role.peer == next(iter(role.anchors)) else b"nma"
         rate = [Step(b"aurs 1 1\r")] if role.is_tag else []
         return Step(b"nis " + NETWORK + b"\r"), *rate, Step(mode + b"\r", 1.5)
 
     @staticmethod
     def start(role: Role | None) -> Sequence[Step]:
-        """Enter the shell, and switch a tag's reports."""
+        """Enter the shell. On a tag, also toggle the reports."""
         return (_SHELL, Step(b"lec\r", toggles=True), _UPTIME) if role is None or role.is_tag else (_SHELL, _UPTIME)

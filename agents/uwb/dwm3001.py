@@ -63,7 +63,7 @@ class Dwm3001(TextKit):
 
     @staticmethod
     def unfit(role: Role) -> str:
-        """Refuse a tag's role if the addresses of all radios, which it is sent, do not fit into its firmware."""
+        """Refuse a tag's role if the list of all anchors' addresses is too long for the tag's firmware."""
         if not role.is_tag or len(listed := _responders(role)) <= LONGEST_LIST:
             return ""
         return (
@@ -73,7 +73,7 @@ class Dwm3001(TextKit):
 
     @staticmethod
     def set_up(role: Role, *, stands_alone: bool) -> Sequence[Step]:
-        """Make the session start at power-up. A board with a computer needs nothing stored."""
+        """Make the session start at power-up. A board that stays connected to a computer needs no stored session."""
         application = b"SETAPP INITF\r\n" if role.is_tag else b"SETAPP RESPF\r\n"
         return (_STOP, Step(application), *Dwm3001.start(role), _STOP, Step(b"SAVE\r\n", 0.5)) if stands_alone else ()
 

@@ -11,7 +11,7 @@ from typing import ClassVar, Final, NamedTuple, TypeAlias
 from agents.hardware.failure_codes import is_failure_code
 
 LONGEST_LINE: Final = 16384
-"""Number of bytes that are kept at the end of a longer line."""
+"""Greatest length of a line, in bytes. Of a longer line, only the end is kept."""
 
 
 class KitRange(NamedTuple):
@@ -20,7 +20,8 @@ class KitRange(NamedTuple):
     to: str
     range_m: float
     by: str = ""
-    """The other end, if the kit names it. Otherwise that is the kit itself."""
+    """The address of the antenna that has measured the range, if the kit names it. If this is empty, the kit itself has
+    measured."""
 
 
 class NoRange(NamedTuple):
@@ -83,7 +84,8 @@ class Kit(ABC):
     most_anchors: ClassVar[int] = 254
     most_tags: ClassVar[int] = 64
     anchors_at_once: ClassVar[int | None] = None
-    """Number of anchors that a tag ranges, which it chooses itself; None: it ranges all."""
+    """Number of anchors that a tag ranges at a time. The tag chooses these anchors itself. None: the tag ranges all
+    anchors."""
     has_fixed_address: ClassVar[bool] = False
     ranges_at_anchors: ClassVar[bool] = True
     relays_ranges: ClassVar[bool] = False
@@ -94,13 +96,14 @@ class Kit(ABC):
     """Greatest age of a range when the kit reports it."""
 
     wrong_mode = ""
-    """If the last bytes show this kit in a mode that gives no ranges: the rest of a sentence, with a remedy."""
+    """The problem, if the last bytes show that the kit is in a mode without ranges; otherwise empty. The text continues
+    a sentence about the kit, and has a remedy."""
     ignores_roles = False
     """Whether the bytes show a firmware that misreads the commands, and so ranges under other addresses."""
 
     @abstractmethod
     def feed(self, data: bytes) -> list[Said]:
-        """Return the messages that the next bytes complete. Noise and broken reports give none, and raise nothing."""
+        """Return the messages that the next bytes complete. Noise and broken reports are skipped without an error."""
 
     @staticmethod
     @abstractmethod
@@ -123,14 +126,14 @@ class Kit(ABC):
 
     @staticmethod
     def set_up(role: Role, *, stands_alone: bool) -> Sequence[Step]:  # noqa: ARG004 - some kits take no commands
-        """The commands that store a role in the kit. One that ``stands_alone`` must later start without a computer."""
+        """The commands that store a role in the kit. With ``stands_alone``, the kit must start without a computer."""
         return ()
 
     @staticmethod
     def start(role: Role | None) -> Sequence[Step]:  # noqa: ARG004 - likewise
         """Return the commands that make the kit report. They store nothing, so they may be repeated.
 
-        A ``role`` of None means that the kit keeps its own.
+        A ``role`` of None means that the kit keeps its present role.
         """
         return ()
 
@@ -159,7 +162,7 @@ def measured(to: str, range_m: float, by: str = "") -> KitRange | NoRange:
 
 
 def number(given: str, default: int, most: int, example: str) -> int:
-    """An address that is a number from 0 to ``most``, in decimal or with 0x. Raises ValueError if it is none."""
+    """Parse an address from 0 to ``most``, in decimal or with 0x. Raises ValueError for any other text."""
     if not given:
         return default
     if re.fullmatch(r"\d{1,10}|0[xX][0-9a-fA-F]{1,8}", given, re.ASCII):

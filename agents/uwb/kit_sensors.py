@@ -1,4 +1,4 @@
-"""The kits as sensors of a peer (:mod:`agents.sensor`): they name both ends of each range."""
+"""The kits as sensors of a peer (:mod:`agents.sensor`). A sensor translates the kit's addresses to peers' names."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from agents.uwb.kits import role_of
 from agents.uwb.serial_kit import POLLS_EVERY_S, SerialKit
 
 FIRST_RANGE_S: Final = 4.0
-"""Time after its set-up within which a kit must give a range to its team. Otherwise it is reported."""
+"""A kit is reported if it gives no range to a member of the team within this time after its set-up."""
 
 OLDEST_S: Final = 5.0
 """Greatest age of a range that is passed on."""
@@ -29,7 +29,7 @@ class KitSensor(Sensor):
         team: says which other peers have such a kit.
         port: the kit's serial device; empty if the kit stands alone, and its ranges are read at the other end.
         baud: the baud rate; None: the usual rate of the kit.
-        set_up: whether the kit is given its role and address. Otherwise it keeps what it has.
+        set_up: whether the kit is given its role and address. Otherwise it keeps its present role and address.
 
     Raises:
         ValueError: an option does not fit, or the kit cannot serve this team. The sentence has a remedy.
@@ -69,7 +69,7 @@ class KitSensor(Sensor):
         """Far end → the newest range that has not been taken, and its time."""
         self._last_m: dict[str, float] = {}
         self._awaits_s: float | None = math.inf if role.is_tag or kit.ranges_at_anchors else None
-        """Time since which the first range is due; None: it has come, or the kit gives none."""
+        """Time since which the first range is awaited; None if that range has come, or if the kit gives no ranges."""
         self._stranger = self._misnamed = ""
 
     def ranges(self) -> list[SlantRange]:
@@ -95,7 +95,7 @@ class KitSensor(Sensor):
             self._reader.join()
 
     def _read(self, port: SerialKit) -> None:
-        """Read the port until it is closed. Each range gets the earliest time that it can have, by the poll before."""
+        """Read the port until it is closed. Each range is dated as early as possible, from the previous poll."""
         polled_s = monotonic()
         with contextlib.closing(port):
             while not self._ends.wait(POLLS_EVERY_S):
@@ -123,7 +123,7 @@ class KitSensor(Sensor):
         return f"{kit} has measured no range yet{why}; check that the other end is on, set up, and within reach"
 
     def _far_end(self, measured: KitRange) -> str:
-        """The member of the team to whom this kit has measured a new range; empty if it is no such range."""
+        """The member of the team at the far end of a range; empty unless this kit has newly measured that range."""
         own = self._role.address
         near = measured.by or own
         far = measured.to

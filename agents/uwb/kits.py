@@ -19,7 +19,7 @@ KITS: Final[Mapping[str, type[Kit]]] = {kit.name: kit for kit in (Dwm3001, Dwm10
 
 
 def role_of(kit: type[Kit], peer: str, team: SensorTeam) -> Role:
-    """The role of a peer's kit. All peers of a team come to the same addresses.
+    """The role of a peer's kit. All peers of a team compute the same addresses.
 
     Raises:
         ValueError: the team is too large for the kit, or an address is invalid. The sentence has a remedy.

@@ -1,8 +1,9 @@
 """Nooploop's LinkTrack, in its binary frames Node_Frame2, Node_Frame3 and Node_Frame5. Every node reports.
 
-A frame is little-endian: 0x55, its kind, its length in two bytes, the sender's role and number, a header that ends with
-the count of nodes, the nodes, and the sum of all those bytes. A node is a role, a number, and millimetres in three
-bytes. The kit is set up with Nooploop's NAssistant. Source: github.com/nooploop-dev/nlink_unpack.
+A frame is little-endian. It begins with 0x55, its kind, its length in two bytes, and the sender's role and number. The
+header ends with the count of nodes. The nodes follow, and the last byte is the sum of all earlier bytes. Each node has
+a role, a number, and a range in millimetres (three bytes). The kit is set up with Nooploop's NAssistant. Source:
+github.com/nooploop-dev/nlink_unpack.
 """
 
 from __future__ import annotations
@@ -43,7 +44,7 @@ class LinkTrack(Kit):
         self._unfinished = b""
 
     def feed(self, data: bytes) -> list[Said]:
-        """The ranges of the frames that these bytes complete. After a broken frame, the search goes on within it."""
+        """The ranges of the frames that these bytes complete. The next frame may begin inside a broken frame."""
         stream = self._unfinished + data
         start = 0
         messages: list[Said] = []
@@ -52,7 +53,7 @@ class LinkTrack(Kit):
             length = _length(stream, start)
             frame = stream[start : start + length]
             if len(frame) < length:
-                waits_at = min(waits_at, start)  # a whole frame further on will show that this one is broken
+                waits_at = min(waits_at, start)  # if a complete frame follows, this frame was broken
             elif length and sum(frame[:-1]) % 256 == frame[-1]:
                 messages += _ranges(frame)
                 start = start + length

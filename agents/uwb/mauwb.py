@@ -4,8 +4,8 @@ Each round gives one line::
 
     AT+RANGE=tid:1,mask:04,seq:63,range:(0,0,107,0,0,0,0,0),ancid:(-1,-1,2,-1,-1,-1,-1,-1)
 
-It has eight slots with centimetres, and a slot counts if its bit of the mask is set. Before firmware 1.1.3, ``rssi``
-stands in place of ``ancid``, and a slot's number is its anchor. Source: Makerfabs' AT command manual 1.1.2.
+The line has eight slots with centimetres, and a slot counts if its bit of the mask is set. Before firmware 1.1.3,
+``rssi`` stands in place of ``ancid``, and slot n belongs to anchor n. Source: Makerfabs' AT command manual 1.1.2.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from typing import Final
 from agents.uwb.kit import NoRange, Reply, Role, Said, Step, TextKit, measured, number
 
 TAG_SLOTS: Final = 10
-"""Number of slots of 10 ms. Each tag gets one, so it ranges at 10 Hz."""
+"""Number of time slots of 10 ms. Each tag gets one slot, so each tag ranges at 10 Hz."""
 
 _LIST: Final = r"\((-?\d{1,10}(?:,-?\d{1,10})*)\)"
 _REPORT: Final = re.compile(
@@ -35,14 +35,14 @@ class MaUwb(TextKit):
     most_tags = TAG_SLOTS
     anchors_at_once = 8
     relays_ranges = True
-    delay_s = 0.01 * TAG_SLOTS  # the manual does not say in which round the anchors' ranges are passed round
+    delay_s = 0.01 * TAG_SLOTS  # the manual does not say in which round the anchors' ranges are forwarded
 
     def __init__(self) -> None:
         super().__init__()
         self._names_anchors = False
 
     def read(self, line: str) -> Iterator[Said]:
-        """The ranges of a line, each by a tag such as ``T0`` to an anchor such as ``A0``."""
+        """The ranges of a line. Each range is from a tag such as ``T0`` to an anchor such as ``A0``."""
         line = line.replace(" ", "")
         if line in ("OK", "ERR", "ERROR"):
             yield Reply("" if line == "OK" else line)

@@ -14,10 +14,10 @@ FEWEST: Final = 20
 """Least number of ranges for an offset."""
 
 STEADY_M: Final = 0.2
-"""Greatest distance from their median of nine in ten ranges, between antennas that stand in sight of each other."""
+"""Between antennas in sight of each other, nine in ten ranges must lie within this distance of their median."""
 
 GREATEST_M: Final = 2.0
-"""Greatest offset that a wrong antenna delay can explain. A greater one is a mistake in the measurement."""
+"""Greatest offset that a wrong antenna delay can explain. A greater offset means a mistake in the measurement."""
 
 
 @dataclass(frozen=True)
@@ -31,13 +31,13 @@ class Offset:
     offset_m: float
     """The median range minus the distance."""
     scatter_m: float
-    """Distance from their median within which nine in ten ranges lie."""
+    """Nine in ten ranges lie within this distance of the median range."""
     doubt: str
     """The reason why the offset must not be used, with a remedy; empty if it may."""
 
 
 def offsets(ranges: Iterable[KitRange], distance_m: float) -> list[Offset]:
-    """The offset of each pair of antennas, as if it stood ``distance_m`` apart. The smallest comes first."""
+    """The offset of each pair of antennas, assuming a true distance of ``distance_m``. The smallest comes first."""
     by_pair: defaultdict[tuple[str, str], list[float]] = defaultdict(list)
     for one in ranges:
         by_pair[one.to, one.by].append(one.range_m)

@@ -1,4 +1,4 @@
-"""A kit on a serial port. It never waits, and opens the port again after the cable was out."""
+"""A kit on a serial port. No call waits, and the port is opened again after the cable was unplugged."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ POLLS_EVERY_S: Final = 0.025
 OPENS_EVERY_S: Final = 0.5
 
 MOST_READS: Final = 32
-"""Greatest number of reads of 4 kB in one poll. A port that never runs dry must not block its caller."""
+"""Greatest number of reads of 4 kB in one poll. A port that always has more data must not block the caller."""
 
 _TAKEN: Final = "is in use by another program; end that program, or name another port"
 _FAULTS: Final = {
@@ -34,7 +34,7 @@ class SerialKit:
     Args:
         kit: the kind of kit.
         port: the path of its serial device.
-        role: the role that the kit is to have; None: it keeps its own.
+        role: the role that the kit is to have; None: the kit keeps its present role.
         baud: the baud rate; None: the usual rate of this kind of kit.
         stands_alone: whether the kit must later take up its role without a computer.
     """
@@ -89,7 +89,7 @@ class SerialKit:
 
     def _open(self, now_s: float) -> None:
         self._tried_s = now_s
-        try:  # pyserial discards what has come before, whose age nobody knows
+        try:  # pyserial discards earlier bytes, whose age is unknown
             self._serial = serial.Serial(self._port, self._baud, timeout=0, write_timeout=0.05, exclusive=True)
         except (OSError, ValueError, termios.error) as problem:
             unfit = f"is not a serial port for {self._baud} baud; name the kit's port, such as /dev/ttyACM0"

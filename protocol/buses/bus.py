@@ -35,7 +35,10 @@ class PeerVanished(msgspec.Struct, frozen=True):
 
 
 class Refused(msgspec.Struct, frozen=True):
-    """A publication is not authentic. The first refusal of each sender and reason is reported, and the rest counted."""
+    """A publication is not authentic. For each sender and reason, only the first refusal is reported.
+
+    Further refusals are only counted.
+    """
 
     key: str
     why: str
@@ -44,8 +47,8 @@ class Refused(msgspec.Struct, frozen=True):
 BusEvent: TypeAlias = Received | PeerAppeared | PeerVanished | Refused
 
 Deliver: TypeAlias = Callable[[BusEvent], None]
-"""The callback that a bus gets when it opens. The bus calls it from any thread, so it must only enqueue the event. It
-must neither call the bus nor block."""
+"""The callback that a bus gets when it opens. The bus calls it from any thread, so the callback must only enqueue the
+event. The callback must neither call the bus nor block."""
 
 
 class Bus(Protocol):

@@ -1,8 +1,8 @@
 """Joins a peer's :class:`~protocol.carrying.carrier.Carrier` to its zenoh session, in threads of its own.
 
-Because of these threads, users' data never waits for the peer's control loop, and that loop never handles it. Where
-peers relay, packets travel in their frames. Otherwise they go over the session, with a lower priority than the team's
-messages.
+Because of these threads, users' data never waits for the peer's control loop, and that loop never handles the data. If
+peers relay, packets travel in the peers' frames. Otherwise packets go over the session, with a lower priority than the
+team's messages.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
 
 CARRIED: Final = b"carried"
-"""Attachment of a message that has come over the chain. No peer takes such a message in again."""
+"""Attachment that marks a message which has come over the chain. No peer sends such a message over the chain again."""
 
 MOST_WAITING: Final = 4096
 """Most messages that wait to be read."""
@@ -50,15 +50,17 @@ class DataBus:
         session: the peer's zenoh session.
         team, name: the names of the team and of the peer.
         carrier: decides what to send.
-        others: the names of the other peers. Each of them takes the messages that programs put under its name.
-        is_end: whether this peer is an end of the chain, which also takes messages under names that no peer has.
+        others: the names of the other peers. A message that a program puts under such a name is left to that peer.
+        is_end: whether this peer is an end of the chain. An end also takes messages under names that no peer has.
         now: returns the mission time, in seconds.
         identity: signs packets, and verifies packets and messages; None in a team without credentials.
         keep: writes the texts to the disk.
-        note: is called with each text or bulk message that arrives, and each text that this peer takes on ``mayday``.
+        note: is called with each text or bulk message that arrives. It is also called with each text that this peer
+            takes on the channel ``mayday``.
         passes: says whether a packet of a neighbour gets through the simulated faults.
-        relay: sends a packet to a peer in a lane, where peers relay; None if packets go over the session.
-        has_restarted: whether programs have yet to find this process. Messages and receipts then wait for them.
+        relay: sends a packet to a peer in a given lane. It is None if peers do not relay, and packets use the session.
+        has_restarted: whether this process has restarted. If so, messages and receipts wait until programs have had
+            time to find it.
     """
 
     def __init__(
@@ -91,7 +93,7 @@ class DataBus:
         self._relay = relay
         self._relayed: SimpleQueue[tuple[bytes, Sequence[str]]] = SimpleQueue()
         self._condition = threading.Condition()
-        """Held while the carrier is called and its effects are carried out, so that they stay in order."""
+        """Held while the carrier is called and its effects are carried out, so that the effects stay in order."""
 
         self._lanes: dict[str, SimpleQueue[tuple[str, bytes, str, bytes | None]]] = {}
         for lane, priority in _PRIORITIES.items():

@@ -37,9 +37,9 @@ class DataClient:
     Args:
         team: the team's name.
         peer, endpoint: the name and endpoint of the base station, or of the person's peer.
-        deliver: is called from a thread of the client with each message from the other end, with each receipt of the
-            peer, and once a second with the chain's capacity.
-        identity: signs the messages, and gives them its name as their sender. Without one, they bear the peer's name.
+        deliver: is called from a thread of the client. It gets each message from the other end, each receipt of the
+            peer, and once a second the chain's capacity.
+        identity: signs the messages, and its name becomes their sender. If this is None, the peer's name is the sender.
         channels: the channels whose messages and receipts the client receives; ``*`` stands for all.
 
     Raises:

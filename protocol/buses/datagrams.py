@@ -8,11 +8,12 @@ session of its own. The reasons:
 - zenoh does not repeat a lost handshake either, and a session cannot dial one of its links anew. So a dial that is not
   answered at once is given up, and the next dial opens a new session.
 - The session's lease is long, so a fade of the radio needs no new handshake. The frames show whether a link works.
-- A session does not notice that its listener has restarted. So it is replaced while that peer does not answer.
+- A session does not notice that its listener has restarted. So the session is replaced as long as that peer is not
+  answering.
 - A full queue makes the sender wait, since a session that has dropped a datagram may drop all later ones. On a slow
   link that wait takes seconds, and zenoh sets no limit over UDP. So each peer on another host has a sending thread.
-- A datagram that follows the end of its session can stop the other peer's listener (:mod:`protocol.buses.listener`).
-  So a session ends with a single datagram, and only when no thread sends on it.
+- A datagram that arrives after the end of its session can stop the other peer's listener
+  (:mod:`protocol.buses.listener`). So a session is ended with a single datagram, and only when no thread sends on it.
 
 Anybody can join these sessions, so they carry only frames, which protect themselves (:mod:`protocol.relaying.frames`).
 If UDP does not reach a peer and TCP does, datagrams go to that peer's TCP port.
@@ -59,8 +60,8 @@ BLOCKED_S: Final = 5.0
 CLOSED_WITHIN_S: Final = 0.3
 
 RENEW_S: Final = (0.3, 10.0)
-"""Least and greatest age at which the session to a peer that does not answer is replaced. If nothing is received from
-that peer either, it is probably out of range, and the greatest age applies."""
+"""Least and greatest age at which the session to a peer is replaced if that peer does not answer. If nothing at all is
+received from that peer, the peer is probably out of range, and the greatest age applies."""
 
 
 @dataclass(slots=True)
@@ -96,8 +97,8 @@ class Datagrams:
         endpoints: name → ``tcp/HOST:PORT`` of each peer, this one included.
         deliver: takes each datagram that comes over UDP, in a thread of zenoh. It must only enqueue.
         identity: protects a link over TCP; None in a team without credentials.
-        blocked: is called once with the name of each peer that only TCP reaches. If it is None, TCP is not tried.
-        stopped: is called each time that this peer's listener has stopped, and is opened anew.
+        blocked: is called once with the name of each peer that only TCP reaches. If this is None, TCP is not tried.
+        stopped: is called each time that this peer's listener has stopped and is opened anew.
 
     Raises:
         BusUnavailable: the port to listen on is not available.
@@ -126,7 +127,7 @@ class Datagrams:
         self._queues = {line.name: SendQueue(partial(self._send, line)) for line in remote}
 
     def send(self, to: str, datagram: bytes) -> None:
-        """Send a datagram to a peer, or lose it. Only a stuck peer on this host makes this wait, for up to 0.2 s."""
+        """Send a datagram to a peer; it may be lost. The call waits only for a stuck peer on this host, up to 0.2 s."""
         if to in self._queues:
             self._queues[to].put(datagram)
         else:
@@ -145,7 +146,7 @@ class Datagrams:
         """Replace the sessions that may be dead. Call it several times a second.
 
         Args:
-            unanswering: the peers that do not answer, each with whether anything is received from it.
+            unanswering: a pair for each peer that does not answer: its name, and whether anything is received from it.
         """
         now_s = time.monotonic()
         heard = dict(unanswering)

@@ -11,8 +11,8 @@ import zenoh
 from protocol.messages import BODIES, OPERATORS_KINDS, PERIODIC_KINDS
 
 FREQUENT_KINDS: Final = PERIODIC_KINDS | {"vote", "ranges", "range_reply"}
-"""Kinds that are published only once :meth:`Demand.look` has found a subscriber. All other kinds are always published,
-because a new subscriber must not miss one of them, such as a reply."""
+"""Kinds that are published only after :meth:`Demand.look` has found a subscriber. All other kinds, such as replies, are
+always published, because a new subscriber must not miss any such message."""
 
 
 class Demand:

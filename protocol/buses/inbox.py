@@ -1,9 +1,9 @@
 """The queue between a bus and a role: any thread fills it, the role's thread empties it.
 
 A bus calls back from its own threads and must not wait. A slow reader must neither use unbounded memory nor fall behind
-for ever. So each key holds at most one publication of a periodic kind, which the next one replaces. It holds at most
-:data:`PER_KEY` of any other kind, of which the oldest is dropped and counted. A sender that floods a key loses only its
-own messages.
+for ever. So a key of a periodic kind holds only its latest publication. Any other key holds at most :data:`PER_KEY`
+publications. Beyond that, the oldest publication is dropped and counted. A sender that floods a key loses only its own
+messages.
 """
 
 from __future__ import annotations
@@ -22,7 +22,8 @@ PER_KEY = 64
 """Most publications that wait under one key, unless its kind is periodic."""
 
 MAXIMUM_KEYS = 4096
-"""Most keys under which publications wait; those under further keys are dropped until the inbox has been emptied."""
+"""Greatest number of keys under which publications wait. Publications under further keys are dropped until the inbox
+has been emptied."""
 
 Local = TypeVar("Local")
 """Events of the process itself, e.g. the end of a job in a worker thread."""
@@ -33,13 +34,14 @@ class Inbox(Generic[Local]):
 
     def __init__(self) -> None:
         self.dropped = 0
-        """Publications dropped because too many waited; replaced periodic ones do not count."""
+        """Number of publications that were dropped because too many waited. Replaced periodic publications do not
+        count."""
         self._lock = threading.Lock()
         self._arrived = 0
         self._waiting: dict[int, BusEvent | Local] = {}
         self._tickets: dict[str, deque[int]] = {}
-        # The bell is a lock: to ring it is to release it. Unlike Event and Condition it needs no second lock, so that a
-        # signal handler may ring it whatever it interrupted.
+        # The bell is a lock, and ringing it means releasing it. Unlike Event and Condition, it needs no second lock. So
+        # a signal handler may ring the bell, whatever code the signal has interrupted.
         self._bell = threading.Lock()
         self._bell.acquire()
 
@@ -56,7 +58,7 @@ class Inbox(Generic[Local]):
         self.wake()
 
     def wake(self) -> None:
-        """Let the present or else the next :meth:`wait` return at once. Safe in any thread and in signal handlers."""
+        """Let the present :meth:`wait` return at once, or otherwise the next. Safe in any thread or signal handler."""
         if self._bell.locked():
             with suppress(RuntimeError):  # somebody else has just rung it
                 self._bell.release()
@@ -74,7 +76,7 @@ class Inbox(Generic[Local]):
         return events
 
     def _make_room(self, key: str) -> bool:
-        """Register the present arrival under its key, and drop an older one if need be. Return whether it has room."""
+        """Register the new publication under its key, and return whether it has room. An older one may be dropped."""
         tickets = self._tickets.get(key)
         if tickets is None:
             if len(self._tickets) >= MAXIMUM_KEYS:

@@ -1,10 +1,10 @@
 """Deliberate loss on the links of real processes, set by a table in a file that all peers map.
 
 The launcher writes the table. It has one byte for each ordered pair of peers: the percentage of the sender's
-publications that the receiver loses. Every peer reads it in shared memory whenever something arrives. So a cut takes
-effect for all peers at the same moment, also holds for processes that start later, and can be in one direction only.
-Only a launcher on the same machine makes a table, and without one nothing is lost. A peer whose link to itself is cut
-has no radio.
+publications that the receiver loses. Every peer reads the table in shared memory whenever something arrives. So a cut
+takes effect for all peers at the same moment, and also holds for processes that start later. A cut can be in one
+direction only. Only a launcher on the same machine makes a table. Without a table, nothing is lost. A cut link from a
+peer to itself means that the peer's radio is dead.
 
 Publications are lost whole, after zenoh and the machine's network have carried them. So the table causes no delay, no
 backlog that arrives late when the link heals, no TCP retransmission and no new connection. The token of a peer that is
@@ -47,7 +47,7 @@ class LinkTable:
         file: the file that holds the table.
         names: the names of all peers, in the same order in every process.
         create: whether to create the file, with links that lose nothing.
-        writes: whether this process may change a file that another has created.
+        writes: whether this process may change a file that another process has created.
 
     Raises:
         OSError: the file cannot be made, or read.
@@ -173,7 +173,7 @@ class LinkFilter:
         return not self._is_remote or self._table.has_radio(self._name)
 
     def look(self, now_s: float) -> None:
-        """Report the tokens that the table has hidden or shown since the last call.
+        """Report the peers that have vanished or appeared since the last call because the table has changed.
 
         Call this several times a second, with the time of any monotonic clock.
         """

@@ -1,14 +1,14 @@
 """The UDP port at which a peer receives datagrams. A listener that has stopped is opened anew.
 
-In zenoh 1.10, one task reads the port, and hands each datagram to the session of its sender through a slot for one
-datagram (``accept_read_task`` in ``zenoh-link-udp``). A session that ends stops emptying its slot a moment before the
-task forgets that session. If two datagrams of that sender arrive in this moment, the task waits for ever. The listener
-then hears nobody, and keeps its port even after it is closed.
+In zenoh 1.10, one task reads the port, and hands each datagram to the session of its sender (``accept_read_task`` in
+``zenoh-link-udp``). Each session has a slot that holds a single datagram. A session that ends stops emptying its slot a
+moment before the task forgets that session. If two datagrams of that sender arrive in this moment, the task waits for
+ever. The listener then hears nobody, and keeps its port even after it is closed.
 
-A client that closes its session sends zenoh's Close twice, and once more if the listener's own Close reaches it in
-time. Sightline's senders send it once (:func:`protocol.buses.udp_sockets.hang_up`). But a network can repeat or reorder
-datagrams, and anybody can send to the port. So a thread watches the queue of zenoh's socket, and takes the port from a
-listener that has stopped reading it.
+A client that closes its session sends zenoh's Close twice. It sends a third Close if the listener's own Close arrives
+in time. Sightline's senders send Close only once (:func:`protocol.buses.udp_sockets.hang_up`). But a network can repeat
+or reorder datagrams, and anybody can send to the port. So a thread watches the queue of zenoh's socket. If the listener
+has stopped reading that queue, the thread frees the port.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ from protocol.buses.udp_sockets import find_socket, free_port, open_sockets
 from protocol.buses.zenoh_settings import BusUnavailable, listen_for_datagrams
 
 KEY: Final = "f"
-"""The zenoh key of all datagrams over UDP. It travels with each, so it is short."""
+"""The zenoh key of all datagrams over UDP. The key is short because each datagram carries it."""
 
 LOOK_S: Final = 0.1
 """Time between two checks of the socket's queue."""
@@ -37,10 +37,10 @@ STOPPED_LOOKS: Final = 5
 not seconds, so that a pause of the whole process does not count."""
 
 PEEKED_BYTES: Final = 64
-"""Number of bytes of a waiting datagram that tell it from the next one."""
+"""Number of leading bytes that are compared to see whether the same datagram is still waiting."""
 
 ENDS_WITHIN_S: Final = 3.0
-"""Longest time after a port was freed for which the exiting process waits for that port's session to end."""
+"""An exiting process waits for a freed port's session to end. The wait ends this long after the port was freed."""
 
 
 class Listener:
@@ -117,7 +117,7 @@ class Listener:
                 return False
 
     def _release(self) -> None:
-        """Free the port at once. The session ends in the background, which takes 10 s if it has stopped."""
+        """Free the port at once. The session ends in the background, which takes 10 s if the listener has stopped."""
         free_port(self._socket)
         closing = threading.Thread(
             target=_end, args=(self._subscriber, self._session), name="listener end", daemon=True

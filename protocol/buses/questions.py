@@ -27,7 +27,8 @@ CLOSED_WITHIN_S: Final = 1.0
 """Longest wait in :meth:`QuestionBus.close`; zenoh itself waits up to 10 s for a stuck listener."""
 
 MOST_PENDING: Final = 128
-"""Most questions under one key that may wait for an answer at the same time. Further questions get none."""
+"""Greatest number of questions under one key that may wait for an answer at the same time. Further questions get no
+answer."""
 
 Responder: TypeAlias = Callable[[bytes, Speaker], bytes | None]
 """A function that answers a question of a sender, in a thread of the bus. It returns None to give no answer."""
@@ -64,7 +65,7 @@ class QuestionBus:
         self._workers: set[threading.Thread] = set()
 
     def answer(self, key: str, answer: Responder, *, waits: bool = False) -> Callable[[], None]:
-        """Answer all questions under a key from now on. Return a function that ends this.
+        """Answer all questions under a key from now on. Return a function that stops the answering.
 
         Args:
             key: the key of the questions.
@@ -128,7 +129,7 @@ class QuestionBus:
         return []
 
     def is_answer(self, answer: SignedWords, question: SignedWords, of: str) -> bool:
-        """Whether the sender ``of`` has given this answer to this question. Without credentials, it always has."""
+        """Whether the sender ``of`` has given this answer to this question. Always True without credentials."""
         if self._identity is None:
             return True
         return self._identity.speaker(answer.key, _exchange(question, answer.content), answer.seal) == Speaker(of)
@@ -171,8 +172,8 @@ class QuestionBus:
 def _exchange(question: SignedWords, answer: bytes) -> bytes:
     """Return the bytes that the signature of an answer covers.
 
-    They include the question's key and signature. Otherwise a process that relays a question could corrupt these two,
-    and bring back an authentic refusal.
+    These bytes include the question's key and signature. Otherwise a relaying process could corrupt that key or that
+    signature, and bring back an authentic refusal.
     """
     return msgspec.msgpack.encode((question, answer))
 

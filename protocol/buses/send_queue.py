@@ -9,10 +9,10 @@ from collections.abc import Callable
 from typing import Final
 
 MOST_WAITING: Final = 256
-"""Most datagrams that wait. Each further one drops the oldest."""
+"""Greatest number of waiting datagrams. Each further datagram pushes out the oldest."""
 
 OLDEST_S: Final = 1.0
-"""Longest wait of a datagram. An older one is dropped, because it would only delay newer ones."""
+"""Longest wait of a datagram. An older datagram is dropped, because it would only delay newer datagrams."""
 
 
 class SendQueue:

@@ -24,7 +24,7 @@ from protocol.keys import HOP, parse, route
 
 
 class VirtualTime:
-    """A clock that stands still while functions run, and jumps to the time of the next one.
+    """A clock that stands still while a function runs, and then jumps to the time at which the next function is due.
 
     Functions due at the same time run in the order of their calls to :meth:`call_at`.
     """
@@ -138,7 +138,7 @@ class SimulatedNetwork:
         self.lost = 0
         """Publications lost by chance or by a cut, counted once for each receiver."""
         self.usual = LinkFaults(loss=loss) if loss else SOUND
-        """Faults of every link that has none of its own."""
+        """The faults of every link for which no other faults have been set."""
         self.channel: Callable[[str, str, int, float], float | None] | None = None
         """The model of a shared radio channel, if there is one. It takes the sender, receiver and length of a frame,
         and the time. It returns when the frame is sent, or None if the frame is lost."""

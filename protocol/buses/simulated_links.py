@@ -1,7 +1,7 @@
 """The faults of a simulated network's links, and a link that applies them to the messages that it carries.
 
-Each link has two random streams of its own: one for the delays of a sound link, one for its faults. So events on one
-link do not affect another, and a fault does not change the delay of messages that it spares.
+Each link has two random streams of its own: one for its delays without faults, and one for its faults. So events on one
+link do not affect another link. A fault also leaves the delays of the unaffected messages unchanged.
 """
 
 from __future__ import annotations
@@ -52,7 +52,7 @@ class LinkFaults:
     """The faults of one direction of a link."""
 
     cut: bool = False
-    """Whether the link takes neither messages nor tokens. Those that are under way still arrive."""
+    """Whether the link accepts neither messages nor tokens. Messages and tokens that are under way still arrive."""
     loss: float = 0.0
     """Probability that a publication is lost."""
     burst: float = 1.0
@@ -100,7 +100,8 @@ class Link:
         self._injected = SOUND
         self._passing = 1.0
         self.token = 0
-        """Number of the sender's attachment whose token the receiver sees, or soon will; 0 if it sees none."""
+        """The attachment number (``SimulatedBus.number``) of the sender's bus whose token the receiver sees, or soon
+        will see. It is 0 if the receiver sees no token."""
         self._name = name
         self._delays = delays
         self._spread_s = 2.0 * delays.mean_s
@@ -133,7 +134,7 @@ class Link:
             self.faults = replace(self._injected, cut=True)
 
     def carry(self, now_s: float) -> float:
-        """Return the arrival time of a message that is sent now, behind those under way. Faults are ignored."""
+        """Return the arrival time of a message that is sent now. It overtakes no message. Faults are ignored."""
         arrival_s = now_s + self._delays.least_s + self._spread_s * self._chance.random()
         if arrival_s < self._last_arrival_s:
             return self._last_arrival_s
@@ -151,7 +152,7 @@ class Link:
         self._losing = False
 
     def carry_badly(self, publication: Received, now_s: float) -> Iterator[tuple[float, Received]]:
-        """Yield the arrival time and content of a publication on a faulty link: never, once or twice."""
+        """Yield the time and content of each arrival of a publication on a faulty link. It arrives 0 to 2 times."""
         faults = self.faults
         luck = self._luck or Random(f"{self._name}/faults")
         self._luck = luck
@@ -175,8 +176,8 @@ class Link:
     def _is_lost(self, faults: LinkFaults, luck: Random) -> bool:
         """Draw whether a publication is lost.
 
-        Losses are independent, or come in bursts by a Markov chain of two states, of which one loses all and one
-        nothing.
+        Losses are independent, or come in bursts. Bursts follow a Markov chain with two states: one state loses every
+        publication, and the other loses none.
         """
         if faults.burst <= 1.0 or faults.loss >= 1.0:
             return luck.random() < faults.loss

@@ -1,6 +1,6 @@
-"""Reaches the UDP sockets below zenoh's sessions, which zenoh does not offer, through Linux's ``/proc``.
+"""Finds the UDP sockets of zenoh's sessions through Linux's ``/proc``, because zenoh gives no access to them.
 
-:mod:`protocol.buses.listener` says why that is needed.
+:mod:`protocol.buses.listener` says why the sockets are needed.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ def find_socket(endpoint: str, earlier: Collection[str], *, is_client: bool = Fa
     Args:
         endpoint: ``PROTOCOL/HOST:PORT``, at whose port the socket listens.
         earlier: the names from :func:`open_sockets` before the session was opened.
-        is_client: whether the socket is connected to that port instead.
+        is_client: whether the socket is connected to that port, and does not listen there.
     """
     port = int(endpoint.partition("?")[0].partition("#")[0].rpartition(":")[2])
     descriptors = [descriptor for descriptor, name in open_sockets().items() if name not in earlier]
@@ -65,7 +65,7 @@ def free_port(shared: socket.socket) -> None:
 
 
 def hang_up(shared: socket.socket) -> None:
-    """End a client's session at its listener with one datagram, and close this descriptor of the client's socket.
+    """Send the listener a single Close for a client's session, and close this descriptor of the client's socket.
 
     The socket is first connected to itself, so nothing that zenoh sends later reaches the listener.
     """

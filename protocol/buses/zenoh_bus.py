@@ -5,22 +5,23 @@
 - *Repetitions*: programs get every message of a repeated kind, such as ``state``, under its usual key. Peers get only
   the changes, under a second key (:data:`protocol.keys.PEERS`).
 - *Reception*: arrivals wait in zenoh's ring buffers, one for each expression. The newest replace the oldest, so a flood
-  costs only its own kind. All rings are polled every few milliseconds, by a thread of the bus or by its owner: waking a
-  thread costs more than receiving a message, and zenoh must not be called from its own threads. Frames have a thread
-  that sleeps until one comes, because a delay of frames adds up over the hops.
+  pushes out only messages of its own kind. All rings are polled every few milliseconds, by a thread of the bus or by
+  the bus's owner. Polling is used because waking a thread costs more than receiving a message, and because zenoh must
+  not be called from its own threads. Frames have a thread that sleeps until a frame comes, because the delays of frames
+  add up over the hops.
 - *Sending* uses congestion control DROP: blocking would stall the sender for 5 s when one listener is stuck, and every
   important message is repeated anyway. Deployments and an acting leader's tasks have priority.
-- *Late joiners*: a peer that sees another's token queries that peer's keys. The answer is that peer's last message of
-  each standing kind, byte for byte. Answers are delivered like publications, so that old and duplicate ones are dropped
-  as usual. No message is missed in between, because zenoh announces our subscriptions to the other side before it
-  passes on the query. Other programs may query in the same way at any time, with ``get("<team>/v1/**")``. The map is
-  not repeated, so a bus that needs it queries again every second until it has it.
+- *Late joiners*: a peer that sees another peer's token queries the other peer's keys. The answer is the other peer's
+  last message of each standing kind, byte for byte. Answers are delivered like publications, so that old and duplicate
+  answers are dropped as usual. No message is missed in between, because zenoh announces the asker's subscriptions
+  before it passes on the query. Other programs may query in the same way at any time, with ``get("<team>/v1/**")``. The
+  map is not repeated, so a bus that needs the map queries every second until the map has arrived.
 - *Peers that relay* (:mod:`protocol.relaying`) use this bus only for programs, and for frames that UDP does not carry.
   They send no queries, and they answer queries with the messages of every peer that they have heard.
 - *Echoes*: a peer that relays also publishes the messages that it receives, so that a program needs only one link. A
-  listener with a link to every peer would get each message from all of them. It subscribes under
-  :data:`protocol.keys.OWN` instead. Peers that do not relay publish there too, so that one configuration of a zenoh
-  router serves every team.
+  program with a link to every peer would get each message from all peers. Such a program subscribes under
+  :data:`protocol.keys.OWN` instead. Peers that do not relay publish under that prefix too, so that one configuration of
+  a zenoh router serves every team.
 """
 
 from __future__ import annotations
@@ -61,10 +62,12 @@ ECHO_EVERY_S: Final = 0.1
 """Longest time that an echo waits."""
 
 POLL_BESIDE_FRAMES_S: Final = 0.1
-"""Time between two polls where frames bring everything but tokens and operators' orders."""
+"""Time between two polls for a peer that relays. Frames bring such a peer everything but tokens and operators'
+orders."""
 
 POLL_WITHOUT_ECHOES_S: Final = 0.04
-"""Time between two polls of a listener that takes no echoes. It only shows the team, and no peer waits for it."""
+"""Time between two polls of a listener that takes no echoes. Such a listener only shows the team, and no peer waits for
+it."""
 
 LOOK_S: Final = 0.2
 """Time between two checks of the subscriptions under :data:`protocol.keys.OWN`, for a peer that does not relay."""
@@ -92,9 +95,10 @@ Take: TypeAlias = Callable[[], Any]
 def reading_period_s(linked: int, *, passes_on: bool) -> float:
     """Return the least time between two reads of a bus that is linked to ``linked`` peers, in seconds.
 
-    Waking a thread costs more than receiving a message. So the more peers publish, the more is read at once. Where
-    peers relay, every hop may wait for a read. In a chain, each peer has two neighbours, and that wait is short. A peer
-    with many neighbours waits longer, but its messages then take few hops, and senders gather them for longer anyway.
+    Waking a thread costs more than receiving a message. So the more peers publish, the more is read at once. If peers
+    relay, a message may wait for a read at every hop. In a chain, each peer has two neighbours, so that wait is short.
+    A peer with many neighbours waits longer. That does little harm, because messages then take few hops, and the
+    senders collect messages for longer anyway.
     """
     if passes_on:
         return min(max(0.0005 * linked**2, 0.002), 0.0125)
@@ -122,7 +126,7 @@ class ZenohBus:
         self.refused: Counter[tuple[str, str]] = Counter()
         """How many publications were refused because they are not authentic, by speaker and reason."""
         self.may_send: Callable[[], bool] = lambda: True
-        """Says whether the bus publishes and answers. A simulated fault of the peer's radio replaces it."""
+        """Says whether the bus may publish and answer. This function is replaced to simulate a fault of the radio."""
 
         self._session = session
         self._deliver = deliver
@@ -138,7 +142,8 @@ class ZenohBus:
         self._sources: list[tuple[Take, Callable[[Any], None]]] = [(self._next_answer, self._hear_answer)]
         """Sources of arrivals, each with its handler."""
         self._answers: deque[Any] = deque(maxlen=MOST_WAITING)
-        """Answers to our queries. Not in a zenoh ring: its content is lost when the query ends."""
+        """Answers to this bus's queries. They are not kept in a zenoh ring, because a ring's content is lost when the
+        query ends."""
         self._routes: dict[str, Any] = {}
         """Keys that have been declared, so that zenoh need not search all subscriptions anew with each message."""
         self._passes_on = kinds is not None and keys.HOP in kinds
@@ -150,8 +155,8 @@ class ZenohBus:
         """The lasting kinds that this bus needs and has not received. They are sent only once, so the bus keeps
         querying."""
         self._last_published: dict[str, tuple[float, bytes, bytes | None]] = {}
-        """Standing key → time, payload and signature of its last publication. This peer's own have no signature
-        here."""
+        """Standing key → time, payload and signature of its last publication. For this peer's own messages, the
+        signature is None."""
         self._asked_s = time.monotonic()
         self._polled_s = 0.0
         self._looked_s = 0.0
@@ -237,8 +242,8 @@ class ZenohBus:
     def _echo_all(self) -> None:
         """Publish echoes in batches until the bus is closed.
 
-        Each publication releases Python's global interpreter lock. While a leader plans, its main thread would have to
-        wait for that lock after each message that it echoes, and would read its votes too late.
+        Each publication releases Python's global interpreter lock. Without batches, a leader's main thread would have
+        to wait for that lock after each echo while the leader plans. The leader would then read its votes too late.
         """
         while not self._leaving.wait(ECHO_EVERY_S):
             batch = [self._echoes.popleft() for _ in range(len(self._echoes))]
@@ -247,7 +252,7 @@ class ZenohBus:
                     self._put((key,), key, payload, seal)
 
     def _publish_own(self, key: str, payload: bytes, *, to_peers: bool) -> None:
-        """Publish a message of this peer under each of its keys that may have a subscriber."""
+        """Publish a message of this peer under each of the message's keys that may have a subscriber."""
         kind, _ = keys.route(key)
         self._remember(kind, key, payload, None)
         if self._passes_on and kind != keys.HOP:
@@ -364,7 +369,7 @@ class ZenohBus:
     def _leave(self, workers: Sequence[threading.Thread]) -> None:
         """Leave after :meth:`close`.
 
-        This may hang; so it has its own thread, for which :meth:`close` waits only briefly.
+        Leaving may hang. So it has its own thread, and :meth:`close` waits only briefly for that thread.
         """
         self._leaving.wait()
         for worker in workers:
@@ -372,7 +377,7 @@ class ZenohBus:
         for declared in reversed(self._declared):  # the token first
             declared.undeclare()
         self._session.close()
-        for thread in self._waiting:  # one that returns from zenoh while the interpreter ends would abort the process
+        for thread in self._waiting:  # a thread that returns from zenoh during the exit would abort the process
             thread.join()
         self._left.set()
 
@@ -391,7 +396,7 @@ class ZenohBus:
                 time.sleep(reading_period_s(len(self._linked), passes_on=True))
 
     def _take_all(self, item: Any, take: Take, handle: Callable[[Any], None]) -> None:
-        """Handle an arrival and up to a ring's worth of those behind it, so that a flood starves no other kind."""
+        """Handle an arrival and the arrivals behind it. Their number is limited, so a flood starves no other kind."""
         for left in reversed(range(MOST_WAITING)):
             try:
                 handle(item)
@@ -454,7 +459,7 @@ class ZenohBus:
             self._deliver(PeerVanished(address.speaker))
 
     def _ask(self, peer: str) -> None:
-        """Ask a peer for its standing messages, and for lasting ones if this bus is to receive those by name."""
+        """Ask a peer for its standing messages. Also ask for the lasting kinds that this bus has listed explicitly."""
         kinds = self._kinds
         wanted = ["**"] if kinds is None or kinds & STANDING_KINDS else []
         self._query(peer, [*wanted, *sorted(LASTING_KINDS & (kinds or frozenset()))])
@@ -482,7 +487,7 @@ class ZenohBus:
         now_s = time.monotonic()
         with query:
             for key, (published_s, payload, seal) in tuple(self._last_published.items()) if self.may_send() else ():
-                lasts = str(query.key_expr).endswith(tuple(f"/{kind}" for kind in LASTING_KINDS))  # they may be long
+                lasts = str(query.key_expr).endswith(tuple(f"/{kind}" for kind in LASTING_KINDS))  # large messages
                 if (lasts or now_s - published_s < STANDS_FOR_S) and query.key_expr.intersects(zenoh.KeyExpr(key)):
                     query.reply(
                         key,

@@ -2,23 +2,23 @@
 
 Reasons for the settings:
 
-- Peers do not relay, and zenoh never redials a link found by gossip after a cut. So multicast and gossip are off; every
-  peer knows the whole roster and keeps dialling as long as it lives. Good for up to about 40 peers.
-- Of two peers only one dials the other. Suppose that both dial, and one of them is stopped for longer than the lease
-  (by a signal, or a suspended machine). Then the other's new link can arrive before the stopped peer notices that the
-  old ones are gone. zenoh adds the link to a session that is new for the other side only, and declares nothing there.
-  So one of the two no longer hears the other, or never sees its token again. With two diallers, that happened after
-  one in ten of 80 such stops. With one dialler, it happened after none of 100.
+- Sessions do not route for each other, and zenoh never redials a link found by gossip after a cut. So multicast and
+  gossip are off. Every peer knows the whole roster, and keeps dialling. This works for up to about 40 peers.
+- Of two peers only one dials the other. Suppose that both dial, and that peer A is stopped for longer than the lease
+  (by a signal, or a suspended machine). Then a new link from peer B can arrive before A notices that the old links are
+  gone. B has begun a new session, but A adds the link to its old session, and so declares nothing to B. One of the two
+  then no longer hears the other, or never sees the other's token again. With two diallers, that happened after 10 % of
+  80 such stops. With one dialler, it never happened in 100 stops.
 - The token of a process that ends disappears within milliseconds. The token of a process that is stopped or cut off
   disappears within the lease of 1 s (zenoh's default is 10 s).
 - A peer that vanishes silently can block the survivors' reception for 10 s if few threads receive (zenoh#2718). Hence
   ``ZENOH_RUNTIME``, which zenoh reads when it is first used.
-- Each priority has a queue of 16 batches, not 2. On a busy host two are soon full, and zenoh 1.10 may then drop all
-  later messages of that link for good (as in zenoh#1738). Under bursts, that happened 26 times in 14 s with two
+- Each priority has a queue of 16 batches, not 2. On a busy host two batches are soon full, and zenoh 1.10 may then drop
+  all later messages of that link permanently (as in zenoh#1738). Under bursts, that happened 26 times in 14 s with two
   batches, and never with 16.
 - Shared memory is off: nobody cleans up the segments of a killed process.
 
-Fewer receiving threads do not cost less processor time.
+Using fewer receiving threads would not save processor time.
 """
 
 from __future__ import annotations
@@ -44,7 +44,8 @@ if TYPE_CHECKING:
 LEASE_MS: Final = 1000
 
 ANSWERS_MS: Final = 10_000
-"""A dial that nobody answers for this long is given up, and repeated up to half a second later: zenoh's default."""
+"""A dial that nobody answers for this long is given up, and repeated up to half a second later. The value is zenoh's
+default."""
 
 REMOTE_ANSWERS_MS: Final = 2000
 """Longest wait for an answer if other hosts are dialled. The kernel repeats an unanswered dial after ever longer

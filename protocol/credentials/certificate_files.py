@@ -28,13 +28,13 @@ _UNREADABLE = (ValueError, TypeError, UnsupportedAlgorithm)
 
 @dataclass(frozen=True)
 class CertificateBundle:
-    """Certificates, and perhaps a private key. The certificate of that key is the first."""
+    """Certificates, and perhaps a private key. If there is a key, its certificate comes first."""
 
     certificates: tuple[x509.Certificate, ...]
     key: PrivateKeyTypes | None = None
 
     def write(self, file: Path) -> None:
-        """Write all of it as PEM without a password, for the file's owner alone. Raises OSError."""
+        """Write key and certificates as PEM without a password. Only the owner can read the file. Raises OSError."""
         parts = [] if self.key is None else [self.key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())]
         parts += [certificate.public_bytes(Encoding.PEM) for certificate in self.certificates]
         with os.fdopen(os.open(file, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as opened:
@@ -58,7 +58,7 @@ def read_authorities(file: Path, passwords: Sequence[str], variable: str) -> Cer
 def read_own_certificate(
     file: Path, key_file: Path | None, passwords: Sequence[str], variable: str
 ) -> CertificateBundle:
-    """A certificate with its private key, and those of its issuers.
+    """A certificate with its private key, and the certificates of its issuers.
 
     Args:
         file: a file with the certificates in any order, and perhaps the key.

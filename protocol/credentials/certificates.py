@@ -1,7 +1,7 @@
 """Certificates (X.509, Ed25519) of an authority, and of the holders to whom it issues them.
 
 One certificate serves both the links (TLS) and the signatures of messages. Its serial number is the time at which it
-was made, in nanoseconds since 1970: to revoke a name is to refuse all of its certificates up to a time.
+was made, in nanoseconds since 1970. Revoking a name makes all certificates of that name void that were made up to then.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ from protocol.credentials.holders import Holder, KeyFault, Office
 AUTHORITY: Final = "authority"
 
 VALID_FROM: Final = datetime(1970, 1, 1, tzinfo=UTC)
-"""Start of every certificate's validity. A computer without a battery clock may wake at any earlier date, and TLS
+"""Start of every certificate's validity. A computer without a battery clock may boot with any date in the past, and TLS
 judges certificates by that date. A later start would protect nothing, because no key exists before its certificate."""
 
 

@@ -1,7 +1,7 @@
 """The keys that protect the frames between two peers: ChaCha20-Poly1305 (RFC 8439), with a key for each direction.
 
-They come from the introductions of the two processes (:mod:`protocol.credentials.shared_keys`), so they are new after
-each restart. No third peer has them, so a revoked one can neither read nor forge the frames of others.
+The keys come from the introductions of the two processes (:mod:`protocol.credentials.shared_keys`), so they are new
+after each restart. No third peer has these keys. So a revoked peer can neither read nor forge the frames of others.
 """
 
 from __future__ import annotations
@@ -72,7 +72,7 @@ class FrameKeys:
         """Name → the certificate of its latest process, and the time at which that process began."""
 
     def meet(self, name: str, introduction: bytes) -> FrameCipher | Doubt:
-        """The cipher for a new process of a peer, or why it is refused. The text is empty if the process is not new."""
+        """The cipher for a new process of a peer, or the reason for a refusal. A known or older process gives ""."""
         try:
             certificate, introduced = _decode(introduction)
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):

@@ -1,4 +1,4 @@
-"""The holders of keys, their offices, and the messages that each may publish."""
+"""The holders of keys, their offices (peer, router, driver or operator), and what each holder may publish."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ Doubt: TypeAlias = str
 REPLAYED: Final = "it was replayed"
 
 FRESH_S: Final = 10.0
-"""Greatest age of a message, and of the votes for the sender of an order. Clocks must agree to within this time."""
+"""Greatest age of a message, and of the votes that an order carries. Clocks must agree to within this time."""
 
 TOO_OLD: Final = f"it was signed more than {FRESH_S:g} s ago, or by a clock that is wrong"
 
@@ -31,15 +31,16 @@ _PEER: Final = re.compile(r"base|agent|robot[0-9]{1,3}")
 _ROUTER: Final = re.compile(r"router[0-9]{1,3}")
 _DRIVER: Final = re.compile(r"(base|agent|robot[0-9]{1,3})_driver")
 _SOCKET_SETTINGS: Final = frozenset({"iface", "bind", "dscp", "so_sndbuf", "so_rcvbuf"})
-"""Settings behind the ``#`` of an endpoint that leave TLS alone. Others, such as ``enable_mtls``, replace ours."""
+"""The settings after the ``#`` of an endpoint that do not affect TLS. Other settings, such as ``enable_mtls``, would
+replace Sightline's own."""
 
 _BODY_SAYS: Final = frozenset({"pose", "path", "range", "link", "scan", "battery", "pressure"})
 
 _ROUTER_SAYS: Final = frozenset(
     {"heartbeat", "links", "addresses", "sensor_faults", "probe_reply", "neighbours", keys.HOP}
 )
-"""The kinds of messages that a router may publish. It lies unguarded on the floor, so its key is good only for relaying
-and for reports about itself."""
+"""The kinds of messages that a router may publish. A router lies unguarded on the floor, so its key is good only for
+relaying and for reports about the router itself."""
 
 
 class KeyFault(ValueError):
@@ -92,9 +93,12 @@ class Speaker(NamedTuple):
 def holder_named(name: str) -> Holder:
     """The holder of a name.
 
-    Base station, agent and robots are peers, ``router1`` is a router, ``robot1_driver`` is the program that moves the
-    body of robot1, ``base_driver`` the one that ranges for the base station, ``agent_driver`` the one that reports the
-    agent's pose, and any other name is an operator's.
+    - The base station, the agent and the robots are peers.
+    - ``router1`` is a router.
+    - ``robot1_driver`` is the driver that moves the body of robot1.
+    - ``base_driver`` is the driver that measures ranges for the base station.
+    - ``agent_driver`` is the driver that reports the agent's pose.
+    - Any other name belongs to an operator.
 
     Raises:
         KeyFault: the text cannot be a name.
@@ -112,7 +116,7 @@ def holder_named(name: str) -> Holder:
 
 
 def why_unprotected(endpoint: str) -> str:
-    """Return why a team with credentials must not use an endpoint, with a remedy; empty if their TLS protects it."""
+    """Return why a team with credentials must not use an endpoint, with a remedy; empty if TLS protects it."""
     scheme = endpoint.partition("/")[0]
     if scheme not in ("tcp", "tls"):
         return f"{endpoint} uses '{scheme}', and credentials encrypt only tcp and tls links; write it as tcp/HOST:PORT"

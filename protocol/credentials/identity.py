@@ -28,8 +28,8 @@ class Identity:
     Args:
         folder: the folder of the credentials.
         name: the holder whose private key is in that folder.
-        voters: the team's roster, which says whose votes make a leader. Names alone stand for a roster that breaks no
-            ties. Without any voter, every ``deployment`` is refused.
+        voters: the team's roster, which says whose votes make a leader. A plain collection of names counts as a roster
+            without a tie-breaker. Without any voter, every ``deployment`` is refused.
         clock: returns the seconds since 1970.
 
     Raises:
@@ -55,7 +55,7 @@ class Identity:
 
     @property
     def settings(self) -> dict[str, object]:
-        """The settings of zenoh for mutual TLS. Certificates name no addresses, because those of robots change."""
+        """The settings of zenoh for mutual TLS. Certificates name no addresses, because a robot's address changes."""
         folder = self._folder.path
         certificate = str(folder / f"{self.name}.crt")
         private_key = str(folder / f"{self.name}.key")

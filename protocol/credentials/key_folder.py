@@ -5,7 +5,7 @@
 ``authority.key``    makes certificates; nobody needs it in a mission
 ``robot1.crt``       certificate of a name
 ``robot1.key``       its private key; only the host of that name needs it
-``revoked.json``     name → its certificates made until then are void; every host needs it
+``revoked.json``     name → the time at which that name was revoked; every host needs it
 ===================  ============================================================================
 """
 
@@ -51,7 +51,7 @@ class KeyFolder:
         self.path = path
 
     def create(self) -> None:
-        """Make the folder and an authority. Raises KeyFault if there is one."""
+        """Make the folder and an authority. Raises KeyFault if the folder has an authority already."""
         if (self.path / f"{AUTHORITY}.crt").exists():
             raise KeyFault(f"{self.path} has an authority already", f"`sightline keys add NAME {self.path}` adds to it")
         self._make()
@@ -60,14 +60,14 @@ class KeyFolder:
     def add(self, name: str, days: float = VALID_DAYS, *, office: Office | None = None) -> None:
         """Make a key and a certificate for a name. Its earlier certificates stay valid unless they are revoked.
 
-        Without ``office``, a name keeps the office that it has here. Persons and routers can have any name, so only
-        their scenario tells their office.
+        Without ``office``, the name keeps the office that it has in this folder. Persons and routers can have any name,
+        so the caller has to take their office from the scenario.
         """
         holder = Holder(holder_named(name).name, office or self.office(name))
         self._write(name, issue(self._read(AUTHORITY), holder, time.time_ns(), days))
 
     def office(self, name: str) -> Office:
-        """Return the office in a name's certificate. Without a readable one, infer the office from the name."""
+        """Return the office in a name's certificate. Without a readable certificate, infer the office from the name."""
         with suppress(KeyFault):
             if (known := recognise(self._certificate(name), self.authority())) is not None:
                 return known.holder.office
@@ -167,7 +167,7 @@ class KeyFolder:
         self._replace(f"{name}.crt", credential.certificate_pem(), 0o644)
 
     def _replace(self, file: str, content: bytes, mode: int) -> None:
-        """Write a file atomically. It never exists with a wider mode."""
+        """Write a file atomically. The file never has wider permissions than ``mode``."""
         new = self.path / f".{file}.new"
         try:
             new.unlink(missing_ok=True)

@@ -1,15 +1,23 @@
-"""The seal of a message: who signed it and when. It travels in the zenoh attachment, beside the payload.
+"""The seal of a message: who signed it and when. The seal travels in the zenoh attachment, beside the payload.
 
-An attachment is MessagePack: an array of the time, the certificate (DER), the signature, the votes for the signer,
-which only orders bear, its introduction, and its tags (:mod:`protocol.credentials.shared_keys`). The first three
-suffice. The signature is Ed25519 over ``sightline/1``, a zero byte, the time (8 bytes, big-endian), the length of the
-key expression (2 bytes), the key expression, and the payload. The payload names the sender's incarnation and counts its
-messages.
+An attachment is a MessagePack array with six items, of which the first three suffice:
 
-An introduction is nil, or an array of the time at which the signer's process began (microseconds), its exchange key
-(X25519, 32 bytes), and the Ed25519 signature over ``sightline/introduction/1``, a zero byte, that time (8 bytes,
-big-endian) and that key. A tag has 16 bytes: 4 of its receiver's exchange key, and 12 of a keyed hash of the signed
-content.
+1. the time;
+2. the certificate (DER);
+3. the signature;
+4. the votes for the signer, which only orders carry;
+5. the signer's introduction;
+6. the signer's tags (:mod:`protocol.credentials.shared_keys`).
+
+The signature is Ed25519. It covers ``sightline/1``, a zero byte, the time (8 bytes, big-endian), the length of the key
+expression (2 bytes), the key expression, and the payload. The payload names the sender's incarnation, and counts the
+sender's messages.
+
+An introduction is nil, or an array with three items. These are the time at which the signer's process began
+(microseconds), the process's exchange key (X25519, 32 bytes), and an Ed25519 signature. That signature covers
+``sightline/introduction/1``, a zero byte, that time (8 bytes, big-endian) and the exchange key.
+
+A tag has 16 bytes: 4 bytes of the receiver's exchange key, and 12 bytes of a keyed hash of the signed content.
 """
 
 from __future__ import annotations
@@ -94,10 +102,10 @@ _decode_vote = msgspec.msgpack.Decoder(SealedVote).decode
 
 
 def split_seal(attachment: bytes) -> tuple[bytes, tuple[bytes, ...]]:
-    """Split one's own seal into the part that is new, and the parts that recur.
+    """Split a seal of this process into the part that is new in each message, and the parts that recur.
 
     The recurring parts are the seal's certificate, and then each vote followed by that vote's certificate. The
-    introduction and the tags are left out, since they prove nothing to a receiver to whom the message is forwarded.
+    introduction and the tags are left out, since they prove nothing once the message has been forwarded.
     """
     seal = _decoder.decode(attachment)
     papers = []

@@ -1,12 +1,13 @@
 """Keys that two processes share, and the tags that they make with them.
 
-Checking a signature takes many times as long as checking a tag, and each message has many receivers. So a message bears
-a short keyed hash for each process that its sender knows, beside the signature for everybody else. Only sender and
-receiver can make such a tag. It convinces that receiver and nobody else, so a forwarded message needs its signature.
+Checking a signature takes many times as long as checking a tag, and each message has many receivers. So a message
+carries a *tag*, a short keyed hash, for each process that the sender knows. It also carries a signature for everybody
+else. Only the sender and one receiver can make a given tag. A tag convinces that receiver and nobody else, so a
+forwarded message needs its signature.
 
-Each process makes an X25519 key when it starts, and *introduces* itself: it signs that key and adds it to its seals now
-and then. Two processes that have heard each other's introductions have a secret, and from that a key for each
-direction. A process that starts again introduces itself anew.
+Each process makes an X25519 key when it starts, and *introduces* itself: it signs that key, and adds the key to its
+seals now and then. Two processes that have received each other's introductions share a secret. From that secret they
+derive a key for each direction. A process that starts again introduces itself anew.
 
 Sources: authenticators after M. Castro and B. Liskov, "Practical Byzantine Fault Tolerance", OSDI 1999; X25519,
 RFC 7748; HKDF, RFC 5869; BLAKE2, RFC 7693.
@@ -40,7 +41,8 @@ class _Partner:
     """Another process with which this one shares keys."""
 
     introduced: tuple[int, int]
-    """The times at which the partner's certificate and exchange key were made. Later ones replace earlier ones."""
+    """The times at which the partner's certificate and exchange key were made. A partner with later times replaces a
+    partner of the same name."""
     exchange_key: bytes
     ours: blake2b
     """The keyed hash from which the tags for the partner are made."""
@@ -66,10 +68,11 @@ class SharedKeys:
         self.introduction = Introduction(made_us, self._public_key, signature)
         """The signed exchange key that others need to share a key with this process."""
         self._partners: dict[str, _Partner] = {}
-        """Name → its latest process. Replaced as a whole, as other threads make tags meanwhile."""
+        """Name → the latest process of that name. The dictionary is replaced as a whole, because other threads read it
+        to make tags."""
 
     def meet(self, known: Certified, introduction: Introduction) -> None:
-        """Share keys with the process that introduces itself, unless it is known, or older than a known one.
+        """Share keys with the process that introduces itself, unless it or a newer process of its name is known.
 
         Takes about 0.3 ms for a new process. A forged introduction changes nothing.
 
@@ -90,7 +93,7 @@ class SharedKeys:
         self._partners = {**self._partners, name: _Partner(introduced, introduction.exchange_key, ours, theirs)}
 
     def derive(self, purpose: bytes, known: Certified, introduction: Introduction) -> tuple[bytes, bytes] | None:
-        """Derive keys of 32 bytes for another purpose than tags: one to that process, and one from it.
+        """Derive two keys of 32 bytes for a purpose other than tags: one for sending, and one for receiving.
 
         Returns None if the introduction is forged.
         """
@@ -105,7 +108,7 @@ class SharedKeys:
         try:
             known.public_key.verify(introduction.signature, introduced_content(theirs, introduction.made_us))
             return self._key.exchange(X25519PublicKey.from_public_bytes(theirs))
-        except (InvalidSignature, ValueError):  # no such key, or one that would give a secret that everybody knows
+        except (InvalidSignature, ValueError):  # forged, malformed, or a key that gives a publicly known secret
             return None
 
     def tags(self, content: bytes, to: str) -> bytes:
@@ -134,7 +137,7 @@ class SharedKeys:
 
 
 def _both_ways(purpose: bytes, secret: bytes, us: tuple[str, bytes], them: tuple[str, bytes]) -> tuple[bytes, bytes]:
-    """A key for each direction. Names and exchange keys are bound in, so that no key serves twice."""
+    """A key for each direction. Each key depends on both names and both exchange keys, so no key is used twice."""
 
     def one_way(sender: tuple[str, bytes], receiver: tuple[str, bytes]) -> bytes:
         sender_name, sender_key = sender

@@ -1,4 +1,4 @@
-"""Seals the messages of a peer, a driver or an operator. It adds to orders the votes that made their sender leader."""
+"""Seals the messages of a peer, a driver or an operator. A leader's orders also get the votes that elected it."""
 
 from __future__ import annotations
 
@@ -14,15 +14,16 @@ from protocol.credentials.verifier import promise_in
 from protocol.messages import Term
 
 VOTE_COUNTS_S: Final = 5.0
-"""Greatest age of a vote that is added to orders. Votes are renewed several times a second, and the last order of a
-leader answers queries for a while after its term."""
+"""Greatest age of a vote that is added to orders. Votes are renewed several times a second. But a leader still answers
+queries with its last order for a while after its term has ended."""
 
 RENEW_S: Final = VOTE_COUNTS_S / 2
-"""Time for which a vote is used before a later one of the same voter replaces it. Receivers check each vote only
-once."""
+"""Time for which a vote is used before a later vote of the same voter replaces it. Reusing a vote saves time, because
+receivers check each vote only once."""
 
 INTRODUCE_S: Final = 1.0
-"""Time between two introductions in the messages under one zenoh key, for receivers that have just started."""
+"""Time between two introductions in the messages under one zenoh key. The repetitions serve receivers that have just
+started."""
 
 
 class Signer:
@@ -68,7 +69,7 @@ class Signer:
         votes: tuple[SealedVote, ...] = ()
         if kind == "deployment":
             recent_us = signed_us - 1e6 * VOTE_COUNTS_S
-            heard = tuple(self._votes.values())  # at once: votes arrive in another thread
+            heard = tuple(self._votes.values())  # a copy, because votes arrive in another thread
             votes = tuple(vote for _, vote in heard if vote.signed_us >= recent_us)
 
         content = signed_content(key, payload, signed_us)

@@ -24,7 +24,7 @@ MOST_KEYS: Final = 4096
 """Greatest number of zenoh keys, and of certificates, that are remembered at a time."""
 
 MOST_VOTES: Final = 256
-"""Greatest number of verified votes that are remembered at a time. A leader renews each every few seconds."""
+"""Greatest number of verified votes that are remembered at a time. A leader replaces each vote every few seconds."""
 
 UNSIGNED: Final = "it is not signed"
 ALTERED: Final = "it was altered"
@@ -61,9 +61,10 @@ class MessageVerifier:
 
     Args:
         authority: the certificate of the team's authority.
-        roster: the team's roster, or the names of its voters. An order counts if a majority has promised to follow its
-            sender. None: no order counts.
-        shared_keys: the receiver's shared keys, which spare it the signatures of known senders; None: it has none.
+        roster: the team's roster, or the names of its voters. An order counts if a majority has promised to follow the
+            order's sender. If this is None, no order counts.
+        shared_keys: the receiver's shared keys, or None. With shared keys, a known sender's tag is checked instead of
+            its signature.
     """
 
     def __init__(
@@ -96,7 +97,8 @@ class MessageVerifier:
     ) -> Doubt:
         """Return the reason why a message is refused; empty if it is authentic.
 
-        Checking a signature takes about 0.1 ms, once for each new vote with an order; checking a tag a tenth of that.
+        Checking a signature takes about 0.1 ms, and checking a tag takes a tenth of that. An order needs one more
+        signature check for each new vote.
 
         Args:
             key: the key expression under which the message arrived.
@@ -104,8 +106,8 @@ class MessageVerifier:
             attachment: the message's seal.
             now_s: the present time, in seconds since 1970.
             asked: whether the message answers a query, and so may have been received before.
-            brought_by: the peer in whose protected frame it came. A frame vouches for that peer's own messages, as a
-                tag does.
+            brought_by: the peer in whose protected frame the message came. Like a tag, such a frame authenticates that
+                peer's own messages.
         """
         seal = decode_seal(attachment)
         if seal is None:
@@ -186,7 +188,7 @@ class MessageVerifier:
     def _is_vouched_for(self, known: Certified, key: str, payload: bytes, seal: Seal, brought_by: str) -> bool:
         """Whether a message came in its sender's own frame, or bears the sender's tag for this receiver.
 
-        That is not enough for votes. They are forwarded with orders, to receivers whom only the signature convinces.
+        That is not enough for votes. Votes are forwarded with orders, and further receivers can check only a signature.
         """
         if keys.route(key)[0] == "vote":
             return False
@@ -197,7 +199,7 @@ class MessageVerifier:
         return self._shared_keys.vouch(known, signed_content(key, payload, seal.signed_us), seal.tags)
 
     def _is_elected(self, key: str, payload: bytes, seal: Seal, now_s: float) -> bool:
-        """Whether enough voters have promised to follow the sender of an order in its epoch, its own vote included."""
+        """Whether a majority has promised to follow an order's sender in its epoch. The sender's own vote counts."""
         address = keys.parse(key)
         roster = self._roster
         try:

@@ -1,7 +1,7 @@
 """A certificate for a page that other machines open.
 
 Browsers know neither Ed25519 nor a team's authority. So each server makes a certificate of its own (P-256), and whoever
-opens the page compares the fingerprint. Or the user gives a certificate that the browser trusts.
+opens the page compares the fingerprint. Alternatively, the user gives a certificate that the browser trusts.
 """
 
 from __future__ import annotations
@@ -24,15 +24,15 @@ from protocol.credentials.holders import KeyFault
 VALID = timedelta(days=365)
 
 CLOCKS_APART = timedelta(days=1)
-"""Time by which a certificate is backdated. It is short, as phones refuse a certificate that is valid for many
+"""Time by which a certificate is backdated. This time is short, as phones refuse a certificate that is valid for many
 years."""
 
 RENEWED = timedelta(days=2)
-"""Time before its expiry at which a kept certificate is replaced, so that it does not run out during a mission."""
+"""A stored certificate is replaced this long before its expiry, so that it does not expire during a mission."""
 
 
 def protect_page(address: str, keep: Path | None = None) -> tuple[ssl.SSLContext, str]:
-    """Settings of a server that listens on an IP address, and the SHA-256 fingerprint of its certificate.
+    """Return the TLS settings for a server at an IP address, and the SHA-256 fingerprint of the server's certificate.
 
     Args:
         address: the server's IP address.
@@ -68,10 +68,10 @@ def check_dates(bundle: CertificateBundle, called: str) -> None:
 
 
 def names_for(bundle: CertificateBundle, address: str) -> tuple[str, ...]:
-    """The names by which a browser accepts a certificate from a server at an IP address; that address comes first.
+    """The host names under which a browser accepts this certificate. ``address`` comes first, if it is accepted.
 
     Raises:
-        KeyFault: it has neither this address nor a host name without a wildcard.
+        KeyFault: the certificate has neither this address nor a host name without a wildcard.
     """
     names: list[str] = []
     with suppress(x509.ExtensionNotFound):

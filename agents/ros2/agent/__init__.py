@@ -1,1 +1,1 @@
-"""Tracks a ROS 2 robot that somebody else drives as the agent, and passes advice on to it."""
+"""Tracks a ROS 2 robot as the agent, and passes advice on to that robot. Somebody else drives the robot."""

@@ -64,8 +64,8 @@ class Ros2PoseOptions:
     use_sim_time: bool = False
     """Whether stamps, timeouts and mission time follow the ``/clock`` of a simulator."""
     own_limit_m_s: float | None = None
-    """The limit that your own nodes have set on ``speed_limit`` when a run begins; ``0`` means none. Without this key,
-    Sightline sets no limit beside another publisher until it has heard one."""
+    """The limit that your own nodes have set on ``speed_limit`` when a run begins; ``0`` means none. If this key is
+    missing and another node publishes limits, Sightline sets no limit until it has received that node's limit."""
 
     def __post_init__(self) -> None:
         if self.own_limit_m_s is not None and not 0.0 <= self.own_limit_m_s < math.inf:
@@ -79,7 +79,7 @@ class Ros2PoseOptions:
 
     @cached_property
     def locating(self) -> Ros2Options:
-        """The options of a team's robot that would be reached and located in the same way."""
+        """The options for locating this robot, in the form that a robot of the team has."""
         return Ros2Options(
             self.name,
             self.odometry,

@@ -1,6 +1,6 @@
 """Reads Nav2's plans, and judges whether the latest one still holds.
 
-Nav2 publishes each new plan, but nothing on that topic when a goal is reached, cancelled or aborted
+Nav2 publishes each new plan. It publishes nothing on that topic when a goal is reached, cancelled or aborted
 (``nav2_planner/src/planner_server.cpp``). So the robot's own motion has to tell whether a plan still holds.
 """
 
@@ -19,13 +19,14 @@ SMOOTHED_M: Final = 0.05
 """Tolerance with which a plan is simplified. Nav2's plans have a pose in each cell of the costmap."""
 
 STALE_S: Final = 3.0
-"""Time for which a plan holds in any case. Nav2 renews it each second by default, except near the goal."""
+"""Time for which a new plan holds unconditionally. By default Nav2 renews its plan each second, except near the
+goal."""
 
 OFF_M: Final = 1.0
-"""Distance from an older plan beyond which the robot has given that plan up."""
+"""A plan that is older than :data:`STALE_S` counts as given up if the robot is farther from it than this."""
 
 MOVED_M: Final = 0.1
-"""Least distance that a robot must move in :data:`STALE_S`. Otherwise it has given an older plan up."""
+"""A plan that is older than :data:`STALE_S` counts as given up if the robot has moved less than this in that time."""
 
 
 def read_plan(message: Any, topic: str, frame: str) -> list[Point]:
@@ -39,7 +40,7 @@ def read_plan(message: Any, topic: str, frame: str) -> list[Point]:
 
 
 class Plan:
-    """The latest plan of a robot, for as long as it holds. Positions are in metres, in the frame of the map."""
+    """The latest plan of a robot, until the robot gives it up. Positions are in metres, in the frame of the map."""
 
     def __init__(self) -> None:
         self._line = shapely.LineString()
@@ -58,7 +59,7 @@ class Plan:
         Args:
             position: the robot's position.
             now_s: the present time.
-            is_held: whether Sightline holds the robot, whose standstill then says nothing about its plan.
+            is_held: whether Sightline holds the robot. A held robot may stand still without having given up its plan.
         """
         if is_held or math.dist(position, self._moved_to) >= MOVED_M:
             self._moved_to = position

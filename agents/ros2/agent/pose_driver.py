@@ -28,7 +28,7 @@ LOCK: Final = "std_msgs/Bool"
 
 
 def pace_for(advice: Advice) -> float:
-    """The share of its speed that advice leaves a robot. It is 0 only for waiting where the robot is.
+    """The share of its speed that a robot may use under this advice. The share is 0 only for waiting on the spot.
 
     A robot that has to go back, or to a place where it is to wait, must be able to drive there.
     """
@@ -38,7 +38,7 @@ def pace_for(advice: Advice) -> float:
 class Ros2PoseDriver(AgentDriver):
     """Reads a ROS 2 robot, and passes advice on to it. It takes the arguments of :class:`Ros2PoseOptions`.
 
-    It has no thread. So the lock's messages cease when the agent's peer hangs, and twist_mux can notice that.
+    The driver has no thread. So the lock's messages cease when the agent's peer hangs, and twist_mux can notice that.
 
     Raises:
         ValueError: an option is invalid.
@@ -77,7 +77,7 @@ class Ros2PoseDriver(AgentDriver):
         self._plan_fault = ""
 
     def follow_simulator(self, clock: SimulatorClock) -> None:
-        """Use the time of a team that follows the simulator. Then neither its pace nor a pause is a fault."""
+        """Use the time of a team that follows the simulator. The simulator may then run at any pace, or pause."""
         self._simulator = clock
         self._locator.clock.trust_pace()
 
@@ -113,7 +113,7 @@ class Ros2PoseDriver(AgentDriver):
                 topic = self._options.locating.resolve(self._options.plan)
                 self._plan.replace(read_plan(received, topic, self._options.frame), self._now_s())
                 self._plan_fault = ""
-        except Exception as problem:  # a decoder raises whatever the wrong bytes lead to; the pose is still good
+        except Exception as problem:  # a decoder may raise any exception for malformed bytes; the pose is still good
             self._plan.replace([], self._now_s())
             self._plan_fault = f"the robot's plan is ignored, because {problem}"
         if self._position is None:
@@ -121,7 +121,7 @@ class Ros2PoseDriver(AgentDriver):
         return self._plan.waypoints(self._position, self._now_s(), is_held=self._is_held)
 
     def advise(self, advice: Advice) -> None:
-        """Publish the advice as a lock, a speed limit and a path, as far as the options name their topics."""
+        """Publish the advice as a lock, a speed limit and a path. Each needs its topic in the options."""
         pace = pace_for(advice)
         self._is_held = pace == 0.0
         self._restrict(pace)
@@ -130,7 +130,7 @@ class Ros2PoseDriver(AgentDriver):
         self._show(self._way_back.path)
 
     def caveat(self) -> str:
-        """Return a problem with the clock or a topic, although the robot may have a pose; empty if there is none."""
+        """Return a problem with the clock or a topic; empty if there is none. The robot may still have a pose."""
         of_limit = "" if self._limiter is None else self._limiter.caveat
         return self._locator.caveat(self._now_s()) or self._plan_fault or of_limit or self._timing.fault
 

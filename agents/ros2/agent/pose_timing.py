@@ -1,6 +1,7 @@
-"""Detects that the poses of a ROS 2 robot that is the agent come steadily late, or too seldom.
+"""Detects that the poses of an agent's ROS 2 robot are always late, or too rare.
 
-Its driver and ``doctor`` both use this. A stamp cannot tell a delay from another clock, so the message names both.
+The robot's driver and ``doctor`` both use this module. From the stamps alone, a delay looks the same as an offset
+between clocks. So the message names both causes.
 """
 
 from __future__ import annotations
@@ -13,7 +14,8 @@ from typing import Final, NamedTuple
 from agents.briefing import POSE_AGE_S
 
 SAME_CLOCK_S: Final = 0.1
-"""Tolerance within which one stamp must have matched this machine's time for the two clocks to count as the same."""
+"""The robot's clock counts as equal to this machine's clock once any stamp has matched the local time within this
+tolerance."""
 
 OTHER_CLOCK_S: Final = 30.0
 """Longest delay that a queue can cause. Stamps that are farther behind come from another clock."""
@@ -27,7 +29,7 @@ class _Seen(NamedTuple):
     lag_s: float
     """Local time minus the stamp, at the first poll that found the pose."""
     was_awaited: bool
-    """Whether the poll before had found nothing new. If not, the polls may be slower than the poses."""
+    """Whether the previous poll had found no new pose. If this is False, the polls may be slower than the poses."""
 
 
 class PoseTiming:

@@ -4,8 +4,8 @@ In Nav2 (``nav2_controller/src/controller_server.cpp``, and each controller's ``
 
 - the last message on the topic holds, whoever has sent it, and never expires;
 - a limit of 0 means no limit;
-- a limit in m/s can exceed the controller's configured speed, and a percentage up to 100 cannot;
-- the speed filter publishes only changes, which a later subscription does not get.
+- a limit in m/s can exceed the controller's configured speed, but a percentage up to 100 cannot;
+- the speed filter publishes only changes, so a node that subscribes later does not learn the present limit.
 """
 
 from __future__ import annotations
@@ -26,16 +26,17 @@ SPEED_LIMIT: Final = OwnType(
 )
 
 MARK: Final = "sightline"
-"""The frame in the header of Sightline's own limits. The controller ignores it."""
+"""The frame in the header of Sightline's own limits. The controller ignores the frame."""
 
 CREEPING: Final = 0.05
-"""The least share of its speed to which a robot is limited, since 0 would release it."""
+"""The least share of its speed to which a robot is limited. A limit of 0 would mean no limit."""
 
 REPEATS_S: Final = 0.25
-"""Time between two repetitions of a limit. In Humble, the MPPI controller forgets it whenever it resets."""
+"""Time between two repetitions of a limit. In Humble, the MPPI controller forgets the limit at each reset."""
 
 DISCOVERY_S: Final = 3.0
-"""Real time allowed for discovery. A publisher that is found within it may have published before Sightline started."""
+"""Real time allowed for discovery. A publisher that is found in this time may have published before Sightline
+started."""
 
 KEPT: Final = 20
 """Queue depth of the subscription. It is large enough that Sightline's own messages do not push out the others."""
@@ -91,7 +92,7 @@ class SpeedLimiter:
         self._listen(real_s)
         if self._theirs is None or (share == 1.0 and self._written is None):
             return
-        # A new limit of another node is repeated, too: it may have crossed the message that restored the old one.
+        # Another node's new limit is repeated too, since Sightline may have just overwritten it with the old limit.
         wanted = self._theirs.lowered(max(share, CREEPING)) if share < 1.0 else self._theirs
         if wanted != self._written or (share < 1.0 and real_s >= self._repeats_s):
             self._written = wanted

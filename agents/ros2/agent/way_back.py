@@ -1,4 +1,4 @@
-"""The path along which advice sends a robot: the leader's, or else the robot's own track in reverse."""
+"""The path along which advice sends a robot. It is the leader's path, or otherwise the robot's track in reverse."""
 
 from __future__ import annotations
 
@@ -8,10 +8,11 @@ from typing import Final
 from protocol.messages import Advice, Point
 
 SPACING_M: Final = 0.3
-"""Distance between two positions of the track. No wall fits between two positions of a robot that are nearer."""
+"""Distance between two positions of the track. No wall can lie between two positions of a robot that are closer than
+this."""
 
 JUMP_M: Final = 1.5
-"""Longest step within the track. After a longer one the track begins anew, since the floor in between is unknown."""
+"""Longest step within the track. After a longer step the track begins anew, since the floor in between is unknown."""
 
 MOST_POSITIONS: Final = 300
 """Number of positions that the track keeps. They reach back at least 90 m."""
@@ -25,7 +26,7 @@ class WayBack:
         """The advised path, from the robot's position at the time of the advice; empty if there is none."""
         self._track: list[Point] = []
         self._sent: tuple[bool, tuple[Point, ...]] = (False, ())
-        """Whether the advice behind :attr:`path` was to go back, and its waypoints."""
+        """The advice from which :attr:`path` was made: whether it said to go back, and its waypoints."""
 
     def follow(self, position: Point) -> None:
         """Add the robot's position to the track."""
@@ -37,7 +38,7 @@ class WayBack:
             self._track = [*self._track[: next(met, len(self._track))], position][-MOST_POSITIONS:]
 
     def advise(self, advice: Advice, position: Point) -> None:
-        """Set :attr:`path`. It stays the same while the advice does, because each new path may be a new goal."""
+        """Set :attr:`path`. The path changes only with the advice, as each new path may be a new goal."""
         sent = advice.what == "back", advice.way[1:] or advice.way  # the first waypoint moves with the robot
         if sent != self._sent:
             waypoints = advice.way or (self._track[::-1] if advice.what == "back" else ())

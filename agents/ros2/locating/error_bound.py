@@ -1,13 +1,14 @@
-"""Bounds the error of a pose from tf by the localiser's covariance. A robot with scans relies on those instead.
+"""Bounds the error of a pose from tf by the localiser's covariance. A robot with scans uses its scans instead.
 
-Odometry carries an estimate forward. With σ and σ_θ as its deviations of position and heading, d as the distance from
-where it was made, and s as the distance driven since, the carried estimate is wrong by at most
+Odometry carries an estimate forward. Let σ and σ_θ be the estimate's standard deviations of position and heading. Let d
+be the straight distance from where the estimate was made, and s the distance driven since. The carried estimate is then
+wrong by at most
 
     e = 3 √(σ² + (σ_θ d)²) + DRIFT s.
 
 So a pose at the distance r from the carried estimate is wrong by at most e + r. The latest estimate gives such a bound,
-and so do those that it has replaced a moment ago. The smallest bound counts. A robot thus drives through a moment of
-larger covariance as long as the localiser still agrees with the odometry.
+and so does each estimate that was replaced a moment ago. The smallest bound counts. So a short rise of the covariance
+does not stop a robot, as long as the localiser still agrees with the odometry.
 """
 
 from __future__ import annotations
@@ -21,7 +22,7 @@ from agents.hardware.frames import Place, composed, inverted
 from agents.ros2.body_place import DRIFT, KEPT, bound_of, error_of, place_at, place_of, stamp_of
 
 MOMENT_S: Final = 3.0
-"""Time of motion for which an estimate still counts after the next one has arrived."""
+"""An estimate still counts until the robot has moved for this long after the next estimate's arrival."""
 
 STILL: Final = 1e-3
 """Greatest change of the odometry from pose to pose for which a robot counts as standing; metres and radians."""
@@ -79,7 +80,7 @@ class ErrorBound:
 
         if self._new is not None:
             if self._estimates and not self._estimates[-1].error_m:
-                self._estimates.pop()  # without a covariance it bounds nothing, so it must not outvote the new one
+                self._estimates.pop()  # an estimate without a covariance would always give the smallest bound
             elif self._estimates:
                 self._estimates[-1].until_s = self._moved_s + MOMENT_S
             self._estimates.append(self._placed(*self._new, composed(place, inverted(odometry))))
@@ -90,9 +91,9 @@ class ErrorBound:
         return min((self._bound_m(one, place) for one in self._estimates), default=None)
 
     def _placed(self, stamp_s: float, place: Place, error_m: float, error_rad: float, origin: Place) -> _Estimate:
-        """An estimate in the odometry's frame, which tf has at ``origin``."""
+        """Express an estimate in the odometry's frame. ``origin`` is that frame's pose in the map, according to tf."""
         at = place_at(self._track, stamp_s)
-        if at is None:  # a latched estimate from before the track: the localiser has corrected nothing since
+        if at is None:  # a latched estimate older than the track; tf still holds its correction
             at = composed(inverted(origin), place)
         since_m = math.dist(at[:2], self._track[-1][1][:2])
         return _Estimate(composed(place, inverted(at)), at, self._driven_m - since_m, error_m, error_rad)

@@ -32,7 +32,7 @@ SILENT_S: Final = 0.5
 """Greatest age of a pose that still says where the body is."""
 
 TF_DEPTH: Final = 100
-"""Number of messages that are kept of a topic of transforms, as in tf2. Many nodes publish on one such topic."""
+"""Queue depth for a topic of transforms, as in tf2. It is large because many nodes publish on such a topic."""
 
 ESTIMATE: Final = "geometry_msgs/PoseWithCovarianceStamped"
 CENTRE: Final = (0.0, 0.0, 0.0)
@@ -45,8 +45,8 @@ class Locator:
         self.clock = RobotClock(options.use_sim_time)
         self.header = CommandHeader()
         self.covariance_topic = ""
-        """The topic on which a covariance has arrived; empty if none has, so the scenario's ``pose_error_m`` is
-        assumed."""
+        """The topic on which a covariance has arrived. It is empty if no covariance has arrived. The scenario's
+        ``pose_error_m`` is then assumed."""
         self._node = node
         self._options = options
         self._tf = TfPlace(options, self._keeps_estimate)
@@ -59,9 +59,11 @@ class Locator:
         self._last_odometry: Any = None
         self._real_s = 0.0
         self._wrong: dict[int, str] = {}
-        """Number of an input → the problem with its last message. The chain of transforms has the next free number."""
+        """Number of an input → the problem with its last message. The number after the last input stands for the chain
+        of transforms."""
         self._unreadable: dict[str, str] = {}
-        """Topic → why its last message could not be decoded. That message counts as missed, and may be the only one."""
+        """Topic → why its last message could not be decoded. That message counts as missed. The topic may never send
+        another message."""
 
         self._inputs: list[tuple[str, Receiver, int, Callable[[Any], None]]] = []
         if options.use_sim_time:
@@ -77,7 +79,7 @@ class Locator:
             self._subscribe(f"{topic}_static", "tf2_msgs/TFMessage", hear_static, latched=True, depth=TF_DEPTH)
         for topic in () if not self.trees else [self._localisation] if self._localisation else ESTIMATES:
             hear = partial(self._hear_estimate, options.resolve(topic))
-            # A latched subscription matches only latched publishers, such as AMCL. slam_toolbox is not one.
+            # A latched subscription matches only latched publishers, such as AMCL. slam_toolbox is not latched.
             self._subscribe(options.resolve(topic), ESTIMATE, hear, latched=True)
             self._subscribe(options.resolve(topic), ESTIMATE, hear)
 
@@ -89,7 +91,7 @@ class Locator:
                 try:
                     if (message := subscription.take()) is None:
                         break
-                except Exception as problem:  # a decoder raises whatever the wrong bytes lead to
+                except Exception as problem:  # a decoder may raise any exception for malformed bytes
                     why = str(problem) or type(problem).__name__
                     self._unreadable[topic] = f"a message on {topic} cannot be read; check its publisher ({why})"
                     continue
@@ -123,7 +125,7 @@ class Locator:
             raise
 
     def caveat(self, real_s: float) -> str:
-        """Return a problem with the clock or a topic, although the robot may have a pose; empty if there is none."""
+        """Return a problem with the clock or a topic; empty if there is none. The robot may still have a pose."""
         return self.clock.caveat(real_s) or next(iter(self._unreadable.values()), "")
 
     def _pose(self, real_s: float) -> Pose:
@@ -156,13 +158,13 @@ class Locator:
 
     @property
     def odometry(self) -> Place | None:
-        """The robot's pose by its odometry alone; None if there is no odometry apart from the pose in the map."""
+        """The robot's pose by its odometry alone; None if the only odometry is the pose in the map itself."""
         if self._uses_tf and (link := self._tf.odometry) is not None and link.transform is not None:
             return link.transform.on_floor()
         return place_of(self._last_odometry) if self._localisation and self._last_odometry is not None else None
 
     def scanner(self, frame: str) -> tuple[Place, bool]:
-        """Return the pose on the robot of the scanner with this frame, and whether that scanner is upside down.
+        """Return where the scanner with this frame is mounted on the robot, and whether it is upside down.
 
         Raises:
             ValueError: the scanner is tilted; or tf gives the robot's pose, but not the scanner's.

@@ -1,7 +1,7 @@
 """The time by which a robot's messages age: real time, or that of a simulator's ``/clock``.
 
-A team that cannot follow the simulator goes by real time, and the simulator has to run at about that pace. For a team
-that follows it, mission time takes the place of real time here.
+A team that cannot follow the simulator uses real time, and the simulator has to run at about real time. If the team
+does follow the simulator, "real time" in this module means mission time.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ PAUSED_S: Final = 1.0
 """Real time without a step after which the simulator counts as paused, or its link as broken."""
 
 PACE_OVER_S: Final = 5.0
-"""Real time over which the pace is measured. A reset is reported for the same time."""
+"""Real time over which the simulator's pace is measured. A reset of the simulator is also reported for this long."""
 
 SLOWEST: Final = 0.8
 """Least pace, as a share of real time, that is not reported."""
@@ -37,12 +37,12 @@ class RobotClock:
         self._now_s = 0.0
         self._said_s = math.nan
         self._moves: deque[tuple[float, float]] = deque()
-        """Real time and own time of the latest steps since the last pause."""
+        """The real time and this clock's time at each recent step, since the last pause."""
         self._reset_s = -math.inf
         self._is_followed = False
 
     def trust_pace(self) -> None:
-        """Take ``real_s`` as the time of a team that follows the simulator, so that any pace is right."""
+        """Take ``real_s`` as the time of a team that follows the simulator. The simulator may then run at any pace."""
         self._moves.clear()
         self._reset_s = -math.inf
         self._is_followed = True

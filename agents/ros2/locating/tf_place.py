@@ -1,7 +1,8 @@
 """Finds the poses of a robot and its scanner in tf: ``map`` → ``odom`` → base, as every localiser gives it (REP 105).
 
 Robots with a namespace either have their own ``/NAMESPACE/tf``, or share ``/tf`` and put the namespace before their
-frames. A plain ``base_link`` on the shared ``/tf`` may be another robot, so it counts only if the options name it.
+frames. A plain ``base_link`` on the shared ``/tf`` may belong to another robot. So that frame counts only if the
+options name it.
 """
 
 from __future__ import annotations
@@ -21,16 +22,18 @@ SHARED: Final = "/tf"
 BASE_FRAMES: Final = ("base_footprint", "base_link")
 
 LOCALISER_SILENT_S: Final = 2.0
-"""Time without a transform after which a localiser has failed. It repeats its transform with each scan."""
+"""A localiser counts as failed after this time without a transform. A working localiser repeats its transform with each
+scan."""
 
 ESTIMATE_WITHIN_S: Final = 1.5
-"""Time after a localiser's first transforms within which its publisher of estimates is discovered, if it has one."""
+"""Time allowed for discovering a localiser's publisher of estimates. It counts from the localiser's first
+transforms."""
 
 STATICS_WITHIN_S: Final = 3.5
 """Longest wait for static transforms. Fast DDS offers a latched message with its next heartbeat, every 3 s."""
 
 LEVEL: Final = math.cos(math.radians(10.0))
-"""Cosine of a scanner's greatest tilt. With more tilt it sees the floor or the ceiling."""
+"""Cosine of a scanner's greatest tilt. A scanner with more tilt sees the floor or the ceiling."""
 
 
 class TfPlace:
@@ -60,7 +63,7 @@ class TfPlace:
         self.place = BodyPlace(options.frame, own, "")
         self._bound = ErrorBound()
         self.odometry: FrameLink | None = None
-        """The base in the odometry's frame."""
+        """The pose of the robot's base in the odometry's frame."""
 
         self._options = options
         self._own = own
@@ -93,7 +96,7 @@ class TfPlace:
             return
 
         tree = self.trees[self.topic]
-        # The uppermost of several moving links is the localiser's. A single one is odometry in the map's frame.
+        # Of several moving links, the uppermost is the localiser's. A single moving link is odometry in the map frame.
         frame = moving[-1] if self.is_corrected else self._map
         link = tree.links[moving[0]]
         if self.odometry is not None and self.odometry[2:] == link[2:]:
@@ -154,7 +157,7 @@ class TfPlace:
         return mount.on_floor(), upright < 0.0
 
     def _awaits_scanner(self, now_s: float) -> bool:
-        """Whether the static transforms may be on their way. A robot that joined without them would be blind."""
+        """Whether the static transforms may still arrive. Without them, a robot could not use its scans."""
         if not self._options.scan or self._options.scanner_at is not None or now_s > self._linked_s + STATICS_WITHIN_S:
             return False
         return all(link.heard_s is not None for link in self.trees[self.topic].links.values())
@@ -170,7 +173,7 @@ class TfPlace:
         return self._own, ""
 
     def _moving(self) -> list[str]:
-        """The child frames of the links that are not static, from the base to the map; empty: they are not linked."""
+        """The child frames of the moving links from the base to the map; empty if base and map are not linked."""
         tree = self.trees.get(self.topic)
         branches = tree.between(self._map, self.base_frame) if tree and self.base_frame else None
         if tree is None or branches is None:

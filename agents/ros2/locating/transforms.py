@@ -1,7 +1,8 @@
 """The latest transforms of a tf tree, and the chains between its frames.
 
-Unlike tf2's buffer, this one keeps no history. A localiser's correction then counts as soon as it arrives. AMCL stamps
-it a second ahead, so tf2 would blend it in over that second. A link's age counts from its arrival.
+Unlike tf2's buffer, this tree keeps no history. So a localiser's correction counts as soon as it arrives. AMCL stamps
+its correction a second ahead, so tf2 would blend the correction in over that second. A link's age counts from its
+arrival.
 """
 
 from __future__ import annotations
@@ -97,14 +98,17 @@ class TransformTree:
         self.links = {child: link for child, link in self.links.items() if link.heard_s is None}
 
     def chain(self, frame: str) -> list[str]:
-        """A frame and its ancestors, up to the root. A loop ends before it closes."""
+        """A frame and its ancestors, up to the root. If the links form a loop, the list ends before a frame repeats."""
         frames = [frame]
         while (link := self.links.get(frames[-1])) is not None and link.parent not in frames:
             frames.append(link.parent)
         return frames
 
     def between(self, outer: str, inner: str) -> tuple[list[str], list[str]] | None:
-        """The child frames of the links from each of two frames up to their common ancestor; None: they have none."""
+        """Return two lists of child frames: from ``outer`` and from ``inner`` up to their common ancestor.
+
+        The result is None if the two frames have no common ancestor.
+        """
         outers = self.chain(outer)
         inners = self.chain(inner)
         common = next((frame for frame in inners if frame in outers), None)

@@ -1,7 +1,7 @@
 """Reads the definition of a message type that Sightline does not know, as ``ros2 interface show`` prints it.
 
-That is the text of the ``.msg`` file, with the fields of each nested type indented below the field that has the type.
-Nested types that Sightline knows, such as ``std_msgs/Header``, need no such lines.
+The definition is the text of the ``.msg`` file. If a field has a nested type, the fields of that type follow below it,
+indented. Nested types that Sightline knows, such as ``std_msgs/Header``, need no such lines.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ _REMEDY: Final = "paste what `ros2 interface show` prints for the type"
 
 
 def read_definition(name: str, text: str) -> OwnType:
-    """The message type of a name such as ``uwb_msgs/Distance``.
+    """Parse the definition of the message type with this name, such as ``uwb_msgs/Distance``.
 
     Raises:
         ValueError: the text is no complete definition. The sentence has a remedy.
@@ -43,7 +43,7 @@ def read_definition(name: str, text: str) -> OwnType:
 
 
 def _read_fields(parent: str, lines: deque[tuple[int, str]], parent_indent: int) -> list[Field]:
-    """Take the lines that are indented deeper than the field whose type they define."""
+    """Read the fields of the type ``parent``. They are the next lines with more indentation than ``parent_indent``."""
     found: list[Field] = []
     while lines and lines[0][0] > parent_indent:
         indent, line = lines.popleft()

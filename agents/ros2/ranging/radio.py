@@ -1,4 +1,4 @@
-"""Subscribes to the topics of a robot's ranging radios, and gives each new range the position of its measurement."""
+"""Subscribes to the topics of a robot's ranging radios, and adds the radio's position to each new range."""
 
 from __future__ import annotations
 
@@ -16,10 +16,12 @@ KEPT: Final = 64
 """Queue depth of each subscription. A radio may publish one message for each tag in a burst."""
 
 MOST_CALLS: Final = 15
-"""Greatest number of calls for which a problem is held back. A call without ranges to return raises it at once."""
+"""Greatest number of calls for which a problem is held back, so that good ranges are not lost. A call that has no
+ranges raises the problem at once."""
 
 SensorPose: TypeAlias = Callable[[Any, tuple[float, float, float]], Pose | None]
-"""Returns a sensor's pose at the stamp of a message, given its pose on the robot; None if that is unknown."""
+"""Returns a sensor's pose at the stamp of a message, given the sensor's pose on the robot. Returns None if the robot's
+pose at that stamp is unknown."""
 
 
 class RangeRadio:
@@ -48,7 +50,7 @@ class RangeRadio:
         """
         if now_s <= 0.0:
             for listener in self._listeners:
-                listener.messages()  # their age is unknown
+                listener.messages()  # drop the messages, because their age is unknown
             return []
         after_s = self._taken_s if self._taken_s <= now_s else -math.inf
         self._taken_s = now_s
@@ -90,7 +92,7 @@ class _Listener:
         for _ in range(KEPT):
             try:
                 received = self._subscription.take()
-            except Exception:  # Cyclone DDS raises whatever the wrong bytes lead to
+            except Exception:  # Cyclone DDS may raise any exception for malformed bytes
                 self._complain(f"the messages on {self._topic.topic} do not fit the definition; copy it anew")
                 continue
             if received is None:

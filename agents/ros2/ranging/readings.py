@@ -32,8 +32,9 @@ class NewRange(NamedTuple):
 class NewRanges:
     """Remembers the last range to each target of a topic.
 
-    A range with a stamp is new if the stamp is. Many drivers of radios give no stamps, and repeat their last value
-    while a tag is silent. Such a range is new only if it differs from the one before, so the first one never is.
+    A range with a stamp is new if its stamp is new. Many drivers of radios give no stamps, and repeat their last value
+    while a tag is silent. A range without a stamp is new only if it differs from the previous range. So the first such
+    range is never new.
 
     Args:
         topic: the topic whose messages are read.
@@ -49,7 +50,7 @@ class NewRanges:
         self._knows_a_tag = False
 
     def read(self, message: Any, after_s: float, now_s: float) -> Iterator[NewRange]:
-        """The new ranges of a message that has arrived between two times of the robot's clock."""
+        """The new ranges of a message that has arrived between ``after_s`` and ``now_s``, by the robot's clock."""
         stamp_s = _stamp_s(message)
         for to, value in self._values_by_target(message):
             is_new = self._is_fresh(to, stamp_s, after_s, now_s) if stamp_s else self._differs(to, value)
@@ -86,11 +87,11 @@ class NewRanges:
 
     def _is_fresh(self, to: str, stamp_s: float, after_s: float, now_s: float) -> bool:
         last_s = self._stamps_s.get(to, -math.inf)
-        if stamp_s <= last_s <= now_s + STALE_S:  # a later last stamp shows that a simulator has started again
+        if stamp_s <= last_s <= now_s + STALE_S:  # last_s is in the future after a simulator's restart
             return False
         if stamp_s <= now_s + STALE_S:
             self._stamps_s[to] = stamp_s
-        # A range that has only waited for a busy peer says nothing against the radio's clock.
+        # A range that is old only because the peer was busy does not indicate a wrong clock in the radio.
         self._stale[to] = 0 if after_s - STALE_S <= stamp_s <= now_s + STALE_S else self._stale[to] + 1
         if self._stale[to] >= STALE_IN_A_ROW:
             off = f"more than {STALE_S} s {'behind' if stamp_s < now_s else 'ahead of'} the poses"
@@ -113,7 +114,7 @@ class NewRanges:
 
 
 def _at(message: Any, path: Sequence[str]) -> list[Any]:
-    """The values at the end of a path, one for each item of the arrays on the way."""
+    """The values that a path of field names leads to. Each array along the path gives one value for each item."""
     found = [message]
     for name in path:
         values = [getattr(one, name) for one in found]

@@ -14,7 +14,8 @@ from agents.ros2.ranging.definition import NUMBERS, read_definition
 from agents.slant import USUAL_ANTENNA_M
 
 RANGE: Final = OwnType("sensor_msgs/Range", fields("sensor_msgs/Range")[:-1])
-"""``sensor_msgs/Range`` without its last field, the variance, which Humble lacks. So all releases can be read."""
+"""``sensor_msgs/Range`` without its last field, the variance. Humble lacks that field. Without it, the messages of all
+releases can be read."""
 
 METRES: Final = {"m": 1.0, "cm": 0.01, "mm": 0.001}
 """Unit → its length in metres."""
@@ -58,7 +59,7 @@ class RangeTable(msgspec.Struct, forbid_unknown_fields=True):
 
 @dataclass(frozen=True)
 class RangeTopic:
-    """A topic with ranges. A *path* is the names of the fields that lead to a value, through any arrays."""
+    """A topic with ranges. A *path* is the sequence of field names that leads to a value. It may pass arrays."""
 
     topic: str
     """The full name of the topic."""
@@ -71,12 +72,12 @@ class RangeTopic:
     tag_path: tuple[str, ...]
     """The path to the tag of a range; empty if the index of a range in its array is its tag."""
     targets: Mapping[str, float]
-    """Name of a person or teammate → the height of that radio above this one, in metres."""
+    """Name of a person or teammate → the height of their radio above the robot's radio, in metres."""
     bound_m: float
     at: tuple[float, float]
     """The radio's position on the robot: metres ahead and to the left."""
     antenna_m: float = USUAL_ANTENNA_M
-    """The height of this radio above the floor."""
+    """The height of the robot's radio above the floor."""
 
 
 def range_topics(option: object, resolve: Callable[[str], str]) -> tuple[RangeTopic, ...]:

@@ -1,10 +1,10 @@
 """Estimates the offset of another host's clock, with an error bound, from timed requests and replies.
 
 A request leaves at t₁ and its reply arrives at t₄, by the local clock. By the remote clock, the request arrives at t₂
-and the reply leaves at t₃. Then the remote clock is between t₃ - t₄ and t₂ - t₁ ahead, whichever direction took longer
-(Cristian, *Probabilistic clock synchronization*, 1989). The intervals of all exchanges are intersected (Marzullo and
-Owicki, *Maintaining the time in a distributed system*, 1983). Between exchanges, the bound grows at the rate
-:data:`DRIFT`.
+and the reply leaves at t₃. The offset is the remote time minus the local time. It lies between t₃ - t₄ and t₂ - t₁,
+whichever direction took longer (Cristian, *Probabilistic clock synchronization*, 1989). The intervals of all exchanges
+are intersected (Marzullo and Owicki, *Maintaining the time in a distributed system*, 1983). Between exchanges, the
+error bound grows at the rate :data:`DRIFT`.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ DRIFT: Final = 5e-4
 """Greatest drift between two clocks, in seconds per second. NTP daemons keep to this limit, and quartz is better."""
 
 KNOWN_S: Final = 0.005
-"""Error bound of the offset below which the remote clock is used without further exchanges."""
+"""The remote clock is used as soon as the error bound of its offset is below this value."""
 
 PATIENCE_S: Final = 5.0
 """Time after which a clock is used even if its offset is not known to within :data:`KNOWN_S`."""
@@ -29,13 +29,13 @@ class ClockMatch:
         self.restarts = 0
         """Number of exchanges that contradicted the earlier ones, because a clock was set or drifted too fast."""
         self._span: tuple[float, float] | None = None
-        """Least and greatest lead of the remote clock."""
+        """Least and greatest possible offset of the remote clock."""
         self._at_s = 0.0
         """Local time at which ``_span`` was valid."""
         self._first_s = math.inf
 
     def is_settled(self, now_s: float) -> bool:
-        """Whether the offset is accurate enough, or the wait for that is over. The first exchange is often slow."""
+        """Whether the offset is accurate enough, or :data:`PATIENCE_S` has passed. A first exchange is often slow."""
         if self._span is None:
             return False
         return now_s - self._first_s > PATIENCE_S or self.ahead_s(now_s)[1] < KNOWN_S
@@ -64,7 +64,7 @@ class ClockMatch:
         self._first_s = min(self._first_s, answered_s)
 
     def ahead_s(self, now_s: float) -> tuple[float, float]:
-        """Return the lead of the remote clock, and the bound on its error.
+        """Return the offset of the remote clock, and the bound on the error of that offset.
 
         Raises:
             ValueError: there has been no exchange.

@@ -19,7 +19,7 @@ def driver_files(folder: Path) -> list[Path]:
 
 
 def installed_package(folder: Path, module: str) -> str:
-    """Return the package of an imported driver if each host must install it; empty if the hosts get it anyway."""
+    """Return the package that each host must install for an imported driver; empty if nothing must be installed."""
     top = module.partition(".")[0]
     beside = {file.name if file.is_dir() else file.stem for file in driver_files(folder)}
     return "" if top in _OURS | beside else top

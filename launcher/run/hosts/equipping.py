@@ -33,7 +33,7 @@ def equip_hosts(
     Raises:
         ScenarioFault: a host's mission or services cannot be written.
         KeyFault: a peer has no key.
-        OSError: its kernels or scripts cannot be written.
+        OSError: a host's kernels or scripts cannot be written.
     """
     floor = preparation.environment
     casting = preparation.casting

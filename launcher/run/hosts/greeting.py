@@ -44,7 +44,7 @@ def describe_missing(mission: Mission, missing: Sequence[str]) -> str:
 
 
 def describe_deaf(mission: Mission, unheard: Sequence[tuple[str, str]]) -> tuple[str, str]:
-    """Describe the peers without a route to the base station, and return a remedy. There must be such a peer."""
+    """Describe the peers that have no route to the base station (at least one), and return a remedy."""
     apart = cut_off(mission, unheard)
     name, other = next(pair for pair in unheard if (pair[0] in apart) != (pair[1] in apart))
     return (
@@ -55,7 +55,7 @@ def describe_deaf(mission: Mission, unheard: Sequence[tuple[str, str]]) -> tuple
 
 
 def describe_relays(mission: Mission, unheard: Sequence[tuple[str, str]]) -> str:
-    """Describe the relayed routes of a team that is connected, although some peers do not hear each other."""
+    """Describe the routes over relays in a connected team in which some peers do not hear each other directly."""
     name, other = unheard[0]
     more = len({frozenset(pair) for pair in unheard}) - 1
     deaf = f"{name} gets no answer from {other}" + (f" (and {counted(more, 'more pair')})" if more else "")

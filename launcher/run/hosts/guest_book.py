@@ -26,7 +26,7 @@ class Guest:
     report: HostReport
     heard_s: float
     wall_ahead_s: float
-    """Lead of that host's wall clock over the local one, accurate to a few milliseconds."""
+    """That host's wall-clock time minus the local wall-clock time, accurate to a few milliseconds."""
 
 
 class GuestBook:
@@ -60,7 +60,7 @@ class GuestBook:
         self._sent_s: dict[str, float] = {}
 
     def answer(self, report: HostReport, now_s: float, unix_s: float, doubt: str = "") -> HostWord:
-        """Enter a report that arrived at ``now_s``, and return the reply. The caller sets the time at which it is sent.
+        """Record a report that arrived at ``now_s``, and return the reply. The caller sets the reply's send time.
 
         ``doubt`` says why the report is not authentic. It is empty for an authentic report.
         """
@@ -69,7 +69,7 @@ class GuestBook:
             self.refused |= {peer.name: refused for peer in report.peers}
             return structs.replace(word, refused=refused)
         if report.run and (self.begins is None or report.run != self.begins.run):
-            return structs.replace(word, over=True)  # its run has lost its launcher
+            return structs.replace(word, over=True)  # the report belongs to a run whose main launcher is gone
 
         guest = Guest(report, now_s, report.unix_s - unix_s)
         commands: list[HostCommand] = []
@@ -114,7 +114,7 @@ class GuestBook:
         return [name for name in self.peers if self.guest(name, now_s) is None]
 
     def guest(self, peer: str, now_s: float) -> Guest | None:
-        """The launcher that runs a peer, if it is in reach."""
+        """The launcher that runs a peer; None if that launcher has not reported recently."""
         guest = self._guests.get(peer)
         return guest if guest is not None and now_s - guest.heard_s < GONE_AFTER_S else None
 
@@ -124,7 +124,7 @@ class GuestBook:
         return next((one for one in guest.report.peers if one.name == peer), None) if guest is not None else None
 
     def unheard(self, now_s: float) -> list[tuple[str, str]]:
-        """Return the pairs of peers on different joined hosts in which the first gets no answer from the second."""
+        """Return the pairs (a, b) of peers in which a gets no answer from b. Both of their hosts have joined."""
         here = {name for name in self.peers if self.guest(name, now_s) is not None}
         pairs = {
             pair for name in here if (guest := self.guest(name, now_s)) is not None for pair in guest.report.unheard
@@ -149,7 +149,7 @@ class GuestBook:
         ]
 
     def note_piece(self, peers: Iterable[str], now_s: float) -> None:
-        """Note that these peers' host has sent a piece of a recording. On a slow link, pieces crowd out its reports."""
+        """Note that these peers' host has sent a piece of a recording. On a slow link, such pieces delay reports."""
         self._sent_s |= dict.fromkeys(peers, now_s)
 
     def _objection(self, report: HostReport, now_s: float) -> str:

@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 MISSION: Final = "mission.json"
 SCENARIO: Final = "scenario.toml"
 BARE_MAP: Final = "bare_map.json"
-"""File with the map as it enters the digest. Routers compare these bytes, because parsing a map needs kernels."""
+"""File with the bytes of the map that go into the digest. A router uses them unparsed, as parsing needs kernels."""
 DRIVERS: Final = "drivers"
 KEYS: Final = "keys"
 
@@ -129,7 +129,7 @@ def read_host_folder(folder: Path) -> Mission:
     """The mission of a host's folder.
 
     Raises:
-        ScenarioFault: it is damaged, or of another version.
+        ScenarioFault: the mission file is damaged, or comes from another version of Sightline.
     """
     try:
         return read_mission(folder / MISSION)
@@ -166,7 +166,7 @@ def digest_mission(mission: Mission, environment: Environment) -> str:
 
 
 def digest_router_folder(mission: Mission, folder: Path) -> str:
-    """The same as :func:`digest_mission`, on a router's host. Raises ScenarioFault if its folder lacks the map."""
+    """Compute :func:`digest_mission` on a router's host. Raises ScenarioFault if the folder lacks the map."""
     try:
         return _digest(mission, (folder / BARE_MAP).read_bytes())
     except OSError as problem:
@@ -178,7 +178,7 @@ def digest_router_folder(mission: Mission, folder: Path) -> str:
 
 def _digest(mission: Mission, bare_map: bytes) -> str:
     mission = mission.with_plug_ins(lambda choice: msgspec.structs.replace(choice, folder=""))
-    radio = dataclasses.replace(mission.radio)  # msgspec does not write a field of a dataclass that its file lacked
+    radio = dataclasses.replace(mission.radio)  # without a copy, msgspec omits the fields that the file lacked
     common = msgspec.structs.replace(mission, epoch_unix_s=0.0, duration_s=None, radio=radio, keys="", rules=RULES)
     common = msgspec.json.decode(msgspec.json.encode(common), type=Mission)  # as if it were read from a file
     return hashlib.blake2b(msgspec.json.encode(common) + bare_map, digest_size=16).hexdigest()
@@ -191,7 +191,7 @@ def _bare_map(environment: Environment) -> bytes:
 
 
 def _take_plug_ins(mission: Mission, names: Sequence[str], folder: Path) -> Mission:
-    """Copy the policy, and the drivers and sensors of these peers, that are files of the scenario.
+    """Copy the plug-ins that lie beside the scenario: the policy, the estimator, and these peers' drivers and sensors.
 
     Returns:
         The mission that refers to the copies.
@@ -219,7 +219,7 @@ def _take_plug_ins(mission: Mission, names: Sequence[str], folder: Path) -> Miss
 
 
 def _copy_imported(scenario: Path, folder: Path) -> None:
-    """Copy the modules and packages beside a scenario that have been imported so far."""
+    """Copy the modules and packages that lie beside a scenario and have been imported so far."""
     for file in driver_files(scenario):
         copy = folder / file.name
         copy.parent.mkdir(exist_ok=True)

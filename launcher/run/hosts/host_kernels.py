@@ -1,6 +1,6 @@
-"""The compiled kernels in a host's folder: ``prepare`` takes them along, and ``join`` uses those that fit its host.
+"""The compiled kernels in a host's folder. ``prepare`` copies them there, and ``join`` uses the kernels that fit.
 
-The main host cannot know the kind of another host, so it takes along every kind that its cache holds.
+The main host cannot know the kind of another host. So it copies the kernels of every kind that its cache holds.
 """
 
 from __future__ import annotations
@@ -30,8 +30,8 @@ MAP_PARTS: Final = ("planning.maps",)
 def parts_of_host(mission: Mission, floor: Environment, names: Sequence[str]) -> Sequence[str]:
     """Return the groups of kernels (:mod:`launcher.kernels`) that the host of these peers needs.
 
-    A robot needs all those of the mission, since it may have to lead. A real person's device only reads the map, and
-    a router needs none. An agent that is a robot gets all of them, since its peer checks routes against the walls.
+    A robot needs all kernels of the mission, since it may have to lead. A real person's device only reads the map, and
+    a router needs no kernels. An agent that is a robot gets all kernels, since its peer checks routes against walls.
     """
     names = [name for name in names if not are_routers(mission, [name])]
     if not names:
@@ -41,7 +41,7 @@ def parts_of_host(mission: Mission, floor: Environment, names: Sequence[str]) ->
 
 
 def take_kernels(home: Path, parts: Sequence[str]) -> list[str]:
-    """Replace the kernels in a host's folder by this machine's cached ``parts``. Return the kinds of hosts they fit.
+    """Copy the cached kernels of ``parts`` into a host's folder, replacing the old ones. Return their kinds of hosts.
 
     Raises:
         OSError: the folder cannot be written.
@@ -59,7 +59,7 @@ def use_kernels(home: Path) -> None:
 
 
 def compile_lacking(home: Path, parts: Sequence[str], announce: Callable[[str], None]) -> None:
-    """Compile the kernels that neither the cache nor the host's folder has. Say why, and how others can share them.
+    """Compile the kernels that the cache and the host's folder lack. Tell the user why, and how to share the result.
 
     Raises:
         CompilationFailed: the kernels cannot be compiled.

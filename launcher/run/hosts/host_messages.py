@@ -1,9 +1,9 @@
 """The messages between the launchers of one team on several hosts.
 
-Each joining launcher sends a report to the main launcher five times a second, and gets a reply. During a run they share
-the team's radio, so the reply is held back until there is news. Reports and replies carry the whole actual and desired
-state, not changes. So a lost reply does no harm, and a host that joins late needs no history. Only commands are
-numbered, because each must be carried out once.
+Each joining launcher sends a report to the main launcher five times a second, and gets a reply. During a run these
+messages use the team's radio, so the reply is held back until there is news. Reports and replies carry the whole actual
+and desired state, not changes. So a lost reply does no harm, and a host that joins late needs no history. Only commands
+are numbered, because each must be carried out once.
 
 Each exchange also compares the clocks (:mod:`launcher.run.hosts.clock_match`). A host that is out of range sends its
 reports through other hosts (:mod:`launcher.run.hosts.uplink`).
@@ -27,13 +27,14 @@ CALM_S: Final = 5.0
 """Time for which an answer without news is held back during a run."""
 
 LEASE_MS: Final = 10_000
-"""Lease of the zenoh links between launchers. A short lease would cost more packets than all their messages."""
+"""Lease of the zenoh links between launchers. With a short lease, keep-alives would outnumber all other packets."""
 
 LONGEST_WAIT_S: Final = 10.0
 """Longest time for which a request waits for its reply."""
 
 PARTING_S: Final = 3 * ASK_EVERY_S
-"""Time for which launchers stay after the last recording has arrived, so that the hosts behind them learn of it."""
+"""Time for which launchers keep relaying after the last recording has arrived, so that distant hosts learn of its
+arrival."""
 
 
 class PeerThere(msgspec.Struct, frozen=True, kw_only=True):
@@ -57,11 +58,11 @@ class GaugedLink(msgspec.Struct, frozen=True, kw_only=True):
     delivery: float
     """The share of the datagrams that arrived."""
     bit_s: float | None
-    """The rate at which a burst arrived; None: no burst did."""
+    """The rate at which a burst arrived; None if no burst has arrived."""
 
 
 class HostReport(msgspec.Struct, frozen=True, kw_only=True):
-    """The state of a joining launcher, which it sends to ask for instructions."""
+    """The report by which a joining launcher states its situation and asks for instructions."""
 
     joined: str
     """Identifier of the sender's process."""
@@ -75,24 +76,25 @@ class HostReport(msgspec.Struct, frozen=True, kw_only=True):
     clock_error_s: float | None = None
     """Bound on the error of the sender's mission time; None while it is being measured."""
     unheard: tuple[tuple[Name, Name], ...] = ()
-    """Before the run: pairs of a peer on this host and a peer on another host that has not answered it recently."""
+    """Pairs (a, b) of a peer a on this host and a peer b on another host, where b has not answered a recently. They are
+    reported only before the run."""
     run: str = ""
     """The run in which the sender's peers take part (:attr:`agents.mission.Mission.recording_id`)."""
     delivered: bool = False
     """Whether the sender has sent all its recordings."""
     done: int | None = None
-    """Number of the last command that the sender has carried out. None: it has just started, and earlier commands do
-    not concern it."""
+    """Number of the last command that the sender has carried out. If this is None, the sender has just started, and
+    must not get earlier commands."""
     over: tuple[Name, ...] = ()
-    """The launchers that pass this report on, the nearest to its sender first."""
+    """The launchers that forward this report, beginning with the launcher next to the sender."""
     meeting: str = ""
     """The :attr:`HostWord.meeting` of the last reply. A report with another value is ignored."""
     number: int = 0
-    """Sequence number, which must rise. With :attr:`meeting`, it keeps a relay from replaying a report in any run."""
+    """Sequence number, which must rise. This number and :attr:`meeting` prevent a relay from replaying a report."""
     waits_s: Annotated[float, msgspec.Meta(ge=0, le=CALM_S)] = 0.0
     """Longest time for which the reply may wait for news."""
     links: tuple[GaugedLink, ...] | None = None
-    """The links that the sender has measured for ``doctor``; None until then."""
+    """The links that the sender has measured for ``doctor``; None until the measurement is complete."""
     kit: HostSurvey | None = None
     """The survey of the sender's kit for ``doctor``; None until it is complete."""
 
@@ -139,12 +141,13 @@ class HostWord(msgspec.Struct, frozen=True, kw_only=True):
     over: bool = False
     """Whether the run is over, and all processes shall end."""
     awaited: tuple[Name, ...] = ()
-    """After the run: peers whose hosts are still sending their recordings, and may need others to pass them on."""
+    """After the run: the peers whose hosts are still sending recordings. Other hosts may have to forward these
+    recordings."""
     commands: tuple[HostCommand, ...] = ()
     lost: dict[Name, dict[Name, int]] = {}
     """Speaker → hearer → percentage of messages that are lost on purpose."""
     paces: dict[Name, float] = {}
-    """Peer → its speed as a share of its normal speed, where that is not 1."""
+    """Peer → its speed as a share of its normal speed. Peers with normal speed are left out."""
     gauges: bool = False
     """Whether the hosts are asked to measure their links."""
     surveys: bool = False

@@ -17,7 +17,7 @@ from protocol.credentials.certificates import AUTHORITY
 from protocol.credentials.key_folder import describe_clock
 
 SILENT_S: Final = 10.0
-"""Time after which a launcher that waits for a host tests the connection to it."""
+"""A launcher that has waited this long for a host tests the connection to that host."""
 
 KNOCK_S: Final = 2.0
 

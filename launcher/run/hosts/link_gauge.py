@@ -1,7 +1,7 @@
 """Measures the loss and the rate of the links between hosts, with datagrams like those of the peers.
 
-Each datagram is numbered, so gaps show the loss. Now and then a burst of long ones follows, and the slowest part of the
-link spaces these out (packet trains, C. Dovrolis et al., IEEE/ACM ToN 12(6), 2004).
+Each datagram is numbered, so gaps show the loss. Now and then a burst of long datagrams is sent. Their spacing on
+arrival shows the rate of the link's slowest part (packet trains, C. Dovrolis et al., IEEE/ACM ToN 12(6), 2004).
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ PERIOD_S = 0.05
 """Time between two short datagrams."""
 
 BURST_EVERY = 40
-"""Number of turns in a round. One turn of each round is a burst."""
+"""Number of sending turns in a round. In one turn of each round, a burst replaces the short datagram."""
 
 BURST = 8
 """Number of datagrams in a burst."""
@@ -93,15 +93,16 @@ class LinkGauge:
 
 
 def is_burst(speaker: str, hearer: str, turn: int) -> bool:
-    """Whether a link's turn is a burst. Each round draws it anew, so two links' bursts do not keep colliding."""
+    """Whether a link sends a burst in this turn. That turn is random in each round, so bursts rarely collide."""
     number, place = divmod(turn - 1, BURST_EVERY)
     return place == Random(f"{speaker}/{hearer}/{number}").randrange(BURST_EVERY)
 
 
 def rate_of(arrivals: list[tuple[float, int, int]]) -> float | None:
-    """The median rate of the bursts among datagrams (time, number, burst), bit/s; None if too little of each came.
+    """Return the median rate of the bursts, in bit/s; None if too few datagrams of each burst have arrived.
 
-    Of two bursts the faster counts: all hosts measure at once, and a burst that meets another shows half of the rate.
+    Each arrival is a tuple (time, number, burst). If there are two middle rates, the higher rate counts. The reason is
+    that all hosts measure at once, and two colliding bursts show only half of the rate.
     """
     bursts: dict[int, list[float]] = {}
     for at_s, _, burst in arrivals:

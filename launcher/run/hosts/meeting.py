@@ -27,7 +27,7 @@ LOOK_S: Final = 0.1
 
 
 class Meeting:
-    """Answers the launchers of other hosts until it is closed. ``book`` may be used while :attr:`lock` is held.
+    """Answers the launchers of other hosts until :meth:`close`. Hold :attr:`lock` while you use ``book``.
 
     Args:
         mission: the mission, with endpoints.
@@ -45,7 +45,7 @@ class Meeting:
         self._numbers: dict[str, int] = {}
         """Launcher that has joined → the number of its last report."""
         self._told: dict[str, HostWord] = {}
-        """Launcher that has joined → the last reply to it, without the times."""
+        """Launcher that has joined → the last reply that it was sent, without the times."""
         self._ends = threading.Event()
         self._bus = QuestionBus(mission.meeting, [], identity_of(mission, LAUNCHER, time.time), LEASE_MS)
         self._bus.answer(meeting_key(mission.team), self._answer, waits=True)
@@ -63,7 +63,7 @@ class Meeting:
         self._bus.answer(parcel_key(self._mission.team, self._name), take)
 
     def wait_until(self, done: Callable[[], bool], within_s: float) -> bool:
-        """Wait until ``done`` returns True under the lock. Return whether it did so in time."""
+        """Wait until ``done`` returns True, and return whether that happened in time. ``done`` runs under the lock."""
         until_s = time.monotonic() + within_s
         while time.monotonic() < until_s:
             with self.lock:
@@ -78,7 +78,7 @@ class Meeting:
         self._bus.close()
 
     def _represented(self, speaker: Speaker) -> Sequence[str]:
-        """Return the peers for which a sender may report: those of its host, or all in a team without credentials."""
+        """Return the peers for which a sender may report: the peers on its host. Without credentials, all peers."""
         if not self._mission.keys:
             return self.book.peers
         if speaker.doubt:
@@ -104,7 +104,7 @@ class Meeting:
         ]:
             doubt = f"{speaker.name} signed the message, but may not publish as {unauthorised[0]}"
 
-        if not doubt and report.meeting != self._name:  # its first report, or one that was meant for another run
+        if not doubt and report.meeting != self._name:  # the sender's first report, or a report for another run
             return msgspec.json.encode(HostWord(heard_s=heard_s, said_s=since_start_s(), meeting=self._name))
         with self.lock:
             if not doubt:

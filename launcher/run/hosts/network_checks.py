@@ -26,7 +26,7 @@ from protocol.buses.zenoh_settings import BusUnavailable
 from protocol.credentials.key_folder import KeyFolder, as_day
 
 SETTLE_S: Final = 3.0
-"""Time after the team is connected until a link that is not up counts as missing."""
+"""Time that the remaining links get to come up, once the team is connected. After that, they count as missing."""
 
 
 def check_network(
@@ -138,7 +138,7 @@ def _judge(mission: Mission, meeting: Meeting, sounding: Sounding) -> Iterator[F
             yield knock(mission, name)
 
     if len(guests) < len(elsewhere(mission)):
-        return  # a host that is missing may be the one that connects the others
+        return  # the missing host may be the relay that connects the others
     if cut_off(mission, unheard):
         yield Finding("messages", *describe_deaf(mission, unheard))
     elif unheard:

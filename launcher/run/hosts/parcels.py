@@ -33,7 +33,7 @@ class Piece(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def parcel_key(team: str, meeting: str) -> str:
-    """The key under which pieces are accepted. It names the receiving process, so pieces are invalid in other runs."""
+    """The key under which pieces are accepted. The key names the receiving process, so no other run accepts them."""
     return f"host/v1/{team}/piece/{meeting}"
 
 
@@ -47,7 +47,7 @@ def send(ask: Callable[[bytes, float], bytes | None], run: Path, peers: Sequence
     """Send all files of these peers. Return whether they have arrived.
 
     Args:
-        ask: sends a piece to the main launcher. Returns its reply, or None after the given seconds at most.
+        ask: sends a piece to the main launcher, and returns the reply. Returns None after the given timeout in seconds.
         run: the folder of the run on this host.
         peers: names of the peers that have run on this host.
     """
@@ -93,7 +93,7 @@ def _pieces(run: Path, file: Path) -> Iterator[Piece]:
 
 
 def _send_piece(ask: Callable[[bytes, float], bytes | None], piece: Piece) -> bool:
-    """Send a piece, with enough retries and time to find another route. Return whether it has arrived."""
+    """Send a piece, and retry long enough for another route to be found. Return whether the piece has arrived."""
     said = msgspec.msgpack.encode(piece)
     tries = 1
     until_s = time.monotonic() + LONGEST_WAIT_S

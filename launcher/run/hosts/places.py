@@ -1,8 +1,8 @@
 """Assigns each peer its endpoint: the address of its host, and a port that all hosts know beforehand.
 
 A host is identified by its address. Each peer listens at one port for TCP and UDP. No two peers share a port, even on
-different hosts, so one rule opens all firewalls. All launchers listen at the port after those of the base station, the
-persons and the robots. The routers' ports follow, so adding a router moves no other port.
+different hosts, so one rule opens all firewalls. The base station, the persons and the robots get the first ports. All
+launchers share the next port. The routers get the last ports, so adding a router moves no other port.
 """
 
 from __future__ import annotations
@@ -21,19 +21,21 @@ from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.hosts.driver_files import driver_state
 
 _LAUNCHERS: Final = "the launchers"
-"""Placeholder among the names of the peers for the port at which the launchers listen."""
+"""Placeholder that stands for the launchers in the list of names to which ports are assigned."""
 
 _ANY_PORT: Final = 9
-"""An arbitrary port, because the query for a route needs one. Nothing is sent there."""
+"""An arbitrary port, because the query for a route needs a port. Nothing is sent to this port."""
 
 _USUAL_PREFIX: Final = {4: 24, 6: 64}
-"""Version of IP → addresses that share this many bits count as one network. A routed mesh gives its cards no mask."""
+"""Version of IP → the number of leading bits that the addresses of one network share. This default is needed because
+the cards of a routed mesh have no netmask."""
 
 
 def spread(mission: Mission, network: Network) -> Mission:
     """Return the mission of a team on several hosts, with endpoints.
 
-    It also gets the digests of the drivers, because the hosts have copies of them. The drivers must have been imported.
+    The mission also gets the digests of the drivers, because the hosts have copies of the drivers. Import the drivers
+    first.
 
     Raises:
         ScenarioFault: this machine has no route to another host.
@@ -119,8 +121,8 @@ def doors_of(mission: Mission) -> list[str]:
 def launcher_endpoints(mission: Mission, names: Sequence[str]) -> tuple[str | None, list[str]]:
     """Return the endpoint at which the launcher of these peers listens, and the endpoints that it dials.
 
-    Of two launchers only one dials the other (:mod:`protocol.buses.zenoh_settings`). The main launcher dials nobody.
-    If a host has several launchers, only the one that runs its first peer listens.
+    Of two launchers, only one dials the other (:mod:`protocol.buses.zenoh_settings`). The main launcher dials nobody.
+    If a host has several launchers, only the launcher that runs the host's first peer listens.
     """
     doors = doors_of(mission)
     for place, peers in enumerate(hosts_of(mission).values()):

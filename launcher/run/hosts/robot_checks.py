@@ -1,4 +1,4 @@
-"""Checks that the ROS 2 robots of a scenario are fit for it, and that a base stops when its commands cease."""
+"""Checks that a scenario's ROS 2 robots are fit for the mission, and that a mobile base stops without commands."""
 
 from __future__ import annotations
 
@@ -28,10 +28,12 @@ from launcher.run.hosts.ros2.survey import RobotSetup, wrong
 from planning.environment import Environment
 
 TIMING_S: Final = 0.05
-"""Time by which a base may notice its timeout late, since it checks once a cycle. A robot's latency includes it."""
+"""A mobile base may notice its timeout this much too late, since it checks only once in each cycle. A robot's latency
+includes this time."""
 
 SETS_OFF_S: Final = 0.1
-"""Greatest excess of the measured delay over the true one. The base has to accelerate, and its odometry is sampled."""
+"""The measured delay may exceed the true delay by this much. The base has to accelerate, and its odometry is
+sampled."""
 
 
 def check_robots(
@@ -44,7 +46,7 @@ def check_robots(
         mission: has their drivers, sensors and starts.
         plan: the team's map.
         wait_s: longest wait for the robots to appear.
-        follows_clock: whether the team will follow a simulator's ``/clock``, so that any pace is right.
+        follows_clock: whether the team will follow a simulator's ``/clock``. If so, the simulator may run at any pace.
     """
     hosts = scenario.network.hosts
     robots = []
@@ -121,7 +123,7 @@ def _locate(
 
 
 def check_stopping(file: Path, robot: str, wait_s: float) -> Iterator[Finding]:
-    """Move a robot by a few centimetres, and tell whether it answers within its latency and stops within its timeout.
+    """Move a robot by a few centimetres. Check that it reacts within its latency, and stops within its timeout.
 
     Args:
         file: the scenario file.

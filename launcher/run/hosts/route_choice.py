@@ -1,7 +1,7 @@
 """Chooses the hosts through which a joining launcher reaches the main launcher.
 
-Each launcher offers its neighbours its own working route, as a list of all hosts on it. No launcher takes a route that
-contains itself, so there are no loops (path-vector routing, as in RFC 4271, section 9.1.2).
+Each launcher offers its own working route to its neighbours, as a list of all hosts on the route. No launcher takes a
+route on which it appears itself, so there are no loops (path-vector routing, as in RFC 4271, section 9.1.2).
 
 This module uses no clock or socket. Times are in seconds.
 """
@@ -13,13 +13,14 @@ from collections.abc import Iterable
 from typing import Final, TypeAlias
 
 HostRoute: TypeAlias = tuple[str, ...]
-"""The launchers that forward a request, the nearest first. Each has its first peer's name. Empty: a direct link."""
+"""The launchers that forward a request, the nearest first. A launcher is named after its first peer. An empty route is
+a direct link."""
 
 COMPARE_S: Final = 1.0
 """Time between two comparisons of an indirect route with the offers, since a shorter route may have appeared."""
 
 SHUNNED_S: Final = 5.0
-"""Time for which a neighbour is the last choice after its offered route has brought no reply."""
+"""If a neighbour's route has brought no reply, that neighbour is the last choice for this long."""
 
 
 class RouteChoice:
@@ -46,11 +47,11 @@ class RouteChoice:
         return (self._name, *self.route) if self.works else None
 
     def is_due(self, now_s: float) -> bool:
-        """Whether to ask the neighbours for their offers. A direct link that works needs none."""
+        """Whether to ask the neighbours for their offers. No offers are needed while a direct link works."""
         return not self.works or (bool(self.route) and now_s - self._chosen_s >= COMPARE_S)
 
     def choose(self, offers: Iterable[HostRoute], now_s: float) -> None:
-        """Take the shortest route, and keep the present one if it is as short. Without any, try the direct link."""
+        """Take the shortest route, and prefer the present route in a tie. If there is no route, try the direct link."""
         self._chosen_s = now_s
         self._failed_s = {hop: at_s for hop, at_s in self._failed_s.items() if now_s - at_s < SHUNNED_S}
         routes = {route for route in offers if self._name not in route} | ({self.route} if self.works else set())

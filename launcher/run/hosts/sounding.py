@@ -5,7 +5,7 @@ large ones. Two hosts then look connected and exchange nothing. So each peer's e
 others, and only a long reply counts.
 
 Each endpoint listens with one session and dials with another. A session that dials a host out of range takes seconds to
-close, and the peer needs the port at once.
+close. That session must not hold the port, because the peer needs the port as soon as the run begins.
 """
 
 from __future__ import annotations
@@ -73,12 +73,12 @@ class Sounding:
             threading.Thread(target=self._ask, args=(bus, mission.team, name), name="sounding", daemon=True).start()
 
     def unheard(self) -> tuple[tuple[str, str], ...]:
-        """Return the pairs of a peer on this host and a peer on another host that has not answered it recently."""
+        """Return the pairs (a, b) of a local peer a and a remote peer b, where b has not answered a recently."""
         now_s = time.monotonic()
         return tuple(pair for pair in self._pairs if now_s - self._heard_s.get(pair, -HEARD_FOR_S) >= HEARD_FOR_S)
 
     def rest(self, resting: bool) -> None:
-        """Pause or resume the echo requests. Robots may wait for a run for days, and need none in that time."""
+        """Pause or resume the echo requests. Robots may wait for a run for days, and need no echoes in that time."""
         if resting:
             self._asks.clear()
         else:

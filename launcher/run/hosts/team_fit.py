@@ -18,15 +18,16 @@ VOICE_BIT_S: Final = 70_000
 """Traffic of one voice on each hop, with all headers."""
 
 TIGHT: Final = 0.6
-"""Share of the measured rate above which a team may or may not fit. Its short frames cost more airtime than a burst
-shows. But all hosts measure at once, so a burst shows less than the free channel carries."""
+"""If a team needs more than this share of the measured rate, it is uncertain whether the team fits. On the one hand,
+the team's short frames cost more airtime than a burst does. On the other hand, all hosts measure at once, so the
+measured rate is below the rate of a free channel."""
 
 LOSSY: Final = 0.2
 """Share of lost datagrams that plans accept for a link."""
 
 
 def needs_bit_s(peers: int) -> float:
-    """The rate that a team of this size needs on its shared channel, with a voice along a chain of them all."""
+    """The rate that a team of this size needs on its shared channel, including one voice that passes all peers."""
     return PAIR_BIT_S * peers * (peers - 1) + VOICE_BIT_S * (peers - 1)
 
 
@@ -47,7 +48,7 @@ def judge_links(
 
     missing = [pair for pair in pairs if pair not in gauged and frozenset(pair) not in apart]
     hearers = {hearer for _, hearer in gauged}
-    # A link is set up in both directions. So a host that gets no datagram at all is not heard either.
+    # A link is set up in both directions. So if a host receives no datagram at all, nobody receives its datagrams.
     if blocked := sorted({hearer for speaker, hearer in missing if speaker in hearers or hearer not in hearers}):
         ports = ", ".join(f"{hosts[name][1]} on {hosts[name][0]}" for name in blocked)
         text = f"only TCP reaches {', '.join(blocked)}, so messages stall after each fade; open UDP port {ports}"

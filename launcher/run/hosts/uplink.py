@@ -1,8 +1,8 @@
 """Connects a joining launcher to the main launcher, directly or through the launchers in between.
 
 A request names its whole route (:mod:`launcher.run.hosts.route_choice`), and its reply comes back on the same route.
-Both keep their senders' signatures. So a host in between can lose or delay them, but cannot alter them. The clocks are
-compared from end to end as well, so the delay of all hops is part of the error bound.
+Request and reply keep their senders' signatures. So a host in between can lose or delay them, but cannot alter them.
+The clocks are compared from end to end as well, so the delay of all hops is part of the error bound.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from protocol.credentials.holders import LAUNCHER, Speaker
 from protocol.messages import Name
 
 OFFERS_WITHIN_S: Final = 0.5
-"""Longest wait for the neighbours' offers. It is needed in full only if one of them has just gone."""
+"""Longest wait for the neighbours' offers. The wait takes this long only if a neighbour has just gone."""
 
 _Route = Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)]
 
@@ -42,7 +42,7 @@ class Errand(msgspec.Struct, frozen=True, kw_only=True):
 class Uplink:
     """Keeps this host's launcher connected with the main launcher.
 
-    Until it is closed, it also forwards the requests of other hosts.
+    Until :meth:`close` is called, the uplink also forwards the requests of other hosts.
 
     Args:
         mission: the mission, with endpoints on several hosts.

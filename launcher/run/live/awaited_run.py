@@ -1,4 +1,4 @@
-"""Finds a run for a viewer that may be started before it."""
+"""Finds a run for a viewer, and waits for the run if the viewer was started first."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ LOOK_S: Final = 0.2
 
 
 def await_run(run: str | None, announce: Callable[[str], None]) -> RunFolder:
-    """Wait until the run of this folder or name exists. Without a name, wait until the latest run is a live one."""
+    """Wait until the run with this folder or name exists. Without a name, wait until the latest run is live."""
     if (folder := _find(run)) is None:
         awaited = (
             f"a run to start in {RUNS.absolute()}" if run is None else f"the run '{run}', which does not exist yet"
@@ -26,7 +26,7 @@ def await_run(run: str | None, announce: Callable[[str], None]) -> RunFolder:
         announce(f"Waiting for {awaited}. Ctrl-C ends it.")
     while folder is None:
         folder = _find(run)
-        time.sleep(LOOK_S)  # also after it is found, because the launcher may still be writing its files
+        time.sleep(LOOK_S)  # also after the run is found, because the launcher may still be writing its files
     return folder
 
 

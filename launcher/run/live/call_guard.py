@@ -1,7 +1,8 @@
-"""Blames a user's policy or estimator if a live peer freezes or dies in one of its calls.
+"""Blames a user's policy or estimator if a live peer freezes or dies while it calls that plug-in.
 
-The next leader would call the same code, and be lost as well. So a plug-in is given up on this host after a freeze that
-outlasts its limit, and after its second death. Its calls then fail at once, and the team goes on.
+The next leader would call the same code, and be lost as well. So this host gives up a plug-in that freezes a peer for
+longer than the call's time limit, or that has killed a peer twice. Calls of that plug-in then fail at once, and the
+team goes on.
 """
 
 from __future__ import annotations
@@ -17,13 +18,14 @@ from agents.call_board import CALLS, FROZEN_S, Call, CallWatch, dump_stacks
 from launcher.run.live.watched_process import KEEPS_LOCK, describe_death
 
 LONGEST_FREEZE_S: Final = 30.0
-"""Longest freeze before a peer is restarted, whatever time its call may take."""
+"""A frozen peer is restarted after this time at the latest, even if its call has a longer time limit."""
 
 MOST_DEATHS: Final = 2
-"""Number of deaths in a plug-in's calls at which it is given up. A rare crash must not end all planning."""
+"""A plug-in is given up when this many peers have died in its calls. A rare crash must not end all planning."""
 
 SLOWER: Final = 2.0
-"""Least ratio of a call's duration to the longest earlier one for the call to count as hanging at the end of a run."""
+"""At the end of a run, an open call counts as hung if it has lasted this many times as long as the longest earlier
+call."""
 
 
 class CallGuard:
@@ -39,7 +41,7 @@ class CallGuard:
         self._watches = {name: CallWatch(folder / CALLS / name) for name in names}
         self._blame = blame
         self._blamed: dict[str, Call] = {}
-        """Peer → the last call that has frozen its present process."""
+        """Peer → the last call that has frozen the peer's present process."""
         self._deaths = Counter[str]()
 
     def look(self, name: str, pid: int, passed_s: float) -> None:
@@ -61,7 +63,7 @@ class CallGuard:
             os.kill(pid, signal.SIGKILL)
 
     def note_end(self, name: str, status: int | None) -> None:
-        """Note that a peer's process has ended with a status; None if it was killed on purpose."""
+        """Note that a peer's process has ended. ``status`` is None if the process was killed on purpose."""
         watch = self._watches[name]
         call = watch.look()
         frozen = self._blamed.pop(name, None)
@@ -75,7 +77,7 @@ class CallGuard:
             watch.give_up(call.who, f"{call.who} {describe_death(status)}, and is not called again")
 
     def conclude(self) -> None:
-        """Blame the calls that hang as the run ends. Their limit may be longer than the whole run."""
+        """Blame the calls that still hang when the run ends. A call's time limit may be longer than the whole run."""
         for name, watch in self._watches.items():
             if (call := watch.look()) is None or call == self._blamed.get(name):
                 continue

@@ -73,8 +73,8 @@ class Chaos:
     Args:
         mission: the team's mission.
         processes: controls the peers' processes.
-        links: the table of link faults, which those processes read.
-        bodies: the table with the position and the pace of each body, which they also read.
+        links: the table of link faults, which the peers' processes read.
+        bodies: the table with the position and the pace of each body, which the peers' processes read.
         leader: returns the present leader's name; None while none is known.
         roles: finds the relay and the escort.
         now: returns the mission time, in seconds.
@@ -137,7 +137,7 @@ class Chaos:
         running = [name for name in self._peers if self._processes.has_process(name) and name not in self._paused]
         places = {name: place for name in (*running, *self._nodes) if (place := self._bodies.get(name)) is not None}
         if not places.keys() >= set(running) - self._carried:  # a carried router has no position of its own
-            return None  # the order in which processes start must not decide
+            return None  # the result must not depend on the order in which the processes start
         return self._roles.find(who, person, TrueState(self._now(), places, self._broken))
 
     def postpone(self, who: Sequence[str], person: str | None, strike: Callable[[Sequence[str]], str]) -> None:
@@ -163,9 +163,8 @@ class Chaos:
     def begin(self, fault: LiveFault, role: str = "", *, is_planned: bool = False) -> str:
         """Cause a fault now, whatever its ``at_s``. Return the reason why that is impossible, or an empty string.
 
-        The fault must name a peer: only :meth:`play` waits for a role. ``role`` is the role by which that peer was
-        found.
-        ``is_planned`` says that the fault is on the timetable.
+        The fault must name a peer and not a role, because only :meth:`play` waits for a role. ``role`` is the role by
+        which that peer was found. ``is_planned`` says that the fault is on the timetable.
         """
         match fault:
             case Kill(who=who, for_s=for_s):

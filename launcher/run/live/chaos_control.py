@@ -45,7 +45,7 @@ KEYS_FOR_S: Final = 5.0
 
 
 def obey(order: FaultOrder, chaos: Chaos, replacements: Replacements, mission: Mission) -> FaultReply:
-    """Carry out an order. If it names a relay or an escort, and there is none, it is carried out later."""
+    """Carry out an order. An order for a relay or an escort waits until a robot has that role."""
     try:
         check_order(order, mission)
     except ScenarioFault as problem:
@@ -114,7 +114,7 @@ async def listening(folder: Path, answer: Callable[[FaultOrder], FaultReply]) ->
 
 
 def order_of_key(key: str, robots: Sequence[str]) -> FaultOrder | None:
-    """The order that a key on the run's terminal stands for; None if it stands for none."""
+    """The order that a key on the run's terminal stands for; None if the key has no meaning."""
     match key:
         case "k":
             return FaultOrder(action="kill", who=(LEADER,), for_s=KEYS_FOR_S)

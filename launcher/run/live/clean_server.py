@@ -1,7 +1,8 @@
-"""The fork server of a launcher that has loaded a user's code, and so must not fork (:data:`agents.plug_ins.LOADED`).
+"""The fork server for a launcher that must not fork because it has loaded a user's code.
 
-This server starts from scratch, and loads only Sightline. Each of its forks loads the user's code itself. That may take
-many seconds, so the first peers are forked before mission time begins. They *stand by* until they get their names.
+See :data:`agents.plug_ins.LOADED`. This server starts as a new interpreter, and loads only Sightline. Each fork loads
+the user's code by itself. That may take many seconds, so the first peers are forked before mission time begins. These
+processes *stand by* until they are told which peer to run.
 """
 
 from __future__ import annotations
@@ -37,7 +38,7 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 _READY: Final = b"\n"
-"""The message of a process that is ready. Any other message is a sentence that says why it is not."""
+"""The message that a process sends when it is ready. Any other message says why the process is not ready."""
 
 _LONGEST_REFUSAL: Final = 4000
 
@@ -120,7 +121,7 @@ class CleanServer(ForkServer):
             raise
 
     def fork(self, task: Task) -> int:
-        """As :meth:`ForkServer.fork`. A process that stands by takes the task, while there is one."""
+        """As :meth:`ForkServer.fork`. If a process still stands by, that process takes the task."""
         while self._standing_by:
             pid, link = self._standing_by.pop()
             with link, suppress(OSError):
@@ -142,7 +143,7 @@ class CleanServer(ForkServer):
     def _start(self, theirs: socket.socket, _: Casting | None) -> int:
         modules = [name for name in sys.modules if name.partition(".")[0] in set(OUR_PACKAGES) - {"launcher"}]
         with tempfile.TemporaryFile() as recipe:
-            # Older protocols make read-only arrays writable, for which the kernels would be compiled anew.
+            # Older protocols make read-only arrays writable, and the kernels would be compiled anew for such arrays.
             pickle.dump((modules, self._team), recipe, protocol=5)
             recipe.seek(0)
 
@@ -208,7 +209,7 @@ def serve(launcher: int, descriptor: int, recipe: int) -> None:
 
 
 def _load(loads: Sequence[Callable[[], object]]) -> None:
-    # Threads of the user's libraries inherit this mask. So only the peer's own thread for signals gets these two.
+    # Threads of the user's libraries inherit this mask. So only the peer's signal thread receives SIGTERM and SIGINT.
     signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGTERM, signal.SIGINT})
     for load in loads:
         load()

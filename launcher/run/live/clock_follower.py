@@ -1,8 +1,9 @@
 """Derives mission time from the times on a simulator's ``/clock``. It reads no clock and no socket.
 
-Mission time starts at zero, and adds up the simulator's steps forward. Each step is interpolated, so that a coarse
-``/clock`` does not make all timers of the team expire together. It never runs back, and never overtakes the simulator.
-Only time beyond the highest so far counts, so that several sources on one topic do not add up.
+Mission time starts at zero, and is the sum of the simulator's forward steps. Each step is interpolated, so that a
+coarse ``/clock`` does not make all timers of the team expire together. Mission time never runs back, and never
+overtakes the simulator. A step counts only as far as it exceeds the highest time so far. So time is not counted twice
+if several sources publish on the topic.
 """
 
 from __future__ import annotations
@@ -13,13 +14,15 @@ from typing import Final
 from agents.ros2.locating.robot_clock import PAUSED_S, TOPIC
 
 LONGEST_STEP_S: Final = 0.5
-"""Longest step that counts. A longer one is a jump, during which the peers could not renew their leases."""
+"""Longest step that counts. A longer step is a jump, and is left out because the peers could not renew their leases
+during it."""
 
 RESETS_APART_S: Final = 1.0
 """Least real time between two resets. A clock that falls back more often has several sources."""
 
 GLIDES_S: Final = (0.02, 0.2)
-"""Bounds on the real time over which a step is interpolated. Within them, it takes as long as in the simulator."""
+"""Least and greatest real time over which a step is interpolated. Between these bounds, the interpolation takes as long
+as the step took in the simulator."""
 
 ARRIVES_S: Final = 4.0
 """Real time that discovery may take, before the user is told that the team waits."""
@@ -61,7 +64,7 @@ class ClockFollower:
         return self._step(step_s, real_s) if step_s else self._stand(real_s)
 
     def _count(self, real_s: float) -> float:
-        """Move the highest time on to the latest message, or back after a reset. Returns the mission time gained."""
+        """Update the highest time from the latest message, and return the mission time gained. A reset lowers it."""
         beyond_s = self._said_s - self._highest_s
         is_reset = beyond_s < -LONGEST_STEP_S and real_s >= self._fell_s + RESETS_APART_S
         if beyond_s > 0.0 or is_reset:

@@ -30,7 +30,7 @@ CLOCK_LOG: Final = "logs/clock.log"
 """Path of the process's log, relative to the folder of a run."""
 
 JOINS_EVERY_S: Final = 1.0
-"""Time between two tries to join the ROS domain. Its router may start after the team."""
+"""Time between two tries to join the ROS domain. The domain's zenoh router may start after the team."""
 
 
 class ClockProcess:
@@ -44,8 +44,8 @@ class ClockProcess:
 
     def __init__(self, domain: Mapping[str, Any], folder: Path, puppeteer: Puppeteer) -> None:
         self.failure = ""
-        """The reason why mission time has stopped for good, as :meth:`news` has found; empty while the process
-        lives."""
+        """The reason why mission time has stopped permanently; empty while the process lives. :meth:`news` sets this
+        value."""
         clock = SimulatorClock(folder / SIMULATOR_CLOCK, create=True)
         self._log = folder / CLOCK_LOG
         self._log.parent.mkdir(exist_ok=True)
@@ -76,7 +76,7 @@ class ClockProcess:
 
     def stop(self) -> None:
         """End the process. Mission time stands still from then on."""
-        os.kill(self._pid, signal.SIGKILL)  # not yet waited for, so the id is still its own
+        os.kill(self._pid, signal.SIGKILL)  # the process is not reaped yet, so its id is still valid
         os.waitpid(self._pid, 0)
         os.close(self._news)
 

@@ -1,7 +1,7 @@
 """Finds evidence against a team's report that a person is in contact. It does no I/O; times are mission time.
 
-The report, the peers' own messages and the device's messages come at different rates. An observer takes a person to be
-in contact only while none of them contradicts that.
+The report, the peers' own messages and the device's messages come at different rates. An observer shows a person as in
+contact only while all three sources agree.
 """
 
 from __future__ import annotations
@@ -19,8 +19,8 @@ class ContactDoubts:
 
     Args:
         name: the person's name.
-        hears_device: whether a working device is always heard. Where peers relay, it may be out of the observer's
-            reach, and the team probes it instead.
+        hears_device: whether the observer always hears a working device. In a team whose peers relay, the device may be
+            out of the observer's reach. The team then probes the device instead.
         naming: the words for the mission's agents.
     """
 
@@ -55,7 +55,7 @@ class ContactDoubts:
         return f"{device} reports no contact" if advice.text in WITHOUT_CONTACT else "the advice is still to go back"
 
     def _relied_on(self, links: Sequence[ChainLink]) -> list[str]:
-        """Return the members of the planned chain if all its links hold. They stand in for a report's missing route."""
+        """Return the members of the planned chain if all its links hold. They are used if a report has no route."""
         holds = all(link.sees and link.rests_on == "map" if link.holds is None else link.holds for link in links)
         if not (links and holds and self._name in links[-1].ends):
             return []

@@ -13,10 +13,10 @@ from typing import Final
 from launcher.describe.scenario_file.scenario import ScenarioFault
 
 TAKEN_B_S: Final = 32e3
-"""Disk space that each peer fills in a second: about 26 kB in its own recording, and 6 kB in the merged one."""
+"""Disk space that each peer fills in a second: about 26 kB in its own recording, and 6 kB in the merged recording."""
 
 LEAST_B: Final = 5e6
-"""Disk space for everything else: map, logs, promises, and merging."""
+"""Disk space for all but the recordings: the map, the logs, the voters' promises, and the merging of recordings."""
 
 NEARLY_FULL_B: Final = 1e6
 """Free disk space below which the launcher warns."""
@@ -53,7 +53,7 @@ def check_room(folder: Path, peers: int, duration_s: float | None) -> str:
 
 
 class RoomWatch:
-    """Warns once when a disk is nearly full, and again if that recurs after there was room.
+    """Warns once when a disk is nearly full. It warns again only if the disk has had room in between.
 
     Args:
         folder: any folder on that disk.

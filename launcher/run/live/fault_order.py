@@ -108,12 +108,12 @@ def why_no_cut(order: FaultOrder, who: Sequence[str]) -> str:
 
 
 def role_of(order: FaultOrder, who: Sequence[str]) -> str:
-    """``relay`` or ``escort`` if an order names one robot by that role, and has found ``who``; otherwise empty."""
+    """Return ``relay`` or ``escort`` if the order names a single robot ``who`` by that role; otherwise empty."""
     return true_role(order.who[0], who) if len(who) == 1 else ""
 
 
 def faults_of(order: FaultOrder, who: Sequence[str]) -> tuple[Kill | Pause | DeadRadio | Partition | Cut, ...]:
-    """The faults that an order asks for, unless it is one to heal or to start.
+    """The faults that an order asks for. The order's action must not be ``heal`` or ``start``.
 
     Args:
         order: an order that has been checked against the roster.

@@ -1,12 +1,12 @@
 """A process that forks peers for a running launcher, with everything imported and built. Linux.
 
-Once its team runs, a launcher has threads, a bus and an event loop, and must not fork. Before that it forks one process
-that does nothing but fork peers on request. A restarted peer therefore begins as quickly as the first ones, and does
-not spend two seconds on imports.
+Once its team runs, a launcher has threads, a bus and an event loop, and must not fork. So it forks this server
+beforehand. The server does nothing but fork peers on request. A restarted peer therefore begins as quickly as the first
+peers, and does not spend two seconds on imports.
 
-Each peer is forked by a process that ends at once. The launcher adopts the orphan (``PR_SET_CHILD_SUBREAPER``), can
-wait for it as for any child, and takes it along when it dies. The launcher asks for a peer in one packet; the peer
-answers with its process id once it is tied to the launcher.
+Each peer is forked by an intermediate process that ends at once. The launcher adopts the orphaned peer
+(``PR_SET_CHILD_SUBREAPER``), and can wait for it as for any child. The peer dies when the launcher dies. The launcher
+asks for a peer in one packet. The peer answers with its process id once it is tied to the launcher.
 """
 
 from __future__ import annotations
@@ -51,7 +51,7 @@ class ServerGone(Exception):
 
 
 class ForkServer:
-    """The launcher's handle of the server. Create it after forking the first peers, so that none holds it open.
+    """The launcher's handle of the server. Create it after forking the first peers, so that no peer inherits it.
 
     Args:
         casting: the factory of all peers; None on a router's host.
@@ -114,7 +114,7 @@ class ForkServer:
         if self._socket.fileno() < 0:
             return
         self._socket.close()
-        os.kill(self.pid, signal.SIGKILL)  # not yet waited for, so the id is still its own
+        os.kill(self.pid, signal.SIGKILL)  # the process is not reaped yet, so its id is still valid
         os.waitpid(self.pid, 0)
 
 
@@ -147,7 +147,7 @@ def _fork_orphan(task: Callable[[], object], asked: socket.socket, launcher: int
         while os.getppid() == parent:
             time.sleep(_ADOPTION_POLL_S)
 
-        # Not earlier: the kernel would take the end of the parent for the launcher's.
+        # Tie only after the adoption. Otherwise the end of the intermediate parent would kill this process.
         tie_to(launcher)
         asked.send(str(os.getpid()).encode())
         asked.close()

@@ -27,10 +27,10 @@ from planning.environment import Environment
 from protocol.buses.link_faults import LinkTable
 
 DEAF_AFTER_S: Final = 5.0
-"""Time that two hosts that have both joined may take to hear each other before the delay is reported."""
+"""If two joined hosts do not hear each other for this long, the user is told."""
 
 DELIVERED_WITHIN_S: Final = 600.0
-"""Longest wait for the other hosts' recordings. After that, the user has to fetch them."""
+"""Longest wait for the other hosts' recordings. After that time, the user has to fetch the recordings by hand."""
 
 
 def gather(mission: Mission, environment: Environment, console: Console) -> Meeting:
@@ -98,7 +98,7 @@ def _wait(mission: Mission, meeting: Meeting, sounding: Sounding, console: Conso
 
 
 class _Reception:
-    """Announces each host that has joined once, as soon as the error of its clock is known."""
+    """Announces each joined host once, as soon as the error of its clock is known."""
 
     def __init__(self, mission: Mission, console: Console) -> None:
         self._mission = mission
@@ -149,7 +149,7 @@ def begin(
 
 
 def dismiss(meeting: Meeting | None, run: Path) -> str:
-    """Tell the other hosts that the run is over, and receive their recordings. Return a warning if any are missing.
+    """Tell the other hosts that the run is over, and receive their recordings. Return a warning if some do not come.
 
     Args:
         meeting: the server for the other hosts, if there are any. It is closed afterwards.

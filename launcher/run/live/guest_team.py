@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 
 class GuestTeam:
-    """The peers of a joining host. Their run folder is named after the main host's, plus the first peer's name.
+    """The peers of a joining host. Their run folder has the name of the main host's folder plus the first peer's name.
 
     Args:
         mission: the prepared mission.
@@ -147,6 +147,6 @@ class GuestTeam:
         return own_s + clock.ahead_s(own_s)[0] - self._begins.began_s
 
     def _recorded(self, name: str) -> int:
-        """Return the first incarnation of a peer that has no recording on this host."""
+        """Return the lowest incarnation of a peer that is above all its recorded incarnations on this host."""
         files = (self.folder / RECORDINGS).glob(f"{name}.*.rrd")
         return 1 + max((int(file.name.split(".")[1]) for file in files), default=-1)

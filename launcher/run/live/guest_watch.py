@@ -1,4 +1,4 @@
-"""Watches the other hosts of a running team, for its launcher."""
+"""Watches the other hosts of a running team, for the main launcher."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ class GuestWatch:
             peers = {name: (book.there(name), book.guest(name, now_s)) for name in book.peers}
             refused = dict(book.refused)
 
-        # A host may run several peers, and an event of that host is one message.
+        # A host may run several peers. Each event of a host is reported once, and not once for each peer.
         news: dict[tuple[str, str], list[str]] = defaultdict(list)
         for name, (there, guest) in peers.items():
             host = address_of(self._mission.entry(name).endpoint)[0]

@@ -1,8 +1,8 @@
 """``sightline join``: runs some peers of a team on this host, for the main launcher on another host.
 
-It waits for the main launcher, starts the peers when the run begins, follows that launcher's clock and commands, and
-ends with the run. If the main host is out of reach, the peers go on, because the team does not depend on a launcher.
-This launcher also forwards the requests of hosts that do not reach the main launcher themselves.
+This launcher waits for the main launcher, and starts the peers when the run begins. It follows the main launcher's
+clock and commands, and ends with the run. If the main host is out of reach, the peers go on, because the team does not
+depend on a launcher. This launcher also forwards the requests of hosts that do not reach the main launcher directly.
 """
 
 from __future__ import annotations
@@ -68,7 +68,7 @@ if TYPE_CHECKING:
     from agents.peer.composition import Casting
 
 LATE_S = 10.0
-"""Time for which a host waits beyond the duration of a run if it hears nothing of the run's end."""
+"""If a host is not told that the run has ended, it stops this long after the run's planned end."""
 
 
 Beside: TypeAlias = Callable[[RunFolder], contextlib.AbstractContextManager[None]]
@@ -125,7 +125,7 @@ def _check_plug_ins(home: Path, mission: Mission, names: Sequence[str]) -> None:
 
 
 def _load_casting(home: Path, mission: Mission, names: Sequence[str], console: Console) -> tuple[Casting, Team]:
-    """Read the map, and load the kernels and planners that these peers need. A router does not even import them."""
+    """Read the map, and load the kernels and planners that these peers need. A router's host skips this step."""
     from agents.peer.composition import Casting
     from launcher.describe.scenario_file.preparation import rehearse_planning
     from launcher.run.hosts.host_kernels import MAP_PARTS, compile_lacking, parts_of_host, use_kernels
@@ -140,7 +140,7 @@ def _load_casting(home: Path, mission: Mission, names: Sequence[str], console: C
         plans = parts != MAP_PARTS
         if plans:
             rehearse_planning(mission, casting)
-        load(() if LOADED else parts)  # else the server loads them
+        load(() if LOADED else parts)  # with a user's code, the fork server loads the kernels
     return casting, Team.of(casting, parts, plans=plans)
 
 
@@ -239,7 +239,7 @@ class _Guest:
                     connection.close()
 
     def _gauge(self, sounding: Sounding, reply: HostWord | None, asked_s: float) -> None:
-        """Measure the links and the kit while ``doctor`` asks for that. One lost answer does not end it."""
+        """Measure the links and the kit while ``doctor`` asks for that. A single lost reply does not stop the work."""
         if reply is not None or asked_s > self._answered_s + GONE_AFTER_S:
             self._surveyor.work(reply is not None and reply.surveys)  # so the devices are free before a run begins
             try:
@@ -260,14 +260,14 @@ class _Guest:
         return f", and at {self._host}" if self._delivered else f"; it could not be sent to {self._host}"
 
     async def _stay_for_others(self, stop: asyncio.Event) -> None:
-        """Report the delivery. After a run, stay while other hosts send their recordings, perhaps through this one."""
+        """Report the delivery. After a run, keep relaying until the other hosts have sent their recordings."""
         while (reply := await self._ask_patiently()) is not None and reply.over and not stop.is_set():
             await asyncio.sleep(ASK_EVERY_S if reply.awaited else PARTING_S)
             if not reply.awaited:
                 return
 
     async def _ask_patiently(self) -> HostWord | None:
-        """Report until a reply comes, since the route may just have changed; None if the main host is out of reach."""
+        """Repeat the report until a reply comes, as the route may have changed. None: the main host is out of reach."""
         loop = asyncio.get_running_loop()
         while (reply := await loop.run_in_executor(None, self._ask)) is None:
             if since_start_s() > self._answered_s + 2 * GONE_AFTER_S:
@@ -296,7 +296,7 @@ class _Guest:
             self._team.follow(reply, self._clock)
         elif reply.begins is not None and not reply.over and self._clock.is_settled(since_start_s()):
             assert self._sounding is not None
-            self._sounding.close()  # its ports are those of the peers
+            self._sounding.close()  # the peers need these ports
             self._sounding = None
             self._team = GuestTeam(
                 mission=self._mission,
@@ -319,7 +319,8 @@ class _Guest:
     def _ask(self, *, may_wait: bool = False) -> HostWord | None:
         """Report to the main launcher, and return its reply; None if there is none. Also compare the clocks.
 
-        With ``may_wait``, the reply waits for news if this host's peers have run unchanged for a while.
+        With ``may_wait``, the main launcher may hold its reply back until there is news. This applies only if the state
+        of this host's peers has not changed for a while.
         """
         assert self._uplink is not None
         route = self._uplink.find_route()

@@ -20,7 +20,7 @@ OBSERVER: Final = LAUNCHER
 
 
 class Journal:
-    """Prints and records events. The first record creates the file, which must not exist until the team is forked.
+    """Prints and records events. The first record creates the file, so record nothing before the peers are forked.
 
     Args:
         mission: gives the team and the time.
@@ -49,11 +49,11 @@ class Journal:
         self.note(Mishap(kind="crash", who=(peer,), text=text))
 
     def revived(self, peer: str) -> None:
-        """Note that a peer that was killed on purpose, or given up, has a process again."""
+        """Note that a peer runs again after it was killed on purpose or given up."""
         self.note(Mishap(kind="kill", who=(peer,), text=f"{peer} was restarted", over=True))
 
     def blame(self, peer: str, plug_in: str, deed: str) -> None:
-        """Note a failure of a user's code that its peer cannot record. ``deed`` is a verb phrase."""
+        """Note a failure of a user's code that the affected peer cannot record itself. ``deed`` is a verb phrase."""
         failure = JobFailure(job=plug_in, why=f"it {deed}", by_launcher=True)
         self._keep(f"in {peer}, {plug_in} {deed}", peer, failure)
 

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 
 @contextmanager
 def lasting_objects() -> Iterator[None]:
-    """A context for creating long-lived objects, such as modules and tables. The collector never scans these."""
+    """A context for creating long-lived objects, such as modules. The garbage collector never scans such objects."""
     gc.disable()
     try:
         yield

@@ -1,4 +1,4 @@
-"""Ends a program and all its children when the process that started it ends. Linux."""
+"""Ends a program and all its children when the program's parent process ends. Linux."""
 
 import contextlib
 import fcntl
@@ -7,7 +7,7 @@ import signal
 
 
 def tie_group(leader: int, held: int) -> None:
-    """Make the kernel kill a process group when the writing end of a pipe closes, even if SIGKILL closes it.
+    """Make the kernel kill a process group when a pipe's writing end closes. This works even if the writer is killed.
 
     ``held`` is the pipe's reading end, which the group's leader has inherited.
     """

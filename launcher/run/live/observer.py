@@ -56,10 +56,11 @@ __all__ = [
 ]  # fmt: skip
 
 UNLINKED_S = 1.0
-"""Silence after which a peer without a liveliness token is down. On several hosts, others may still relay it."""
+"""A peer without a liveliness token counts as down after this much silence. On several hosts, other peers may still
+relay the messages of such a peer."""
 
 LOCATES_S = 5.0
-"""Time allowed for a robot's first pose after its start, because its driver has yet to find the topics."""
+"""Time that a robot gets for its first pose after it has started. The driver has to find the topics first."""
 
 HEARD_KINDS = frozenset(
     {
@@ -86,8 +87,8 @@ class PeerStatus:
     name: str
     up: bool
     mode: str
-    """The mode in the peer's messages. It is ``starting`` before the first message and before the first pose. It is
-    ``lost`` if the peer was heard before and is down, or does not know its position."""
+    """The mode in the peer's messages. The mode is ``starting`` until the first message and the first pose have come.
+    It is ``lost`` if the peer has gone down after being heard, or if the peer does not know its position."""
     position: Point | None
     obeying: bool
     """Whether the peer follows a task, or the stages of a motion."""
@@ -97,7 +98,7 @@ class PeerStatus:
 
 @dataclass(frozen=True, slots=True)
 class Status:
-    """The team at one moment. For a crew, ``contact`` is about all persons, and ``persons`` has each of them."""
+    """The team at one moment. For a crew, ``contact`` is about all persons, and ``persons`` lists each person."""
 
     peers: tuple[PeerStatus, ...]
     goal: Point | None
@@ -111,7 +112,8 @@ class Status:
     contact: Contact | None
     """The state of contact; None before the team's first report."""
     crew: tuple[PersonStatus, ...] = ()
-    """Each person of a crew; ``goal`` and ``whereabouts`` above are those of the first. Empty without a crew."""
+    """The status of each person of a crew; empty without a crew. The fields ``goal`` and ``whereabouts`` belong to the
+    first person."""
     relief: ReliefReport | None = None
     """The leader's recent report on the batteries."""
     chain: ChainReport | None = None
@@ -123,7 +125,7 @@ class Status:
     nearest: NearestRadio | None = None
     """The radio that hears the person best, in a team without a ranging kit."""
     likely: LikelyDisc | None = None
-    """The disc in which a person with steps probably is."""
+    """The disc in which the person probably is, if their steps are counted."""
 
     @property
     def persons(self) -> tuple[PersonStatus, ...]:
@@ -149,7 +151,7 @@ class Status:
 
     @property
     def relays(self) -> int:
-        """Number of robots on the routes to the persons; without a route, those that the deployment plans as relays."""
+        """Number of robots on the routes to the persons. Without a route, the number of relays in the deployment."""
         if routes := [person.route for person in self.persons if person.route]:
             return sum(any(peer.name in route[1:-1] for route in routes) for peer in self.peers)
         placements = self.deployment.placements if self.deployment else ()
@@ -162,7 +164,8 @@ class _Known:
     locates_until_s: float = float("-inf")
     """Time until which this process may lack its first position without counting as lost."""
     posed_until_s: float = float("inf")
-    """Expiry time of the last position of an agent that is a robot. Its peer stays up even without a pose."""
+    """Expiry time of the last position, for an agent that is a robot. Such an agent's peer stays up even without a
+    pose."""
     spoke: bool = False
     token: bool = False
     mode: str = "starting"
@@ -189,7 +192,7 @@ class TeamView:
     _relief: tuple[ReliefReport, float] | None = None
     """The latest report of the batteries, and when it was heard."""
     _read: dict[str, bytes] = field(default_factory=dict)
-    """Key → its last payload. Where peers relay messages, the same payload arrives from several of them."""
+    """Key → the last payload under that key. If peers relay messages, the same payload arrives from several peers."""
     _latest_term: tuple[int, str] = (-1, "")
     """The highest epoch in which a leader has been heard, and that leader's name."""
     _led_at_s: float = float("-inf")
@@ -242,7 +245,7 @@ class TeamView:
             return
 
         order = (envelope.incarnation, envelope.sequence)
-        # Messages of different kinds may overtake each other. Those that describe the body replace one another.
+        # Messages of different kinds may overtake each other. A state, a heartbeat and an intent count as one kind.
         kind = "state" if isinstance(envelope.body, Heartbeat | Intent) else envelope.kind
         subject = kind, subject_of(envelope.body)
         if order[0] < known.order[0] or order <= known.reports.get(subject, (-1, -1)):

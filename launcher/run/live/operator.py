@@ -54,14 +54,14 @@ def send_goal(
     agent: str | None = None,
     building: Building | None = None,
 ) -> GoalReply:
-    """Ask a simulated person to go somewhere, repeatedly until it answers.
+    """Ask a simulated person to go somewhere. The request is repeated until the person answers.
 
     Args:
         mission: the mission that the team runs, from ``read_mission``.
         goal: the position to go to.
         clock: returns the seconds since 1970 by the team's clock.
         agent: the person of a crew who is to go; None: the first person.
-        building: the building that the goal lies in; None for a single floor, or the storey that is listed first.
+        building: the building that the goal lies in; None means a single floor, or the first listed storey.
 
     Raises:
         KeyFault: the team accepts only signed messages, and this machine lacks the launcher's credentials.
@@ -95,10 +95,10 @@ def send_order(
     building: Building | None = None,
     progress: Callable[[OrderReply], None] = lambda _: None,
 ) -> OrderReply:
-    """Send an order until the base station and all robots have confirmed it, it is refused, or some seconds pass.
+    """Send an order, and repeat it until the base station and all robots have confirmed it.
 
-    The result merges all replies. The peers in its field ``confirmed`` obey the order even if no leader has accepted
-    it.
+    The repetitions also end if the order is refused, or after some seconds. The result merges all replies. The peers in
+    the result's field ``confirmed`` obey the order even if no leader has accepted the order.
 
     Args:
         mission: the mission that the team runs, from ``read_mission``.
@@ -106,8 +106,8 @@ def send_order(
         area: for ``close`` and ``open``: the 3 to 64 vertices of a polygon, metres, map frame.
         clock: seconds since 1970 by the team's clock.
         keeps_walls: for ``open``: the floor plan's walls in the area stay.
-        building: the building that the positions lie in; None for a single floor, or the storey that is listed first.
-        progress: is called with the confirmations so far, if they take a while.
+        building: the building that the positions lie in. None means a single floor, or the first listed storey.
+        progress: is called with the confirmations so far, if the replies take a while.
 
     Raises:
         KeyFault: the team accepts only signed messages, and this machine lacks the launcher's credentials.
@@ -151,7 +151,10 @@ def _ask(
     clock: Callable[[], float],
     building: Building | None,
 ) -> Generator[tuple[float, _Reply | None], None, None]:
-    """Repeat a request. Yield the elapsed mission time with each reply of ``speakers``, and None after each round."""
+    """Repeat a request. Yield (elapsed mission time, reply) for each reply of ``speakers``.
+
+    After each repetition, yield the elapsed mission time with None.
+    """
     endpoints = mission.endpoints
     if not any(listens(endpoint, 1.0) for endpoint in endpoints):
         raise ScenarioFault(
@@ -163,7 +166,7 @@ def _ask(
     name = f"{kind_of(request)}_{secrets.token_hex(4)}" if identity is None else identity.name
     key = Address(mission.team, name, kind_of(request), operator=True).key
     inbox: Inbox[None] = Inbox()
-    # It dials every peer, so that a stop gets through wherever it can. Receiving only replies keeps the radio free.
+    # Dial every peer, so that a stop reaches all peers in range. Subscribe only to replies, to keep the radio free.
     kinds = {f"{kind_of(request)}_reply"}
     bus = ZenohBus.open(mission.team, name, None, endpoints, inbox.put, operator=True, kinds=kinds, identity=identity)
 

@@ -1,4 +1,4 @@
-"""Merges the replies to one order, and claims no more than they show. Each partition of a team replies for itself."""
+"""Merges the replies to one order into a cautious result. Each partition of a team replies for itself."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from launcher.describe.scenario_file.scenario import BASE
 from protocol.messages import Instruction, OrderReply
 
 ORDER_WITHIN_S: Final = 8.0
-"""Longest time for which an order waits until somebody leads, and until a majority of the team knows it."""
+"""Longest wait until the team has a leader, and a majority of the team knows the order."""
 
 STRAGGLERS_S: Final = 2.0
 """Longest time for which an accepted order waits for the voters that have not confirmed it."""
@@ -23,8 +23,9 @@ UNANSWERED: Final = (
 )
 
 Outcome: TypeAlias = Literal["confirmed", "partly", "refused"]
-"""The result of an order. ``confirmed``: the leader has accepted it and, for ``hold`` and ``close``, each robot
-concerned has confirmed it. ``partly``: less than that, but some voter has the order."""
+"""The result of an order. ``confirmed`` means that the leader has accepted the order. For ``hold`` and ``close``, each
+robot concerned must also have confirmed it. ``partly`` means that the order is not confirmed, but some voter has
+received it."""
 
 
 class OrderTally:
@@ -64,7 +65,7 @@ class OrderTally:
         return (reply is not None and bool(reply.reason)) or now_s >= self._begun_s + ORDER_WITHIN_S
 
     def take_news(self, now_s: float) -> OrderReply | None:
-        """The replies so far, if the operator has waited for a while, and further voters have confirmed."""
+        """Return the replies so far if they have new confirmations and :data:`TELLS_S` has passed; otherwise None."""
         reply = self.reply
         told = self._told
         if reply is None or now_s < self._begun_s + TELLS_S or (told is not None and told.confirmed == reply.confirmed):
@@ -87,7 +88,7 @@ def outcome_of(order: Instruction, reply: OrderReply) -> Outcome:
 
 
 def describe_confirmations(reply: OrderReply) -> str:
-    """List the voters that have and have not confirmed an order, in sentences; empty if none has."""
+    """List in sentences which voters have confirmed an order, and which have not; empty without a confirmation."""
     if not reply.confirmed:
         return ""
     text = f"Confirmed by {', '.join(reply.confirmed)}."

@@ -28,7 +28,7 @@ _TAKES: Final = {
     "close": _AREA,
     "open": _AREA,
 }
-"""Order → the allowed numbers of names, the allowed numbers of positions, the same in words, and an example."""
+"""Order → the allowed numbers of names, the allowed numbers of positions, these two rules in words, and an example."""
 
 _EFFECTS: Final = {
     "hold": "holds",
@@ -46,9 +46,9 @@ _PERSONS_EFFECTS: Final = {
 
 
 def read_order(what: str, words: Sequence[str]) -> tuple[Instruction, tuple[Point, ...] | None]:
-    """An order and its area (metres, map frame), from its kind and the names and positions that follow it.
+    """Parse an order from its kind and the words that follow. Return the order and its area (metres, map frame).
 
-    Any name is taken for a robot's; :func:`addressed` tells persons from robots.
+    Each name is read as a robot's name. Call :func:`addressed` afterwards to recognise the names of persons.
 
     Raises:
         ScenarioFault: the words do not fit the order.
@@ -75,7 +75,7 @@ def read_order(what: str, words: Sequence[str]) -> tuple[Instruction, tuple[Poin
 
 
 def addressed(order: Instruction, mission: Mission) -> Instruction:
-    """Address an order of :func:`read_order`: if it names a person of the mission's crew, it is about that person.
+    """Return an order of :func:`read_order`, addressed to a person if it names a person of the mission's crew.
 
     Raises:
         ScenarioFault: the order is for robots and names a person, or the other way round.
@@ -123,7 +123,7 @@ def why_no_goal(mission: Mission, agent: str | None) -> str:
 
 
 def choose_person(mission: Mission, name: str | None, able: Sequence[str]) -> str:
-    """The person whom ``--person`` names. Without a name: the only one of ``able``, or else the first person.
+    """The person whom ``--person`` names. The default is the only person in ``able``, or the first if that is empty.
 
     Raises:
         ScenarioFault: the mission has no such person, or several are able and none is named.
@@ -143,7 +143,7 @@ def _no_person(mission: Mission, name: str) -> str:
 
 
 def describe_order(order: Instruction, room: str = "", building: Building | None = None) -> str:
-    """Describe the effect of an accepted order. ``room`` names its position or area, if the operator named one."""
+    """Describe the effect of an accepted order. ``room`` is the room that the operator has named, if any."""
     if order.what == "locate" and order.place is not None:
         return f"the team tracks {order.agent or 'the person'} from {describe_place(order.place, room, building)}"
     if order.agent is not None:
@@ -159,7 +159,7 @@ def describe_order(order: Instruction, room: str = "", building: Building | None
 
 
 def describe_place(point: Point, room: str = "", building: Building | None = None) -> str:
-    """A position, in metres, after the name of its room if that is given; in a building, with its storey."""
+    """Describe a position in metres. The text begins with ``room`` if given, and names the storey in a building."""
     space = Space.of(building)
     x, y = space.in_frame(point)
     prefix = f"{room} at " if room else ""

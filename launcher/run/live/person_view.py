@@ -21,10 +21,11 @@ REPORT_LASTS_S: Final = 4.0
 """Time for which a report is believed. The chain is reported twice a second, and an election takes a second or two."""
 
 LEADER_FIRST_S: Final = 0.8
-"""Time for which an observer that hears both sides of a gap keeps to the leader's report: until the next report."""
+"""An observer that hears both sides of a gap prefers the leader's report for this long. The leader's next report is due
+within this time."""
 
 MOST_DELAY_S: Final = 0.3
-"""Longest time that a report waits until an observer reads it. A greater delay is an error of the clocks."""
+"""Longest time that a report waits until an observer reads it. A greater delay means that the clocks disagree."""
 
 Report = AlarmReport | ChainReport | EstimateReport | ReliefReport
 
@@ -68,7 +69,7 @@ class PersonStatus:
 
 
 class ContactView:
-    """Follows the reports of the chain: of the whole team, or of one person."""
+    """Follows the reports of the chain, either for the whole team or for one person."""
 
     def __init__(self, base: str | None = None) -> None:
         self.base = base
@@ -82,7 +83,7 @@ class ContactView:
         """Process a report that was published ``delay_s`` ago.
 
         The first contact counts from the time that the report states, as in the review. After a break, contact counts
-        from when it is shown again, because a new leader may have missed the break.
+        from the moment at which this observer sees it again, because a new leader may have missed the break.
         """
         if not replaces(chain, self.chain, now_s) or self._is_overruled(chain, now_s):
             return
@@ -104,18 +105,19 @@ class ContactView:
     def _is_overruled(self, chain: ChainReport, now_s: float) -> bool:
         """Whether to ignore a report from a partition without the leader, because the leader is heard too.
 
-        News of a break is not ignored, because the leader may be beyond the gap. A base station that leads never is.
+        A report of a new break is not ignored, because the leader may be beyond the gap. The exception is a base
+        station that leads, because the base station is never beyond the gap.
         """
         leader = self.speaking_leader(now_s)
         is_news = self.chain is not None and bool(self.chain[0].holds) and not chain.holds
         return chain.leader is None and leader is not None and (leader == self.base or not is_news)
 
     def speaking_leader(self, now_s: float) -> str | None:
-        """The leader whose report is the latest, unless its next one is overdue."""
+        """The leader that has sent the latest report; None if that leader's next report is overdue."""
         return self.chain[0].leader if self.chain is not None and now_s < self.chain[1] + LEADER_FIRST_S else None
 
     def at(self, now_s: float, *, base_is_lost: bool, doubt: str = "") -> Contact | None:
-        """The contact now; None before the first report. With a ``doubt``, a chain that is reported is uncertain."""
+        """The present contact; None before the first report. A ``doubt`` turns a reported contact into "unknown"."""
         if self._contact is not None and self.chain is not None:
             holds = self.chain[0].holds if now_s < self.chain[1] + REPORT_LASTS_S else None
             if base_is_lost:  # the team takes longer to notice and report that
@@ -195,5 +197,5 @@ class PersonView:
 
 
 def replaces(report: Report, before: tuple[Report, float] | None, now_s: float) -> bool:
-    """Whether a report replaces the one before. A report of an earlier epoch does so only if that one is outdated."""
+    """Whether a report replaces ``before``. A report of an earlier epoch does so only if ``before`` is outdated."""
     return before is None or report.epoch >= before[0].epoch or now_s > before[1] + SILENT_AFTER_S

@@ -1,8 +1,8 @@
 """Gives the base station priority on a host that is fully loaded by its team. Linux.
 
-The base station usually leads, which takes more processor time than a robot. A full host gives each peer the same
-share. The leader then reads its votes too late and loses its lease, and several acting leaders plan in its place, which
-fills the host further. A robot that is a little late only follows less closely.
+The base station usually leads, and a leader needs more processor time than a robot. A fully loaded host gives each peer
+the same share. The leader then reads its votes too late, and loses its lease. Several acting leaders plan in its place,
+and load the host even more. By contrast, a robot that is a little late merely follows the person less closely.
 """
 
 from __future__ import annotations
@@ -14,15 +14,14 @@ from pathlib import Path
 from typing import Final
 
 PEERS_PER_CORE: Final = 3
-"""Number of peers that come near to filling a core of 2 GHz."""
+"""Number of peers that nearly use up a core of 2 GHz."""
 
 NICENESS: Final = 2
-"""Niceness of the other peers. On a full host, each gets two thirds of the base station's share. With a smaller share,
-the robots of a host that is far too slow would be late by seconds, and count as down."""
+"""Niceness of the other peers. On a fully loaded host, each of them gets two thirds of the base station's share. A
+smaller share would be harmful on a very slow host: robots would be late by seconds, and count as down."""
 
 AGAIN_S: Final = 0.11
-"""Time between two attempts. The kernel accepts one change of a session's niceness in 0.1 s, from all users
-together."""
+"""Time between two attempts. The kernel accepts only one change of a session's niceness in 0.1 s, across all users."""
 
 ATTEMPTS: Final = 100
 
@@ -33,9 +32,10 @@ def is_crowded(peers: int) -> bool:
 
 
 async def give_way(pid: int) -> None:
-    """Lower the priority of a process that leads a process group, or soon will. Without effect if the system refuses.
+    """Lower the priority of a process and its group, as soon as it leads that group. A refusal is ignored.
 
-    With ``autogroup`` (sched(7)), the kernel shares the processor among sessions first, so these have a niceness too.
+    With ``autogroup`` (sched(7)), the kernel first shares the processor among sessions. So the session's niceness is
+    raised too.
     """
     with suppress(OSError):
         for _ in range(ATTEMPTS):

@@ -1,11 +1,13 @@
 """Starts the process of a peer, by fork or from scratch, and notices its end. Linux.
 
-A launcher that has checked a scenario has imported almost everything that a peer needs, has loaded the compiled kernels
-and has built the planners. Its forks share all that; a process from scratch spends two seconds on it. A fork is safe
-only while the launcher runs no event loop, bus, recording or thread of its own. (The idle threads that rerun and
-pyarrow start on import handle forks themselves.) Later peers are forked by a process that has stayed in that state
-(:mod:`launcher.run.live.fork_server`); without it they start from scratch. A launcher that has loaded a user's code
-forks no peer itself (:mod:`launcher.run.live.clean_server`).
+A launcher that has checked a scenario has imported almost everything that a peer needs. It has also loaded the compiled
+kernels, and built the planners. Forks inherit all this work, whereas a process from scratch needs two seconds to repeat
+it.
+
+A fork is safe only while the launcher runs no event loop, bus, recording or thread of its own. (The idle threads that
+rerun and pyarrow start on import handle forks themselves.) Later peers are forked by a server that runs none of these
+(:mod:`launcher.run.live.fork_server`). Without that server, later peers start from scratch. A launcher that has loaded
+a user's code forks no peer itself (:mod:`launcher.run.live.clean_server`).
 """
 
 from __future__ import annotations
@@ -27,11 +29,12 @@ _LOOK_S = 0.05
 """Polling period for the end of a process, where the system gives no notification."""
 
 _ENVIRONMENT = {"OPENBLAS_NUM_THREADS": "1", "OMP_NUM_THREADS": "1"}
-"""One thread per process, unless the user says otherwise: a team has a process per peer already."""
+"""Settings for one thread in each process, unless the user sets these variables. A team already has a process for each
+peer."""
 
 
 def fork_peer(arguments: list[str], log: Path, casting: Casting | None) -> int:
-    """Fork a peer into a session of its own. It writes only to the log. Return its process id.
+    """Fork a peer into a session of its own, and return its process id. The peer's output goes only to the log.
 
     Args:
         arguments: the arguments of :func:`agents.runtime.main`.
@@ -69,7 +72,7 @@ def leave_launcher(log: Path) -> None:
 
 
 def spawn(command: list[str], log: Path) -> int:
-    """Start a program in a session of its own. It writes only to the log. Return its process id."""
+    """Start a program in a session of its own, and return its process id. Its output goes only to the log."""
     start = partial(
         os.posix_spawn,
         command[0],
@@ -83,17 +86,17 @@ def spawn(command: list[str], log: Path) -> int:
     )
     try:
         return start(setsid=True)
-    except NotImplementedError:  # as in conda's Python; a group of its own keeps the terminal's signals away, too
+    except NotImplementedError:  # as in conda's Python; a new process group also keeps the terminal's signals away
         return start(setpgroup=0)
 
 
 async def wait_for_end(pid: int) -> int:
-    """Wait for a child process, and return its exit status; negative: a signal's number."""
+    """Wait for a child process, and return its exit status. A negative status is minus the number of a signal."""
     loop = asyncio.get_running_loop()
     ended = asyncio.Event()
     try:
         descriptor = os.pidfd_open(pid)
-    except (AttributeError, OSError):  # conda's Python is built without it, and Linux has it since 5.3
+    except (AttributeError, OSError):  # pidfd_open is missing in conda's Python, and before Linux 5.3
         while (found := os.waitpid(pid, os.WNOHANG))[0] == 0:
             await asyncio.sleep(_LOOK_S)
         return os.waitstatus_to_exitcode(found[1])

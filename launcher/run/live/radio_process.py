@@ -1,7 +1,7 @@
-"""A process beside the peers of a run: it writes a table of the share of frames that the modelled radio loses. Linux.
+"""A process that models the radio of a live run. It writes a table with the share of frames that each link loses.
 
 Each peer drops frames as that table says (:mod:`protocol.buses.link_faults`). Programs that watch the team dial the
-peers themselves, and hear everybody.
+peers themselves, and hear everybody. The module needs Linux.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ class RadioProcess:
         truth: has the true floor and the true radio.
         mission: the mission as it was written for the peers.
         folder: the folder of the run, with the mission and the positions of the bodies.
-        forks: forks the process, which then has its own ground truth; None: the launcher may still fork.
+        forks: forks the process, which then uses its own ground truth. If this is None, the launcher itself forks.
     """
 
     def __init__(self, truth: GroundTruth, mission: Mission, folder: Path, forks: ForkServer | None = None) -> None:
@@ -60,10 +60,10 @@ class RadioProcess:
             _be_radio(launcher, folder, truth)
 
     def stop(self) -> bool:
-        """End the process. Return False if it had ended by itself, so that the links have not changed since then."""
+        """End the process. Return False if it had already died, in which case the links have been frozen since."""
         ran = os.waitpid(self._pid, os.WNOHANG) == (0, 0)
         if ran:
-            os.kill(self._pid, signal.SIGKILL)  # not yet waited for, so the id is still its own
+            os.kill(self._pid, signal.SIGKILL)  # the process is not reaped yet, so its id is still valid
             os.waitpid(self._pid, 0)
         return ran
 

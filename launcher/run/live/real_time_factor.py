@@ -1,8 +1,8 @@
 """Chooses the real-time factor of a live run: the speed of mission time as a share of real time.
 
-Each robot of a real team brings a computer. A simulated team shares one, and a peer that lacks processor time loses
-leases and messages as no real robot would. So a fully simulated team runs more slowly on a small host.
-If its robots live in a simulator of ROS 2, that simulator sets the pace instead.
+Each robot of a real team brings a computer, but a simulated team shares one computer. A peer that lacks processor time
+loses leases and messages, which would not happen to a real robot. So a fully simulated team runs more slowly on a small
+host. If the team's robots are in a ROS 2 simulator, that simulator sets the pace instead.
 """
 
 from __future__ import annotations
@@ -16,13 +16,14 @@ from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.hosts.kit.processor import FULL, PEER_CORES
 
 IN_BUILDING: Final = 2.0
-"""Factor by which a peer costs more where the feasible set and the plans span several storeys."""
+"""Factor by which a peer needs more processor time in a building, where the feasible set and the plans span several
+storeys."""
 
 LEAST: Final = 0.25
-"""Least factor that is chosen. A voice, which keeps real time, still fits into its channel at this factor."""
+"""Least factor that is chosen. A voice is not slowed down, and at this factor it still fits into its channel."""
 
 STEPS: Final = 20
-"""A chosen real-time factor is a multiple of one divided by this number."""
+"""A chosen real-time factor is a multiple of 1 / STEPS."""
 
 
 def choose_factor(mission: Mission, cores: float, asked: float | None = None, *, has_storeys: bool = False) -> float:
@@ -31,11 +32,11 @@ def choose_factor(mission: Mission, cores: float, asked: float | None = None, *,
     Args:
         mission: the mission as its peers will read it.
         cores: the host's cores times their speed (:func:`~launcher.run.hosts.kit.processor.measure_speed`).
-        asked: the user's factor; None: the greatest that the host keeps up with, and at most 1.
+        asked: the user's factor. If this is None, the greatest factor up to 1 that the host can sustain is chosen.
         has_storeys: whether the mission's map is a building.
 
     Raises:
-        ScenarioFault: the user's factor is below 1, and something in the mission keeps real time or a simulator's.
+        ScenarioFault: the user's factor is below 1, but a part of the mission runs in real time or a simulator's time.
     """
     if simulator_domain(mission) is not None:
         if asked is not None and asked < 1.0:
@@ -56,7 +57,7 @@ def choose_factor(mission: Mission, cores: float, asked: float | None = None, *,
 
 
 def simulator_domain(mission: Mission) -> dict[str, Any] | None:
-    """The drivers' options that lead to the simulator whose ``/clock`` the team follows; None if it follows none."""
+    """The options by which the drivers connect to the simulator whose ``/clock`` the team follows; otherwise None."""
     if not mission.drivers or _what_keeps_real_time(mission):
         return None
     return _domain(next(iter(mission.drivers.values())))
@@ -70,7 +71,7 @@ def unfollowed_simulator(mission: Mission) -> str:
 
 
 def _is_in_simulator(choice: DriverChoice) -> bool:
-    from agents.hardware.loading import load  # it imports numba, for which no refusal should wait
+    from agents.hardware.loading import load  # imports numba, which would delay a refusal
 
     return choice.options.get("use_sim_time") is True and hasattr(load(choice, ()), "follow_simulator")
 
@@ -82,7 +83,7 @@ def _domain(choice: DriverChoice) -> dict[str, Any]:
 
 def _what_keeps_real_time(mission: Mission) -> str:
     domains = [_domain(choice) for choice in mission.drivers.values() if _is_in_simulator(choice)]
-    # A robot that a driver reads keeps the time of that driver.
+    # An agent that is a robot is left out here, because its driver decides which time it keeps.
     persons = [one for one in mission.person_traits.values() if one.simulated or not one.is_robot]
     has = {
         "several hosts": mission.meeting,

@@ -1,7 +1,7 @@
-"""Starts a peer that is gone, with the same body or with another one that takes over its name.
+"""Starts a peer that is gone, either with the same body or with a new body that takes over the peer's name.
 
-Votes count by name, so a replacement changes no majority. It is the next incarnation of the peer, waits like every
-voter that restarts, and keeps the promises made before.
+Votes count by name, so a replacement changes no majority. The replacement is the next incarnation of the peer. It waits
+like every voter that restarts, and keeps the promises that the peer has made before.
 """
 
 from __future__ import annotations
@@ -18,7 +18,8 @@ from planning.space import Space
 from protocol.messages import Point
 
 CLEAR_M: Final = 1.0
-"""Least distance from a new body to the others' discs. A driving robot stops only once it has heard of that body."""
+"""Least distance from a new body to the discs of other bodies. A driving robot stops only once it has heard of the new
+body."""
 
 AT: Final = "--at"
 

@@ -1,4 +1,4 @@
-"""Lets an operator name a room wherever an order takes a position or an area, and the storey of either."""
+"""Lets an operator give the position or area of an order as the name of a room, and add a storey."""
 
 from __future__ import annotations
 
@@ -34,13 +34,13 @@ _ON_STOREY: Final = re.compile(r"( *[-+.\d][-+.\de ]*, *[-+.\d][-+.\de ]*),([^,]
 def read_room_order(
     what: str, words: Sequence[str], floor: Callable[[], Environment], persons: Callable[[], Collection[str]] = tuple
 ) -> tuple[Instruction, tuple[Point, ...] | None, str]:
-    """As :func:`~launcher.run.live.order_words.read_order`, with the name of the room that the words give, or "".
+    """As :func:`~launcher.run.live.order_words.read_order`, but also return the name of the room, or "" without one.
 
     Args:
         what: the kind of order.
         words: the words that follow it. The name of a room may be several words.
         floor: loads the map; it is called only if the words may name a room or a storey.
-        persons: returns the names of the persons, one of which may stand before the room of a ``locate``.
+        persons: returns the names of the persons. In the order ``locate``, such a name may stand before the room.
 
     Raises:
         ScenarioFault: the words do not fit the order, or name no single room or storey.
@@ -63,7 +63,7 @@ def read_room_order(
 
 
 def read_goal(word: str, floor: Callable[[], Environment]) -> tuple[Point, str]:
-    """A position, given as ``X,Y``, ``X,Y,STOREY`` or a room, and that room's name or ""."""
+    """Parse ``X,Y``, ``X,Y,STOREY`` or a room's name. Return the position, and the room's name or ""."""
     if _is_position(word) or _ON_STOREY.fullmatch(word) or not (environment := floor()).rooms:
         return read_position(word, "X,Y", floor), ""
     room = find_room(environment, word)
@@ -76,7 +76,7 @@ def read_position(word: str, place: str, floor: Callable[[], Environment]) -> Po
 
 
 def _read_on_storey(words: Sequence[str], place: str, floor: Environment) -> list[Point]:
-    """Positions of the plane on one storey, which at least one of the words names."""
+    """Parse positions that all lie on one storey. At least one of the words must name that storey."""
     parts = [(found[1], found[2]) if (found := _ON_STOREY.fullmatch(word)) else (word, "") for word in words]
     names = [*dict.fromkeys(name.strip() for _, name in parts if name)]
     if (building := floor.building) is None:
@@ -94,7 +94,7 @@ def _read_on_storey(words: Sequence[str], place: str, floor: Environment) -> lis
 
 
 def _find_storey(building: Building, name: str) -> int | None:
-    """The number of the storey of a name, in any letter case."""
+    """The number of the storey with this name, in any letter case."""
     names = [storey.name for storey in building.storeys]
     alike = (number for number, known in enumerate(names) if _key(known) == _key(name))
     return names.index(name) if name in names else next(alike, None)
@@ -102,7 +102,7 @@ def _find_storey(building: Building, name: str) -> int | None:
 
 def floor_of(folder: RunFolder) -> Environment:
     """The map of a run. Raises ValueError if it is missing or damaged."""
-    from planning.environment import Environment  # slow to import, and orders with coordinates need none
+    from planning.environment import Environment  # slow to import, and orders with coordinates need no map
 
     return Environment.load(folder.path / folder.read_mission().map_path)
 
@@ -113,7 +113,7 @@ def _is_position(word: str) -> bool:
 
 
 def find_room(floor: Environment, name: str) -> Room:
-    """The room of a name, in any letter case. In a building, a comma and the room's storey may follow the name.
+    """The room with this name, in any letter case. In a building, a comma and the room's storey may follow the name.
 
     Raises:
         ScenarioFault: no room has the name, or several have it.
@@ -168,7 +168,7 @@ def middle_of(floor: Environment, room: Room) -> Point:
 
 
 def area_of_room(room: Room) -> tuple[Point, ...]:
-    """The outline of a room with as many corners as an order takes: metres, map frame.
+    """The outline of a room, simplified to at most :data:`MOST_CORNERS` corners; metres, map frame.
 
     Raises:
         ScenarioFault: the outline cannot be simplified that far without covering other rooms.

@@ -1,6 +1,7 @@
 """A live run: check the scenario, start the team, watch it, and stop it.
 
-Meanwhile the scenario's timetable, keys on the terminal and ``sightline fault`` can kill and pause peers and cut links.
+During the run, faults can kill peers, pause peers and cut links. They come from the scenario's timetable, from keys on
+the terminal, and from ``sightline fault``.
 """
 
 from __future__ import annotations
@@ -64,7 +65,7 @@ from protocol.buses.inbox import Inbox
 from protocol.buses.link_faults import LINKS, LinkTable
 
 STOPPING = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
-"""Each of these signals ends the run in order."""
+"""Each of these signals causes an orderly end of the run."""
 
 LOOK_S = 0.2
 """Time between two passes in which the launcher processes the messages that it has received."""
@@ -91,7 +92,7 @@ def run(
     scenario_text: str | None = None,
     real_time_factor: float | None = None,
 ) -> RunOutcome:
-    """Run a scenario with real processes until its time is over, or Ctrl-C, or all persons are lost for good.
+    """Run a scenario with real processes. It ends after its duration, on Ctrl-C, or when no person is left to follow.
 
     Args:
         file: the scenario file.
@@ -100,9 +101,9 @@ def run(
         duration_s: replaces the scenario's duration, unless it is None.
         console: the terminal to print on.
         timetable: file of further faults, or None.
-        beside: returns a context that is open from when the team's processes have started until they have ended.
+        beside: returns a context that stays open while the team's processes run.
         scenario_text: the scenario that the run's folder keeps, if ``file`` is a bare map.
-        real_time_factor: seconds of mission time in a second; None: as many as this host keeps up with.
+        real_time_factor: seconds of mission time in a real second; None: as many as this host can sustain.
 
     Raises:
         ScenarioFault: the scenario or the timetable cannot be run. Nothing has been started then.
@@ -143,7 +144,7 @@ def run(
     if scarce := check_room(RUNS if RUNS.is_dir() else Path(), len(here), mission.duration_s):
         warn(scarce, console)
 
-    # Between hosts the radios are real, and [radio] only tells the planner what they are like.
+    # Between hosts the radios are real, and [radio] only describes the radios to the planner.
     is_modelled = mission.radio.model != "ideal" and not network.hosts
     forks: ForkServer | None = None
     if LOADED:
@@ -151,7 +152,7 @@ def run(
         forks = CleanServer(Team.of(preparation.casting, parts), len(here) + is_modelled)
     folder = RunFolder.create(name, mission.team)
     meeting = None
-    if network.hosts:  # this process has threads from now on, so another one forks the peers here
+    if network.hosts:  # this process has threads from now on, so a server forks this host's peers
         forks = forks or ForkServer(preparation.casting)
         meeting = _gather(mission, preparation, folder, console, forks)
 
@@ -270,9 +271,10 @@ def _faults(file: Path, preparation: Preparation, timetable: Path | None) -> tup
 
 
 def _launch(supervisor: Supervisor, stop: asyncio.Event) -> None:
-    """Start the processes, and remember a signal to stop, so that everything started is stopped in order.
+    """Start the processes. A signal to stop is only noted, so that all started processes get an orderly stop.
 
-    Signals are blocked meanwhile. A fork would inherit our handlers and lose a signal that comes before it has its own.
+    Signals are blocked during the start. Otherwise a fork would inherit the launcher's handlers, and would lose a
+    signal that arrives before the fork has installed its own handlers.
     """
     for number in STOPPING:
         signal.signal(number, lambda *_: stop.set())
@@ -415,7 +417,7 @@ def _do_all_obey(status: Status, mission: Mission) -> bool:
 
 
 def _note_step(team: RunningTeam) -> None:
-    """Record that the wall clock was set. That does not affect the run, but explains timestamps outside it."""
+    """Record that the wall clock was set. The run is not affected, but the record explains timestamps elsewhere."""
     step_s = team.clock.find_step_s()
     if step_s:
         direction = "forward" if step_s > 0.0 else "back"
@@ -433,7 +435,7 @@ def _watch_simulator(team: RunningTeam, console: Console) -> str:
 
 
 def _irreplaceable_loss(peers: PeerProcesses, mission: Mission) -> str:
-    """Return the reason to end the run if no person will come back; else empty. A team can lose any other peer."""
+    """Return the reason to end the run if no person will come back; otherwise empty. Other peers are dispensable."""
     fates = {name: peers.gone(name) if traits.simulated else "" for name, traits in mission.person_traits.items()}
     if not all(fates.values()):
         return ""

@@ -39,7 +39,7 @@ KINDS: Final = ("state", "intent", "estimate", "chain", "alarm", "map_correction
 
 
 class _LatchedMap:
-    """Publishes the plan, and then each later revision. A large grid takes seconds, so another thread draws it."""
+    """Publishes the plan, and then each later revision. A large grid takes seconds, so it is drawn in a thread."""
 
     def __init__(self, publisher: Publisher, plan: Environment, frame: str, storey: int = 0) -> None:
         self._publisher = publisher
@@ -88,11 +88,12 @@ def show_in_rviz(
         frame: name of the map's frame.
         ended: makes this function return when it is set.
         zenoh_router: endpoint of the router if RViz uses rmw_zenoh; empty: it uses DDS.
-        clock: the run's clock, by which the team's messages age and ours are stamped; None: this machine's.
+        clock: the run's clock, for the age of received messages and for the stamps of published messages. If this is
+            None, this machine's clock is used.
 
     Raises:
         ScenarioFault: there is no such interface or router, or DDS is not installed.
-        KeyFault: the team has credentials, and the launcher's are missing or invalid.
+        KeyFault: the team has credentials, and the launcher's credentials are missing or invalid.
     """
     identity = identity_of(mission, LAUNCHER, time.time)
     try:
@@ -147,8 +148,8 @@ def show_in_rviz(
 def read_stamps_ns(node: Node, clock: MissionClock | None) -> Iterator[int]:
     """Yield the present time for a stamp, in nanoseconds.
 
-    In a simulator, that is the time on ``/clock``, which began before mission time. It is zero until the first one
-    arrives, as for any node with ``use_sim_time``.
+    In a simulator, this is the time on ``/clock``, which began before mission time. The time is zero until the first
+    message arrives on ``/clock``, as for any node with ``use_sim_time``.
     """
     while clock is None or clock.simulator is None:
         yield time.time_ns() if clock is None else round(1e9 * clock.unix_s())
@@ -161,7 +162,7 @@ def read_stamps_ns(node: Node, clock: MissionClock | None) -> Iterator[int]:
 
 
 def _of_the_team(inbox: Inbox[None], mission: Mission) -> Iterator[Envelope]:
-    """Yield the waiting messages from peers of the team. Robots may drive by the map, so operators are ignored."""
+    """Yield the waiting messages from peers of the team. Operators are ignored, as robots may drive by this map."""
     names = {entry.name for entry in mission.roster}
     for event in inbox.wait(0.0):
         if isinstance(event, Received) and (address := parse(event.key)) is not None and not address.operator:

@@ -22,10 +22,10 @@ from agents.situation.whereabouts import (
 from protocol.messages import LikelyRoom, NearestRadio
 
 NAME_LENGTHS: Final = (math.inf, 20, 12)
-"""Names are cut to the first of these numbers of characters with which a text fits."""
+"""Lengths to which names are cut. They are tried in this order, until a text fits."""
 
 KEPT_END: Final = 4
-"""Number of characters that a cut name keeps of its end, because names often differ only there."""
+"""A cut name keeps this many of its last characters, because names often differ only at the end."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +38,7 @@ class ShortLines:
     """The names of peers, rooms and storeys. They are cut if a text does not fit otherwise."""
 
     def fit(self, *texts: str) -> str:
-        """The first of some wordings that fits, if need be with cut names. If none fits, the last wording, whole."""
+        """Return the first text that fits, with cut names if necessary. If none fits, return the last text uncut."""
         for length in NAME_LENGTHS:
             for text in texts:
                 if len(short := self._cut_names(text, length)) <= self.width:
@@ -46,21 +46,24 @@ class ShortLines:
         return texts[-1]
 
     def fit_clauses(self, text: str) -> str:
-        """As many of a text's clauses as fit. Semicolons part them, and the first may also end at its colon."""
+        """Return as many of a text's clauses as fit. Semicolons separate the clauses.
+
+        If even the first clause is too long, it is cut at its colon.
+        """
         clauses = text.split("; ")
         beginnings = ("; ".join(clauses[:count]) for count in range(len(clauses), 0, -1))
         return self.fit(*beginnings, clauses[0].partition(": ")[0])
 
     def describe_route(self, stops: Sequence[str], ending: str = "") -> str:
-        """The stops of a route, and an ending. The relays next to the base station are counted if they do not fit."""
+        """Join a route's stops, and add an ending. If the text is too long, a count replaces the first relays."""
         routes = [stops, *([stops[0], f"{count} relays", *stops[1 + count :]] for count in range(2, len(stops) - 1))]
         return self.fit(*(" → ".join(route) + ending for route in routes))
 
     def describe_mark(self, mark: PersonDisc | LikelyDisc) -> str:
         """The likeliest room with its chance, and one radius.
 
-        For example: "Lab (80 %). Within 3.2 m of (10.0, 9.0)." The radius of a track is no guarantee, so it reads
-        "Probably within". If no room stands out, the text lists the rooms, or names none if the list is too long.
+        For example: "Lab (80 %). Within 3.2 m of (10.0, 9.0)." The radius of a track is no guarantee, so the text then
+        says "Probably within". If no room stands out, the text lists the rooms. A list that is too long is left out.
         """
         is_track = isinstance(mark, LikelyDisc)
         circle = _circle_of(mark)
@@ -79,13 +82,13 @@ class ShortLines:
         return next((text for text in map(self.fit, texts) if 0 < len(text) <= self.width), bound)
 
     def describe_lost_track(self, disc: PersonDisc | None) -> str:
-        """The words for a lost track, with the disc in which the person must be, if there is one."""
+        """The words for a lost track. They include the disc in which the person must be, if that disc is known."""
         if disc is None:
             return "Track lost. Ask the person where they are, and give the order locate."
         return self.fit(*(f"Track lost. {_sentence(describe_disc(one))}" for one in (disc, _circle_of(disc))))
 
     def describe_nearest(self, nearest: NearestRadio | None) -> str:
-        """The radio that hears a person best, which is all that a team without ranges and steps knows."""
+        """Name the radio that hears a person best. A team without ranges and steps knows nothing more."""
         if nearest is None:
             return "Position unknown."
 
@@ -101,7 +104,7 @@ class ShortLines:
 
 
 def likeliest_room(mark: PersonDisc | LikelyDisc) -> LikelyRoom | None:
-    """The room with the greatest chance; None if that chance is a mere guess, or the estimate is too old for it."""
+    """The room with the greatest chance; None if that chance is too small to state, or the estimate is too old."""
     if mark.likely and mark.likely[0].chance >= LEAST_STATED_CHANCE and mark.walked_m <= SAME_ROOM_M:
         return mark.likely[0]
     return None

@@ -1,4 +1,4 @@
-"""Shows the state of a team while it runs: a small panel on a terminal, and a line for each event elsewhere."""
+"""Shows the state of a running team: a small panel on a terminal, or a line for each event in a file or pipe."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ CALM_S: Final = 2.0
 """Time for which a change has to last before it is reported, unless it is urgent."""
 
 WAVERING_S: Final = 10.0
-"""Time for which a person has to be back in the previous room before that is reported."""
+"""A person's return to the previous room is reported only after they have stayed there for this long."""
 
 START_S: Final = 10.0
 """Mission time until which the usual start-up states are not reported. Anything still missing then is reported."""
 
 MOST_ROWS: Final = 4
-"""Greatest number of the panel's rows that need attention, and of its rows on routers. Maydays are not limited."""
+"""Greatest number of rows that the panel shows under "Attention", and also under "Routers". Maydays are not limited."""
 
 
 @contextlib.contextmanager
@@ -70,7 +70,7 @@ class News:
         self._told: dict[Hashable, _Told] = {}
 
     def forget(self, subjects: Iterable[Hashable]) -> None:
-        """Do not report the end of these troubles, because they go on as a part of another."""
+        """Do not report the end of these troubles, because they continue as a part of another trouble."""
         for subject in subjects:
             self._told.pop(subject, None)
 
@@ -92,7 +92,7 @@ class News:
 
 
 def _describe_end(trouble: Fact, now_s: float) -> str:
-    """The line on a trouble that is over. It quotes as much of the earlier line as fits, and a mayday whole."""
+    """The line on a trouble that is over. It quotes the earlier line as far as that fits. A mayday is never cut."""
     text = f"no longer reported: {trouble.text}"
     if trouble.heading == "MAYDAY":
         return text
@@ -100,7 +100,7 @@ def _describe_end(trouble: Fact, now_s: float) -> str:
 
 
 def _is_news(fact: Fact, told: _Told | None, now_s: float) -> bool:
-    """Whether a fact gets a line now. It differs from the last line on its subject, if there is one."""
+    """Whether a fact gets a line now. The caller has checked that the fact differs from ``told``."""
     if told is None:
         return not fact.is_quiet and (not fact.is_usual_at_start or now_s >= START_S)
     if fact.is_urgent or told.fact.is_urgent:

@@ -21,10 +21,11 @@ from protocol.messages import Alarm, Point
 from protocol.relaying.reception import HOLDS_S
 
 MOVED_M: Final = 10.0
-"""Side of the squares outside the named rooms. A position is news when it enters another square."""
+"""Outside the named rooms, the floor is divided into squares with this side. It is news when a person enters another
+square."""
 
 LIKELY: Final = 0.6
-"""Least chance of a room for the news that a person has entered it."""
+"""A person's entry into a room is reported only if that room has at least this probability."""
 
 QUOTING_CAUSES: Final = frozenset({"sensor_failed", "estimator_failed", "policy_failed"})
 """The alarms that quote a user's own code. Their texts are never shortened."""
@@ -38,20 +39,20 @@ _CONTACT: Final = {
 
 @dataclass(frozen=True, slots=True)
 class Fact:
-    """One row of the panel, which is also a line in a pipe whenever it is news."""
+    """One row of the panel. If the output goes to a pipe, the fact is printed as a line whenever it is news."""
 
     subject: tuple[str, str | None]
-    """The topic of the fact, and the peer that it is about. Each subject occurs once at a time."""
+    """The topic of the fact, and the peer that the fact is about. No two present facts have the same subject."""
     heading: str
     text: str
     gist: Hashable = None
-    """The value whose change makes the fact news. It leaves out the figures of the text that change all the time."""
+    """The fact is news when this value changes. The value leaves out numbers that change all the time."""
     style: str = ""
     remedy: str = ""
     is_urgent: bool = False
     """Whether each change is reported at once."""
     is_usual_at_start: bool = False
-    """Whether every team begins like this. The fact is then news only if it outlasts the start."""
+    """Whether this fact is normal while a team starts. Such a fact is news only if it still holds after the start."""
     is_quiet: bool = False
     """Whether only the panel shows the fact, because an operator would not act on it."""
 
@@ -95,7 +96,7 @@ def list_facts(status: Status, mission: Mission, now_s: float, rooms: Sequence[R
 
 
 def _short_lines(mission: Mission, now_s: float, rooms: Sequence[Room] = ()) -> ShortLines:
-    """Return the formatter of a mission's facts. The names of a crew are headings, and take some of the width."""
+    """Return the formatter of a mission's facts. A crew's names serve as headings, which reduces the width."""
     names = [*(entry.name for entry in mission.roster), *(room.name for room in rooms)]
     if (building := building_of(rooms)) is not None:
         names += (storey.name for storey in building.storeys)
@@ -125,7 +126,7 @@ def _of_contact(
 
 
 def _of_route(person: PersonStatus, mission: Mission, lines: ShortLines) -> Fact:
-    """Return the fact of a person's route, or else of their contact. Another relay on the route is no news."""
+    """Return the fact of a person's route, or of their contact if there is no route. A change of relays is no news."""
     subject = ("route", person.name)
     stops = [mission.naming.call(stop, article="") for stop in person.route]
 
@@ -171,12 +172,15 @@ def _of_position(
         text = lines.describe_nearest(nearest)
         return replace(fact, text=text, gist=nearest and nearest.name, is_usual_at_start=nearest is None)
 
-    is_heard = person.contact is not None and person.contact.holds  # that report can arrive before the first estimate
+    is_heard = person.contact is not None and person.contact.holds  # contact may precede the first estimate
     return replace(fact, text="not located yet" if is_heard else "not found yet", is_usual_at_start=True)
 
 
 def _describe_walk(position: Point, goal: Point, rooms: Sequence[Room], *, is_robot: bool) -> list[str]:
-    """An announced position and goal, in ever shorter wordings. The shorter ones have rooms without coordinates."""
+    """Describe an announced position and goal in several wordings, the longest first.
+
+    The shorter wordings name rooms without coordinates.
+    """
     goes = "drives" if is_robot else "walks"
 
     def name(point: Point) -> str:
@@ -189,7 +193,7 @@ def _describe_walk(position: Point, goal: Point, rooms: Sequence[Room], *, is_ro
 
 
 def _area_of(position: Point, rooms: Sequence[Room]) -> Hashable:
-    """The room of a position, or else its square, and its storey."""
+    """The room and the storey of a position. Outside the rooms, a square of the floor replaces the room."""
     room = room_at(rooms, position)
     area = (position[0] // MOVED_M, position[1] // MOVED_M) if room is None else room.name
     return area, space_of(rooms).describe_level(position)
@@ -198,7 +202,7 @@ def _area_of(position: Point, rooms: Sequence[Room]) -> Hashable:
 def _of_gap(status: Status, contact: Hashable, lines: ShortLines) -> Iterator[Fact]:
     """Yield the facts of the robots that close a gap, and of the robots beyond it.
 
-    ``contact`` is the gist of the contact's fact. It makes both facts news again in each break.
+    ``contact`` is the gist of the fact on contact. Including it makes both facts news again at each new break.
     """
     if status.chain is None:
         return
@@ -257,7 +261,7 @@ def _leads(status: Status, mission: Mission) -> str:
 
 
 def _troubles(status: Status, now_s: float, rooms: Sequence[Room], lines: ShortLines) -> list[Fact]:
-    """Return the troubles. An alarm comes some seconds after the first signs, and then adds its remedy to them."""
+    """Return the troubles. A trouble's first signs come some seconds before its alarm, which then adds a remedy."""
     signs = _first_signs(status, rooms, lines)
     found = {subject: Fact(subject, "Attention", text, style="yellow") for subject, text in signs}
     contacts = {person.name: person.contact for person in status.crew}
@@ -278,7 +282,10 @@ def _troubles(status: Status, now_s: float, rooms: Sequence[Room], lines: ShortL
 
 
 def _shorten_alarm(alarm: Alarm, lines: ShortLines) -> str:
-    """An alarm's text for one line. A silent relay keeps its position, since other rows show what follows from it."""
+    """Shorten an alarm's text to one line. For a silent relay, its last position is kept rather than the effects.
+
+    Other rows show those effects.
+    """
     if alarm.cause in QUOTING_CAUSES or len(alarm.text) <= lines.width:
         return alarm.text
 
@@ -289,7 +296,7 @@ def _shorten_alarm(alarm: Alarm, lines: ShortLines) -> str:
 
 
 def _is_of_earlier_break(alarm: Alarm, broken_s: float) -> bool:
-    """Whether a new break has only revived an alarm. The team needs a moment to find the cause of this one too."""
+    """Whether an alarm still describes an earlier break. The team needs a moment to find the cause of a new break."""
     return broken_s < UNPROVEN_S - HOLDS_S < alarm.since_s
 
 
@@ -297,7 +304,7 @@ def _first_signs(
     status: Status, rooms: Sequence[Room], lines: ShortLines
 ) -> Iterator[tuple[tuple[str, str | None], str]]:
     """Subject and text of the troubles that the peers' states and the report of the chain show."""
-    agents = {person.name for person in status.persons}  # their missing pose raises an alarm at once
+    agents = {person.name for person in status.persons}  # an agent without a pose has its own alarm
     for peer in status.peers:
         if peer.up and peer.mode == "lost" and peer.name not in agents:
             yield ("robot_lost", peer.name), lines.fit_clauses(f"{peer.name} has no position; see logs/{peer.name}.log")

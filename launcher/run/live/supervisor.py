@@ -1,7 +1,7 @@
 """Keeps one process per peer: starts it, restarts it after a crash, stops it in time, and leaves none behind.
 
-Each peer has a session of its own. So Ctrl-C reaches only the launcher, which stops the team in order. The kernel kills
-a peer when its launcher dies (``PR_SET_PDEATHSIG``), even one that is paused.
+Each peer has a session of its own. So Ctrl-C reaches only the launcher, which gives the team an orderly stop. When the
+launcher dies, the kernel kills its peers (``PR_SET_PDEATHSIG``), including paused peers.
 
 A peer that is killed or paused on purpose (:mod:`launcher.run.live.chaos`) has not crashed, and is not given up. Any
 peer without a process can be started again (:mod:`launcher.run.live.replacement`).
@@ -63,7 +63,7 @@ class Peer:
     killed: Killed | None = None
     """The deliberate kill that ended the last process; None once the next process runs."""
     place: Point | None = None
-    """Position of the next process's body, if it is another body."""
+    """Position of the next process's body; None if that process takes over the previous body."""
     due: asyncio.Event = field(default_factory=asyncio.Event)
     """Event that ends the wait for the next process. It is also set when the team stops."""
 
@@ -78,7 +78,7 @@ class Killed:
     """A deliberate kill of a peer's process."""
 
     back_after_s: float | None
-    """Pause until the next process starts; None: it does not."""
+    """Pause until the next process starts; None: the peer is not restarted."""
     lose_disk: bool
     """Whether the voter's file is deleted."""
 
@@ -118,7 +118,7 @@ class Supervisor:
         first: peers to start → their first incarnations; None: all peers of the mission.
         forks: forks peers if this process has threads already.
         run: the name of the run for `sightline fault`; None: the folder's path.
-        sleep: waits for a span of mission time, in which pauses and the times until restarts are given.
+        sleep: waits for a span of mission time. Pauses and the delays of restarts are given in mission time.
         blame: receives a peer, a user's policy or estimator, and what that code has done to the peer.
     """
 
@@ -182,8 +182,8 @@ class Supervisor:
 
         Args:
             name: the peer's name.
-            back_after_s: pause until the next process starts; None: it does not.
-            lose_disk: whether the promises that it made as a voter are deleted.
+            back_after_s: pause until the next process starts; None: the peer is not restarted.
+            lose_disk: whether the promises that the peer has made as a voter are deleted.
         """
         peer = self.peers[name]
         if peer.pid is None:
@@ -197,7 +197,7 @@ class Supervisor:
 
         Args:
             name: the peer's name.
-            place: the position of the new process's body; None: the position of the last one.
+            place: the position of the new process's body; None: where the last process has left the body.
         """
         peer = self.peers[name]
         if peer.pid is not None:
@@ -283,7 +283,7 @@ class Supervisor:
 
     def _signal(self, number: signal.Signals) -> None:
         for peer in self.peers.values():
-            if peer.pid is not None:  # not yet waited for, so the id is still its own
+            if peer.pid is not None:  # the process is not reaped yet, so its id is still valid
                 with contextlib.suppress(ProcessLookupError):
                     os.kill(peer.pid, number)
 

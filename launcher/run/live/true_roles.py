@@ -36,12 +36,12 @@ class TrueState:
 
 
 class TrueRoles:
-    """Finds the robot that has a role. It computes nothing before it is first asked.
+    """Finds the robot that has a role. Nothing is computed before the first call of :meth:`find`.
 
     Args:
         mission: the team's mission.
         casting: has the true floor and its obstacles.
-        sees: says whether two positions see each other in somebody else's simulator; None: the true floor decides.
+        sees: says whether two positions see each other in an external simulator; None: the true floor decides.
     """
 
     def __init__(self, mission: Mission, casting: Casting, sees: Callable[[Point, Point], bool] | None = None) -> None:
@@ -65,12 +65,12 @@ class TrueRoles:
         return self._relay(person, state) if role == RELAY else self._escort(person, state)
 
     def _relay(self, person: str, state: TrueState) -> str | None:
-        """The middle robot of the chain with the fewest hops; of two, the one nearer the base station."""
+        """The middle robot of the chain with the fewest hops. Of two middle robots, the first from the base counts."""
         robots = [name for name in self._chain(person, state) if name in self._robots]
         return robots[(len(robots) - 1) // 2] if robots else None
 
     def _chain(self, person: str, state: TrueState) -> list[str]:
-        """The chain from the base station to a person, as a report finds it; empty if there is none."""
+        """The chain from the base station to a person, found as in a run's report; empty if there is no chain."""
         base = self._mission.base_station.name
         running = self._mission.router_traits
         routers = {name: position for name, position in self._mission.routers.items() if name not in running}

@@ -1,4 +1,4 @@
-"""A child process that calls a user's policy or estimator outside a live team, and is killed if such a call hangs."""
+"""Watches a child process that calls a user's policy or estimator outside a live team, and kills it if a call hangs."""
 
 from __future__ import annotations
 
@@ -11,10 +11,11 @@ from typing import Final
 from agents.call_board import FROZEN_S, CallWatch, describe_end, dump_stacks
 
 LOOK_S: Final = 0.2
-"""Time between two checks. A longer gap counts as two periods, because this process may have been suspended."""
+"""Time between two checks. A longer gap counts as only two such periods, because this process may have been
+suspended."""
 
 GRACE_S: Final = 3.0
-"""Time beyond a call's limit, in which its own process may end it."""
+"""Time beyond a call's limit before the child is killed. The child may end the call itself in this time."""
 
 KEEPS_LOCK: Final = "has kept the interpreter's lock"
 
@@ -47,11 +48,11 @@ class WatchedProcess:
     def kill(self) -> None:
         """End the process, unless it has ended."""
         if self._status is None:
-            os.kill(self._pid, signal.SIGKILL)  # not yet waited for, so the id is still its own
+            os.kill(self._pid, signal.SIGKILL)  # the process is not reaped yet, so its id is still valid
             self.wait()
 
     def wait(self) -> int:
-        """Wait for the end of the process, and return its exit status; negative: a signal's number."""
+        """Wait for the process, and return its exit status. A negative status is minus the number of a signal."""
         if self._status is None:
             self._status = os.waitstatus_to_exitcode(os.waitpid(self._pid, 0)[1])
         return self._status

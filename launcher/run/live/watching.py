@@ -25,9 +25,10 @@ LOOK_S: Final = 0.5
 
 
 def watch_team(mission: Mission, name: str, deliver: Deliver, kinds: Collection[str], identity: Identity | None) -> Bus:
-    """Join a team as an operator. On several hosts only one peer is dialled, since each link would cross the radio.
+    """Join a team as an operator. On several hosts only one peer is dialled, since each link would load the radio.
 
-    On one host each peer is heard directly, and none has to echo. So all partitions of a team stay in view.
+    On one host each peer is dialled directly, so no peer has to repeat the messages of others. All partitions of the
+    team then stay in view.
 
     Args:
         mission: the mission of the running team.
@@ -76,10 +77,10 @@ class _Line:
 
 
 class OnePeerBus:
-    """A bus to the first of some endpoints, and to one other while that one is unreachable.
+    """A bus to the first of some endpoints. While that endpoint is unreachable, one other endpoint is used as well.
 
     Args:
-        join: opens a bus to some endpoints, which delivers to a function.
+        join: opens a bus, given its endpoints and the function that receives its events.
         endpoints: the peers' endpoints, the preferred one first.
         deliver: receives each event.
     """

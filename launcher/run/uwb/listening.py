@@ -21,7 +21,7 @@ CHUNK: Final = 65536
 
 
 def find_kit(name: str) -> type[Kit]:
-    """The kit of a name, in any case. Raises ScenarioFault if there is none."""
+    """The kit with this name, in any letter case. Raises ScenarioFault if there is no such kit."""
     if name.lower() in KITS:
         return KITS[name.lower()]
     near = difflib.get_close_matches(name.lower(), KITS, n=1)
@@ -37,7 +37,7 @@ def ranges_of(
     Args:
         kit: the kind of kit.
         port: the kit's serial device, or a file or pipe with its bytes.
-        role: the role to store in the kit; None: it keeps its own.
+        role: the role to store in the kit; None: the kit keeps its present role.
         baud: the baud rate; None: the usual rate of this kind of kit.
         for_s: how long to listen to a device; None: for ever.
         note: receives each problem, and the reason why no range has come.
@@ -58,7 +58,7 @@ def ranges_of(
 def _from_device(
     device: SerialKit, role: Role | None, for_s: float, hint: str, note: Callable[[str], None]
 ) -> Iterator[KitRange]:
-    """The ranges of a device. ``hint`` ends each note of a trouble before the first range."""
+    """The ranges of a device. Until the first range has come, ``hint`` is appended to each note of a problem."""
     begun_s = ranged_s = now_s = time.monotonic()
     noted = ""
     try:

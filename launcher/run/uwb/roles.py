@@ -33,7 +33,10 @@ def role_for(kit: type[Kit], peer: str, scenario: str) -> Role:
 
 
 def _usual_team(kit: type[Kit]) -> SensorTeam:
-    """Return the team without a scenario. A kit with a fixed address is never told it, so any addresses will do."""
+    """Return the team that is assumed without a scenario.
+
+    Kits with a fixed address get arbitrary addresses, because such a kit is never sent an address.
+    """
     addresses = {radio: f"{index:04X}" for index, radio in enumerate(USUAL_RADIOS) if kit.has_fixed_address}
     return SensorTeam(radios=USUAL_RADIOS, persons=(AGENT,), carriers=(*USUAL_RADIOS, AGENT), addresses=addresses)
 

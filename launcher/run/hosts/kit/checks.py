@@ -34,7 +34,7 @@ def check_kit(preparation: Preparation, mission: Mission, meeting: Meeting | Non
     hosts = hosts_of(mission)
     address, here = next(iter(hosts.items())) if hosts else ("", [entry.name for entry in mission.processes])
     if not scenario.network.address and (own := [name for name in here if name in scenario.network.hosts]):
-        # The base station's line would open this robot's kit, and give it the base station's role.
+        # The base station's sensor entry would open this robot's kit, and give that kit the base station's role.
         text = f"is not checked, because {address} is the host of {own[0]}; call doctor where `sightline run` will run"
         yield Finding("kit", f"{text}, and if that is here, set network.address", careful=True)
     else:

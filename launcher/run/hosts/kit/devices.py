@@ -1,4 +1,4 @@
-"""Lists the devices of a peer that ``doctor`` opens, with what the team expects of each."""
+"""Lists the devices that ``doctor`` opens for a peer, and what the team expects of each device."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class Device:
     name: str
     """Name of the sensor, or :data:`~launcher.run.hosts.kit.survey.DRIVER`."""
     must_range: tuple[str, ...] = ()
-    """The real persons, or for a tag the radios, to which the team takes its ranges from this device."""
+    """The peers to which this device must measure ranges: real persons, or the team's radios if the device is a tag."""
     chooses: bool = False
     """Whether the device is a tag that is told which radios to range."""
     at_once: int | None = None
@@ -44,7 +44,7 @@ class Device:
 
 
 def devices_of(mission: Mission, peer: str) -> list[Device]:
-    """A peer's sensors, and its driver if that may give ranges, signals, the pressure or an agent's pose."""
+    """A peer's sensors. Its driver is included if the driver may give ranges, signals, pressure or an agent's pose."""
     played = played_kits(mission, peer)
     sensors = [_sensor(mission, peer, name) for name in mission.sensors.get(peer, {}) if name not in played]
     driver = _driver(mission, peer, sensors) if peer in mission.drivers else None
@@ -52,13 +52,13 @@ def devices_of(mission: Mission, peer: str) -> list[Device]:
 
 
 def played_kits(mission: Mission, peer: str) -> list[str]:
-    """The names of a peer's kits that a run leaves closed, because all persons are simulated."""
+    """The names of a peer's kits that a run does not open, because all persons are simulated."""
     is_simulated = all(person.simulated for person in mission.person_traits.values())
     return [name for name, line in mission.sensors.get(peer, {}).items() if is_simulated and line.driver in KITS]
 
 
 def stated_owners(mission: Mission, sensor: str) -> Mapping[str, str]:
-    """Map each name and address by which a device may refer to a peer, in lower case, to that peer."""
+    """Return a mapping from each name or address that a device may report, in lower case, to the peer that it means."""
     lines = {peer: own[sensor] for peer, own in mission.sensors.items() if sensor in own}
     names = {entry.name.lower(): entry.name for entry in mission.roster}
     return names | {line.address.lower(): peer for peer, line in lines.items() if line.address}
@@ -103,7 +103,7 @@ def _driver(mission: Mission, peer: str, sensors: list[Device]) -> Device | None
     has_signals = has("signal_strengths") and full_name not in BUILT_IN.values()
 
     if peer in mission.naming.robots:
-        # A ROS 2 robot is checked by listening to its topics: its driver would publish on that of the lock.
+        # A ROS 2 robot is checked by listening to its topics, because its driver would publish on the lock's topic.
         is_ros_2 = any(f"{base.__module__}:{base.__name__}" == ROS_2_POSE_DRIVER for base in made.__mro__)
         return (
             None

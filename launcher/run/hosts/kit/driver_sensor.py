@@ -17,16 +17,16 @@ from launcher.run.hosts.kit.devices import Device
 from protocol.messages import Point
 
 UNUSED_TOPIC: Final = "sightline_doctor/commands"
-"""Topic for the commands that a ROS 2 driver publishes at rest. On the real topic they would brake a robot that
-somebody drives to its start."""
+"""Topic for the commands that a ROS 2 driver publishes at rest. On the real topic, these commands would brake the robot
+while somebody drives it to its start."""
 
 
 class DriverSensor:
-    """A peer's driver with the interface of a sensor. Its ranges stay horizontal. Building it may raise any exception.
+    """Gives a peer's driver the interface of a sensor. The ranges stay horizontal. The constructor may raise anything.
 
     Args:
         mission: names the driver.
-        device: says what the team takes from it.
+        device: says which readings the team takes from the driver.
         start: where the body is at first, in the driver's frame; metres.
     """
 
@@ -47,11 +47,11 @@ class DriverSensor:
             self._driver.begin(*start)
 
     def ranges(self) -> list[SlantRange]:
-        """The ranges that a peer would accept, however many they are."""
+        """The ranges that a peer would accept, without a limit on their number."""
         if self._began_s is not None:
             self._driver.advance(monotonic() - self._began_s)
         self._trouble = ""
-        unplaced = self._locate()  # as in a run, since a driver may read its robot only then
+        unplaced = self._locate()  # as in a run, since a driver may read its robot only when asked for the pose
 
         answer = self._ask("ranges", ())
         taken = []
@@ -83,7 +83,7 @@ class DriverSensor:
         return self._trouble
 
     def _locate(self) -> str:
-        """Ask a robot for its pose. Return why it has none; empty if it has one, or is no robot."""
+        """Ask for the pose. Return why the robot has no pose; empty if it has a pose, or the peer is no robot."""
         if self._device.peer not in self._briefing.team.robots:
             self._ask("pose", None)
             return ""

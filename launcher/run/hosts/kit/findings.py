@@ -19,7 +19,7 @@ from launcher.run.hosts.kit.survey import DRIVER, DeviceSurvey, HostSurvey
 from launcher.run.hosts.places import hosts_of
 
 LASTING: Final = 0.5
-"""Least share of the time with a problem that counts as a fault, even if some readings come."""
+"""A problem counts as a fault if it lasts for at least this share of the time, even if some readings arrive."""
 
 IGNORED: Final = "; that answer is ignored"
 """Suffix of the message about an impossible value. Such a value does not invalidate the other readings."""

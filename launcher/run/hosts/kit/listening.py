@@ -1,7 +1,7 @@
 """The process that opens one peer's devices for ``doctor``, and writes a survey of them twice a second.
 
-It is a process of its own because a driver has no method to release its device, and a sensor may hang in that method.
-It reads an :class:`Errand` as one line of JSON, and ends when its input does.
+A separate process is needed because a driver has no method to release its device, and a sensor may hang while it
+releases its device. The process reads an :class:`Errand` as one line of JSON, and ends when its input is closed.
 """
 
 from __future__ import annotations
@@ -48,13 +48,13 @@ class Errand(msgspec.Struct, frozen=True, kw_only=True):
     start: Point
     """Start position of the peer, in the frame of its driver; metres."""
     settles_s: float
-    """Time that the devices get to settle. The first survey comes one window later."""
+    """Time that the devices get to settle. The first survey comes ``window_s`` after that time."""
     window_s: float
     """Length of the period that each survey covers."""
 
 
 class _Ear:
-    """Polls one device. A tag that ranges only some radios at a time gets each group in turn."""
+    """Polls one device. If a tag can range only some radios at a time, it is given one group after another."""
 
     def __init__(self, errand: Errand, device: Device) -> None:
         mission = errand.mission
@@ -86,7 +86,7 @@ class _Ear:
 def _open(errand: Errand, device: Device) -> _Ear | PoseEar:
     if not device.reads_pose:
         return _Ear(errand, device)
-    from launcher.run.hosts.kit.pose_ear import PoseEar  # loads kernels, which a router's host does without
+    from launcher.run.hosts.kit.pose_ear import PoseEar  # loads kernels, which a router's host does not have
 
     return PoseEar(errand.mission, errand.peer, errand.start, errand.window_s)
 

@@ -11,12 +11,13 @@ from launcher.run.hosts.kit.survey import DeviceSurvey
 WHAT: Final = "steps"
 
 LEAST_HZ: Final = 14.5
-"""Least rate of readings. The step detector needs 15 a second, and a survey may miss a few at its ends."""
+"""Least rate of readings. The step detector needs 15 Hz, but a survey may miss a few readings at its start and end."""
 
 GRAVITY_M_S2: Final = 9.81
 
 GRAVITY_TOLERANCE_M_S2: Final = 2.0
-"""Greatest deviation from gravity. A larger one means a wrong scale, since an accelerometer's offset is smaller."""
+"""Greatest deviation from gravity. An accelerometer's offset is less than this, so a larger deviation means a wrong
+scale."""
 
 
 def judge_motion(device: Device, survey: DeviceSurvey) -> Finding:

@@ -1,4 +1,4 @@
-"""Judges the pose driver of an agent that is a robot. It must give poses, and they must be in the map's frame."""
+"""Judges the pose driver of an agent that is a robot. The driver must give poses in the map's frame."""
 
 from __future__ import annotations
 

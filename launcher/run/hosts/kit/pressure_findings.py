@@ -1,4 +1,4 @@
-"""Judges the barometers. The team takes their difference at the start, so noise matters more than an offset."""
+"""Judges the barometers. The team measures their offsets at the start, so noise matters more than an offset."""
 
 from __future__ import annotations
 
@@ -16,13 +16,14 @@ from launcher.wording import in_prose, table_of
 WHAT: Final = "pressure"
 
 NOISY_PA: Final = 12.0
-"""Greatest allowed spread. It is a standard deviation of 0.4 m of height, and the team allows for three of those."""
+"""Greatest allowed spread of the readings. It equals a standard deviation of 0.4 m in height. The team allows for three
+standard deviations."""
 
 APART_PA: Final = 300.0
 """Greatest difference between two working barometers. A BMP280 is accurate to ±100 Pa (its datasheet)."""
 
 FROZEN: Final = 8
-"""Number of equal readings that marks a barometer as frozen, even if the last digit flickers."""
+"""A barometer counts as frozen if at least this many readings show no more than two different values."""
 
 
 def judge_pressure(starts: Starts, device: Device, surveys: Mapping[Device, DeviceSurvey]) -> Finding:
@@ -57,7 +58,7 @@ def judge_pressure(starts: Starts, device: Device, surveys: Mapping[Device, Devi
 
 
 def lacking_barometer(starts: Starts, peer: str) -> Finding:
-    """The finding of a peer whose pressure the team needs, and which has nothing that gives it."""
+    """The finding for a peer that has no barometer, although the team needs that peer's air pressure."""
     table = table_of(peer) if peer in starts.mission.person_traits else peer
     remedy = f"add a barometer to the sensors of [{table}], or set barometer = false"
     return Finding(WHAT, f"{in_prose(peer)} has no barometer, so the pressure tells no storey", remedy)

@@ -16,14 +16,15 @@ REFERENCE_S: Final = 0.00106
 """Time that :func:`_time_work` takes with Python 3.11 on the reference processor, a Xeon of 2 GHz."""
 
 PEER_CORES: Final = 0.25
-"""Reference cores that a peer of a steering team needs while a person walks. The leader needs twice as much."""
+"""Number of reference cores that one peer needs while the team follows a walking person. The leader needs twice as
+many."""
 
 FULL: Final = 0.7
 """Share of the cores in use above which a host's peers are sometimes late."""
 
 WATCHES_S: Final = 1.0
 TRIALS: Final = 100
-"""Number of timings, of which the quickest counts. Each is short, so that some are disturbed by no other thread."""
+"""Number of timings. The quickest timing counts. Each timing is short, so that some run without interruption."""
 
 PROC: Final = Path("/proc")
 CGROUPS: Final = Path("/sys/fs/cgroup")
@@ -77,7 +78,7 @@ def _busy_s(cores: Collection[int]) -> float:
 
 
 def _time_work() -> float:
-    """The processor time of a fixed piece of interpreted work, which is what a peer mostly does; seconds."""
+    """The processor time of a fixed piece of pure Python, in seconds. A peer mostly runs such code."""
     began_s = time.thread_time()
     nearest = dict[int, float]()
     for number in range(2_000):

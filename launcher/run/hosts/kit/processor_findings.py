@@ -14,11 +14,12 @@ from launcher.wording import counted
 WHAT: Final = "processor"
 
 OVERLOADED: Final = 1.5
-"""Ratio of needed to available cores above which a host is overloaded. It exceeds 1 as the need is an estimate."""
+"""A host is overloaded above this ratio of needed to available cores. The value exceeds 1 because the need is only an
+estimate."""
 
 
 def judge_processor(mission: Mission, host: str, peers: Sequence[str], survey: ProcessorSurvey) -> Finding:
-    """Judge the headroom of one host. If it has a voter, assume that this peer leads."""
+    """Judge the spare processor capacity of one host. If the host runs a voter, assume that this voter leads."""
     may_lead = any(peer in mission.voters.voters for peer in peers)
     each = PEER_CORES / survey.speed
     needs = each * (len(peers) + may_lead)

@@ -23,14 +23,14 @@ TOO_SLOW = 0.5
 """Share of ``ranging.rate_hz`` below which a rate is a fault."""
 
 FEWEST: Final = 6
-"""Least number of ranges that bound their median with a confidence of 95 %."""
+"""Least number of ranges from which the median can be bounded with a confidence of 95 %."""
 
 STUCK: Final = 20
 """Number of equal ranges that marks a radio as stuck."""
 
 
 def judge_ranges(starts: Starts, device: Device, survey: DeviceSurvey) -> Iterator[Finding]:
-    """At least one finding for each far end whose ranges the team takes from this device."""
+    """Yield at least one finding for each peer to which this device must measure ranges."""
     mission = starts.mission
     owners = stated_owners(starts.mission, device.name)
     ranges_m = {owners[to]: series for to, series in survey.ranges_m.items() if to in owners}

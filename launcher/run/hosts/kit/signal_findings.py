@@ -19,7 +19,8 @@ from planning.radio.path_loss import path_loss_db
 WHAT: Final = "signals"
 
 WEAKER_DB: Final = 25.0
-"""Greatest shortfall of a signal in sight, against the model, that furniture or the card's make can explain."""
+"""A signal in line of sight may be this much weaker than the model predicts. Furniture or the type of card can explain
+such a difference."""
 
 MARGIN_DB: Final = 10.0
 """Least margin of a link at the start. A weaker link breaks after a few steps."""
@@ -54,7 +55,7 @@ def judge_signals(starts: Starts, device: Device, surveys: Mapping[Device, Devic
         yield Finding(WHAT, f"{device} reaches {_listed(neighbours, starts.mission)} directly")
 
     if device.has_signals:
-        # Peers of one host do not reach each other by radio, unless their drivers speak for other machines.
+        # Peers on one host have no radio link to each other, unless their drivers stand for other machines.
         is_own_host = device.name != DRIVER and bool(survey.addresses)
         local = beside if hosts_of(mission) else [*alike]
         expected = [peer for peer in alike if peer != device.peer and not (is_own_host and peer in local)]
@@ -65,7 +66,7 @@ def judge_signals(starts: Starts, device: Device, surveys: Mapping[Device, Devic
 def lacking_signals(
     mission: Mission, peers: Collection[str], surveys: Mapping[Device, DeviceSurvey]
 ) -> Iterator[Finding]:
-    """Report the peers that have no device to measure their links, if links on real radios may pass walls."""
+    """Report the peers that have no device to measure signals. This applies only to real radios with links by radio."""
     able = {device.peer for device, one in surveys.items() if device.has_signals or one.signals_dbm}
     if mission.meeting and mission.radio.links == "radio" and (lacking := {*peers} - able):
         text = f"no signal strengths come from {_listed(lacking, mission)}, so the team learns the loss of walls poorly"

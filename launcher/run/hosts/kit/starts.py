@@ -40,7 +40,8 @@ class Starts:
     mission: Mission
     environment: Environment
     has_robots: bool
-    """Whether the scenario states the robots' starts. Nobody can have put a robot where Sightline has chosen."""
+    """Whether the scenario states the robots' starts. If not, Sightline chooses them, and the real robots stand
+    elsewhere."""
 
     def is_there(self, name: str) -> bool:
         """Whether a member is in the building before the mission."""

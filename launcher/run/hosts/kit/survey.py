@@ -7,7 +7,7 @@ from typing import Annotated, Final, TypeAlias
 from msgspec import Meta, Struct
 
 DRIVER: Final = ""
-"""The name of a peer's driver among the names of its sensors."""
+"""The name that stands for a peer's driver wherever the name of a sensor is expected."""
 
 Positive: TypeAlias = Annotated[float, Meta(gt=0)]
 
@@ -38,7 +38,7 @@ class PoseSurvey(Struct, frozen=True, kw_only=True):
 
 
 class DeviceSurvey(Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """The readings of a sensor or a driver. The far ends have the names that the device gives them."""
+    """The readings of a sensor or a driver. Other radios appear under the names that the device gives them."""
 
     ranges_m: dict[str, Series] = {}
     """A sensor's ranges are distances in space, and a driver's are horizontal."""

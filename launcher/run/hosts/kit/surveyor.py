@@ -73,7 +73,7 @@ class Surveyor:
         return HostSurvey(processor=processor, devices=devices, failures=failures) if all(devices.values()) else None
 
     def _work(self) -> None:
-        """Run the survey. The listening processes are tied to this thread, so it must live as long as they do."""
+        """Run the survey. The listening processes die with this thread, so the thread must outlive them."""
         processor = survey_processor()
         listeners = dict[str, _Listener]()
         try:
@@ -120,24 +120,24 @@ class _Listener:
         self._reader.start()
 
     def failure(self) -> str:
-        """Return the reason why the process gives no survey; empty if it gives one, or still may."""
+        """Return the reason why the process gives no survey; empty if a survey has come or may still come."""
         if not self._reader.is_alive():
             return "has crashed"
         return "hangs" if monotonic() > self._due_s else ""
 
     def dismiss(self) -> None:
-        """Ask the process to release the devices. A process that has not read its task yet has opened none."""
+        """Ask the process to release the devices. A process that has not read its task yet has opened no device."""
         assert self._process.stdin is not None
         if self._is_told.is_set():
             with suppress(OSError):
                 self._process.stdin.close()
 
     def end(self, until_s: float) -> None:
-        """Wait until a time of the monotonic clock at most. Then end the process, and all that a driver has started."""
+        """Wait for the process until the monotonic time ``until_s``. Then kill it and its children."""
         self._reader.join(max(until_s - monotonic(), 0.0))
         with suppress(ProcessLookupError):
-            os.killpg(self._process.pid, signal.SIGKILL)  # not yet waited for, so the id is still its own
-        with suppress(subprocess.TimeoutExpired):  # a kernel's driver may hold it
+            os.killpg(self._process.pid, signal.SIGKILL)  # the process is not reaped yet, so its id is still valid
+        with suppress(subprocess.TimeoutExpired):  # a device driver of Linux may block the process
             self._process.wait(listening.CLOSES_S)
         self._is_told.wait(listening.CLOSES_S)
         self.dismiss()

@@ -13,7 +13,7 @@ from agents.peer.peer_sensors import STALE_S
 from launcher.run.hosts.kit.survey import DeviceSurvey, Series
 
 MOST_ENDS: Final = 64
-"""Greatest number of far ends that a survey names. A Wi-Fi card may hear hundreds of strangers."""
+"""Greatest number of other radios that a survey names. A Wi-Fi card may hear hundreds of foreign radios."""
 
 
 class Tally:
@@ -72,14 +72,17 @@ class Tally:
         )
 
     def _ranging_s(self, to: str) -> float:
-        """Return the time for which the device was to range one far end. A late first range at most halves it."""
+        """Return the time for which the device had to range one radio. It counts from the first range.
+
+        The result is at least half of the time for which the device was asked.
+        """
         asked = [(look.at_s, for_s) for look, for_s, left_out in self._looks if to not in left_out]
         since_first_s = sum(for_s for at_s, for_s in asked if at_s >= self._ranged_s[to])
         return max(since_first_s, 0.5 * sum(for_s for _, for_s in asked))
 
 
 def series(values: Sequence[float], span_s: float) -> Series:
-    """Sum up at least one reading. The error of the median assumes independent readings, of any distribution."""
+    """Summarise one or more readings. The error of the median assumes independent readings, of any distribution."""
     ranked = sorted(values)
     count = len(values)
     middle = median(values)

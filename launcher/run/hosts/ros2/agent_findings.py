@@ -14,7 +14,7 @@ from launcher.run.hosts.ros2.topic_findings import offer_topics
 
 
 def judge_plan(options: Ros2PoseOptions, survey: RobotSurvey) -> Iterator[Finding]:
-    """Check that a planner publishes plans that the driver can use. A robot that is driven by hand has none."""
+    """Check that a planner publishes plans that the driver can use. A robot that is driven by hand has no planner."""
     name = options.name
     topic = options.locating.resolve(options.plan)
     if not topic:

@@ -1,4 +1,4 @@
-"""Judges the survey of one robot. A fault that hides all else, such as a wrong domain, is the only finding."""
+"""Judges the survey of one robot. A fundamental fault, such as a wrong domain, is reported without other findings."""
 
 from __future__ import annotations
 
@@ -80,10 +80,10 @@ def _find_silence(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
 
 
 def _find_namespace(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
-    """Report a wrong namespace: the odometry is not in the robot's namespace, but in one that no teammate has."""
+    """Report a wrong namespace. The sign is that the odometry appears only in a namespace that no robot has."""
     options = setup.options
     if setup.as_agent is not None and not options.odometry and not isinstance(survey.pose, Pose):
-        options = replace(options, odometry="odom")  # its driver needs none, but that topic shows the namespace
+        options = replace(options, odometry="odom")  # the driver needs no odometry, but the topic shows the namespace
     wanted = options.resolve(options.odometry)
     ending = f"/{options.odometry}"
     if not wanted or survey.publishers(wanted):
@@ -92,7 +92,7 @@ def _find_namespace(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
     taken = {other.resolve(other.odometry) for other in setup.teammates}
     odometries = {one.topic for one in survey.endpoints if one.publishes and one.kind == ODOMETRY} - taken
     found = {topic for topic in odometries if topic.endswith(ending)}
-    # /platform/odom beside /cmd_vel is another topic, and no namespace.
+    # If /cmd_vel is found, the namespace is right, and /platform/odom is merely another name for the topic.
     if not found or survey.subscriptions(options.commands_to):
         return None
     choices = " or ".join(f'"{topic.removesuffix(ending)}"' for topic in sorted(found))

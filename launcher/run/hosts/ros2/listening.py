@@ -49,7 +49,7 @@ def survey_robots(
     Args:
         robots: the options of each robot's driver.
         wait_s: longest wait for the robots to appear, before the listening begins.
-        follows_clock: whether the team will follow a simulator's ``/clock``, so that any pace is right.
+        follows_clock: whether the team will follow a simulator's ``/clock``. If so, the simulator may run at any pace.
     """
     with ExitStack() as stack:
         nodes: list[GraphNode | str] = []
@@ -91,7 +91,7 @@ def _is_of_a_robot(endpoint: Endpoint) -> bool:
 
 @dataclass
 class _Topic:
-    """A subscription, and what it has received. ``use`` raises ValueError where the driver would."""
+    """A subscription, and what it has received. ``use`` raises ValueError for a message that the driver rejects."""
 
     subscription: Receiver
     use: Callable[[Any], object]
@@ -131,7 +131,7 @@ class _Listener:
         self._ranges_m: dict[str, dict[str, float]] = {}
         self._commanded = False
         self._robot_s = self._before_s = 0.0
-        """The robot's time at this poll and at the one before; zero while it is unknown."""
+        """The robot's time at this poll and at the previous poll; zero while that time is unknown."""
         self._ahead_s: float | None = None
         self._caveat = ""
         self._timing = PoseTiming()
@@ -178,7 +178,7 @@ class _Listener:
             self._drain(name, topic, team_s)
 
     def survey(self) -> RobotSurvey:
-        """Return the survey of all messages so far. The map is read only now, since a large one takes seconds."""
+        """Return the survey of all messages so far. The map is read only now, since a large map takes seconds."""
         locator = self._locator
         heard = {name: topic.heard() for name, topic in sorted(self._topics, key=lambda one: len(one[1].arrivals_s))}
         if self._grids is not None:
@@ -214,7 +214,7 @@ class _Listener:
         for _ in range(KEPT):
             try:
                 message = topic.subscription.take()
-            except Exception:  # Cyclone DDS raises whatever the wrong bytes lead to
+            except Exception:  # Cyclone DDS may raise any exception for malformed bytes
                 topic.fault = f"the messages on {name} cannot be read; check their type, and its version"
                 continue
             if message is None:

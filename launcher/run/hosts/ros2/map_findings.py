@@ -22,10 +22,11 @@ from planning.mapping.scan_fit import ECHOES
 from planning.mapping.scan_grid import REACH_M
 
 NEAR_M: Final = 0.15
-"""Greatest distance between the same wall in two maps. An outline is within two cells of its grid, or 0.1 m."""
+"""Greatest distance between the same wall in two maps. An outline that is traced from a grid deviates by up to two
+cells, which is 0.1 m."""
 
 SAME: Final = 0.8
-"""Least share of the scenario's walls that the robot's map has, too."""
+"""Least share of the scenario's walls that must also be in the robot's map."""
 
 ON_WALLS: Final = 0.5
 """Least share of a scan's hits that should lie on walls. Furniture and people account for the rest."""
@@ -34,7 +35,8 @@ LEG_M: Final = 0.12
 """Least depth of a blind zone beyond the robot's body that can hide a leg."""
 
 SCAN_M: Final = 4.0
-"""Greatest range of the hits that are compared. Farther hits show the error of the heading more than the map."""
+"""Greatest range of the hits that are compared. For farther hits, an error of the heading outweighs an error of the
+map."""
 
 TURNED_RAD: Final = 1e-3
 """Least yaw of a grid's origin that is reported."""

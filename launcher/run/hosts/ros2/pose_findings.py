@@ -16,14 +16,15 @@ from launcher.run.hosts.ros2.survey import RobotSetup, RobotSurvey, wrong
 from protocol.messages import Point
 
 SAME_CLOCK_S: Final = 1.0
-"""Greatest offset at which a robot's clock counts as this machine's."""
+"""Greatest offset at which a robot's clock counts as equal to this machine's clock."""
 
 AMCL_SPREAD_M: Final = 2.0
-"""Three standard deviations of AMCL with Nav2's parameters reach 1.94 m in MichaelGrupp/evo, nav2_turtlebot.mcap."""
+"""Error that AMCL may report with Nav2's parameters. Three standard deviations reach 1.94 m in the recording
+nav2_turtlebot.mcap of MichaelGrupp/evo."""
 
 
 def judge_clock(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
-    """Report which clock the robot uses (a simulator's, this machine's or another), and an agent's late poses."""
+    """Report whose clock the robot uses: a simulator's, this machine's or another. Also report late poses."""
     name = setup.options.name
     ahead_s = survey.clock_ahead_s
     if survey.caveat:
@@ -90,7 +91,7 @@ def _judge_error(setup: RobotSetup, survey: RobotSurvey, pose: Pose) -> Finding:
         localiser = f"{source} reports {pose.error_m:.2f} m, and is {off_m:.2f} m off"
         return Finding(name, f"its pose is good to {judged.error_m:.2f} m by its scan, {within} ({localiser}){doors}")
 
-    if round(pose.error_m, 2) == 0.0:  # to a covariance of zero, only the drift since is added
+    if round(pose.error_m, 2) == 0.0:  # with a covariance of zero, the error is only the drift since the estimate
         return Finding(name, f"reports no covariance, so Sightline assumes {bound}", careful=True)
     error = f"its pose is good to {pose.error_m:.2f} m by {source}"
     if pose.odometry is not None:

@@ -38,12 +38,14 @@ class RobotSetup:
     """Width that a door must exceed for the robot to pass."""
     pose_error_m: float
     floor: Environment | None
-    """The floor plan; in a building, of the storey on which the robot starts. None: the team has no plan."""
+    """The floor plan. In a building, this is the plan of the storey on which the robot starts. None: the team has no
+    plan."""
     storey: str = ""
     """The name of that storey; empty on a single floor."""
     scanner: bool = False
     must_range: bool = False
-    """Whether a topic must give the robot's ranges, because a real person announces nothing and no sensor ranges."""
+    """Whether a topic must give the robot's ranges. This is so if a real person announces nothing, and no sensor of the
+    robot measures ranges."""
     teammates: Sequence[Ros2Options] = ()
     """The other robots in this robot's ROS domain."""
     as_agent: Ros2PoseOptions | None = None
@@ -59,7 +61,8 @@ class Traffic:
     last: Any = None
     """The last message; None if none has arrived, or none could be read."""
     lag_s: float | None = None
-    """Median of the robot's time at arrival minus the stamp; None if either is unknown."""
+    """Median delay from a message's stamp to its arrival, by the robot's clock; None if one of these times is
+    unknown."""
     stamps_advance: bool = True
     fault: str = ""
     """The reason why the driver cannot use the messages. A remedy follows after a semicolon."""
@@ -76,7 +79,8 @@ class RobotSurvey:
     other_domains: Set[int] = frozenset()
     heard: Mapping[str, Traffic] = field(default_factory=dict)
     pose: Pose | str = ""
-    """The pose as the driver would report it. Without one: the reason, and a remedy after a semicolon."""
+    """The pose as the driver would report it. If there is no pose, this is the reason, with a remedy after a
+    semicolon."""
     pose_topic: str = ""
     frames: Sequence[str] = ()
     """The frames of tf from the map down to the robot's base; empty if the pose is not from tf."""
@@ -97,7 +101,7 @@ class RobotSurvey:
 
     @property
     def scanned(self) -> Scanned | None:
-        """The last scan in the map frame; None if there is no valid one, or no pose."""
+        """The last scan in the map frame; None if there is no valid scan, or no pose."""
         scan = checked_scan(self.scan, (self.pose.x_m, self.pose.y_m)) if isinstance(self.pose, Pose) else None
         return scan if isinstance(scan, Scanned) else None
 
@@ -111,7 +115,7 @@ class RobotSurvey:
 
 
 def wrong(robot: str, sentence: str) -> Finding:
-    """A finding from a sentence of the driver, which has its remedy after a semicolon."""
+    """Make a finding from a driver's error message, in which the remedy follows a semicolon."""
     fault, _, remedy = sentence.partition("; ")
     return Finding(robot, fault, remedy or "check the node that publishes it")
 

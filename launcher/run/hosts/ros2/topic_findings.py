@@ -18,10 +18,11 @@ from launcher.run.hosts.finding import Finding
 from launcher.run.hosts.ros2.survey import BATTERY, ODOMETRY, SCAN, RobotSetup, RobotSurvey, Traffic, listed, wrong
 
 ODOMETRY_HZ: Final = 8.0
-"""Least rate of the odometry, by which the driver steers 20 times a second. A nominal 10 Hz passes."""
+"""Least rate of the odometry. The driver steers by the odometry 20 times a second. A nominal rate of 10 Hz passes."""
 
 SCAN_HZ: Final = 3.0
-"""Least rate of the scans. A robot stops after 0.6 s without one, so at this rate a single lost scan can stop it."""
+"""Least rate of the scans. A robot stops after 0.6 s without a scan, so at this rate a single lost scan can stop the
+robot."""
 
 
 class _Input(NamedTuple):
@@ -122,7 +123,7 @@ def _find_publisher(setup: RobotSetup, wanted: _Input, survey: RobotSurvey) -> F
     options = setup.options
     name = options.name
     kinds = {one.kind for one in survey.publishers(wanted.topic)}
-    has_arrived = survey.heard.get(wanted.topic, Traffic()).last is not None  # as a Range does in several versions
+    has_arrived = survey.heard.get(wanted.topic, Traffic()).last is not None  # Range has several versions
     if wanted.kind in kinds or has_arrived:
         return None
     offer = offer_topics(survey, wanted.option, {wanted.kind})

@@ -11,7 +11,7 @@ fail() {
     exit 1
 }
 
-# The person's page listens on this address if the host has it, and on one of these ports if that is free.
+# The person's page listens on this address if the host has the address, and on one of these ports if it is free.
 address=192.168.83.1
 first_port=17431
 last_port=17438
@@ -48,7 +48,7 @@ if ! nmcli connection show $profile >/dev/null 2>&1; then
 fi
 
 # With protected management frames, NetworkManager also offers WPA3, with which some cards and phones fail.
-# By autoconnect, the hotspot returns after a sleep. NetworkManager forgets a temporary change at the next boot.
+# With autoconnect, the hotspot returns after a sleep. NetworkManager forgets a temporary change at the next boot.
 lasting=--temporary
 [ $# -eq 0 ] || lasting=''
 sudo nmcli connection modify $lasting $profile connection.interface-name "$card" wifi-sec.pmf disable \
@@ -68,7 +68,7 @@ if command -v firewall-cmd >/dev/null && sudo firewall-cmd --state >/dev/null 2>
             echo "firewalld may block the person's page; open the TCP ports $first_port to $last_port for $card" >&2
     done
 fi
-# Each rule of ufw outlasts the boot, so the user decides.
+# A rule of ufw stays after a reboot, so the user decides whether to add one.
 if command -v ufw >/dev/null && sudo env LC_ALL=C ufw status | grep -qx 'Status: active'; then
     echo "ufw blocks the phone unless you have called: sudo ufw allow in on $card to any port 67 proto udp; \
 sudo ufw allow in on $card to any port $first_port:$last_port proto tcp" >&2

@@ -28,10 +28,10 @@ LAUNCH_FILE: Final = "localiser.launch.xml"
 
 
 def write_localiser_map(folder: Path, map_file: Path, plan: Environment) -> None:
-    """Write the user's own grid, or else the plan as a grid.
+    """Write the user's own grid. If the user has no grid, write the floor plan as a grid.
 
-    The grid is preferred. A plan made from it has walls where the exploration ended, and lacks the walls that robots
-    can see but not reach.
+    The user's grid is preferred. A plan that was made from a grid has false walls where the exploration ended. It also
+    lacks the walls that robots can see but not reach.
 
     Raises:
         OSError: a file cannot be written.
@@ -53,7 +53,7 @@ def locate_frames(options: Ros2Options, profile: RobotProfile | None) -> tuple[s
 def write_localiser(folder: Path, options: Ros2Options, profile: RobotProfile, start: Point) -> None:
     """Write :data:`LAUNCH_FILE`. AMCL begins at ``start`` (metres, map frame), with the heading of the options.
 
-    No node respawns: AMCL would place a robot that has driven away at its start again.
+    No node respawns, because a restarted AMCL would assume that the robot is back at its start.
 
     Raises:
         OSError: a file cannot be written.

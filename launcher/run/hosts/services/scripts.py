@@ -1,6 +1,6 @@
 """Writes the scripts of a host's folder. ``start.sh`` starts Sightline there for one run, in one call.
 
-The scripts that it calls lie among the services: for the mesh, for a phone's hotspot, and for a router's software.
+``start.sh`` calls further scripts in the folder ``services``: for the mesh, a phone's hotspot, and a router's software.
 """
 
 from __future__ import annotations
@@ -26,7 +26,8 @@ HOTSPOT: Final = "192.168.83.1"
 """The address of a person's device on its hotspot, as ``hotspot.sh`` sets it."""
 
 INHIBIT_SLEEP: Final = "systemd-inhibit --what=sleep:handle-lid-switch --who=Sightline --why=mission"
-"""Keeps a host awake while the command after it runs. A lock on sleep alone would not hold against a closed lid."""
+"""Command prefix that keeps a host awake while a command runs. It also locks the lid switch, because a closed lid would
+override a lock on sleep."""
 
 _HEAD: Final = """\
 #!/bin/sh
@@ -67,7 +68,7 @@ _OPEN_HOTSPOT: Final = 'sh "$here/services/hotspot.sh" || echo "The host goes on
 
 
 def write_scripts(home: Path, mission: Mission, peers: Sequence[str]) -> str:
-    """Write the scripts of a host that joins. Returns what its ``start.sh`` does, as "joins the mesh, and calls".
+    """Write the scripts of a joining host. Return a phrase on what ``start.sh`` does: "joins the mesh, and calls".
 
     Args:
         home: the host's folder, which has its services already.
@@ -96,7 +97,7 @@ def write_scripts(home: Path, mission: Mission, peers: Sequence[str]) -> str:
 
 
 def write_main_scripts(folder: Path, mission: Mission, scenario: Path) -> Path | None:
-    """Write a folder for the machine that calls ``sightline run``, if that is in a mesh. Returns its ``start.sh``.
+    """Write a folder for the main host if that host is in a mesh. Return the folder's ``start.sh``.
 
     Args:
         folder: the parent of the hosts' folders.

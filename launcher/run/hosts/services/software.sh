@@ -24,7 +24,7 @@ cmp -s "$lock" "$clone/launcher/run/hosts/services/router.lock" ||
     fail "$place holds other files than an environment of Python; move it away"
 "$python" -m venv --clear "$place" || fail "Python's venv module is missing; on Debian: sudo apt install python3-venv"
 
-# Python compiles what a router imports, which is a small part of these libraries.
+# A router imports only a small part of these libraries. Python compiles that part at its first use.
 install() { "$place/bin/python" -m pip install --quiet --disable-pip-version-check --no-compile --no-deps "$@"; }
 install --no-cache-dir --require-hashes --requirement "$lock"
 install --no-build-isolation "$clone"

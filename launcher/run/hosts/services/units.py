@@ -24,7 +24,8 @@ if TYPE_CHECKING:
     from launcher.describe.scenario_file.preparation import Preparation
 
 _LOCALISER: Final = "sightline-localiser"
-"""Name of the localiser's service. It never restarts by itself, because it assumes that the robot is at its start."""
+"""Name of the localiser's service. The service never restarts by itself, because the localiser assumes that the robot
+is at its start."""
 
 _THERE: Final = f"${{SIGHTLINE_FOLDER}}/{SERVICES}"
 
@@ -32,8 +33,8 @@ _FRAME: Final = re.compile(r"([\w/][\w/.:-]*)?")
 """Allowed names of frames. They contain nothing special to systemd, and start no substitution in a launch file."""
 
 _AFTER_MESH: Final = "After=sightline-mesh.service"
-"""Start order of ``sightline join``, which restarts if it was too early. It does not wait for network-online, which an
-unplugged port delays by 2 min."""
+"""Start order of ``sightline join``. The service restarts if it was started too early. It does not wait for
+network-online, because an unplugged port delays that target by 2 min."""
 
 _AFTER_NETWORK: Final = "Wants=network-online.target\nAfter=network-online.target"
 """Start order of ROS nodes. Fast DDS announces only the addresses that the machine has when a node starts."""
@@ -70,14 +71,14 @@ ExecStart={INHIBIT_SLEEP} sleep infinity
 [Install]
 WantedBy=multi-user.target
 """
-"""The unit that keeps a host awake. It runs as root, because systemd gives that lock to no other user outside a login.
-So it gets no user's settings."""
+"""The unit that keeps a host awake. It runs as root, because outside a login only root may take the lock on sleep. For
+that reason, the unit reads no user's settings."""
 
 
 def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -> list[str]:
-    """Write the services of one host, in place of its former ones, and return their names.
+    """Write the services of one host, in place of its former services, and return their names.
 
-    A host with one ROS 2 robot is taken for that robot's own computer, and also starts what the robot needs.
+    If a host has one ROS 2 robot, it is assumed to be that robot's own computer. It also starts what the robot needs.
 
     Args:
         home: the host's folder.
@@ -85,7 +86,7 @@ def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -
         peers: the peers that run on that host.
 
     Raises:
-        ScenarioFault: the files cannot be written, or a frame has a name that they cannot hold.
+        ScenarioFault: the files cannot be written, or a frame's name cannot be used in a service.
     """
     folder = home / SERVICES
     drivers = preparation.mission.drivers
@@ -160,7 +161,10 @@ def _equip_robot(folder: Path, preparation: Preparation, options: Ros2Options) -
 
 
 def _check_frames(preparation: Preparation, options: Ros2Options, *keys: str) -> None:
-    """Raise ScenarioFault unless these options stay text in a service. Topics and peers have plain names anyway."""
+    """Raise ScenarioFault if one of these options has characters that are special in a service.
+
+    The names of topics and peers never have such characters.
+    """
     for key in keys:
         if not _FRAME.fullmatch(frame := getattr(options, key)):
             raise ScenarioFault(
@@ -170,7 +174,7 @@ def _check_frames(preparation: Preparation, options: Ros2Options, *keys: str) ->
 
 
 def _flatten_cloud(options: Ros2Options, profile: RobotProfile | None, scanner: ScannerLimits) -> str:
-    """The command that makes scans of a 3D lidar's clouds. Its node refuses numbers without a decimal point."""
+    """The command that turns a 3D lidar's clouds into scans. The node refuses numbers without a decimal point."""
     prefix, tf = locate_frames(options, profile)
     low_m, high_m = options.cloud_heights_m
     half_rad = math.radians(0.5 * scanner.field_deg)
