@@ -4,16 +4,16 @@ import os
 import sys
 
 INTERRUPTED = 130
-"""The exit status that shells use for a process that Ctrl-C has ended."""
+"""The exit status that shells give to a process that was ended by Ctrl-C."""
 
 ROUTERS_ENVIRONMENT = "sightline-router"
-"""The folder into which launcher/run/hosts/services/software.sh installs."""
+"""Name of the Python environment that launcher/run/hosts/services/software.sh installs on a router."""
 
 
 def main() -> None:
     """Run the console script."""
-    # Peers record without an index on purpose, and Rerun would warn of that in each log. Rerun reads this variable when
-    # it is imported.
+    # Peers deliberately record without an index, and Rerun would warn of that in each peer's log. The variable is set
+    # here, because Rerun reads it at import.
     os.environ.setdefault("RUST_LOG", "warn,re_log_encoding::rrd::file_sink=error")
     try:
         from launcher import cli

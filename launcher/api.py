@@ -50,10 +50,10 @@ __all__ = [
 
 @dataclass(frozen=True, eq=False)
 class SimulatedRanges:
-    """A team's ranges to one person in a simulated mission, with the truth."""
+    """The ranges that a team measured to one person in a simulated mission, and that person's true positions."""
 
     site: RangingSite
-    """The description of the site, from which an estimator is built."""
+    """The description of the site. An estimator is built from this description."""
     ranges: tuple[Range, ...]
     """All ranges that reached the leader, sorted by the time of their measurement."""
     true_positions: Floats
@@ -71,8 +71,8 @@ def simulate_scenario(
 ) -> Metrics:
     """Run a scenario in virtual time, as ``sightline simulate`` does. Equal arguments give equal results.
 
-    A risk that ``sightline check`` warns of becomes a ``UserWarning``. So does the note that a simulated person takes
-    the place of a real one, as in a scenario for real hosts.
+    Each warning of ``sightline check`` becomes a ``UserWarning``. A ``UserWarning`` also says when a simulated person
+    replaces a real person, as in a scenario for real hosts.
 
     Args:
         scenario: path of a scenario file, or the name of a packaged one.
@@ -149,7 +149,7 @@ def simulate_ranges(
 
 
 def space_of_scenario(scenario: str | PathLike[str]) -> Space:
-    """The ``Space`` of a scenario's map. Its ``locate`` gives the storey of a position in a message or a recording.
+    """Return the ``Space`` of a scenario's map. ``Space.locate`` gives the storey of a published or recorded position.
 
     Args:
         scenario: path of a scenario file, or the name of a packaged one.
@@ -163,7 +163,7 @@ def space_of_scenario(scenario: str | PathLike[str]) -> Space:
 
 
 def _prepare_checked(scenario: str | PathLike[str], seed: int | None, duration_s: float | None) -> Preparation:
-    """Check the arguments of a public call, prepare its scenario, and warn that call's caller of the risks."""
+    """Check the arguments of a public function, prepare the scenario, and pass its warnings on to the user's code."""
     if seed is not None and not (0 <= seed <= 2**53 and seed == int(seed)):
         raise ScenarioFault(f"seed is {seed}; give a whole number from 0 to 2**53")
     if duration_s is not None and not 0.0 < duration_s <= LONGEST_S:
@@ -199,7 +199,7 @@ def simulate_prepared(
 ) -> Metrics:
     """Run and measure one mission of a checked scenario, and write its report (HTML) and picture (GIF) if asked.
 
-    ``recording_id`` replaces the id that is derived from the mission. That is needed if an operator's orders can change
+    By default, the recording's id is derived from the mission. Give ``recording_id`` if an operator's orders can change
     the mission. The other arguments are those of :func:`launcher.simulate.virtual_team.simulate`.
     """
     faults = preparation.scenario.faults + (() if more_faults is None else more_faults.faults)

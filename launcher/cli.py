@@ -7,9 +7,9 @@ from typing import Annotated
 
 import typer
 
-# The launcher forks, which is safe with a single thread only. It has no use for numpy's threads.
+# The launcher forks, and forking is safe only with a single thread. The launcher does not need numpy's threads.
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
-# Each mission and each peer has a process of its own, so a user's network would only crowd the cores with threads.
+# Each mission and each peer has its own process. Threads of a user's neural network would only compete for the cores.
 os.environ.setdefault("OMP_NUM_THREADS", "1")
 
 from launcher.commands import (
@@ -47,7 +47,7 @@ app = typer.Typer(
     pretty_exceptions_enable=False,
 )
 
-# The parser takes a position like -3,4 for an option. These settings make it pass unknown options on as arguments.
+# The parser mistakes a position like -3,4 for an option. With these settings, unknown options count as arguments.
 _TAKES_POSITIONS = {"ignore_unknown_options": True}
 
 _TRY = "Try it in simulation"

@@ -1,13 +1,14 @@
 """Compiles the numerical kernels once, before a team of processes needs them all at the same time.
 
-Each package with kernels has a module ``warm_up``. Its `PARTS` are lists of steps that call the kernels with the types
-of real use. The compiled kernels are kept in the user's cache (`maps.compilation.kernel_files`), where every process
-finds them. For each part, the cache also has a list of the kernels that the part needs. The list's name contains the
-digest of all sources. Nothing is compiled while that list and its kernels are present and intact.
+Each package with kernels has a module ``warm_up``, which divides them into `PARTS`. A part is a list of steps, and a
+step is a function that calls some kernels with the argument types of a real mission. The compiled kernels are kept in
+the user's cache (`maps.compilation.kernel_files`), where every process finds them. For each part, the cache also has a
+list of the kernels that the part needs. The list's name contains the digest of all sources. Nothing is compiled while
+that list and its kernels are present and intact.
 
 Compiling takes minutes of processor time. So the steps are shared among as many processes as the processors and the
-memory allow. A second launcher waits for the one that compiles. A kernel outside the requested parts is compiled at its
-first use.
+memory allow. If another launcher is already compiling, this launcher waits. A kernel outside the requested parts is
+compiled at its first use.
 """
 
 from __future__ import annotations
@@ -53,14 +54,14 @@ SAY_EVERY_S: Final = 8.0
 """Least time between two reports of the compilation's progress."""
 
 WORKER_BYTES: Final = 800_000_000
-"""Each compiling process gets at least this share of the memory, if there are several."""
+"""Least memory for each compiling process, if several processes compile at once."""
 
 STEP_BYTES: Final = 300_000_000
-"""The memory that a process keeps free in its share for its next step."""
+"""The memory that a process needs for its next step. With less left in its share, the process restarts."""
 
 
 class CompilationFailed(RuntimeError):
-    """A kernel did not compile or failed at its first run; the text is the process's error output."""
+    """A kernel did not compile, or failed at its first run. The text is the error output of the compiling process."""
 
 
 def parts_for(
@@ -78,10 +79,10 @@ def parts_for(
 
     Args:
         placements: where relays may stand, as in the scenario.
-        announces: whether the agent reports its position, so that nobody ranges it.
-        own_policy: whether Sightline's own policy plans, and neither a reference policy nor the user's.
+        announces: whether the agent reports its position, so that no ranges to the agent are measured.
+        own_policy: whether Sightline's own policy plans. It is false for a reference policy and for a user's policy.
         scans: whether robots may have scanners.
-        crew: whether there are several persons, of whom any may announce.
+        crew: whether there are several persons. Any of them may announce a route.
         stages: whether the robots drive in certified stages, as in the thesis.
         storeys: whether the map is a building with storeys.
         estimator: whether the scenario names an estimator.
@@ -106,16 +107,16 @@ def parts_for(
 
 
 DEMO_PARTS: Final = parts_for("points", announces=False, own_policy=True, scans=True)
-"""The parts that are compiled during the installation. They are compiled together, because each new process compiles
-numba's own functions again."""
+"""The parts that are compiled during the installation. They are compiled in one call, because each new process would
+have to compile numba's own functions again."""
 
 
 def warm_up(announce: Callable[[str], None] = lambda _: None, parts: Sequence[str] = ()) -> bool:
     """Compile the kernels of some parts unless that has been done.
 
     Args:
-        announce: receives a message before anything that takes long, then the progress, and a message if the kernels
-            cannot be kept.
+        announce: receives messages for the user: a notice before any long work, the progress, and a warning if the
+            kernels cannot be stored.
         parts: names from `PARTS`; a package's name stands for all of its parts. If empty, all parts are compiled.
 
     Returns:
@@ -147,7 +148,7 @@ def warm_up(announce: Callable[[str], None] = lambda _: None, parts: Sequence[st
 
 
 def are_compiled(parts: Sequence[str]) -> bool:
-    """Whether the kernels of these parts are kept, so that :func:`warm_up` has nothing to do."""
+    """Whether the kernels of these parts are in the cache, so that :func:`warm_up` has nothing to do."""
     from maps.compilation.host_kind import host_kind
 
     return not _find_lacking(_name_lists(parts, host_kind()))
@@ -168,17 +169,17 @@ def read_compiled(parts: Sequence[str], kind: str) -> dict[str, bytes]:
 
 
 def load(parts: Sequence[str]) -> None:
-    """Load the kernels of some parts into this process, whose forks inherit them.
+    """Load the kernels of some parts into this process, so that forked processes inherit them.
 
-    Loading takes 25 ms for each kernel. If all processes of a team loaded them at their start, the team would be busy
-    for seconds, and a restarted peer would be silent meanwhile.
+    Loading takes 25 ms for each kernel. If each process of a team loaded the kernels at its start, the team would be
+    busy for seconds, and a restarted peer would be silent meanwhile.
     """
     for _, step in _steps(parts):
         step()
 
 
 def run_steps(parts: Sequence[str], queue: int, folders: Sequence[str]) -> None:
-    """Run steps until none is left, and print the names of the kernels that they use. An empty name ends a step.
+    """Run steps until none is left. Print the name of each kernel that they use, and an empty name after each step.
 
     Args:
         parts: the parts whose steps are run.
@@ -192,7 +193,7 @@ def run_steps(parts: Sequence[str], queue: int, folders: Sequence[str]) -> None:
     part = ""
 
     def tell(name: str, problem: str) -> None:
-        os.write(sys.stdout.fileno(), f"{part}\t{name}\t{problem}\n".encode())  # at once: others write there too
+        os.write(sys.stdout.fileno(), f"{part}\t{name}\t{problem}\n".encode())  # one write, as the pipe is shared
 
     gc.disable()  # collecting garbage would take a twentieth of the time
     observers.append(tell)
@@ -219,7 +220,7 @@ def _steps(parts: Sequence[str]) -> Iterator[tuple[str, Callable[[], object]]]:
 def _compile(parts: Sequence[str], announce: Callable[[str], None]) -> dict[str, set[str]]:
     """Run the steps in several processes. Return the names of the kernels that they use, for each package.
 
-    A process names a kernel only at its first use, so it cannot tell which other parts of the package need it too.
+    A process reports a kernel only at its first use. So it is not known which other parts of the package need it too.
 
     Raises:
         CompilationFailed: a process has failed.
@@ -304,7 +305,7 @@ class CompilationProgress:
 
 @contextlib.contextmanager
 def _compiling_alone(announce: Callable[[str], None]) -> Iterator[None]:
-    """Wait until no other process compiles. The operating system releases the lock when this process dies.
+    """Hold a lock, so that no other process compiles. The operating system releases the lock if this process dies.
 
     Raises:
         OSError: no folder can be written.
@@ -312,7 +313,7 @@ def _compiling_alone(announce: Callable[[str], None]) -> Iterator[None]:
     from maps.compilation.host_kind import host_kind
     from maps.compilation.kernel_files import keep_file
 
-    # Each write replaces the file, so the lock is a second file beside it.
+    # keep_file replaces its file at each call, so that file cannot be the lock. The lock is a second file beside it.
     with keep_file(f"{host_kind()}/compiling.trial", b"").with_suffix(".lock").open("w") as lock:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -323,7 +324,7 @@ def _compiling_alone(announce: Callable[[str], None]) -> Iterator[None]:
 
 
 def _compile_here(parts: Sequence[str], announce: Callable[[str], None]) -> None:
-    """Run all steps in this process, whose forks inherit what has been compiled."""
+    """Run all steps in this process. Forked processes inherit the compiled kernels."""
     from maps.compilation.kernel_cache import observers
 
     steps = list(_steps(parts))
@@ -345,7 +346,7 @@ def _compile_here(parts: Sequence[str], announce: Callable[[str], None]) -> None
 
 
 def _name_lists(parts: Sequence[str], kind: str) -> dict[str, str]:
-    """Return the name of each part's list for a kind of host. Only the sources determine it, so any host knows it."""
+    """Return the file name of each part's list for a kind of host. Any host can compute the names from the sources."""
     from maps.compilation.digest import digest
 
     root = Path(__file__).parents[1]
@@ -357,7 +358,7 @@ def _name_lists(parts: Sequence[str], kind: str) -> dict[str, str]:
 
 
 def _find_lacking(lists: Mapping[str, str]) -> list[str]:
-    """The parts whose list, or one of whose kernels, is missing or damaged."""
+    """Return the parts for which the list or any kernel is missing or damaged."""
     from maps.compilation.kernel_files import read_file
 
     is_whole = cache(lambda name: read_file(name) is not None)
@@ -365,7 +366,7 @@ def _find_lacking(lists: Mapping[str, str]) -> list[str]:
 
 
 def _read_list(name: str) -> list[str] | None:
-    """The kernels that a list names; None if it is missing or damaged, or names a file outside its own folder."""
+    """Return the kernels in a list. None if the list is missing or damaged, or names a file outside its folder."""
     from maps.compilation.kernel_files import read_file
 
     content = read_file(name)

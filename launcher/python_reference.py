@@ -102,7 +102,7 @@ PUBLIC: Final = {
 """Heading → ``module:name`` → the members that are listed. ``ALL`` means all members that the class itself defines."""
 
 _ABRIDGED: Final = ("Metrics", "PlanRequest")
-"""The classes whose entries link to their source for the fields that are not listed."""
+"""The classes of which only some fields are listed. Their entries link to the source for the other fields."""
 
 _INTRODUCTION: Final = """# Python reference
 
@@ -134,7 +134,7 @@ def page() -> str:
 class _ConstantValues(ast.NodeTransformer):
     """Replaces the names of a module's numeric constants by their values, so that defaults appear as numbers.
 
-    It also replaces the name of a ``Literal`` by its choices.
+    A type alias of a ``Literal`` is replaced by the choices of that ``Literal``.
     """
 
     def __init__(self, module: str) -> None:
@@ -152,7 +152,7 @@ class _ConstantValues(ast.NodeTransformer):
 
 
 def _parse(public: Any) -> ast.FunctionDef | ast.ClassDef:
-    """Parse a function or class. Its source has the annotations as they were written, and attributes' docstrings."""
+    """Parse a function or class. Only the source has the annotations as written, and the docstrings of attributes."""
     (node,) = _ConstantValues(public.__module__).visit(ast.parse(inspect.getsource(public))).body
     assert isinstance(node, ast.FunctionDef | ast.ClassDef)
     return node

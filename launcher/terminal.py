@@ -1,4 +1,4 @@
-"""Output, exit statuses, and the reading of positions and numbers, which all commands share."""
+"""Helpers that all commands share: output, exit statuses, and the reading of positions and numbers."""
 
 from __future__ import annotations
 
@@ -31,13 +31,13 @@ LONGEST_S = 86400.0
 """Longest duration of a mission: one day, as in scenario files."""
 
 BAD_INPUT = 2
-"""Exit status of a command that cannot do what it was asked."""
+"""Exit status of a command that cannot do what the user asked for."""
 
 EVENT_WIDTH = 100
 """Greatest number of characters in a line that a live run prints."""
 
 HEADING_WIDTH = 10
-"""Least number of characters that the heading of an event takes."""
+"""Least width of the heading of an event, in characters."""
 
 _PIPE_WIDTH = 10_000
 
@@ -48,10 +48,10 @@ _json_stream: ContextVar[TextIO | None] = ContextVar("stream for JSON", default=
 
 @contextlib.contextmanager
 def plainly() -> Iterator[None]:
-    """Turn a fault of the user's input or of the machine's files into one sentence and an exit status.
+    """Turn a fault in the user's input or in the machine's files into one sentence and an exit status.
 
-    Every ``ValueError`` subclass of our own packages is such a fault. Any other exception is a defect and is not
-    caught.
+    Every subclass of ``ValueError`` from Sightline's own packages counts as a fault in the input. Any other exception
+    is a defect and is not caught.
     """
     try:
         yield
@@ -97,13 +97,13 @@ def warn(text: str, console: Console = err) -> None:
 
 
 def tell_event(now_s: float, heading: str, text: str, console: Console) -> None:
-    """Print an event of a live run after its mission time. A text that is too long goes on in indented lines."""
+    """Print the mission time, then an event of a live run. A text that is too long continues in indented lines."""
     begin = _begin_event(now_s, heading)
     tell_wrapped(begin + text, console, indent=len(begin))
 
 
 def event_text_width(now_s: float, heading: str) -> int:
-    """Number of characters that the line of an event has left for its text."""
+    """Return the number of characters that remain for an event's text, after its time and heading."""
     return EVENT_WIDTH - len(_begin_event(now_s, heading))
 
 
@@ -112,7 +112,7 @@ def _begin_event(now_s: float, heading: str) -> str:
 
 
 def print_table(table: RenderableType, console: Console = out) -> None:
-    """Print a table or several. A pipe has no width, so no cell is wrapped or cut there."""
+    """Print one or several tables. In a pipe, which has no width, no cell is wrapped or cut."""
     options = console.options if console.is_terminal else console.options.update_width(_PIPE_WIDTH)
     for line in console.render_lines(table, options, pad=False):
         text = Text.assemble(*((part.text, part.style or "") for part in line))
@@ -122,7 +122,7 @@ def print_table(table: RenderableType, console: Console = out) -> None:
 
 @contextlib.contextmanager
 def busy(text: str) -> Iterator[None]:
-    """Show a spinner on a terminal while the block runs; do nothing elsewhere. Its thread ends with the block."""
+    """Show a spinner while the block runs, but only on a terminal. The spinner's thread ends with the block."""
     if not err.is_terminal:
         yield
         return
@@ -153,7 +153,7 @@ def complain(text: str) -> None:
 
 @contextlib.contextmanager
 def only_json(is_wanted: bool) -> Iterator[None]:
-    """If wanted, keep standard output for :func:`print_json` and :func:`print_json_text` during the block.
+    """If ``is_wanted``, reserve standard output for :func:`print_json` and :func:`print_json_text` during the block.
 
     All other output goes to standard error, including that of a user's compiled code and of child processes.
     """
@@ -184,7 +184,7 @@ def print_json(*parts: Any) -> None:
     """Print JSON for programs.
 
     Args:
-        parts: structs and dicts, whose keys become those of one object; or a single value of any other kind.
+        parts: structs and dicts, which are merged into one JSON object. A single value of another kind is allowed too.
     """
     import json
 
@@ -213,7 +213,7 @@ def read_point(text: str, place: str) -> Point:
 
 
 def check_option(option: str, value: float | None, least: float, most: float, unit: str = "") -> None:
-    """Refuse a number outside its bounds, in one sentence. typer would answer with a box of several lines.
+    """Refuse a number outside its bounds, in one sentence. typer's own check would print a box of several lines.
 
     Raises:
         ScenarioFault: the number is given, and is NaN or not between ``least`` and ``most``.

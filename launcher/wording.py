@@ -31,15 +31,15 @@ def text_of_size(sides_m: tuple[float, float]) -> str:
 
 
 def is_named(person: str) -> bool:
-    """Whether a person has a name. The person of a scenario's table ``[agent]`` has none, and is the peer ``agent``.
+    """Whether a person has a name. The person of a scenario's table ``[agent]`` has no name, and is the peer ``agent``.
 
-    The launcher treats that person as a crew of one. Only its outputs have shorter forms without the name.
+    The launcher treats that person as a crew of one. The only difference is that outputs leave out the name.
     """
     return person != AGENT
 
 
 def named_persons(persons: Iterable[str]) -> list[str]:
-    """The persons whom outputs list by name: all of a scenario's ``[agents]``, and not the one of ``[agent]``."""
+    """Return the persons whom outputs list by name. The single person of a table ``[agent]`` is left out."""
     return [person for person in persons if is_named(person)]
 
 
@@ -80,7 +80,7 @@ def printable(text: str) -> str:
 
 
 def misfit(said: str) -> str:
-    """Turn msgspec's error ``said`` into the end of a sentence on an invalid value; empty for other errors."""
+    """Turn msgspec's error text ``said`` into the end of a sentence about an invalid value; empty for other errors."""
     if kinds := re.fullmatch(r"Expected `([^`]*)`, got `(.*)`", said):
         wanted = " or ".join(_KINDS.get(kind, kind) for kind in kinds[1].split(" | ") if kind != "null")
         return f"is {_KINDS.get(kinds[2], f'a {kinds[2]}')}; it must be {wanted}"

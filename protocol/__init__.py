@@ -1,3 +1,3 @@
-"""The messages that peers exchange, the buses that carry them, and the agreements that rest on them."""
+"""The messages that peers exchange, the buses that carry these messages, and protocols such as the leader election."""
 
 import maps.former_names

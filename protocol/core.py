@@ -1,9 +1,9 @@
 """The interface of the protocol's pure state machines: events and the time go in, effects come out.
 
-A core (:mod:`protocol.election`, :mod:`protocol.election.membership`) uses no bus, clock, thread or file. A role hands
-it the events that concern it and passes on its effects. ``now_s`` is read from this peer's own monotonic clock, whose
-origin does not matter. That clock must go on while the machine is suspended (``CLOCK_BOOTTIME``, not
-``CLOCK_MONOTONIC``).
+Such a state machine is called a *core* (:mod:`protocol.election`, :mod:`protocol.election.membership`). A core uses no
+bus, clock, thread or file. A peer's role passes the relevant events to the core, and carries out the core's effects.
+``now_s`` is read from this peer's own monotonic clock, whose origin does not matter. That clock must keep running while
+the machine is suspended (``CLOCK_BOOTTIME``, not ``CLOCK_MONOTONIC``).
 """
 
 from __future__ import annotations
@@ -17,11 +17,11 @@ from protocol.messages import AnyBody
 
 
 class Tick(msgspec.Struct, frozen=True):
-    """Time has passed. A tick is due by the time of the last :class:`TickAt`, and is harmless at any other moment."""
+    """Time has passed. A tick must come by the time that the last :class:`TickAt` names. Extra ticks do no harm."""
 
 
 class PeerSaid(msgspec.Struct, frozen=True):
-    """A well-formed message arrived, and its key names its sender."""
+    """A well-formed message has arrived, and its zenoh key matches its sender."""
 
     peer: str
     incarnation: int
@@ -34,7 +34,7 @@ class Written(msgspec.Struct, frozen=True):
 
     token: int
     failure: str = ""
-    """Why the content may not be on disk. If this is empty, the content is on disk, and survives a power failure."""
+    """Why the write has failed. If this is empty, the content is on disk, and survives a power failure."""
 
 
 class Say(msgspec.Struct, frozen=True):
@@ -44,10 +44,10 @@ class Say(msgspec.Struct, frozen=True):
 
 
 class Persist(msgspec.Struct, frozen=True):
-    """Asks to replace the file's content, and to send :class:`Written` with the same token once that is on disk.
+    """Asks to replace the file's content. Once the content is on disk, :class:`Written` answers with the same token.
 
-    The write is atomic: write a file beside the old one, synchronise it, rename it, synchronise the folder. Writes are
-    carried out one after the other.
+    The write is atomic. A new file is written beside the old file and synchronised. Then the new file is renamed, and
+    the folder is synchronised. Writes are carried out one after the other.
     """
 
     content: bytes
@@ -55,7 +55,7 @@ class Persist(msgspec.Struct, frozen=True):
 
 
 class TickAt(msgspec.Struct, frozen=True):
-    """Asks for a :class:`Tick` at this time, in place of the previous request. An infinite time asks for none."""
+    """Asks for a :class:`Tick` at this time, and cancels the previous request. An infinite time asks for no tick."""
 
     time_s: float
 

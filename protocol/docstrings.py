@@ -1,4 +1,4 @@
-"""Reads the docstrings of fields, from which the references of messages and of scenario keys are made."""
+"""Reads the docstrings of fields. The reference pages for messages and scenario keys are made from these docstrings."""
 
 from __future__ import annotations
 

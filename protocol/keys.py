@@ -2,14 +2,15 @@
 
 Each peer or operator publishes under its own prefix, so that a certificate can be tied to a key. The key of a message
 for one peer ends with that peer's name, ``<team>/v1/<peer>/<kind>/<to>``, so the other peers need not receive it.
-The key of a message about one person of a crew ends with that person's name, so that the message replaces none about
-another person.
+The key of a message about one person of a crew ends with that person's name. So such a message never replaces a message
+about another person.
 
 Everything under ``<team>/v1`` is JSON. The binary frames of relaying are under ``<team>/@relay2/<peer>/hop/<to>``.
 No wildcard of zenoh matches a chunk that begins with ``@``, so a program gets frames only if it asks for them by name.
 
-Users' data is under ``<team>/data/<sender>/<channel>``, and travels in those frames. Where peers do not relay, it
-goes under ``<team>/@carry1/<peer>/carry/<to>`` (:mod:`protocol.carrying`).
+Programs put and get users' data under ``<team>/data/<sender>/<channel>``. Between peers, the data travels in the frames
+of relaying. If the peers do not relay, it travels under ``<team>/@carry1/<peer>/carry/<to>``
+(:mod:`protocol.carrying`).
 """
 
 from __future__ import annotations
@@ -32,7 +33,7 @@ RELAY = "@relay2"
 """Stands in place of :data:`VERSION` in the keys of frames (:data:`HOP`)."""
 
 CARRY = "carry"
-"""Kind of the packets in which a peer hands users' data to the next one."""
+"""Kind of the packets in which a peer passes users' data on to the next peer."""
 
 CARRYING = "@carry1"
 """Stands in place of :data:`VERSION` in the keys of packets with users' data (:data:`CARRY`)."""
@@ -47,8 +48,8 @@ OWN = "@own1"
 """Stands in place of :data:`VERSION` in the keys under which a peer publishes only its own messages."""
 
 REPEATED_KINDS = frozenset({"state", "confirmation", "range_digest"})
-"""Kinds that every voter repeats at a fixed rate for programs that watch. The other peers get only the changes and slow
-repetitions, so a robot that stands costs them little."""
+"""Kinds that every voter repeats at a fixed rate, for programs that watch the team. The other peers receive only
+changes and infrequent repetitions. So a robot that stands still causes little work for them."""
 
 ADDRESSED_KINDS = frozenset({"vote", "range_reply"})
 """Kinds that are addressed to one peer. A listener on all keys receives them too."""
@@ -56,7 +57,8 @@ ADDRESSED_KINDS = frozenset({"vote", "range_reply"})
 PERSONAL_KINDS = frozenset(
     {"range_request", "ranges", "range_digest", "range_base", "estimate", "advice", "tag_radios", "lying"}
 )
-"""Kinds that are about one person. The key names that person behind the kind, unless the name is :data:`AGENT`."""
+"""Kinds that are about one person. In the key, that person's name follows the kind, unless the name is
+:data:`AGENT`."""
 
 AGENT = "agent"
 """The name of the person in a mission that has no crew."""
@@ -73,9 +75,10 @@ class Address:
     kind: str
     operator: bool = False
     to: str = ""
-    """The addressee of one of the :data:`ADDRESSED_KINDS`. It is empty in a message for all peers."""
+    """The addressee, if the kind is one of the :data:`ADDRESSED_KINDS`. It is empty in a message for all peers."""
     about: str = ""
-    """The person whom one of the :data:`PERSONAL_KINDS` is about. It is empty for the person named :data:`AGENT`."""
+    """The person whom the message is about, if the kind is one of the :data:`PERSONAL_KINDS`. It is empty for the
+    person named :data:`AGENT`."""
 
     @property
     def key(self) -> str:
@@ -96,12 +99,12 @@ def is_name(text: str) -> bool:
 
 
 def among_peers(key: str) -> str:
-    """Return the key under which peers receive the messages that programs receive under ``key``."""
+    """Convert a key under which programs receive messages to the key under which peers receive them."""
     return key.replace(f"/{VERSION}/", f"/{PEERS}/", 1)
 
 
 def without_echoes(key: str) -> str:
-    """Return the key under which the messages of ``key`` come only from their sender, and from no relay."""
+    """Convert a key to the key that carries only the sender's own messages, without the copies from relays."""
     team, _, rest = key.split("/", 2)
     return f"{team}/{OWN}/{rest}"
 
@@ -139,22 +142,22 @@ def parse(key: str) -> Address | None:
 
 
 def data_key(team: str, sender: str, channel: str, agent: str = "") -> str:
-    """The key under which a program puts data, and under which programs at the other end get it.
+    """Return the key under which a program puts data. Programs at the chain's other end get it under the same key.
 
-    With ``agent``, it is the key under which a program at the base station puts data for one person of a crew.
+    A program at the base station gives ``agent`` to address one person of a crew.
     """
     return f"{team}/{DATA}/{sender}/{channel}" + (f"/{agent}" if agent else "")
 
 
 def receipt_key(team: str, sender: str, channel: str) -> str:
-    """Return the key under which a peer reports what has become of the data that it took from a program."""
+    """Return the key under which a peer reports what has happened to the data that a program has put."""
     return f"{team}/receipt/{sender}/{channel}"
 
 
 def capacity_key(team: str, peer: str, agent: str = "") -> str:
     """Return the key under which an end of the chain publishes the chain's capacity.
 
-    The base station of a crew publishes one capacity for each person, whom ``agent`` names.
+    The base station of a crew publishes one capacity for each person. ``agent`` is that person's name.
     """
     return f"{team}/capacity/{peer}" + (f"/{agent}" if agent else "")
 

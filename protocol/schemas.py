@@ -1,8 +1,8 @@
 """Writes the reference of the messages: ``python -m protocol.schemas docs/reference/messages``.
 
-The reference has a JSON Schema of the envelope and of each body, and a page with the key, the fields and a checked
-example of each body. It is generated from the classes and docstrings of :mod:`protocol.messages`. A test keeps the
-committed files equal to the generated ones.
+The reference has a JSON Schema of the envelope and of each body. It also has a page that gives the key, the fields and
+a checked example of each body. The reference is generated from the classes and docstrings of :mod:`protocol.messages`.
+A test checks that the committed files equal the generated files.
 """
 
 from __future__ import annotations
@@ -78,7 +78,7 @@ INTERNAL: Final = (
     "vote_request", "vote", "confirmation", "auction", "bid", "range_request", "range_reply", "range_digest",
     "range_base", "ledger", "map_patch", "map_observation",
 )  # fmt: skip
-"""The kinds that only peers have a use for. The page leaves their fields to their schemas."""
+"""The kinds that only peers need. The page lists no fields for these kinds; their schemas describe the fields."""
 
 PAGE: Final = """\
 # Messages
@@ -315,7 +315,7 @@ def _allow_layers(schema: dict[str, Any], hint: Any, layer: Any) -> None:
 
 
 def _audiences() -> str:
-    """Return the table that says which peers receive each kind. Kinds that travel alike share a row."""
+    """Return the table that says which peers receive each kind. Kinds with equal entries share a row."""
     rows: dict[tuple[str, str, str], list[str]] = {}
     for kind, one in sorted(TRAFFIC.items(), key=lambda entry: entry[1].urgency):
         others = f"every {one.others_s:g} s" if math.isfinite(one.others_s) else "never"
@@ -403,7 +403,7 @@ def _field_table(struct: type[msgspec.Struct]) -> str:
 
 
 def _fields(struct: type[msgspec.Struct]) -> Iterator[tuple[str, str, str]]:
-    """Name, type and meaning of each field, own ones first."""
+    """Yield name, type and meaning of each field. The struct's own fields come before inherited fields."""
     for part in struct.__mro__[: struct.__mro__.index(msgspec.Struct)]:
         for name, statement, docstring in declared_fields(part):
             if name in struct.__struct_fields__:
@@ -444,7 +444,7 @@ def _is_struct(value: object) -> bool:
 
 
 def _named_types(*structs: type[msgspec.Struct]) -> list[str]:
-    """The structs and aliases that the fields of these structs name, directly or through each other."""
+    """Return the names of all structs and aliases that the fields of these structs use, directly or indirectly."""
     names: list[str] = []
     texts = [kind for struct in structs for _, kind, _ in _fields(struct)]
     while texts:

@@ -1,13 +1,13 @@
-"""Anti-entropy: peers repeat records for each other until every peer has all of them.
+"""Anti-entropy: peers repeat records for each other until every peer has all records.
 
 This module sees only the records' names, not their content. Every peer regularly publishes a *digest* of the records
-that it has. A peer that has records which the digest lacks *owes* them to the digest's sender. All peers receive all
-messages, so one answer serves them all. Each peer therefore waits for a random time of up to :data:`TURN_S`, and then
-sends only the records that no other peer has sent meanwhile. If a digest or an answer is lost, the next digest asks
-again.
+that it has. If another peer has records that the digest lacks, that peer *owes* them to the digest's sender. All peers
+receive all messages, so one answer serves every peer. Each peer therefore waits for a random time of up to
+:data:`TURN_S`, and then sends only the records that no other peer has sent meanwhile. If a digest or an answer is lost,
+the next digest shows the missing records again.
 
 Memory and messages are bounded. Only each peer's last digest counts, and the caller limits the number of records in an
-answer. The other records follow a little later. The module is pure, and its times are mission time.
+answer. The remaining records follow a little later. The module has no side effects, and its times are mission time.
 """
 
 from __future__ import annotations
@@ -19,13 +19,15 @@ from random import Random
 from typing import Final, TypeAlias
 
 RecordName: TypeAlias = tuple[str, int]
-"""Name of a record: its source, and the number that the source has given it."""
+"""Name of a record: the record's source, and the number that the source has given to the record."""
 
 BASE: Final[RecordName] = ("", 0)
-"""Name of the summary of all dropped records. A peer needs that summary if it lacks some of those records."""
+"""Name of the summary that stands for all old records that were dropped. A peer needs this summary if it never received
+some of the dropped records."""
 
 TURN_S: Final = 0.2
-"""Longest random delay of an answer. The delay lets the first answer make the other peers' answers unnecessary."""
+"""Longest random delay of an answer. Because of the delay, one peer usually answers first, and the others need not
+answer."""
 
 PAUSE_S: Final = 0.02
 """Pause between two parts of a long answer."""
@@ -39,7 +41,7 @@ class Debts:
 
     Args:
         creditors: the names of the other peers. Digests from any other name are ignored.
-        seed: the seed of the random delays. It must differ between the peers, or all of them answer at once.
+        seed: the seed of the random delays. Each peer needs another seed, because otherwise all peers answer at once.
     """
 
     def __init__(self, creditors: Collection[str], seed: str) -> None:
@@ -50,7 +52,7 @@ class Debts:
         """The time at which the next answer is due; infinite if nothing is owed."""
 
     def owe(self, peer: str, records: Iterable[RecordName], now_s: float) -> None:
-        """Replace the records that are owed to a peer by those that its latest digest lacks."""
+        """Note that these records are owed to a peer, as its latest digest lacks them. They replace earlier debts."""
         before = self._owed.pop(peer, None)
         owed = dict.fromkeys(islice(records, MOST_OWED))
         if owed and peer in self._creditors:

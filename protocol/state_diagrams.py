@@ -35,7 +35,7 @@ class Page:
 
     @property
     def begin(self) -> str:
-        """The line after which the diagram stands, up to :data:`END`."""
+        """The marker line before the diagram. The diagram ends at :data:`END`."""
         return f"<!-- made from {self.source}: change it there -->\n"
 
 

@@ -1,1 +1,1 @@
-"""The commands of ``sightline``. Each imports what it needs when it runs, so that the others start at once."""
+"""The commands of ``sightline``. A command imports its modules only when it runs, so that no command starts slowly."""

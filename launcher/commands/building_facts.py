@@ -28,13 +28,13 @@ class StoreyFacts(Struct, frozen=True, kw_only=True):
 
 
 class BuildingFacts(Struct, frozen=True, kw_only=True):
-    """The fields that ``--json`` adds for a building, after those of :class:`MapFacts`, which count all storeys."""
+    """The fields that ``--json`` adds for a building. They follow :class:`MapFacts`, which sums over all storeys."""
 
     file: str
     source: str
     assumptions: tuple[str, ...]
     storeys: tuple[StoreyFacts, ...]
-    """All storeys. A position that names no storey is on the first one."""
+    """All storeys. A position that names no storey is on the first storey of this list."""
     stairs: tuple[DrawnStairs, ...]
     lifts: tuple[DrawnLift, ...]
     """The lifts. Stairs and lifts have the form in which scenarios write them."""

@@ -49,7 +49,9 @@ def check(scenario: ScenarioOrMap) -> None:
 
 
 def _verdict(file: Path, preparation: Preparation) -> str:
-    """Say which commands accept the scenario. Simulators and some faults need virtual time, some drivers real time.
+    """Say which commands accept the scenario.
+
+    Simulators and some faults need virtual time. Some drivers need real time.
 
     Raises:
         ScenarioFault: neither ``run`` nor ``simulate`` accepts the scenario.

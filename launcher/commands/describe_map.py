@@ -1,4 +1,4 @@
-"""``map`` describes a map, and says roughly how many robots it needs; on request, with proofs, cells and costs."""
+"""``map`` describes a map, and says roughly how many robots it needs. On request, it adds proofs, cells and costs."""
 
 from __future__ import annotations
 
@@ -59,12 +59,12 @@ if TYPE_CHECKING:
 
 
 MOST_DRAWN = 200_000
-"""Greatest number of cells into which a map is divided for its description. More cells take gigabytes, and their
-picture is black."""
+"""Greatest number of cells into which a map is divided for its description. More cells would take gigabytes, and a
+picture of them would be all black."""
 
 
 LEAST_PATIENCE_S = 10.0
-"""Points and team sizes are always computed if that takes at most this long, whatever ``--patience`` says."""
+"""Least time that is allowed for computing points and team sizes, even if ``--patience`` is shorter."""
 
 DETAIL_OPTIONS = ("decomposition", "max_bitangent_m", "radius_m", "patience_s", "base")
 """Options that matter only for the detailed description. Giving one of them selects that description."""
@@ -150,7 +150,7 @@ def show(
         options.check()
         sources = [context.get_parameter_source(option) for option in DETAIL_OPTIONS]
         details = details or any(source is not None and source.name != "DEFAULT" for source in sources)
-        # For other commands, the name of a packaged scenario means that scenario, and not its bare map.
+        # The suggested commands would take a packaged name for the scenario, so a bare map is named by its file.
         named = str(file) if is_packaged(name) and not _is_scenario(file) else at_resolution(name, resolution_m)
 
         check_picture(picture)
@@ -177,7 +177,7 @@ def show(
 
 
 def _find_file(name: str) -> Path:
-    """Find the file of a map, or else of a packaged scenario."""
+    """Find the map file of this name. If there is no such map, find the packaged scenario."""
     import maps
 
     is_scenario = is_packaged(name) and name not in maps.names() and not Path(name).is_file()
@@ -189,7 +189,7 @@ def _is_scenario(file: Path) -> bool:
 
 
 def _read_team(file: Path) -> tuple[float, float, float]:
-    """The largest robot's radius, the fastest person's speed and the slowest robot's speed; defaults for a map."""
+    """Return the largest robot radius, the highest person speed and the lowest robot speed; defaults for a bare map."""
     if not _is_scenario(file):
         return 0.2, 0.5, 1.0
     scenario = read_scenario(file)
@@ -197,7 +197,7 @@ def _read_team(file: Path) -> tuple[float, float, float]:
 
 
 def _speeds_of(scenario: Scenario) -> tuple[float, float]:
-    """The speeds of the fastest person and of the slowest robot, m/s. Without robots, the latter is the default."""
+    """Return the speeds of the fastest person and of the slowest robot, m/s. Without robots, a default is used."""
     person_m_s = max(person.speed_m_s for person in scenario.persons.values())
     return person_m_s, min(one.robots.speed_m_s for one in scenario.by_robot.values() or [scenario])
 
@@ -365,7 +365,7 @@ def _describe_team(opened: OpenedScenario, reach: ChainReach) -> list[tuple[str,
 
 
 def _name_scenario_beside(file: Path) -> list[tuple[str, str]]:
-    """A line on the scenario that ``new`` has written beside a map, whose team may differ from that of a bare map."""
+    """Return a line on the scenario that ``new`` has written beside a map. That scenario may have another team."""
     scenario_file = split_level(file)[0].with_suffix(".toml")
     command = f"sightline map {shlex.quote(str(scenario_file))}"
     if not scenario_file.is_file():
@@ -374,7 +374,7 @@ def _name_scenario_beside(file: Path) -> list[tuple[str, str]]:
 
 
 def _draw(environment: Environment, cells: Sequence[Floats] | None, picture: Path, title: str) -> None:
-    """Draw a floor over its original plan, or else with the polygons of its cells."""
+    """Draw a floor over its original plan if there is one. Otherwise draw the floor with the polygons of its cells."""
     from launcher.plan.picture import draw_map
     from launcher.plan.plan_picture import draw_over_plan
 
@@ -448,7 +448,7 @@ def _describe(
 
 
 def _leave_out(forecast: Forecast, patience_s: float) -> LeftOut | None:
-    """Say why cells are not examined; None if they are."""
+    """Say why relays are not counted over cells; None if they are counted."""
     from planning.cells.mutual_visibility import MOST_CELLS
 
     if forecast.cells > MOST_CELLS:
@@ -457,14 +457,14 @@ def _leave_out(forecast: Forecast, patience_s: float) -> LeftOut | None:
 
 
 def _leave_out_points(environment: Environment, patience_s: float) -> LeftOut | None:
-    """Say why points are not examined; None if they are."""
+    """Say why relays are not counted over points; None if they are counted."""
     from planning.placements.placement_points import forecast_points
 
     return _leave_out_if_slow(forecast_points(environment), max(patience_s, LEAST_PATIENCE_S))
 
 
 def _leave_out_team(environment: Environment, patience_s: float) -> LeftOut | None:
-    """Say why the size of a team that keeps the agent in contact is not computed; None if it is computed."""
+    """Say why the team size for guaranteed contact is not computed; None if it is computed."""
     from planning.lookouts.team_sizes import forecast_team_sizes
 
     return _leave_out_if_slow(forecast_team_sizes(environment), max(patience_s, LEAST_PATIENCE_S))
@@ -482,7 +482,7 @@ def _leave_out_if_slow(seconds: float, patience_s: float) -> LeftOut | None:
 def _count_relays(
     file: Path, environment: Environment, options: PlacementOptions, announce: Callable[[str], None]
 ) -> RelaysNeeded | LeftOut:
-    """Count the most relays that are needed to join any two placements."""
+    """Count the relays that are needed to join two placements, in the worst case."""
     from planning.environment.inflation import NothingLeft
     from planning.placements.placement_graph import NoPlacement
     from planning.trees.relays import most_relays
@@ -503,7 +503,7 @@ def _ask_team(
     question: TeamQuestion,
     announce: Callable[[str], None],
 ) -> TeamAnswer | LeftOut:
-    """Find how many robots keep the agent in contact, wherever it goes."""
+    """Find how many robots keep the agent in contact, wherever the agent goes."""
     from launcher.plan.team_demand import ask_team
     from planning.environment.inflation import NothingLeft
 

@@ -1,4 +1,4 @@
-"""``device`` serves the page for the person's phone, and ``hotspot-code`` shows that phone the hotspot."""
+"""``device`` serves the page for the person's phone. ``hotspot-code`` prints the QR code of the hotspot."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""``doctor`` looks for what keeps a team from running, here and on its other hosts."""
+"""``doctor`` looks for problems that keep a team from running, on this host and on the team's other hosts."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def doctor(
 
 
 def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
-    """Check a scenario, and the network, kit and robots that it needs. A scenario that cannot run ends the command."""
+    """Check a scenario, and the network, kit and robots that it needs. The command ends if the scenario cannot run."""
     from launcher.describe.scenario_file.keys import key_folder
     from launcher.describe.starter.first_scenario import is_bare_map
     from launcher.run.hosts.finding import Finding
@@ -100,7 +100,7 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
 
 
 def check_host_folder(folder: str, wait_s: float) -> Iterator[Finding]:
-    """Check this host's ROS 2 robots. The main host checks network and kit, because only it has the launcher's key."""
+    """Check this host's ROS 2 robots. Network and kit are left to the main host, which alone has the launcher's key."""
     from agents.peer.floor_files import load_floors
     from launcher.run.hosts.host_folder import SCENARIO, read_host_folder
     from launcher.run.hosts.robot_checks import check_robots

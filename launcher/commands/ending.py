@@ -17,7 +17,7 @@ REPORT: Final = "report.html"
 
 
 def print_verdict(missions: MeasuredMissions, files: Sequence[tuple[str, str]], *, verbose: bool) -> None:
-    """Print the verdict, and below it where to find more. ``files`` has a heading and a text for each file."""
+    """Print the verdict, and then name the files with more details. Each of ``files`` is a heading and a text."""
     from launcher.review.judging.verdict import MOST_LINES, tell_verdict
     from launcher.review.judging.verdict_layout import INDENT, lay_out
 

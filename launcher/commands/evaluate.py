@@ -185,7 +185,7 @@ def evaluate(
 
 
 def _plan(maps: list[str], options: Options, given_labels: list[str]) -> _Evaluation:
-    """Read the maps, refuse what cannot run before any mission does, and print the settings."""
+    """Read the maps, refuse settings that cannot run, and print the settings. No mission is run yet."""
     from launcher.kernels import parts_for, warm_up
     from launcher.simulate.evaluation.benchmark import TIERS
     from launcher.simulate.evaluation.floors import read_floors
@@ -238,8 +238,8 @@ def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: M
     stored = StoredMissions(file.read(), resumes=resumes)
     total = len(evaluation.floors) * evaluation.settings.missions_per_floor
 
-    # The tables of a large map fill much memory, so each map runs in a round of its own. A tier of the benchmark is one
-    # round, because its maps are small and each has too few missions.
+    # The tables of a large map fill much memory, so each map runs in a round of its own. But all maps of a benchmark
+    # tier share one round, because they are small, and each has too few missions to keep the cores busy.
     rounds: dict[str, list[Floor]] = {}
     for group, own in evaluation.groups.items():
         rounds |= {TIERS[group]: own} if group in TIERS else {floor.name: [floor] for floor in own}
@@ -265,7 +265,7 @@ def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: M
 
 
 def _replay(replays: list[Replay]) -> list[Outcome]:
-    """Run the replays on the cores of this machine. They are cheap, so none is ever reused."""
+    """Run the replays on the cores of this machine. Replays are cheap, so their results are never reused."""
     from launcher.simulate.evaluation.replay import Replay
     from launcher.simulate.workers.job import Job
     from launcher.simulate.workers.machines import THIS_MACHINE
@@ -371,7 +371,7 @@ def _write_page(evaluation: _Evaluation, groups: dict[str, list[str]], compariso
 
 
 def _print_comparison(comparison: Comparison) -> None:
-    """Print the means, and below them the paired differences. Long labels are folded, and numbers never."""
+    """Print the means, and below them the paired differences. Long labels are wrapped, but numbers are not."""
     from rich.table import Table
     from rich.text import Text
 
@@ -385,7 +385,7 @@ def _print_comparison(comparison: Comparison) -> None:
         rows += [[f"  {label}", *cells] for label, *cells in differences]
 
     titles = [f"{figure.title}\n{figure.unit}" for figure in comparison.figures]
-    if comparison.outcomes[0].world == "fast":  # most figures never apply there
+    if comparison.outcomes[0].world == "fast":  # most figures do not apply in the fast world
         applies = [figure in comparison.applying_figures for figure in comparison.figures]
         titles = [*compress(titles, applies)]
         rows = [[label, *compress(cells, applies)] for label, *cells in rows]

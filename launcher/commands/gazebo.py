@@ -1,4 +1,4 @@
-"""``gazebo`` writes a scenario as a world of Gazebo, and can run it there."""
+"""``gazebo`` writes a scenario as a Gazebo world, and can run the mission in Gazebo."""
 
 from __future__ import annotations
 

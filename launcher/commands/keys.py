@@ -100,7 +100,7 @@ def _is_scenario(place: str) -> bool:
 
 
 def _folder(place: str) -> Path:
-    """The folder of the keys: the one given, or that of a scenario."""
+    """Return the folder of the credentials. ``place`` is either that folder, or a scenario that names it."""
     if not _is_scenario(place):
         return Path(place)
     file = find_scenario(place)
@@ -108,7 +108,7 @@ def _folder(place: str) -> Path:
 
 
 def _offices(place: str, *, with_drivers: bool = False) -> dict[str, Office]:
-    """Map each peer of a scenario, and on request each agent's driver, to its office. Empty if given a folder."""
+    """Map each peer of a scenario to its role; empty if ``place`` is a folder. ``with_drivers`` adds pose drivers."""
     from launcher.describe.scenario_file.keys import driver_offices_of, offices_of
 
     if not _is_scenario(place):

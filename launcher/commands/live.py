@@ -170,10 +170,10 @@ def goal(
 
 
 class FaultCommand(TyperCommand):
-    """Makes the first argument of ``fault`` optional. The parser itself allows that only for the last arguments."""
+    """Makes the first argument of ``fault`` optional. The parser itself lets only the last arguments be optional."""
 
     def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
-        """Take the latest run, unless the second argument is an action, or a misspelt one."""
+        """Insert ``latest`` as the run if none is given. A run is given if the second argument looks like an action."""
         given = self.make_parser(ctx).parse_args(list(args))[0]
         actions = get_args(FaultAction)
         second = str(given.get("action"))
@@ -254,7 +254,7 @@ def _run(
 
     @contextlib.contextmanager
     def beside(folder: RunFolder) -> Iterator[None]:
-        with contextlib.ExitStack() as stack:  # most runs need neither, and do not wait for their imports
+        with contextlib.ExitStack() as stack:  # imported late, because most runs need no console and no phone page
             if console or live:
                 from launcher.watch.console.beside import show_beside
 
@@ -305,5 +305,5 @@ def _conclude(outcome: RunOutcome, *, verbose: bool) -> Metrics:
 
 
 def _command() -> str:
-    """The command that starts this program: its name if that is on the PATH, else the path by which it was called."""
+    """Return the command that starts this program: ``sightline`` if it is on the PATH, or the path that was used."""
     return "sightline" if shutil.which("sightline") else sys.argv[0]

@@ -32,7 +32,7 @@ class MapFacts(Struct, frozen=True, kw_only=True):
 
 
 class DoubtFacts(Struct, frozen=True, kw_only=True):
-    """A place at which a map may differ from the picture that it was read from."""
+    """A place at which a map may differ from the picture from which the map was read."""
 
     kind: str
     position: tuple[float, float]
@@ -55,7 +55,7 @@ class RelaysNeeded(Struct, frozen=True, kw_only=True):
     placements: int
     most_relays: int
     parts: int
-    """Number of groups of placements that no chain joins to each other."""
+    """Number of connected components of the placements. No chain joins two components."""
 
 
 class LeftOut(Struct, frozen=True, kw_only=True):
@@ -106,7 +106,7 @@ def name_rooms(names: Sequence[str]) -> str:
 
 
 def tell_map(facts: MapFacts, environment: Environment, demand: MapDemand, cost: str, picture: Path | None) -> None:
-    """Print the detailed description of a map. ``cost`` says what planning on it costs."""
+    """Print the detailed description of a map. ``cost`` says what it costs to plan on that map."""
     _tell_floor(facts, demand.file, environment)
     tell(
         f"  walls      {facts.vertices} vertices, {facts.reflex_vertices} of them reflex, "
@@ -140,7 +140,7 @@ def _tell_floor(facts: MapFacts, file: str, environment: Environment) -> None:
 
 
 def tell_files(source: str, picture: Path | None) -> None:
-    """Say where a map is from, and where its picture is."""
+    """Print the source of a map, and the file of its picture."""
     if source:
         tell(f"  source     {source}")
     if picture is not None:

@@ -1,4 +1,4 @@
-"""``new`` makes a map and a first scenario of a floor plan, in the browser or without one."""
+"""``new`` turns a floor plan into a map and a first scenario, with or without a browser."""
 
 from __future__ import annotations
 
@@ -157,7 +157,10 @@ def _choose_robot(agent: str | None, pose_driver: Literal["zenoh", "ros2"] | Non
 
 
 def _check_scenario(named: str, *, skips_browser: bool) -> None:
-    """Raise unless the editor can open a scenario. It opens only those with storeys, which no single map holds."""
+    """Raise unless the editor can open a scenario.
+
+    The editor opens only scenarios with storeys, because no single map file describes their building.
+    """
     from launcher.describe.starter.storey_files import has_storeys
 
     if not has_storeys(Path(named)):
@@ -167,5 +170,5 @@ def _check_scenario(named: str, *, skips_browser: bool) -> None:
 
 
 def _is_watched() -> bool:
-    """Whether anybody could see a browser, or read the address of its page."""
+    """Whether a user could see a browser window, or read the page's address on a terminal."""
     return out.is_terminal or bool(os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"))

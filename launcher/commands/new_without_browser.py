@@ -55,7 +55,8 @@ class WantedTeam:
     hosts: bool
     """Whether the person and all computers are real."""
     north_deg: float | None = None
-    """The direction of north, counter-clockwise from the map's x axis. If it is None, the user is asked for it."""
+    """The direction of north, counter-clockwise from the map's x axis. If this is None, the user is asked to state
+    it."""
 
     @property
     def has_routers(self) -> bool:
@@ -64,9 +65,9 @@ class WantedTeam:
 
 
 def write_first_files(named: str, folder: Path, team: WantedTeam, *, walks: bool) -> None:
-    """Check the first scenario of a map as ``check`` does, write both, and say how to go on.
+    """Make a first scenario for a map, check it as ``check`` does, write map and scenario, and print the next steps.
 
-    If ``walks`` is true, the agent goes to the weakest rooms, and that walk is simulated, also for a real person.
+    If ``walks`` is true, a walk to the rooms with the weakest coverage is simulated, even if the person is real.
 
     Raises:
         ValueError: the map cannot be read, the team does not fit, or a file exists.
@@ -136,11 +137,11 @@ def _ask_for_north(scenario_file: Path) -> str:
 def _place_routers(
     opened: OpenedScenario, planner: RouterPlanner, team: WantedTeam
 ) -> tuple[OpenedScenario, RouterPlan, list[str]]:
-    """The scenario with the routers that ``place`` proposes, their plan, and the sentences about it."""
+    """Return the scenario with the routers that ``place`` proposes, the routers' plan, and remarks on that plan."""
     scenario = opened.scenario
     floor = opened.ground.environment
     plan = planner.reach_aim(scenario.robot_count, USUAL_AIM / 100.0) if team.routers is None else None
-    if plan is None:  # the user's hosts have to be in the scenario, whatever they add
+    if plan is None:  # with --hosts, all of the user's routers go into the scenario, even if they add no coverage
         uses_all = team.hosts and team.routers is not None
         most = MOST_ROUTERS if team.routers is None else team.routers
         plan = planner.place(scenario.robot_count, most, uses_all=uses_all)
@@ -153,7 +154,7 @@ def _place_routers(
 
 
 def _simulate_walk(preparation: Preparation, report: Path) -> None:
-    """Simulate the scenario, and print its verdict as ``simulate`` does. A failure is no fault of the files."""
+    """Simulate the scenario, and print its verdict as ``simulate`` does. A failed mission does not fail the command."""
     from launcher.api import simulate_prepared
 
     scenario = preparation.scenario
@@ -181,5 +182,5 @@ def _list_next_commands(files: NewFiles, team: WantedTeam) -> list[str]:
 
 
 def _as_word(path: Path) -> str:
-    """A path as one word of a shell's command line, which no command takes for an option."""
+    """Quote a path for a shell's command line, so that no command mistakes it for an option."""
     return shlex.quote(f"./{path}" if str(path).startswith("-") else str(path))

@@ -94,7 +94,7 @@ LARGEST_M = 100.0
 
 
 def machines_of(cluster: str | None) -> AbstractContextManager[Machines]:
-    """The workers of the Dask scheduler that ``--cluster`` names; without one, this machine.
+    """Return the workers of the Dask scheduler that ``--cluster`` names, or this machine if the option is not given.
 
     Raises:
         ScenarioFault: Dask is not installed, or the cluster cannot be used.

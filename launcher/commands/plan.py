@@ -1,4 +1,4 @@
-"""``plan`` says where robots should stand and who goes where, without a running team."""
+"""``plan`` says where robots should stand and which robot goes where. It needs no running team."""
 
 from __future__ import annotations
 
@@ -290,8 +290,8 @@ def _answer(request: Request, as_json: bool) -> None:
     """Plan, draw the pictures that were asked for, and print the answer.
 
     Raises:
-        ScenarioFault: there is no such plan. It is also raised after the answer is printed, if no motion to the plan
-            keeps the network connected.
+        ScenarioFault: there is no such plan, or the robots cannot reach it with the network connected. In the second
+            case, the answer is printed first.
     """
     from launcher.describe.scenario_file.ground import Ground
 
@@ -324,7 +324,7 @@ def _read_penalty(text: str | None) -> RobotPenalty | None:
     """Read the penalty Z of ``--robot-penalty``.
 
     Raises:
-        ScenarioFault: it is neither a number nor one of the two words.
+        ScenarioFault: the text is not a number, "pairwise" or "fewest".
     """
     if text is None:
         return None

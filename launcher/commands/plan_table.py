@@ -21,10 +21,10 @@ from launcher.wording import counted
 from protocol.messages import Point
 
 LISTED_NAMES = 6
-"""Number of names that a sentence lists. It only counts the rest."""
+"""Greatest number of names that a sentence lists. Further names are only counted."""
 
 LISTED_MOVES = 24
-"""Number of moves that the table lists. It only counts the rest."""
+"""Greatest number of moves that the table lists. Further moves are only counted."""
 
 WAYS = {
     "direct": "direct, all on shortest paths",
@@ -71,7 +71,7 @@ def _tell_tree(request: Request, demand: RelayDemand, facts: TreeFacts) -> None:
 
 
 def _tell_branches(demand: RelayDemand, facts: TreeFacts) -> None:
-    """Print the relays over which each person is joined. Relays at one position take the first one's number."""
+    """Print the relays that join each person to the base. Relays at the same position share the lowest number."""
     relays = [(f"relay {number}", place) for number, place in enumerate(facts.relays, 1)]
     agents = name_agents(demand.agents, demand.agent_names)
     titles = {place: title for title, place in reversed([*relays, *name_routers(demand.routers), *agents])}
@@ -120,7 +120,7 @@ def _tell_redeployment(request: Request, demand: RelayDemand, facts: Redeploymen
 
 
 def _tell_motion(motion: MotionFacts, *, by_radio: bool) -> None:
-    """Print how the motion was found, what is certified about it, and the order of moves."""
+    """Print how the motion was found, which of its properties are certified, and the order of the moves."""
     if not motion.moves:
         tell("Motion: no robot has to move")
         return
@@ -158,7 +158,7 @@ def _describe_move(move: MoveFacts) -> str:
 
 
 def _count(demand: RelayDemand, facts: TreeFacts | RedeploymentFacts) -> str:
-    """Number of relays, and how many would suffice."""
+    """Return a text with the plan's number of relays, and with the number that would suffice."""
     relays = len(facts.relays)
     needed = demand.relays_needed
     if not demand.relays_needed_is_least:
@@ -167,7 +167,7 @@ def _count(demand: RelayDemand, facts: TreeFacts | RedeploymentFacts) -> str:
 
 
 def _in_words(names: str) -> str:
-    """Replace the names ``agent`` and ``agent 2`` of ``--json`` in a text by "person" and "person 2"."""
+    """Replace the names that ``--json`` uses, ``agent`` and ``agent 2``, by "person" and "person 2" in a text."""
     return re.sub(r"\bagent\b", "person", names)
 
 
@@ -177,7 +177,7 @@ def _tell_places(places: Sequence[tuple[str, Point]]) -> None:
 
 
 def _tell_end(request: Request, demand: RelayDemand, facts: TreeFacts | RedeploymentFacts) -> None:
-    """Print warnings about crowded positions, the relays that a person elsewhere would need, and the pictures."""
+    """Print warnings about crowded positions, the most relays that any position needs, and the pictures' files."""
     stand_apart = "let them stand beside each other"
     if isinstance(facts, RedeploymentFacts):
         stand_apart = "the motion lets them stand beside each other"

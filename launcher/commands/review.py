@@ -1,4 +1,4 @@
-"""``review`` measures a run. It changes the run's folder only to merge the recordings of other hosts into it."""
+"""``review`` measures a run. It changes the run's folder only when it merges in recordings from other hosts."""
 
 from __future__ import annotations
 
@@ -189,7 +189,7 @@ def check_map_file(file: Path | None) -> None:
 
 
 def _save_learned(run: MeasuredRun, file: Path) -> list[str]:
-    """Write the survey, or else what the team has learned during the mission. Return the sentences to print."""
+    """Write the survey of the walls. Without a survey, write what the team has learned. Return the lines to print."""
     from launcher.describe.scenario_file.learned_radio import save_learned
     from launcher.review.survey.building_survey import survey_building
     from launcher.review.survey.survey_sentences import describe_survey
@@ -221,7 +221,7 @@ def _export_alone(recording: Path, tables: Path) -> None:
 
 
 def _open_alone(recording: Path, *, needs_run: bool) -> None:
-    """Open a recording that has no run folder, such as that of a simulation."""
+    """Open a recording that has no run folder, such as the recording of a simulation."""
     if needs_run:
         raise ScenarioFault(
             f"{recording} is a recording without a run folder, so it can only be shown: run `sightline review "

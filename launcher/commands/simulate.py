@@ -116,7 +116,7 @@ def simulate(
 
 
 def _with_options(opened: OpenedScenario, seed: int | None, policy: str | None) -> OpenedScenario:
-    """The scenario as if its file had this seed and this policy.
+    """Return the scenario with the given seed and policy in place of its own.
 
     Raises:
         ScenarioFault: the policy cannot be loaded, or does not fit the scenario.
@@ -238,7 +238,7 @@ def _name_files(
 
 
 def _print_details(results: dict[int, Metrics], took_s: float | None) -> None:
-    """Print all figures of one mission, or a row for each of several. ``took_s`` is None if a viewer set the pace."""
+    """Print all figures of one mission, or one row for each mission. ``took_s`` is None if the console set the pace."""
     from launcher.review.judging.figures_in_words import SIMULATED_LOGS
     from launcher.review.judging.report_table import render
 

@@ -176,7 +176,7 @@ def open_with_options(
     *,
     climbs: bool,
 ) -> OpenedScenario:
-    """Read a scenario or a bare map, and apply the options of these names.
+    """Read a scenario or a bare map, and apply the options. Each argument is named after its option.
 
     Raises:
         ValueError: the file is faulty, or an option does not fit it.
@@ -203,7 +203,7 @@ def open_with_options(
 
 @contextlib.contextmanager
 def _interruptible() -> Iterator[Callable[[], bool]]:
-    """Catch Ctrl-C and SIGTERM during the block. Yield a function that says whether one of them has come."""
+    """Catch Ctrl-C and SIGTERM during the block. Yield a function that says whether either signal has arrived."""
     caught: list[int] = []
     numbers = signal.SIGINT, signal.SIGTERM
     before = [signal.signal(number, lambda which, _: caught.append(which)) for number in numbers]
@@ -216,7 +216,7 @@ def _interruptible() -> Iterator[Callable[[], bool]]:
 
 @contextlib.contextmanager
 def _progress_bar() -> Iterator[Callable[[SizeAnswer], None]]:
-    """Show a bar with the answer so far. The bar has no thread, because tours are forked while it is shown."""
+    """Show a bar with the answer so far. The bar uses no thread, because processes for tours are forked meanwhile."""
     from rich.progress import BarColumn, Progress, TaskProgressColumn, TextColumn
 
     from launcher.simulate.sizing.sentences import percent, span_of
@@ -238,7 +238,7 @@ def _progress_bar() -> Iterator[Callable[[SizeAnswer], None]]:
 
 
 def _print_line(answer: SizeAnswer, extra_fields: dict[str, object] | None = None) -> None:
-    """Print an answer as a line of JSON. Only the last line has the single tours, because they are long."""
+    """Print an answer as a line of JSON. The list of tours is long, so only the last line has it."""
     told = msgspec.to_builtins(answer if answer.finished else msgspec.structs.replace(answer, tours=()))
     print_json_text(msgspec.json.encode(told | (extra_fields or {})).decode())
 

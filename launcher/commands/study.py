@@ -272,7 +272,7 @@ def _prepare_output(output: Path | None, name: str, *parts: str, say: Callable[[
     """Make the output folder before any work is done, then compile these parts of the kernels.
 
     Raises:
-        ScenarioFault: nothing can be written there.
+        ScenarioFault: the folder cannot be made or written to.
     """
     folder = output or Path("runs") / "studies" / name
     try:

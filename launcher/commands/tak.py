@@ -31,7 +31,7 @@ def tak(
         if folder.recording.is_file():
             raise ScenarioFault(f"{folder.path} is over, and TAK shows only a running mission; start one first")
         ended = threading.Event()
-        for number in (signal.SIGTERM, signal.SIGHUP):  # so that the converted key is removed
+        for number in (signal.SIGTERM, signal.SIGHUP):  # so that the temporary TLS key file is removed
             signal.signal(number, lambda *_: ended.set())
         with contextlib.suppress(KeyboardInterrupt):
             feed_tak(folder, to, ended)

@@ -1,6 +1,6 @@
-"""Reports a command line that cannot be parsed in one sentence, like every other fault, with exit status 2.
+"""Reports errors in a command line like every other fault: in one sentence, with exit status 2.
 
-typer would print the usage and a box of several lines, which do not say which value is wrong or what belongs there.
+typer would print the usage and a box of several lines. Those say neither which value is wrong, nor what is expected.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from typer.core import TyperGroup
 from launcher.terminal import BAD_INPUT, complain
 
 _UNREADABLE: type[Exception] = typer.BadParameter.__mro__[1]
-"""The common base of all parsing faults. typer exports only some of them."""
+"""The common base class of all parsing errors. typer exports only some of these classes."""
 
 _NUMBERS = {"int_parsing": "whole number", "int_from_float": "whole number", "float_parsing": "number"}
 
@@ -23,7 +23,10 @@ class PlainGroup(TyperGroup):
     """A group of commands that reports parsing faults in one sentence each, and shows switches without a type."""
 
     def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
-        """Parse the group's own options. typer's help would show ``--console <bool>``, though a value is refused."""
+        """Parse the group's own options, and hide the types of switches from the help.
+
+        typer would show ``--console <bool>``, although a switch takes no value.
+        """
         for command in (self, *self.commands.values()):
             for parameter in command.get_params(ctx):
                 if getattr(parameter, "is_flag", False):
@@ -50,8 +53,8 @@ def describe(problem: Any, asked: str = "sightline") -> str:
     """Return one sentence that says what cannot be parsed, why, and what to do.
 
     Args:
-        problem: typer's exception. Where it lacks details, the sentence points to ``--help``.
-        asked: the command, for exceptions that do not name it.
+        problem: typer's exception. If the exception lacks details, the sentence points to ``--help``.
+        asked: the command's name, which is used if the exception names no command.
     """
     context = getattr(problem, "ctx", None)
     parameter = getattr(problem, "param", None)

@@ -84,7 +84,7 @@ def _guide(distance_m: float, duration_s: float) -> None:
 
 
 def _print_offsets(ranges: Iterable[KitRange], distance_m: float, as_json: bool) -> bool:
-    """Print the offset of each pair of antennas. Return whether one can be used."""
+    """Print the offset of each pair of antennas. Return whether any offset can be used."""
     from agents.uwb.offset import offsets
 
     found = offsets(ranges, distance_m)

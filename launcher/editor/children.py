@@ -1,4 +1,4 @@
-"""Child processes that end with the editor, however it ends."""
+"""Child processes that end whenever the editor ends, even if the editor is killed."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from typing import Final
 from launcher.run.live.lifeline import tie_group
 
 _LONGEST_LINE: Final = 1 << 26
-"""Greatest length of a line, in bytes. A line may hold a map of the greatest size."""
+"""Greatest length of a line, in bytes. The largest map has to fit into one line."""
 
 _NICER: Final = 5
-"""The niceness that is added to a background process, which leaves it a third of another process's share. More would
-starve it on a busy machine."""
+"""The niceness that is added to a background process. The process then gets a third of the processor time that a normal
+process gets. A higher niceness would starve it on a busy machine."""
 
 
 class ChildProcess:
@@ -33,7 +33,7 @@ class ChildProcess:
 
     @classmethod
     async def start(cls, scratch: Path, module: str, *words: str, within: Path | None = None) -> ChildProcess:
-        """Start a module with some arguments, ``within`` a folder. Its temporary files go into ``scratch``."""
+        """Start a module with the arguments ``words`` in the folder ``within``. Temporary files go to ``scratch``."""
         # Without a display the child opens no browser of its own.
         variables = {key: value for key, value in os.environ.items() if key not in ("DISPLAY", "WAYLAND_DISPLAY")}
         variables |= {"TMPDIR": str(scratch), "OPENBLAS_NUM_THREADS": "1", "PYTHONUNBUFFERED": "1", "TERM": "dumb"}

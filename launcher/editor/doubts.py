@@ -15,11 +15,12 @@ _SETTLING_SHARE: Final = 0.7
 """A correction settles a doubt if it covers this share of the doubt's area."""
 
 _JOINT_KINDS: Final = ("storey", "flight", "entrance", "lift")
-"""The kinds of doubts about storeys, stairs and lifts. Only an answer settles them, and no drawing on the floor."""
+"""The kinds of doubts about storeys, stairs and lifts. Only an answer settles such a doubt; drawing over it does
+not."""
 
 
 def rule_on(doubts: Sequence[PlanDoubt], answer: Literal["wall", "floor", "clear"]) -> Ruling:
-    """The correction for some doubts that were all read as floor, or all as wall."""
+    """Return the correction that an answer makes. The ``doubts`` must all have been read as floor, or all as wall."""
     areas = shapely.get_parts([doubt.shape for doubt in doubts])
     rings = tuple(tuple(tuple((x, y) for x, y in ring.coords) for ring in shapely.get_rings(area)) for area in areas)
     if answer == "clear":
@@ -56,7 +57,7 @@ def open_doubts(
     def is_open(doubt: PlanDoubt) -> bool:
         if doubt.kind in _JOINT_KINDS:
             return not any(area.equals(part) for area in answered for part in shapely.get_parts(doubt.shape))
-        if doubt.kind == "door" and len(parts.query(doubt.shape, "intersects")) < 2:  # it has another door
+        if doubt.kind == "door" and len(parts.query(doubt.shape, "intersects")) < 2:  # another door joins both sides
             return False
         settling = shapely.union(covered, floor) if doubt.kind == "apart" else covered
         return bool(doubt.shape.intersection(settling).area < _SETTLING_SHARE * doubt.shape.area)

@@ -14,8 +14,9 @@ from protocol.messages import Point
 class Stroke(Struct, frozen=True, tag=True):
     """A correction of the floor.
 
-    A ``wall`` is the line between the two points. A ``door`` opens the wall that lies nearest to their middle.
-    ``erase``, ``block`` and ``clear`` make floor, an obstacle, or a see-through obstacle of the box with these corners.
+    A ``wall`` is the line between the two points. A ``door`` opens the wall that lies nearest to their midpoint.
+    The other tools fill the box with these two corners: ``erase`` with floor, ``block`` with an obstacle, and ``clear``
+    with a see-through obstacle.
     """
 
     tool: Literal["wall", "door", "erase", "block", "clear"]
@@ -24,7 +25,7 @@ class Stroke(Struct, frozen=True, tag=True):
 
 
 class Ruling(Struct, frozen=True, tag=True):
-    """The user's answer to some doubts: what their area becomes. ``keep`` leaves it as it was read."""
+    """The user's answer to some doubts. ``tool`` says what their area becomes; ``keep`` leaves the area unchanged."""
 
     tool: Literal["erase", "block", "clear", "keep"]
     areas: tuple[tuple[tuple[Point, ...], ...], ...]
@@ -50,14 +51,15 @@ class PlanDraft(Struct, frozen=True, kw_only=True, tag=True):
     """The levels or pages among which the user chooses; empty if the file has only one."""
     level: str = ""
     options: tuple[tuple[str, str], ...] = ()
-    """The keys and values after ``#`` in the file's name. The value of the empty key is passed on as it is."""
+    """The keys and values after ``#`` in the file's name. An entry with an empty key is passed to the reader
+    unchanged."""
     storey: int | None = None
     """If the file is read as a building: the number of the storey that this draft is about."""
     ruler: tuple[Point, Point] | None = None
     """The two points by which the scale was set."""
     strokes: tuple[FloorCorrection, ...] = ()
     names: tuple[RoomName, ...] = ()
-    """The user's names of rooms. Later names replace earlier ones, and those of the file."""
+    """The names that the user has given to rooms. A later name replaces an earlier name, and a name from the file."""
     base: Point | None = None
     start: Point | None = None
     """The person's start."""
@@ -67,15 +69,15 @@ class PlanDraft(Struct, frozen=True, kw_only=True, tag=True):
     heeds: bool = False
     """Whether the person waits when told to. With slow robots, the person always does."""
     radio: RadioName | None = None
-    """The team's radio; None for one that walls block."""
+    """The team's radio; None for a radio that walls block."""
     climbs: bool = False
-    """Whether the robots take stairs. It counts only in a building."""
+    """Whether the robots take stairs. This matters only in a building."""
     north_deg: float | None = None
     """The direction of north, counter-clockwise from the x axis of the map or of the building; None if unknown."""
 
 
 def rescaled(draft: PlanDraft, factor: float) -> PlanDraft:
-    """The draft on a picture that is ``factor`` times as large. Every position keeps its place on the picture."""
+    """Return the draft with its picture scaled by ``factor``. Every position keeps its place on the picture."""
 
     def moved(point: Point) -> Point:
         return factor * point[0], factor * point[1]  # the origin is a corner of the picture

@@ -46,7 +46,7 @@ def make_files(draft: PlanDraft, name: str, picture: Path) -> dict[str, bytes]:
 
 
 def needs_numbers(draft: PlanDraft) -> bool:
-    """Whether a draft is of a picture without readable room names. Rooms that the user does not name get numbers."""
+    """Whether unnamed rooms get numbers. They do if the draft is a picture without readable room names."""
     read = read_draft(draft).floor
     return is_plan(Path(draft.file)) and not (read and read.rooms)
 

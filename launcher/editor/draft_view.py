@@ -17,12 +17,12 @@ from planning.map_files.text_file import is_plan
 
 
 def picture_name(picture: PlanPicture) -> str:
-    """The name under which the server gives out a picture. It changes when the picture does."""
+    """The name under which the server offers a picture. The name changes whenever the picture changes."""
     return f"plan-{zlib.crc32(picture.png):08x}.png"
 
 
 def view_draft(draft: PlanDraft, *, with_team: bool) -> DraftView:
-    """A draft with its floor and rooms, and with its team if that is wanted."""
+    """Describe a draft with its floor and rooms. The team is included if ``with_team`` is set."""
     reading = read_draft(draft)
     file = Path(draft.file)
     survey = survey_draft(draft, reading)
@@ -85,5 +85,5 @@ def rings_of(shape: shapely.Geometry) -> Rings:
 
 
 def _is_mended(reading: PlanReading, survey: FloorSurvey | None) -> bool:
-    """Whether the user's corrections have doubled the floor, so that a warning that it is too small is outdated."""
+    """Whether the user's corrections have doubled the floor's area. A warning of too small a floor is then outdated."""
     return survey is not None and reading.floor is not None and survey.floor.area > 2 * reading.floor.area

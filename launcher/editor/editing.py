@@ -51,7 +51,7 @@ def first_draft(named: PlanDraft) -> PlanDraft:
 
 
 def with_team_of(draft: PlanDraft, scenario: Scenario) -> PlanDraft:
-    """A draft with the positions of a scenario, and with its robots, radio and north unless it has its own."""
+    """Return a draft with a scenario's positions. Robots, radio and north are taken too, unless the draft has them."""
     robot = draft.robot or scenario.robots.profile
     count = draft.count or scenario.robot_count
     base = None if scenario.base.is_suggested else scenario.base.position
@@ -74,7 +74,7 @@ def with_team_of(draft: PlanDraft, scenario: Scenario) -> PlanDraft:
 
 
 def scenario_beside(file: Path) -> Scenario | None:
-    """The scenario that has the name of a map file and uses that map; None if there is none, or it is faulty."""
+    """Return the scenario that lies beside a map file, has its name and uses it; None if it is missing or faulty."""
     try:
         scenario = read_scenario(file.with_suffix(".toml"))
     except ScenarioFault:
@@ -131,7 +131,7 @@ def _read_anew(draft: PlanDraft, edit: ChooseReading) -> PlanDraft:
         return replace(draft, options=edit.options)
     if edit.level not in draft.levels:
         raise EditRefused("This file has no such level or page.")
-    # Another level is another floor, and another page may have another scale.
+    # The corrections are dropped, because another level is another floor. Another page may also have another scale.
     options = () if is_plan(Path(draft.file)) else edit.options
     return PlanDraft(
         file=draft.file,

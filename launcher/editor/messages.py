@@ -1,9 +1,9 @@
 """The messages between page and server; ``page/drafts.d.ts`` has the same types. Metres, map frame.
 
-In a building, the map frame is that of the shown storey's plan, unless the building's frame is named.
+In a building, the map frame is the frame of the shown storey's plan. Fields in the building's frame say so.
 
-The server answers each request with the console's :class:`~launcher.watch.console.frames.AnswerFrame`, after it has
-sent the frames that show the result.
+For each request, the server first sends the messages that show the result. Then it answers with the console's
+:class:`~launcher.watch.console.frames.AnswerFrame`.
 """
 
 from __future__ import annotations
@@ -63,7 +63,7 @@ class SettleDoubts(PageRequest, frozen=True, tag="doubts"):
 
 
 class NameRoom(PageRequest, frozen=True, tag="room"):
-    """Give a room a name, or take it away."""
+    """Give a room a name, or remove its name."""
 
     room: RoomName
 
@@ -93,7 +93,7 @@ class SetNorth(PageRequest, frozen=True, tag="north"):
 
 
 class TakeAnswer(PageRequest, frozen=True, tag="answer"):
-    """Take the number of robots that the search recommends, with the positions that it has chosen.
+    """Accept the number of robots that the search for a team size recommends, and the positions that it has chosen.
 
     In a building, the positions are in the building's frame, whichever storey is shown.
     """
@@ -134,7 +134,7 @@ class RemoveStorey(PageRequest, frozen=True, tag="remove"):
 
 
 class LayStorey(PageRequest, frozen=True, tag="lay"):
-    """Shift the storey until its point ``own`` lies on ``to``, or turn it so around the point of the last shift."""
+    """Shift or turn the storey until its point ``own`` lies on ``to``. A turn is around the last shifted point."""
 
     how: Literal["shift", "turn"]
     own: Corner
@@ -146,10 +146,11 @@ class AddStairs(PageRequest, frozen=True, tag="stairs"):
 
     storeys: tuple[_Number, _Number]
     path: Annotated[tuple[Corner, ...], Meta(min_length=2, max_length=2 + MOST_TURNS)]
-    """The line from the step on the first storey over any bends to the step on the second; building's frame."""
+    """The centre line of the stairs, in the building's frame. It begins on the first storey, passes any bends, and ends
+    on the second storey."""
     width_m: Annotated[float, Meta(ge=0.5, le=10.0)]
     form: Literal["stairs", "winders", "ramp"] = "stairs"
-    """Stairs and ramps have a level landing at each bend, and winders do not."""
+    """Stairs and ramps have a level landing at each bend. Winders have steps in their bends instead."""
 
 
 class RemoveStairs(PageRequest, frozen=True, tag="unjoin"):
@@ -159,7 +160,7 @@ class RemoveStairs(PageRequest, frozen=True, tag="unjoin"):
 
 
 class AddLift(PageRequest, frozen=True, tag="lift"):
-    """Add a lift or another way that only persons take. It stops on each storey whose floor it reaches."""
+    """Add a lift, or another connection that only persons take. It stops on each storey whose floor it overlaps."""
 
     corners: tuple[Corner, Corner]
     """Two opposite corners of the box around the lift's cabin and its doorway."""
@@ -191,14 +192,14 @@ class UploadPiece(PageRequest, frozen=True, tag="piece"):
 
 
 class SaveDraft(PageRequest, frozen=True, tag="save"):
-    """Write map and scenario under a name, and then perhaps run the scenario."""
+    """Save map and scenario under a name. ``then`` may ask to watch a mission, or to search for the team's size."""
 
     name: _Text
     then: Literal["watch", "size"] | None = None
     time_s: Annotated[int, Meta(ge=0, le=86400)] = 120
     """The time to spend on the search for the team's size."""
     replaces: tuple[_Text, ...] = ()
-    """The foreign files that the user has agreed to replace."""
+    """The existing files that the editor did not write, and that the user has agreed to replace."""
 
 
 class PlainRequest(PageRequest, frozen=True, tag="do"):
@@ -238,7 +239,7 @@ class ReadingView(Struct, frozen=True, kw_only=True):
 
     label: str
     options: tuple[tuple[str, str], ...]
-    """The options that select this reading, besides the present ones."""
+    """The options that select this reading. They are added to the present options."""
     rings: Rings
     """The rough outline of this reading's floor."""
 
@@ -265,10 +266,11 @@ class DraftTeam(Struct, frozen=True, kw_only=True):
     is_slow: bool = False
     """Whether the robots are so slow that the person has to wait for them."""
     rough_count: int | None = None
-    """The number that the shape of the floor suggests."""
+    """The number of robots that the shape of the floor suggests."""
     base: Point | None
     start: Point | None
-    """The person's start. Like ``base``, it is None if the floor has no room, or if it is on another storey."""
+    """The person's start. It is None if the floor has no room, or if the start is on another storey than the shown one.
+    The same holds for ``base``."""
     fault: str = ""
     """Why this team cannot be saved."""
     warnings: tuple[str, ...] = ()
@@ -310,7 +312,7 @@ class BuildingView(Struct, frozen=True, kw_only=True):
     pin: Point | None
     """The point around which the shown storey turns."""
     beneath: str
-    """The name of the storey on which the shown one is laid; empty for the first storey."""
+    """The name of the storey on which the shown storey is laid; empty for the first storey."""
     floor_beneath: Rings
     """The floor of the storey beneath, in the building's frame."""
     stairs: list[StairsView]
@@ -321,7 +323,7 @@ class BuildingView(Struct, frozen=True, kw_only=True):
     kinds: list[LiftKind]
     """The kind of each lift of the building."""
     apart: list[str]
-    """The storeys that nothing joins to the first one."""
+    """The storeys that no stairs or lift join to the first storey."""
     fault: str
     """Why storeys and stairs do not fit together."""
 
@@ -351,7 +353,7 @@ class DraftView(Struct, frozen=True, kw_only=True):
     """The tool and the area of each correction."""
     rooms: list[RoomView]
     team: DraftTeam | None
-    """The team. It is None until the page asks for it, because it takes long to compute on a large floor."""
+    """The team. Computing it takes long on a large floor, so it is None until the page asks for it."""
     building: BuildingView | None = None
 
 
@@ -367,12 +369,12 @@ class WeakSpot(Struct, frozen=True):
 
     number: int
     position: Point
-    """The spot's position. If it has a storey, that is in the building's frame."""
+    """The spot's position. If ``storey`` is given, the position is in the building's frame."""
     storey: str = ""
 
 
 class SizingLine(Struct, frozen=True):
-    """What the page shows of a line of ``sightline size --json-lines``."""
+    """The fields that the page shows from one line of ``sightline size --json-lines``."""
 
     progress: float = 0.0
     finished: bool = False
@@ -391,14 +393,14 @@ class WorkFrame(Struct, frozen=True, kw_only=True, tag_field="kind", tag="work")
     busy: str = ""
     """The work that the user is waiting for; empty if there is none."""
     compiling: bool = False
-    """Whether the kernels of missions are being compiled, as they are once after an installation."""
+    """Whether the kernels of missions are being compiled. That happens once after an installation."""
     folder: str
     name: str = ""
     """The name under which the draft was last saved."""
     saved: tuple[str, ...] = ()
     """The files that hold the present draft."""
     in_the_way: tuple[str, ...] = ()
-    """The foreign files that kept the draft from being saved."""
+    """The existing files that kept the draft from being saved, because the editor did not write them."""
     mission: str = ""
     """The address of a console that shows a mission."""
     sizing: SizingLine | None = None

@@ -1,4 +1,4 @@
-"""Reads the plan of a draft. A map reader's refusal is a result and no exception, because the user can go on."""
+"""Reads the plan of a draft. A map reader's error is returned and not raised, so that the user can go on."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ class PlanPicture:
 
     png: bytes
     sides: tuple[float, float]
-    """Width and height of the original: pixels of an image, or metres of paper of a page."""
+    """Width and height of the original. They are in pixels for an image, and in metres of paper for a page."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -45,10 +45,10 @@ class PlanReading:
 
     floor: Environment | None = None
     refusal: str = ""
-    """Why there is no floor, or why the reader doubts this one."""
+    """Why there is no floor, or why the reader doubts the floor that it has found."""
     levels: tuple[str, ...] = ()
-    """The levels among which the user has to choose, with ``all`` for the building; or a PDF's pages, if it has
-    several."""
+    """The levels among which the user has to choose, where ``all`` means the whole building. For a PDF with several
+    pages, the levels are its pages."""
     picture: PlanPicture | None = None
     bounds: tuple[float, float, float, float] | None = None
     """The picture's bounds: (x_min, y_min, x_max, y_max), metres, map frame."""
@@ -57,7 +57,7 @@ class PlanReading:
 
 
 def read_draft(draft: PlanDraft) -> PlanReading:
-    """Read the plan of a draft. The last readings are kept."""
+    """Read the plan of a draft. The latest results are cached."""
     reading = _read(Path(draft.file), draft.level, draft.options)
     return reading if draft.storey is None else _read_storey(reading, Path(draft.file), draft.storey)
 
@@ -111,7 +111,7 @@ def _read(file: Path, level: str, options: tuple[tuple[str, str], ...]) -> PlanR
 
 
 def _with_picture(found: PlanReading, file: Path) -> PlanReading:
-    """The reading of a file that has a scale of its own, with its original plan if there is one."""
+    """Add the picture of the original plan, if there is one, to the reading of a file that states its own scale."""
     if found.floor is None or (plan := found.floor.plan) is None:
         return found
     try:
@@ -122,7 +122,7 @@ def _with_picture(found: PlanReading, file: Path) -> PlanReading:
 
 
 def _load_picture(file: Path, entries: list[str]) -> PlanReading:
-    """Read a picture. A floor in grave doubt is accepted, because the user sees it and can correct it."""
+    """Read a picture. Even a very doubtful floor is accepted, because the user sees it and can correct it."""
     try:
         reading = read_picture(file, ",".join(entries))
     except ValueError as problem:
@@ -132,7 +132,7 @@ def _load_picture(file: Path, entries: list[str]) -> PlanReading:
 
 
 def _load(file: Path, entries: list[str]) -> PlanReading:
-    """Read a map file. A floor that the reader only doubts is accepted, because the user can correct it."""
+    """Read a map file. A doubtful floor is accepted, because the user can correct it."""
     refusal = ""
     for chosen in (entries, [*entries, "part=largest"]):
         try:

@@ -1,4 +1,7 @@
-"""Writes files into the user's folder, and replaces none that somebody else has written unless the user agrees."""
+"""Writes files into the user's folder.
+
+A file is *foreign* if somebody else has written it. A foreign file is replaced only if the user agrees.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +17,7 @@ class SavedFiles:
         self._written: dict[str, bytes] = {}
 
     def is_foreign(self, name: str) -> bool:
-        """Whether a file of this name exists that the editor has not written, or that was changed since."""
+        """Whether a file of this name exists, and was written or changed by somebody other than the editor."""
         file = self.folder / name
         return (file.exists() or file.is_symlink()) and not self._holds(name, self._written.get(name))
 
@@ -23,7 +26,7 @@ class SavedFiles:
         return [name for name in self._changed(files) if self.is_foreign(name)]
 
     def write(self, files: Mapping[str, bytes]) -> None:
-        """Write contents by file name. A file that the user has edited is kept if its content here has not changed.
+        """Write contents by file name. A user's edits to a file are kept if the editor has no new content for it.
 
         Raises:
             OSError: the folder cannot be written to.

@@ -57,14 +57,16 @@ def serve_editor(
     """Print the address of the editor, and serve it until Ctrl-C. The user can change all choices in the page.
 
     Args:
-        plan: a file with its ``#`` options, a packaged map, or a scenario with storeys; None: the user drops one.
+        plan: a file with its ``#`` options, a packaged map, or a scenario with storeys. With None, the user drops a
+            file onto the page.
         folder: where map, scenario and report are saved.
         kind: the kind of the robots.
-        count: the number of robots; None for the rough answer for the floor.
-        radio: the team's radio. None takes that of the scenario beside a saved map, or else one that walls block.
+        count: the number of robots. With None, the floor's rough estimate of that number is used.
+        radio: the team's radio. The default is the radio of the scenario beside a saved map, or otherwise a radio that
+            walls block.
         climbs: whether the robots take stairs.
-        north_deg: the direction of north, counter-clockwise from the map's x axis. None takes that of the scenario
-            beside a saved map, or else leaves it unknown.
+        north_deg: the direction of north, counter-clockwise from the map's x axis. The default comes from the scenario
+            beside a saved map. Without such a scenario, north is unknown.
 
     Raises:
         ScenarioFault: there is no such plan.

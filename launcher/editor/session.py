@@ -54,7 +54,8 @@ class EditorSession:
     """The state behind the page.
 
     Args:
-        named: the draft from the command line. Its file may be empty, and its robots also apply to dropped plans.
+        named: the draft from the command line. Its ``file`` may be empty. Its choice of robots also applies to plans
+            that the user drops onto the page.
         folder: where map and scenario are saved.
         scratch: a private folder for uploads, pictures and the report.
         publish: sends a frame to all pages.
@@ -88,12 +89,12 @@ class EditorSession:
                 self._show(await self._ask(WorkerTask(draft=None, opens=self._named)))
 
     async def compile_kernels(self) -> None:
-        """Compile the kernels for the trials, and let the page say so meanwhile."""
+        """Compile the kernels that simulations need. Meanwhile the page shows that kernels are being compiled."""
         await self._trials.compile_kernels(lambda: self._tell(compiling=True))
         self._tell(compiling=False)
 
     async def take(self, request: EditorRequest) -> None:
-        """Carry out a request, after those that came before it.
+        """Carry out a request, once all earlier requests are done.
 
         Raises:
             EditRefused: the request cannot be carried out.
@@ -135,7 +136,7 @@ class EditorSession:
         if not adds and self.work.busy in (_READING, _PLACING) and self._worker is not None:
             worker = self._worker
             self._worker = None
-            await worker.end()  # nobody should wait for the wrong plan
+            await worker.end()  # the user should not have to wait for the previous plan
         async with self._busy(_READING):
             named = replace(self._named, file=str(plan))
             present = self._drafts[-1] if self._drafts else None
@@ -159,7 +160,7 @@ class EditorSession:
             with_team = isinstance(edit, PlaceSomebody | ChooseRobots | SetNorth | TakeAnswer)
             result = await self._ask(WorkerTask(draft=self._draft(), edit=edit, with_team=with_team))
             is_number = isinstance(edit, ChooseRobots) and {edit.robot, edit.heeds, edit.radio, edit.climbs} == {None}
-            if not (is_number or isinstance(edit, TakeAnswer)):  # the search tries all numbers
+            if not (is_number or isinstance(edit, TakeAnswer)):  # a search stays valid for any number of robots
                 await self._forget_search()
             self._show(result)
 
@@ -209,7 +210,7 @@ class EditorSession:
             self._tell(sizing=self.work.sizing if self.work.report else None, sizing_fault=str(problem))
 
     async def _forget_search(self) -> None:
-        """Cancel the search and drop its answer, which holds only for the floor and robots that it was found with."""
+        """Cancel the search and drop its answer. That answer holds only for the previous floor and robots."""
         if self._search is not None:
             self._search.cancel()
             await asyncio.wait([self._search])

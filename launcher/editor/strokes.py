@@ -15,7 +15,8 @@ WALL_M: Final = 0.12
 """The thickness of a drawn wall."""
 
 SNAP_M: Final = 0.4
-"""A drawn wall is extended to a wall that is this near, and a door finds a wall that is this near."""
+"""Snapping distance. A drawn wall is extended to a wall within this distance, and a door snaps to a wall within this
+distance."""
 
 DOOR_M: Final = 1.0
 """The width of a door, unless it is drawn wider."""
@@ -24,11 +25,11 @@ THICKEST_M: Final = 1.0
 """Greatest thickness of a wall that a door can open."""
 
 _OVERLAP_M: Final = 0.05
-"""Shapes reach this far into what they are to join, because traced walls are not quite straight."""
+"""A drawn shape overlaps its neighbours by this much, because traced walls are not quite straight."""
 
 
 def shape_of(stroke: FloorCorrection, space: BaseGeometry) -> BaseGeometry:
-    """The area that a stroke covers in some free space. It is empty for a door that finds no wall."""
+    """Return the area that a stroke covers in some free space. The area is empty for a door with no wall nearby."""
     if isinstance(stroke, Ruling):
         return shapely.union_all([shapely.Polygon(outer, holes).buffer(0.0) for outer, *holes in stroke.areas])
     start = np.array(stroke.start)
@@ -68,7 +69,7 @@ def _door(space: BaseGeometry, middle: Floats, width_m: float) -> BaseGeometry:
 
     corners = shapely.get_coordinates(rings[shapely.distance(rings, click).argmin()])
     edges = np.asarray(shapely.linestrings(np.stack([corners[:-1], corners[1:]], axis=1)))
-    # The end face of a wall is shorter than a door, and runs across the wall.
+    # Short edges are penalised: they are the end faces of walls, and a door there would run along the wall.
     costs_m = shapely.distance(edges, click) + SNAP_M * (shapely.length(edges) < SNAP_M)
     nearest = int(costs_m.argmin())
     along = (corners[nearest + 1] - corners[nearest]) / edges[nearest].length

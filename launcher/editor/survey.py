@@ -21,7 +21,7 @@ from planning.environment.space_parts import NoSpace, find_part
 from protocol.messages import Point
 
 _LEAST_M2: Final = 0.5
-"""Least area of a cut-off part that is marked. A smaller part is only a nook."""
+"""Least area of a cut-off part of the floor that the page marks. Smaller parts are ignored."""
 
 _LEAST_SEE_THROUGH_M2: Final = 1e-3
 
@@ -47,14 +47,15 @@ class FloorSurvey:
     """The floor of a draft."""
 
     floor: Environment
-    """The part that holds the base station, or else the largest. It has the file's rooms and the open doubts."""
+    """The connected part of the free space that holds the base station, or otherwise the largest part. It includes the
+    file's rooms and the open doubts."""
     cut_off: tuple[BaseGeometry, ...]
     """The parts of the free space that are cut off from the floor."""
 
 
 @lru_cache(maxsize=KEPT)
 def name_rooms(floor: Environment, names: tuple[RoomName, ...]) -> tuple[Room, ...]:
-    """The rooms of a map with the user's names applied in their order. A name that is not on the floor is skipped."""
+    """Return a map's rooms with the user's names applied in order. Names outside the floor are skipped."""
     if not names:
         return floor.rooms
     rooms = list(floor.rooms)
@@ -69,7 +70,7 @@ def name_rooms(floor: Environment, names: tuple[RoomName, ...]) -> tuple[Room, .
 
 def draw_space(reading: PlanReading, strokes: tuple[FloorCorrection, ...]) -> DrawnSpace:
     """Apply strokes in their order to all floor of a reading."""
-    for done in range(len(strokes) + 1):  # from the start, so that each step finds the one before it in the cache
+    for done in range(len(strokes) + 1):  # from the start, so that each step finds the previous step in the cache
         space = _drawn(reading, strokes[:done])
     return space
 
@@ -93,7 +94,7 @@ def _drawn(reading: PlanReading, strokes: tuple[FloorCorrection, ...]) -> DrawnS
 
 
 def survey_draft(draft: PlanDraft, reading: PlanReading) -> FloorSurvey | None:
-    """The floor of a draft; None if it has none."""
+    """Return the floor of a draft; None if the draft has no floor."""
     return _survey(reading, draft.strokes, draft.base)
 
 

@@ -1,4 +1,4 @@
-"""The messages between the server and its worker, which are sent as lines of JSON."""
+"""The messages between the server and its worker. Each message is one line of JSON."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from launcher.editor.storeys.building_draft import AnyDraft
 
 
 class WorkerTask(Struct, frozen=True, kw_only=True):
-    """Edit a draft if there is an edit, and describe the result."""
+    """A task for the worker: apply ``edit`` to a draft if it is given, and describe the resulting draft."""
 
     draft: AnyDraft | None
     """The present draft; None before the first plan."""
@@ -21,7 +21,7 @@ class WorkerTask(Struct, frozen=True, kw_only=True):
     edit: DraftEdit | StoreyEdit | None = None
     with_team: bool = False
     save_as: str = ""
-    """If this is not empty, the worker also makes the draft's files, with this name before their suffixes."""
+    """If this is not empty, the worker also makes the draft's files, and uses this text as the stem of their names."""
 
 
 class WorkerResult(Struct, frozen=True, kw_only=True):

@@ -77,7 +77,7 @@ def _complete(
 def offer_team(
     kind: OfferedKind, radio: OfferedRadio, count: int, *, fault: str, warnings: Sequence[str] = ()
 ) -> DraftTeam:
-    """A team that has no positions yet, with all that the user can choose from."""
+    """Return a team that has no positions yet, with the lists of robots and radios from which the user chooses."""
     slow = ""
     if kind.is_slow:
         slow = f"These robots cannot keep up with {WALKING_M_S:g} m/s, so the person will often be told to wait."
@@ -102,7 +102,7 @@ def _count_roughly(floor: Environment, kind: OfferedKind, radio: OfferedRadio, b
 
 
 def judge_together(opened: OpenedScenario) -> str:
-    """Say why positions that are sound by themselves do not fit together; empty if they do."""
+    """Say why the positions of base station and person, each valid alone, do not fit together; empty if they fit."""
     try:
         checked_starts(opened.scenario, opened.ground, None)
     except ScenarioFault:

@@ -1,4 +1,4 @@
-"""Runs a saved scenario by the commands that a user would type: one mission to watch, and the search for a size."""
+"""Runs a saved scenario with the commands that a user would type: ``simulate`` to watch a mission, and ``size``."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ class ScenarioTrials:
         self._search: ChildProcess | None = None
 
     async def compile_kernels(self, on_begin: Callable[[], None]) -> None:
-        """Compile the kernels of missions while the user edits. ``on_begin`` is called if there are any to compile.
+        """Compile the kernels of missions while the user edits. ``on_begin`` is called if any kernel is missing.
 
-        A failure is left to the trials, which compile what is missing and report their own faults.
+        A failure is ignored here. Later commands compile the missing kernels, and report their own faults.
         """
         child = await ChildProcess.start(self._scratch, "launcher.kernels")
         child.give_way()
@@ -36,7 +36,7 @@ class ScenarioTrials:
             await child.end()
 
     async def watch(self, scenario: Path) -> str:
-        """Start a simulated mission instead of the last one, and return the address of its console.
+        """Stop the previous simulated mission, start a new one, and return the address of its console.
 
         Raises:
             EditRefused: the command has refused the scenario.
@@ -67,7 +67,7 @@ class ScenarioTrials:
             await child.end()
 
     def finish_search(self) -> None:
-        """Let the search end with the answer that it has."""
+        """Ask the search to end now, with its best answer so far."""
         if self._search is not None:
             self._search.interrupt()
 
@@ -77,6 +77,6 @@ class ScenarioTrials:
             await child.end()
 
     async def _start(self, command: str, scenario: Path, *options: str) -> ChildProcess:
-        """Start a command in the scenario's folder. The report repeats the command, so it must name no local folder."""
+        """Start a command in the scenario's folder, so that the command in the report contains no local path."""
         words = command, scenario.name, *options
         return await ChildProcess.start(self._scratch, "launcher.cli", *words, within=scenario.parent)

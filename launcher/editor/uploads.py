@@ -1,4 +1,4 @@
-"""Receives dropped files in a private folder. The page suggests their names, but never their folder."""
+"""Receives dropped files in a private folder. The page may suggest the files' names, but cannot choose their folder."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from planning.map_files.pictures.sheet import MOST_FILE_BYTES
 from planning.map_files.text_file import MOST_BYTES, is_plan
 
 MOST_FILES: Final = 40
-"""Greatest number of files in an upload. A venue in IMDF has up to 17."""
+"""Greatest number of files in an upload. A venue in the Indoor Mapping Data Format (IMDF) has up to 17 files."""
 
 _GRID_IMAGES: Final = (".pgm", ".ppm", ".pbm", ".pnm")
 
 
 def file_name(suggested: str) -> str:
-    """A name that stays within its folder, is not hidden, and is taken for neither an option nor a level."""
+    """Make a file name safe: it stays in its folder, is not hidden, and has no leading ``-`` and no ``#``."""
     last = re.split(r"[\\/]", suggested)[-1]
     return re.sub(r"[^\w .()+-]", "_", last)[-60:].lstrip(". -").rstrip() or "plan"
 
@@ -64,7 +64,7 @@ class Upload:
             file.touch()
 
     def add(self, index: int, piece: bytes) -> None:
-        """Append a piece to the file of this number. Raises EditRefused if it was not announced."""
+        """Append a piece to the file with this index. Raises EditRefused if the piece was not announced."""
         files = list(self._missing)
         if index >= len(files) or len(piece) > self._missing[files[index]]:
             raise EditRefused("A file has changed while it was sent. Drop it again.")

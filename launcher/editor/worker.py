@@ -1,7 +1,7 @@
 """Does all geometry for the server: ``python -m launcher.editor.worker FOLDER``.
 
-It reads one task from each line of its input, and writes a line with the result, or with a sentence of refusal. It puts
-the pictures for the page into the folder.
+The worker reads one task from each line of its input. For each task it writes one line, with the result or with the
+reason for a refusal. It puts the pictures for the page into ``FOLDER``.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from launcher.editor.tasks import WorkerResult, WorkerTask
 
 
 def carry_out(task: WorkerTask, pictures: Path) -> WorkerResult:
-    """Carry out a task, and write the picture of its draft into the folder ``pictures`` if it is not there yet.
+    """Carry out a task. Write the draft's picture into the folder ``pictures``, unless the picture is already there.
 
     Raises:
         ValueError: the edit is refused, or the draft cannot be saved. The text is a sentence for the user.

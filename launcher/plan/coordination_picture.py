@@ -1,8 +1,8 @@
-"""Pictures of coordination diagrams: how far two members are along their paths, and which pairs they must avoid.
+"""Pictures of coordination diagrams, which show how far two members are along their paths at the same time.
 
-Each axis is the distance along one path, in metres. The picture shows where the two discs overlap (thesis §4.3.1), the
-bounding boxes that planners avoid, and where the two members do not see each other. It shows the schedule as a line if
-no robot is late, and as the region in which the two can be if either is late.
+Each axis is the distance along one path, in metres. The picture shows where the two discs overlap (thesis §4.3.1), and
+the bounding boxes of these overlaps, which planners avoid. It also shows where the two members do not see each other.
+A line shows the schedule if no robot is late. A region around that line shows where the members can be if one is late.
 """
 
 from __future__ import annotations
@@ -32,9 +32,10 @@ _COLLISION = "#b3262e"
 _HIDDEN = "#d5dae0"
 _PROGRESS = "#16856b"
 _ROWS = 240
-"""Number of positions on the second path for which the sight along the first path is computed."""
+"""Number of rows of the diagram. Each row is a position on the second path, from which the sight of the first path is
+computed."""
 _SECTIONS = 65
-"""Number of sections from which each region of overlap is drawn."""
+"""Number of cross-sections that are used to draw each region of overlap."""
 _LONG_SIDE_IN = 6.0
 _SHORT_SIDE_IN = 2.6
 
@@ -47,7 +48,7 @@ def draw_coordination(
     Args:
         environment: the map as drawn, metres.
         schedule: the schedule of the whole team.
-        pair: the rows of the two members. The first is on the horizontal axis, and the second on the vertical one.
+        pair: the rows of the two members. The first member gets the horizontal axis, and the second the vertical axis.
         labels: the names of the two members.
         file: a PNG, PDF or SVG, by its suffix.
         title: one line above the picture.
@@ -140,8 +141,8 @@ def collision_outlines(path_i: Floats, path_j: Floats, separation_m: float) -> I
 def progress_region(schedule: Schedule, pair: tuple[int, int]) -> Floats:
     """The region in which two members can be if both keep to their stages: a closed ring (n, 2) in metres of path.
 
-    Neither is more than one stage ahead of the other, and neither goes back. So the region lies between two staircase
-    lines. It is the whole diagram if one of the two members is not scheduled.
+    Neither member is more than one stage ahead of the other, and neither goes back. So the region lies between two
+    staircase lines. The region is the whole diagram if one of the two members is not scheduled.
     """
     ahead, behind = (_borders(schedule, member) for member in pair)
     if {schedule.members[member] for member in pair} & schedule.unscheduled:
@@ -160,14 +161,14 @@ def progress_region(schedule: Schedule, pair: tuple[int, int]) -> Floats:
 
 
 def _borders(schedule: Schedule, member: int) -> list[float]:
-    """Metres of path at which each stage of a member begins, and at which the last one ends."""
+    """Return the distances along a member's path at which its stages begin, and at which its last stage ends."""
     assert schedule.stages is not None
     covered = cover_path(schedule.paths[member].waypoints)
     return [float(metres) for metres in covered[schedule.stages[member]]]
 
 
 def _draw_nominal(axes: Axes, schedule: Schedule, pair: tuple[int, int]) -> None:
-    """Draw the schedule if no robot is late, and lines where stages end."""
+    """Draw the nominal schedule, in which no robot is late. Also draw lines where stages end."""
     paths = [schedule.paths[member] for member in pair]
     times = np.unique(np.concatenate([path.times_s for path in paths]))
     nominal = np.stack([np.interp(times, path.times_s, cover_path(path.waypoints)) for path in paths], axis=1)

@@ -30,12 +30,12 @@ from planning.placements.router_links import link_over_routers
 
 @dataclass(frozen=True)
 class OfflinePlan:
-    """A plan. JSON and tables show its first two fields, pictures all."""
+    """A plan. JSON and tables show ``demand`` and ``facts``. Pictures use all fields."""
 
     demand: RelayDemand
     facts: TreeFacts | RedeploymentFacts
     motion: CertifiedMotion | None
-    """The motion to the plan; None if only a tree was requested."""
+    """The motion that brings the robots to their planned positions; None if only a tree was requested."""
     environment: Environment
     polygons: Sequence[Floats] | None
     """Cells, each (m, 2) metres; None if placements are points."""
@@ -47,7 +47,7 @@ def make_plan(request: Request, ground: Ground, announce: Callable[[str], None])
     Args:
         request: a request that has been checked.
         ground: its map.
-        announce: receives the assumptions about the map, and a message before anything that takes long.
+        announce: receives the assumptions about the map, and a notice before any slow work.
 
     Raises:
         ScenarioFault: there is no such plan.
@@ -60,7 +60,7 @@ def make_plan(request: Request, ground: Ground, announce: Callable[[str], None])
 
     plain, cells, in_sight = find_placements(request, ground.environment, announce)
     persons = request.agents
-    if request.team is not None:  # a person may be nearer to a wall than the team plans its links
+    if request.team is not None:  # links are planned with a margin from walls, and a person may stand in that margin
         persons = tuple((x, y) for x, y in pulled_inside(plain.environment, np.array(persons)).tolist())
     usual = request.placements.weighting == Weighting() and request.placements.budget_db is None
     robot_penalty = NORMALISED_PENALTY if usual else 0.0
@@ -129,7 +129,7 @@ def _count_relays(request: Request, terminals: Terminals) -> Need:
     try:
         return terminals.need(request.method)
     except NoPlan:
-        # If the plan needs no tree by this method, an approximate count will do.
+        # If the plan itself does not use this method's tree, an approximate count is enough.
         if request.vertices is None and (not request.moves.robots or request.moves.search == "tree"):
             raise
         return terminals.need("takahashi-matsuyama")

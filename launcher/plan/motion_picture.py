@@ -1,4 +1,4 @@
-"""Pictures of schedules: paths on the map, and below it the order of moves over time.
+"""Pictures of schedules: the paths on the map, and below the map the order of the moves over time.
 
 matplotlib is imported only when a picture is drawn, and draws without a display.
 """
@@ -39,9 +39,9 @@ PATHS = ("#16856b", "#7b3fa0", "#1478c8", "#a8541c", "#c2187f", "#5d7a12", "#0f8
 
 _LINKS_BEFORE = "#c4a27a"
 _LEAST_PT = 13.0
-"""Least length of a piece of path, in points, beside which its stages are written."""
+"""Least length of a move in the picture, in points, for its stages to be written beside it."""
 _HEAD_PT = 16.0
-"""Length of path that gives the arrowhead its direction."""
+"""Length of the end of a path, in points, from which the arrowhead takes its direction."""
 _ROW_IN = 0.24
 
 
@@ -62,8 +62,8 @@ def draw_motion(
         environment: the map, in metres.
         polygons: cells, each (m, 2) float, metres; None draws none.
         schedule: the schedule of the whole team.
-        markers: text on each member: "B" for the base station, "A" or "A1" for agents, numbers for robots, none for
-            routers.
+        markers: the text on each member's marker: "B" for the base station, "A" or "A1" for agents, and numbers for
+            robots. Routers have no text.
         links: both ends of each line of sight when all have arrived.
         file: a PNG, PDF or SVG, by its suffix.
         title: one line above the picture.
@@ -106,7 +106,7 @@ def draw_motion(
 
 
 def _draw_path(axes: Axes, schedule: Schedule, member: int, moves: Sequence[Move], colour: str) -> None:
-    """Draw a path with an arrowhead, bars at stops, and stages where there is room."""
+    """Draw a path with an arrowhead and a bar at each stop. Write the stages beside it where there is room."""
     from matplotlib.patches import Circle
 
     path = leave_out_stops(schedule.paths[member].waypoints)
@@ -120,7 +120,7 @@ def _draw_path(axes: Axes, schedule: Schedule, member: int, moves: Sequence[Move
         radius = float(schedule.radii_m[member])
         axes.add_patch(Circle((end[0], end[1]), radius, facecolor=colour, alpha=alpha, linewidth=0, zorder=4.3))
     points_per_m = float(np.ptp(axes.transData.transform([(0, 0), (1, 0)])[:, 0])) * 72.0 / axes.figure.dpi
-    if covered[-1] * points_per_m > _HEAD_PT:  # else markers hide it
+    if covered[-1] * points_per_m > _HEAD_PT:  # on a shorter path, the markers would hide the arrowhead
         axes.annotate(
             "",
             find_place(covered[-1]),
@@ -164,7 +164,7 @@ def _name_stages(move: Move) -> str:
 
 
 def _draw_members(axes: Axes, schedule: Schedule, markers: Mapping[str, str], colours: Mapping[int, str]) -> None:
-    """Draw each member at its end, and a small ring where a moving one starts."""
+    """Draw each member at its final position, and a small ring at the start of each member that moves."""
     from matplotlib.collections import LineCollection
 
     ends = np.array([path.waypoints[-1] for path in schedule.paths])

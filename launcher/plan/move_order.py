@@ -10,7 +10,7 @@ from planning.arrays import Floats
 from planning.motion_plan import Schedule
 
 SHORT_S = 0.1
-"""Shortest wait that ends a move."""
+"""Shortest wait that splits a drive into two moves."""
 
 _AT_ONCE_S = 1e-6
 """Times that differ by less than this count as equal."""
@@ -18,7 +18,7 @@ _AT_ONCE_S = 1e-6
 
 @dataclass(frozen=True, slots=True)
 class Move:
-    """A drive of one member without a longer stop.
+    """A drive of one member, with no stop of :data:`SHORT_S` or longer.
 
     Attributes:
         member: the member's row in the schedule.
@@ -28,7 +28,7 @@ class Move:
         begin_s: the time of departure, if nobody is late.
         end_s: the time of arrival, if nobody is late.
         waits_s: the wait since the previous move, or since the schedule's start.
-        waits_for: the rows of the members that end the wait by arriving last; empty without a wait.
+        waits_for: the rows of the members for which this member waits, as they arrive last; empty without a wait.
     """
 
     member: int
@@ -53,13 +53,13 @@ def leave_out_stops(waypoints: Floats) -> Floats:
 
 
 def order_moves(schedule: Schedule) -> list[Move]:
-    """Find all moves of a schedule, by start. A schedule without stages counts as one stage.
+    """Find all moves of a schedule, sorted by their start times. A schedule without stages counts as one stage.
 
     Complexity: O(k n + m) for k members, n stages and m waypoints.
     """
     count = max(schedule.stage_count, 1)
     begins, ends, lengths = _measure_stages(schedule, count)
-    # When each member has finished its moves up to each stage. A member that stands still has finished at the start.
+    # The time by which each member has finished each stage. A member that never moves has finished at the start.
     finished = np.maximum.accumulate(np.where(lengths > 0.0, ends, schedule.start_s), axis=1)
 
     moves: list[Move] = []
@@ -92,7 +92,7 @@ def order_moves(schedule: Schedule) -> list[Move]:
 
 
 def _measure_stages(schedule: Schedule, count: int) -> tuple[Floats, Floats, Floats]:
-    """Start and arrival of each member in each stage, seconds, and its distance, metres: three arrays (k, n)."""
+    """Return three arrays (k, n) by member and stage: start time [s], arrival time [s] and distance [m]."""
     begins = np.full((len(schedule), count), np.nan)
     ends = begins.copy()
     lengths = np.zeros(begins.shape)

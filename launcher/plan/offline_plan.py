@@ -1,7 +1,7 @@
-"""Trees of lines of sight to any number of agents, and who goes where in them.
+"""Finds trees of lines of sight to any number of agents, and assigns robots to the nodes of these trees.
 
-The terminals of a tree are the base station and the agents, which stand anywhere. They are added to the placement
-graph: with N placements, terminal i is node N + i.
+The terminals of a tree are the base station and the agents. They need not stand on placements, so they are added to the
+placement graph as extra nodes. With N placements, terminal i is node N + i.
 """
 
 from __future__ import annotations
@@ -28,7 +28,8 @@ if TYPE_CHECKING:
 
 
 EXACT_COUNT = 8
-"""Up to this many terminals, the fewest relays are counted exactly, whatever the method. That takes milliseconds."""
+"""With up to this many terminals, the least number of relays is computed exactly, whichever method is chosen. That
+takes milliseconds."""
 
 
 class NoPlan(ValueError):
@@ -54,8 +55,8 @@ class TreePlan:
 
     Attributes:
         relays: the positions of the relays, from the base station outwards.
-        links: both ends of each line of sight, the one nearer to the base station first.
-        cost: the virtual cost of the links, without unit.
+        links: both ends of each line of sight. The end nearer to the base station comes first.
+        cost: the sum of the links' weights (the thesis' virtual cost), without unit.
     """
 
     relays: tuple[Point, ...]
@@ -95,7 +96,7 @@ class Terminals:
     Args:
         graph: the placements.
         places: (t, 2) metres: the base station, then the agents.
-        last: the same placements with the links that can end at an agent; None: every link can.
+        last: the same placements, with only those links that can end at an agent. With None, every link can.
     """
 
     def __init__(self, graph: PlacementGraph, places: Sequence[Point], last: PlacementGraph | None = None) -> None:
@@ -117,7 +118,7 @@ class Terminals:
         return [int(agent) for agent in np.flatnonzero(~joined[1:])]
 
     def need(self, method: Method = "exact") -> Need:
-        """Count the relays that join all terminals: the fewest, or for many terminals those that the method finds.
+        """Count the relays that join all terminals. For many terminals, the count is that of ``method``'s tree.
 
         Raises:
             NoPlan: too many terminals for an exact answer.
@@ -143,7 +144,7 @@ class Terminals:
             robots: greatest number of robots; None: any.
 
         Raises:
-            NoPlan: no tree has this size, or there are too many terminals for an exact one.
+            NoPlan: no tree has this size, or there are too many terminals for an exact search.
         """
         try:
             if vertices is not None:
@@ -175,12 +176,12 @@ class Terminals:
         return float(x), float(y)
 
     def routers_between(self, here: Point, there: Point) -> tuple[int, ...]:
-        """The routers that a link between two positions runs over, numbered from 0; none if they see each other."""
+        """Return the routers that a link between two positions passes, numbered from 0; empty for a direct link."""
         sight = self._graph.sight
         return sight.between(here, there) if isinstance(sight, RoutedSight) else ()
 
     def _lines(self, links: Iterable[tuple[Point, Point]]) -> tuple[tuple[Point, Point], ...]:
-        """The lines of sight of links, each once."""
+        """Split links over routers into their single lines of sight, without duplicates."""
         sight = self._graph.sight
         if not isinstance(sight, RoutedSight):
             return tuple(links)
@@ -189,7 +190,7 @@ class Terminals:
         return tuple(dict.fromkeys(line for way in ways for line in pairwise(way)))
 
     def _ordered(self, tree: Tree) -> TreePlan:
-        """Sort a tree breadth first from the base station. Nodes at one placement share its links."""
+        """Sort a tree breadth first from the base station. Nodes at the same placement share their links."""
         neighbours: dict[int, list[int]] = {}
         for u, v in tree.edges.tolist():
             if u != v:
@@ -216,7 +217,7 @@ class Terminals:
 
         Raises:
             NoPlan: too many terminals for an exact tree.
-            TooFewRobots: the tree needs more robots, or they cannot get there.
+            TooFewRobots: the tree needs more robots, or the robots cannot get to its nodes.
         """
         try:
             tree = steiner_tree(self.weights, self.nodes, method, None, self._standing)
@@ -258,7 +259,7 @@ class Terminals:
             movement: as for :meth:`assign`.
             mu: as for :meth:`assign`.
             search: see :mod:`planning.trees.redeployment`.
-            tree: the present tree: pairs of terminals and robots, numbered in this order. ``exact`` needs none.
+            tree: the present tree, as pairs of node numbers. Terminals come before robots. ``exact`` needs no tree.
             idle: whether robots may be left out.
 
         Raises:
@@ -302,9 +303,10 @@ class Terminals:
         )
 
     def _joining_tree(self, movement: Floats) -> TreeEdges | None:
-        """A first tree for an exact search that cannot try all trees; None if robots do not reach its nodes in time.
+        """Return a starting tree for an exact search that is too large to try all trees.
 
-        It is a tree of low cost with the nearest robots on it. The other robots are linked to the base station.
+        The starting tree has a low cost, and the nearest robots on its nodes. The other robots are linked to the base
+        station. The result is None if the robots do not reach the nodes in time.
         """
         tree = steiner_tree(self.weights, self.nodes, "takahashi-matsuyama", None, self._standing)
         relays = tree.nodes[tree.nodes < len(self._graph)]
@@ -318,7 +320,7 @@ class Terminals:
         return (*self._labelled(tree, chosen, relays), *((0, robot) for robot in spare))
 
     def _labelled(self, tree: Tree, chosen: Ints, relays: Ints) -> TreeEdges:
-        """Name the edges of a tree by terminals and chosen robots, numbered in this order."""
+        """Renumber the edges of a tree, so that the terminals come first, and then the robots."""
         label = {int(node): terminal for terminal, node in enumerate(self.nodes)}
         label |= {int(node): len(self.nodes) + int(robot) for robot, node in zip(chosen, relays, strict=True)}
         return tuple((label[u], label[v]) for u, v in tree.edges.tolist())

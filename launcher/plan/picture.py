@@ -1,4 +1,4 @@
-"""Pictures of maps, their cells, and deployments on them, to scale.
+"""Pictures to scale of maps, their cells, and deployments.
 
 matplotlib is imported only when a picture is drawn, and draws without a display.
 """
@@ -91,7 +91,7 @@ def draw_plan(
         names: the names of the agents, for the legend; empty if they have none.
         by_radio: whether the links pass walls.
 
-    Peers at one position are drawn side by side, each joined to that position by a thin line.
+    Peers that share a position are drawn side by side. A thin line joins each marker to the true position.
 
     Raises:
         BadPicture: the file has another suffix or cannot be written.
@@ -142,7 +142,7 @@ def check_format(file: Path) -> None:
 def draw_floor(
     environment: Environment, polygons: Sequence[Floats] | None, file: Path, title: str, *, hatches: bool = True
 ) -> tuple[Figure, Axes]:
-    """Make a figure with the map to scale. Obstacles are solid, and with ``hatches`` unexplored space is hatched."""
+    """Make a figure with the map to scale. Obstacles are filled. If ``hatches`` is set, unexplored space is hatched."""
     check_format(file)
     from matplotlib.collections import PolyCollection
     from matplotlib.figure import Figure
@@ -181,7 +181,7 @@ def spread_markers(axes: Axes, places: Floats) -> Floats:
     """Move markers (n, 2) apart until none covers another."""
     scale = 72 / (_APART_PT * axes.figure.dpi)  # 1 is the distance that two markers need
     turns = 2.4 * np.arange(len(places))
-    # Markers at one position leave it in different directions.
+    # Markers that share a position are pushed away from it in different directions.
     shown = scale * axes.transData.transform(places) + 1e-3 * np.stack([np.cos(turns), np.sin(turns)], axis=1)
     pushed = np.zeros(len(places), dtype=np.bool_)
     for _ in range(_PUSHES):
@@ -218,7 +218,7 @@ def draw_markers(axes: Axes, places: Floats, marker: str, colour: str, kind: str
 
 
 def write_picture(figure: Figure, file: Path) -> None:
-    """Write a figure with everything around its axes.
+    """Write a figure, including the labels and the legend outside its axes.
 
     Raises:
         BadPicture: the file cannot be written.

@@ -1,4 +1,4 @@
-"""Placements for plans without a mission, made as the options ask."""
+"""Makes the placements for a plan without a mission, according to the command's options."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ ANNOUNCE_ABOVE_S = 5.0
 
 @dataclass(frozen=True)
 class Weighting:
-    """Virtual weights of links between cells (thesis §3.3.1). Points have their own."""
+    """The virtual weights of links between cells (thesis §3.3.1). Links between points have fixed weights instead."""
 
     form: Form = "normalised"
     distance_weight: float = 1.0
@@ -47,12 +47,12 @@ class PlacementOptions:
     spacing_m: float | None = None
     weighting: Weighting = Weighting()
     budget_db: float | None = None
-    """The loss between two radios at which 1/e of the packets arrives. If it is given, a link costs its expected number
-    of transmissions."""
+    """The link budget: the loss between two radios at which a share of 1/e of the packets arrives. If a budget is
+    given, a link costs its expected number of transmissions."""
     radio: RadioModel | None = None
     """The radio model that decides which links exist; None if a link needs a line of sight."""
     lanes: tuple[LaneSize, ...] = ()
-    """The sizes of the lanes on which robots pass doors that are narrower than their discs."""
+    """The sizes of the lanes on which robots pass doors that are narrower than the robots' discs."""
 
     def links_by_radio(self, environment: Environment) -> LinkModel | None:
         """The radio links that plans on a map rely on; None if links are lines of sight."""
@@ -95,15 +95,15 @@ def place(
     *,
     parks: bool = False,
 ) -> tuple[PlacementGraph, Cells | None]:
-    """Make the placements, and the cells that they stand for (None for points). `CompiledMap` keeps both on disk.
+    """Make the placements and their cells. For points, the cells are None. `CompiledMap` caches both on disk.
 
     Args:
         file: the map's file, which faults name.
         environment: the map.
         options: options that have been checked.
         containing: a point in the part of the map that holds the robots; None for the largest part.
-        announce: receives a message before anything that takes long, and if results cannot be kept.
-        parks: whether robots are to stay at the points, which then lie outside the mouths of doors.
+        announce: receives a notice before any slow work, and a warning if results cannot be cached.
+        parks: whether robots are to park at the points. If so, no point lies in the mouth of a door.
 
     Raises:
         ScenarioFault: the map has too many cells for a mutual visibility graph.
@@ -162,7 +162,7 @@ def place(
 
 
 def _link_points(points: PlacementGraph, options: PlacementOptions) -> PlacementGraph:
-    """Give placements that are linked by sight the links and weights that the options ask for."""
+    """Replace the links by sight between placements by the links and weights that the options ask for."""
     if (links := options.links_by_radio(points.environment)) is not None:
         from planning.placements.limited_links import limit_links
 

@@ -1,6 +1,6 @@
-"""The result of ``plan``: the members to join, and then either a tree or a redeployment of robots.
+"""The result of ``plan``. Its first part names the members to join. Its second part is a tree or a redeployment.
 
-``--json`` has the fields of both parts as keys, one after the other. Positions are in metres, map frame.
+``--json`` merges the fields of both parts into one object. Positions are in metres, map frame.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from protocol.messages import Point
 
 
 class RelayDemand(Struct, frozen=True, kw_only=True):
-    """The members to join, their map, and the number of relays that this takes."""
+    """The members to join, their map, and the number of relays that are needed to join them."""
 
     map: str
     """Path of the map file."""
@@ -34,7 +34,7 @@ class RelayDemand(Struct, frozen=True, kw_only=True):
     relays_needed_is_least: bool
     """Whether ``relays_needed`` is proven to be the least number."""
     most_relays_needed: int
-    """The most relays that an agent at any of the placements needs."""
+    """The number of relays that an agent needs at the worst placement."""
     links_by: Literal["sight", "radio"] = "sight"
 
 
@@ -83,7 +83,7 @@ class PathFacts(Struct, frozen=True, kw_only=True):
     times_s: list[float]
     """When the member passes each waypoint if nobody is late."""
     stages: list[int]
-    """Index of the waypoint at which each stage begins, then that of the last waypoint."""
+    """The index of the waypoint at which each stage begins, followed by the index of the last waypoint."""
 
 
 class MotionFacts(Struct, frozen=True, kw_only=True):
@@ -109,7 +109,7 @@ class MotionFacts(Struct, frozen=True, kw_only=True):
 
     @property
     def fault(self) -> str:
-        """Why the motion fails: it does not arrive, or the certificate refutes it. Empty if it succeeds."""
+        """Why the motion fails: the team does not arrive, or the certificate finds a fault. Empty on success."""
         if self.arrives and self.certified:
             return ""
         return self.reason if self.way == "parted" or not self.arrives else self.violations[0]
@@ -157,10 +157,10 @@ def name_routers(routers: Sequence[Point]) -> list[tuple[str, Point]]:
 def find_crowds(
     agents: Sequence[tuple[str, Point]], robots: Sequence[tuple[str, Point]], radius_m: float
 ) -> tuple[tuple[str, ...], ...]:
-    """Find groups of names whose discs would overlap. Each group has a robot in it.
+    """Find the groups of members whose discs would overlap, and return their names. Each group includes a robot.
 
-    Placements may be shared, or lie where somebody stands already. A plan only counts robots and says what they see,
-    and leaves it to the robots to keep apart. The base station takes no room.
+    Robots may share a placement, and a placement may lie where somebody already stands. A plan only counts robots and
+    says what they see. The robots themselves have to keep apart. The base station takes no room.
 
     Complexity: O((a + r)²) for a agents and r robots.
     """

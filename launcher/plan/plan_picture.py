@@ -1,4 +1,4 @@
-"""Draws the floor that was recognised over the printed plan that it was read from."""
+"""Draws a recognised floor on top of the picture of its floor plan."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def draw_over_plan(environment: Environment, plan: OriginalPlan, file: Path) -> 
 
     Args:
         environment: the map.
-        plan: the picture that it was made from.
+        plan: the picture from which the map was made.
         file: a PNG, PDF or SVG, by its suffix.
 
     Raises:

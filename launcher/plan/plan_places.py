@@ -1,4 +1,4 @@
-"""The map and the positions that ``plan`` is asked about: from its options, or from a scenario."""
+"""Reads the map and the positions for ``plan``, from the command's options or from a scenario."""
 
 from __future__ import annotations
 
@@ -38,18 +38,19 @@ class PlanPlaces:
     names: tuple[str, ...]
     """The persons' names, in the order of ``agents``; empty if they have none."""
     radio: Radio = field(default_factory=Radio)
-    """The scenario's radio. The robots' radius and the map's tolerance are also the scenario's."""
+    """The scenario's radio. ``radius_m`` and ``tolerance_m`` also come from the scenario."""
     radius_m: float = Robots().radius_m
     tolerance_m: float | None = None
     lanes: tuple[LaneSize, ...] = ()
-    """The lanes of the scenario's robots, if their footprints pass doors that stop their discs."""
+    """The lanes through narrow doors. They are set if a robot's footprint fits through doors that are too narrow for
+    its disc."""
     scenario: Scenario | None = None
 
 
 def read_places(named: str, base: str | None, agents: Sequence[str]) -> PlanPlaces:
     """Read the argument and the options ``--base`` and ``--agent``, which override a scenario's positions.
 
-    A name of both a map and a scenario means the map if both options are given.
+    If a map and a scenario have the same name, and both options are given, the name means the map.
 
     Raises:
         ScenarioFault: there is no such map or scenario, or a position is missing or faulty.
@@ -88,7 +89,7 @@ def read_places(named: str, base: str | None, agents: Sequence[str]) -> PlanPlac
 
 
 def refuse_building(file: Path) -> ScenarioFault:
-    """The fault of a scenario or a map that has storeys."""
+    """Return the error for a scenario or a map with storeys, which ``plan`` does not support."""
     return ScenarioFault(
         f"{file} has storeys, and plan uses the thesis' methods for one floor; name the map of one storey, or ask "
         "sightline size about the building"
@@ -113,7 +114,10 @@ def _read_agents(texts: Sequence[str]) -> list[tuple[str, Point]]:
 
 
 def _farthest(name: str, persons: Mapping[str, Agent], base: Point, given: Mapping[str, Point]) -> Point:
-    """A person's start or goal that is farthest from the base station in a straight line, or their companion's."""
+    """Return a person's start or goal, whichever is farthest from the base station in a straight line.
+
+    A position in ``given`` takes precedence. A person who stays with a companion gets the companion's position.
+    """
     person = persons[name]
     if name in given:
         return given[name]

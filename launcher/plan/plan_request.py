@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from launcher.plan.offline_plan import Need
     from protocol.messages import Point
 
-# Copies of types in planning, whose import would delay the help by a second.
+# These types are copied from the package planning, because importing it would delay the help by a second.
 TreeMethodOption: TypeAlias = Literal["exact", "mst", "takahashi-matsuyama"]
 SearchOption: TypeAlias = Literal["tree", "exact", "one-edge", "fixed", "chain"]
 """The searches. ``tree`` finds the cheapest tree first, then assigns robots to its nodes (thesis §3.4)."""
@@ -28,7 +28,7 @@ SPEED_M_S = 1.0
 
 @dataclass(frozen=True)
 class Moves:
-    """Where robots and agents are now, and how robots are to be sent."""
+    """The present positions of robots and agents, and the options for moving the robots."""
 
     robots: tuple[Point, ...] = ()
     search: SearchOption = "exact"
@@ -93,7 +93,7 @@ class Request:
     names: tuple[str, ...] = ()
     """The persons' names, in the order of ``agents``; empty if they have none."""
     team: Scenario | None = None
-    """The scenario whose own placements and links are used instead of ``placements``."""
+    """The scenario whose placements and links are used instead of ``placements``; None if ``placements`` applies."""
 
     def check(self) -> None:
         """Raise ScenarioFault if options contradict each other."""

@@ -1,4 +1,4 @@
-"""How a team gets from where it stands to where a plan sends it, and what is certified about that."""
+"""Plans a team's motion from its present positions to the planned positions, and certifies that motion."""
 
 from __future__ import annotations
 
@@ -59,8 +59,9 @@ class StandingTeam:
     ) -> StandingTeam:
         """Make the team of a plan.
 
-        Base station and routers take no room. The size of agents is unknown, so they count as large as robots, or as
-        large as walls and other members permit. Robots that are sent to one position stand beside each other.
+        Base station and routers take no room. The size of an agent is unknown, so it gets a robot's radius. If the
+        agent stands still near a wall or another member, its radius is reduced to fit. Robots that are sent to the same
+        position stand beside each other.
 
         Args:
             base: the position of the base station, metres.
@@ -101,7 +102,7 @@ class StandingTeam:
         return cls(tuple(names), starts, goals, radii, tree)
 
     def links_at_start(self, environment: Environment) -> TreeEdges:
-        """A tree of short lines of sight that joins as many members as possible to the base station at the start."""
+        """Return a tree of short lines of sight at the start. It joins as many members as possible to the base."""
         seen = environment.visibility_matrix(self.starts)
         graph: nx.Graph[int] = nx.Graph()
         graph.add_node(0)
@@ -114,14 +115,15 @@ class StandingTeam:
 
 @dataclass(frozen=True, slots=True, eq=False)
 class CertifiedMotion:
-    """How a team gets to its deployment, judged by a certificate.
+    """A team's motion to its deployment, and the certificate of that motion.
 
     Attributes:
         team: the starts and goals.
         motion: the schedule, and how it was found.
         certificate: the result of checking the schedule.
-        joined: the names of the members that stay in one network throughout, perhaps over other members. They are the
-            tree's members that are joined to the base station at the start. With fewer than two, no sight is required.
+        joined: the names of the members that stay connected throughout, directly or over other members. These are the
+            members of the planned tree that are connected to the base station at the start. If there are fewer than
+            two, the motion need not keep any line of sight.
         links_before: the lines of sight that join those members at the start.
         speed_m_s: the robots' speed.
     """
@@ -150,7 +152,7 @@ class CertifiedMotion:
             environment: the map as drawn.
             geodesics: shortest paths of robots' centres.
             speed_m_s: the robots' speed.
-            by_sight: whether links are lines of sight. The motion can keep only such links.
+            by_sight: whether links are lines of sight. The motion planner cannot preserve links by radio.
         """
         links = team.links_at_start(environment) if by_sight else ()
         wanted = {0, *(row for link in team.tree for row in link)} & {0, *(row for link in links for row in link)}

@@ -1,4 +1,4 @@
-"""The team's present tree, as options name its nodes: ``base``, ``agent``, and robots by number.
+"""The team's present tree. Options name its nodes ``base``, ``agent``, and by the numbers of the robots.
 
 The base station is node 0, then come the agents, then the robots.
 """
@@ -15,7 +15,7 @@ TreeEdges: TypeAlias = tuple[tuple[int, int], ...]
 
 
 def read_links(texts: Sequence[str], agents: int, robots: int, idle: bool) -> TreeEdges:
-    """Read the tree of all ``--link A-B``.
+    """Read the tree that all options ``--link A-B`` together describe.
 
     Args:
         texts: the values of the options.
@@ -64,7 +64,8 @@ def read_pair(text: str, agents: int, robots: int) -> tuple[int, int]:
 def line_up(agents: int, robots: int) -> TreeEdges:
     """The tree that is assumed if none is given.
 
-    It is a line: the base station, the robots in their order, the first agent. Further agents hang on the last robot.
+    The tree is a line from the base station over the robots, in their order, to the first agent. Further agents are
+    linked to the last robot.
     """
     line = [0, *range(1 + agents, 1 + agents + robots), 1]
     return (*pairwise(line), *((line[-2], agent) for agent in range(2, 1 + agents)))

@@ -1,4 +1,4 @@
-"""Plans two chains from the base station to an agent that share no relay, so that any one relay may fail."""
+"""Plans two chains from the base station to an agent. They share no relay, so that any one relay may fail."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def plan_two_ways(graph: PlacementGraph, base: Point, agent: Point, routers: Seq
         base: the position of the base station.
         agent: the position of the agent.
         routers: the positions of fixed relays.
-        robot: the penalty for a robot that the weight of each link contains.
+        robot: the penalty for one robot. The weight of each link includes this penalty.
 
     Raises:
         NoPlan: there are no two such chains.
@@ -36,7 +36,7 @@ def plan_two_ways(graph: PlacementGraph, base: Point, agent: Point, routers: Seq
         graph.weights, np.array([graph.link_weights(place) for place in places]), np.minimum(direct, direct.T)
     )
     first = len(graph)
-    for router in range(first + 2, len(weights)):  # half of the penalty belongs to each end of a link
+    for router in range(first + 2, len(weights)):  # each end of a link pays half the penalty, but a router is free
         weights[router] = np.maximum(weights[router] - 0.5 * robot, 0.0)
         weights[:, router] = np.maximum(weights[:, router] - 0.5 * robot, 0.0)
 

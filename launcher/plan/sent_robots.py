@@ -1,4 +1,4 @@
-"""Assigns robots with given starts to the positions of a plan, and plans the team's motion there."""
+"""Assigns robots with given starts to the positions of a plan, and plans the team's motion to these positions."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def present_tree(request: Request) -> TreeEdges | None:
 def send_robots(
     request: Request, terminals: Terminals, graph: PlacementGraph, cells: Cells | None
 ) -> tuple[MovePlan, tuple[Polyline, ...]]:
-    """Find each robot's goal and its path there. The path of an idle robot is only its start.
+    """Find each robot's goal and its path to that goal. The path of an idle robot consists only of its start.
 
     Args:
         request: a request that gives the robots' starts.
@@ -53,7 +53,7 @@ def send_robots(
 
 
 def move_team(request: Request, plan: MovePlan, terminals: Terminals, graph: PlacementGraph) -> CertifiedMotion:
-    """Plan the team's motion to its goals. The paths lead around walls, however the cost of movement was measured.
+    """Plan the team's motion to its goals. The paths lead around walls, even if the costs assumed straight lines.
 
     Raises:
         ScenarioFault: a diagram is requested for a member that does not move.

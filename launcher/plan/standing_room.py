@@ -1,4 +1,4 @@
-"""Finds positions side by side for members that a plan sends to one position, or to where somebody stands."""
+"""Finds positions side by side for members whose goals coincide, or whose goal is occupied by another member."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from numpy.typing import ArrayLike
 from planning.arrays import Floats
 
 REACH = 4
-"""Number of grid steps in each direction within which a free position is sought. A step is a little more than two discs
-need."""
+"""Number of grid steps in each direction within which a free position is sought. A step is a little longer than the
+diameter of the largest disc."""
 
 _AROUND = np.stack(np.meshgrid(*2 * [np.arange(-REACH, REACH + 1)]), axis=-1).reshape(-1, 2)
 _NEAREST_FIRST = _AROUND[np.argsort(np.hypot(*_AROUND.T), kind="stable")]
@@ -26,9 +26,9 @@ def stand_apart(
     Args:
         places: (k, 2) float, metres, map frame: the goals of all members.
         settled: rows that must not move.
-        radii_m: (k,) float, metres; 0 takes no room.
-        fits: whether a row can stand at a position (2,), given all positions (k, 2). It is not called for the row's own
-            goal.
+        radii_m: (k,) float, metres. A member with the radius 0 takes no room.
+        fits: says whether the member of a row can stand at a position (2,), given all positions (k, 2). It is not
+            called for the member's own goal.
 
     Returns:
         (k, 2) float. A member without a free position nearby keeps its goal.

@@ -1,4 +1,4 @@
-"""Finds how many robots keep an agent in contact wherever it goes, and where that is not proven for fewer."""
+"""Finds how many robots keep an agent in contact wherever it goes, and where a smaller team may lose contact."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ class TeamDemand(Struct, frozen=True, kw_only=True):
     needed: int
     """Least number of robots that can join every position to the base station."""
     enough: int | None
-    """Number of robots that keep contact, if they know where the agent is; None if no number is proven."""
+    """Number of robots that are proven to keep contact if they know where the agent is; None if no number is proven."""
     standing: int | None
     """Number of robots that keep contact without moving, however fast the agent is; None if no number is proven."""
     weak: tuple[WeakPlaces, ...]
@@ -56,7 +56,9 @@ class TeamAnswer:
     sizes: TeamSizes
 
     def draw(self, environment: Environment, file: Path, name: str) -> None:
-        """Draw the lookouts, each with the number of its robot, and shade where small teams may lose contact.
+        """Draw the lookouts (the positions that robots take), and shade where small teams may lose contact.
+
+        Each lookout shows the number of its robot.
 
         Raises:
             BadPicture: the file has another suffix or cannot be written.

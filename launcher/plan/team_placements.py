@@ -1,4 +1,4 @@
-"""The placements on which ``plan`` works. For a scenario, they are the same that ``check`` and ``size`` use."""
+"""The placements on which ``plan`` works. For a scenario, ``check`` and ``size`` use the same placements."""
 
 from __future__ import annotations
 
@@ -19,17 +19,17 @@ if TYPE_CHECKING:
 
 
 class TeamPlacements(NamedTuple):
-    """Where robots may stand, and their links without routers."""
+    """The positions at which robots may stand, and the links between them. Routers are not included."""
 
     graph: PlacementGraph
     cells: Cells | None = None
     """The cells that the placements stand for; None for points."""
     in_sight: PlacementGraph | None = None
-    """The same placements with the links that can end at a person; None if every link can."""
+    """The same placements, with only those links that can end at a person; None if every link can."""
 
 
 def find_placements(request: Request, floor: Environment, announce: Callable[[str], None]) -> TeamPlacements:
-    """The placements of the request's team, or else those that its options ask for.
+    """Return the placements of the request's team. Without a team, make the placements that the options ask for.
 
     Raises:
         ValueError: the map has no room for such robots, or too many cells.

@@ -25,9 +25,9 @@ class Ways:
     Args:
         robots: the robots' positions, metres.
         graph: the placements.
-        movement: whether paths lead around walls, straight through them, or through adjacent cells.
+        movement: whether paths lead around walls, straight through walls, or through adjacent cells.
         cells: the cells that the placements stand for; needed for ``adjacency``.
-        jump_penalty_m: for ``adjacency``: the detour that one jump less is worth, metres.
+        jump_penalty_m: for ``adjacency``: the cost of each jump from one cell to the next, in metres of path.
     """
 
     def __init__(
@@ -48,8 +48,8 @@ class Ways:
     def lengths(self) -> NDArray[np.float64]:
         """Lengths of all paths: (k, N) float, metres; inf if a robot cannot get there.
 
-        A path through adjacent cells is measured from the stop of the robot's cell, wherever the robot is in that cell
-        (thesis §3.4.1).
+        A path through adjacent cells is measured from a fixed point in the robot's cell, the cell's *stop*. The robot's
+        own position in that cell does not count (thesis §3.4.1).
         """
         if self._adjacency is not None:
             return adjacency_path_weights(self._adjacency, self._robots)[:, self._graph.cells]

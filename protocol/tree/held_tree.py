@@ -1,4 +1,4 @@
-"""One peer's knowledge of the team's tree: the links that it keeps, the open proposal, and its answer."""
+"""One peer's knowledge of the team's tree: the links that the peer keeps, the open proposal, and the peer's answer."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from protocol.tree.topologies import find_fault
 class HeldTree:
     """Takes the leader's ``topology`` messages in order, and composes the answer.
 
-    A peer keeps the links of the tree in force until another tree is in force, whatever is proposed.
-    :mod:`protocol.election.obedience` filters the messages first: it rejects old ones and those of peers that do not
-    lead.
+    A peer keeps the links of the tree in force until another tree is in force. A mere proposal does not change that.
+    :mod:`protocol.election.obedience` filters the messages first. It rejects old messages, and messages from peers that
+    do not lead.
 
     Args:
         name: this peer's name.
@@ -25,7 +25,8 @@ class HeldTree:
         self.proposal: TreeProposal | None = None
         """The open proposal, as far as this peer knows."""
         self.latest: Topology | None = None
-        """The obeyed leader's last ``topology`` message, even if its tree was invalid and rejected."""
+        """The last ``topology`` message of the leader that this peer obeys, even if its tree was rejected as
+        invalid."""
         self._name = name
         self._views: dict[str, LinkView] = {}
         self._confirmation: Confirmation | None = None
@@ -52,7 +53,7 @@ class HeldTree:
         return ""
 
     def to_judge(self) -> tuple[NewLink, ...]:
-        """New links of the open proposal that end at this peer and that it has not judged yet."""
+        """Return the proposal's new links that end at this peer, and that this peer has not judged yet."""
         if self.proposal is None:
             return ()
         return tuple(
@@ -62,9 +63,9 @@ class HeldTree:
         )
 
     def judge(self, number: TreeNumber, views: Collection[LinkView]) -> None:
-        """State whether links of a proposal hold; without effect if the proposal is no longer open.
+        """Record whether this peer's new links in a proposal work. Has no effect if the proposal is no longer open.
 
-        A verdict on a link is final: the other end and the leader rely on it.
+        A verdict on a link is final, because the link's other end and the leader rely on that verdict.
         """
         if self.proposal is not None and self.proposal.tree.number == number:
             self._confirmation = None

@@ -1,16 +1,17 @@
-"""How a leader changes the team's tree: new links before old ones end, in few rounds, one change at a time.
+"""How a leader changes the team's tree. New links are confirmed before old links are released, one change at a time.
 
-A *proposal* names the next tree and its new links. Both ends of each new link say whether they see each other now, or
-will see each other from a stated stage of the motion on. Once all have confirmed, the new tree is in force, and only
-then the links of the previous tree are released. A proposal that is not confirmed within :data:`ROUNDS` rounds is given
-up, with a reason that names the missing peers. All messages are repeated, and the latest contains everything that
-matters of the earlier ones, so that loss costs only time.
+A *proposal* names the next tree and its new links. Both ends of each new link say whether they see each other, either
+now or from a stated stage of the motion on. Once all ends have confirmed, the new tree is in force. Only then are the
+links of the previous tree released. A proposal that is not confirmed within :data:`ROUNDS` rounds is given up, with a
+reason that names the missing peers. All messages are repeated, and each message contains everything that still matters.
+So a lost message costs only time.
 
-Trees are ordered by epoch and number. A new leader takes over the highest tree that others report, and gives up its
-predecessor's open proposal. It relies only on confirmations that it has heard itself: every link of an epoch's first
-tree counts as new. So it does no harm if nobody remembers a tree that was in force.
+Trees are ordered by epoch and number. A new leader takes over the highest tree that the other peers report, and gives
+up its predecessor's open proposal. A leader relies only on confirmations that it has received itself, so every link of
+an epoch's first tree counts as new. It therefore does no harm if no peer remembers the last tree in force.
 
-After a change the tree rests for a while, unless it no longer serves, or a peer that had to confirm is gone.
+After a change, the leader waits for :data:`REST_S` before it proposes the next change. It does not wait if the tree no
+longer works, or if a peer that had to confirm is gone.
 """
 
 from __future__ import annotations
@@ -43,10 +44,10 @@ ROUNDS: Final = 8
 """Greatest number of times that a proposal is sent."""
 
 COLLECTING_S: Final = 0.5
-"""Longest time for which a new leader waits for the trees that the other peers know."""
+"""Longest time for which a new leader waits for the other peers to report the trees that they know."""
 
 REST_S: Final = 1.0
-"""Least time between two changes, unless the tree no longer serves."""
+"""Least time between two changes, unless the tree in force no longer works."""
 
 
 class InvalidProposal(ValueError):
@@ -74,19 +75,22 @@ class Propose:
     members: tuple[str, ...]
     edges: tuple[NamedEdge, ...]
     since: Mapping[frozenset[str], Milestone]
-    """Link → the stage from which its ends will see each other. Links that are missing here hold now."""
+    """Link → the stage of the motion from which the link's ends will see each other. The ends of all other links see
+    each other now."""
     method: TreeMethod
     reason: str
     absent: frozenset[str] = frozenset()
-    """Members that stand still and cannot answer: only the other end of a link to them is asked, if it can answer."""
+    """Members that stand still and cannot answer. For a link to such a member, only the other end is asked. If neither
+    end can answer, nobody is asked."""
 
 
 @dataclass(frozen=True, slots=True)
 class Withdraw:
-    """Give the open proposal up, if there is one."""
+    """Give up the open proposal, if there is one."""
 
     gone: tuple[str, ...] = ()
-    """The base station, if it had to answer and is gone; empty if the motion to the proposed tree has ended."""
+    """The reason for the withdrawal. It holds the base station's name if the base station had to answer and is gone. It
+    is empty if the motion to the proposed tree has ended."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,7 +108,8 @@ class GivenUp:
     occurrence: NegotiationOccurrence
     """What happened: the proposal was refused, withdrawn or not answered, or its leader's term ended or changed."""
     peers: tuple[str, ...] = ()
-    """The peer that refused and the other end of the link; the peers that did not answer; or those that are gone."""
+    """The peers concerned. After a refusal, they are the refusing peer and the link's other end. After a timeout, they
+    are the peers that did not answer. After a withdrawal, they are the peers that are gone."""
     text: str = ""
     """The reason that the refusing peer gave."""
 
@@ -148,7 +153,7 @@ class _Heard:
 
 
 class Negotiation:
-    """The leader's part in changing the tree. Times are seconds on its own clock.
+    """The leader's part in changing the tree. Times are seconds on the leader's own clock.
 
     Args:
         voices: the peers that can confirm: base station and robots. For a link to any other member, only the end that
@@ -166,7 +171,7 @@ class Negotiation:
         self._asked: frozenset[str] = frozenset()
         self._heard: dict[str, _Heard] = {}
         self._until_s = math.inf
-        """The time at which collecting ends."""
+        """The time until which a new leader collects the other peers' trees."""
         self._rests_until_s = -math.inf
         self._says_at_s = math.inf
         self._effects: list[NegotiationEffect] = []
@@ -191,7 +196,7 @@ class Negotiation:
 
         Args:
             now_s: the present time.
-            urgent: whether the tree in force no longer serves.
+            urgent: whether the tree in force no longer works.
         """
         return self.phase is Phase.KEEPING and (urgent or now_s >= self._rests_until_s)
 
@@ -206,7 +211,7 @@ class Negotiation:
         """Return the effects of one event. The last effect says when to send the next :class:`~protocol.core.Tick`.
 
         Raises:
-            InvalidProposal: the proposal is not a tree, or :meth:`may_propose` forbids it whatever the urgency.
+            InvalidProposal: the proposal is not a tree, or :meth:`may_propose` forbids even an urgent proposal.
         """
         if self._open is not None and now_s >= self._open.opened_s + ROUNDS * ROUND_S:
             self._give_up(GivenUp(NegotiationOccurrence.ROUNDS_ENDED, self.unconfirmed()), now_s)
@@ -322,7 +327,7 @@ class Negotiation:
             self._commit_if_confirmed(now_s)
 
     def _take_over(self, tree: MemberTree) -> None:
-        """Adopt a tree of an earlier term if it is the highest known."""
+        """Adopt a tree of an earlier term, if its number is the highest that this peer knows."""
         later = self.committed is None or tree.number > self.committed.number
         if later and tree.number[0] < self._epoch and not find_fault(tree):
             self.committed = tree
@@ -378,7 +383,7 @@ class Negotiation:
         return all(peer in self._heard for peer in self._asked)
 
     def _settle_predecessor(self) -> None:
-        """Give up an earlier leader's open proposal: nobody can know whether it came into force."""
+        """Give up an earlier leader's open proposal. No peer can know whether the proposed tree came into force."""
         left: list[TreeNumber] = [
             known.word.proposal
             for known in self._heard.values()

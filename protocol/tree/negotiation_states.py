@@ -1,7 +1,7 @@
 """The states of a leader's negotiation of the tree, and the complete table of transitions between them.
 
-:mod:`protocol.tree.negotiation` detects the occurrences and changes its state through :data:`TRANSITIONS` only; an
-occurrence that the table does not list for a state cannot happen in it.
+:mod:`protocol.tree.negotiation` detects the occurrences, and changes its state only through :data:`TRANSITIONS`. If the
+table does not list an occurrence for a state, that occurrence cannot happen in that state.
 """
 
 from __future__ import annotations
@@ -16,9 +16,9 @@ class Phase(Enum):
     IDLE = "idle"
     """This peer does not lead. It proposes nothing."""
     COLLECTING = "collecting"
-    """This peer leads, and asks the others which tree was in force last."""
+    """This peer leads, and asks the other peers for the last tree in force."""
     KEEPING = "keeping"
-    """Nothing is proposed. A tree is in force, unless there has been none yet."""
+    """Nothing is proposed. A tree is in force, unless the team has not agreed on any tree yet."""
     PROPOSING = "proposing"
     """A proposal is open. The previous tree stays in force."""
 
@@ -59,4 +59,4 @@ TRANSITIONS: Final[dict[Phase, dict[NegotiationOccurrence, Phase]]] = {
         NegotiationOccurrence.LEASE_ENDED: Phase.IDLE,
     },
 }
-"""Phase → occurrence → phase. ``ELECTED`` while leading: the leader has moved on to a higher epoch."""
+"""Phase → occurrence → next phase. If a peer that already leads gets ``ELECTED``, it has moved on to a higher epoch."""

@@ -22,14 +22,15 @@ _MOMENT: Final = re.compile(
 
 
 def read_moments(cells: Sequence[str]) -> Floats:
-    """Return seconds (n,): since 1970 for dates, or since the first midnight for times of day; NaN for other texts.
+    """Convert texts to seconds (n,). Dates count from 1970, times of day from the first midnight. Other texts give NaN.
 
-    For ``01/02/2024``, the order of day and month is chosen that makes the whole column valid and its span shortest.
+    In ``01/02/2024``, either the day or the month may come first. The order with the fewest invalid dates is chosen. If
+    both orders are valid, the one with the shorter span of time is chosen.
     """
     orders = (True, False) if any(re.match(r"\d\d?[-/]\d\d?[-/]", cell) for cell in cells[:1]) else (True,)
     readings = [np.array([_read_moment(cell, day_first) for cell in cells]) for day_first in orders]
     times_s = min(readings, key=lambda it: (np.isnan(it).sum(), np.ptp(it) if len(it) else 0.0))
-    if (times_s < DAY_S).all():  # a log that goes on past midnight, in either order
+    if (times_s < DAY_S).all():  # times of day may pass midnight, in a log that is sorted up or down
         times_s = np.unwrap(times_s, period=DAY_S)
     return np.asarray(times_s, dtype=np.float64)
 

@@ -1,4 +1,4 @@
-"""Reads the columns of logs as kits write them: with other names, other units, and more columns than are needed."""
+"""Reads CSV logs as ranging kits write them: with varying column names and units, and with extra columns."""
 
 from __future__ import annotations
 
@@ -60,9 +60,9 @@ NAMES: Final = {
         "measured",
     ),
 }
-"""The names that each needed column may have. A unit may follow the name, and the fields of a message may precede it.
+"""The names that each needed column may have. A name may end with a unit, and may begin with the path of a ROS message.
 
-The less ambiguous names come first: a filter's log has ``R`` for the variance."""
+The less ambiguous names come first. For example, ``R`` comes late, because a filter's log uses it for the variance."""
 
 _RANGE_WORDS: Final = frozenset({"range", "distance", "dist"})
 """A column with one of these words in its name may hold ranges."""
@@ -83,8 +83,8 @@ _MINUS: Final = "\u2212"
 DATA_SET: Final = "a data set has path.csv, beacons.csv and ranges.csv"
 
 LONGEST_INTERVAL_S: Final = 3.0
-"""Longest usual interval between two lines of a log. Kits write less than a thousand times as often, so the intervals
-show the unit of the times."""
+"""Longest plausible median interval between two lines of a log. No kit writes lines a thousand times faster than this.
+So only one of s, ms, µs and ns fits the intervals of a log."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -94,7 +94,7 @@ class Table:
     file: Path
     head: tuple[str, ...]
     fields: tuple[str, ...]
-    """The last part of each column's name, if it names a field of a message as ROS does: ``field.pose.position.x``."""
+    """The last part of each column's name. For ROS's ``field.pose.position.x``, that is ``x``."""
     titles: tuple[str, ...]
     """Each column's name as the file has it."""
     rows: tuple[tuple[str, ...], ...]
@@ -108,7 +108,7 @@ class Table:
         return replace(self, rows=tuple(self.rows[row] for row in rows), lines=tuple(self.lines[row] for row in rows))
 
     def column(self, index: int) -> list[str]:
-        """The cells of a column. Whole numbers that a spreadsheet wrote with decimals, such as 3.0, lose them again."""
+        """Return the cells of a column. A whole number that a spreadsheet wrote as 3.0 becomes 3 again."""
         return [re.sub(r"^(\d+)\.0+$", r"\1", row[index]) for row in self.rows]
 
     def has(self, key: str) -> bool:
@@ -122,7 +122,7 @@ class Table:
         return index
 
     def describe_choice(self, key: str) -> str:
-        """Say which column is taken for ``key``, if there are other candidates; else empty. The column must exist."""
+        """Say which column is taken for ``key``; empty if there is no other candidate. The column must exist."""
         taken = self.index(key)
         others = [
             printable(title)
@@ -143,7 +143,7 @@ class Table:
         return self.column(self.index(key))
 
     def numbers(self, key: str) -> Floats:
-        """Return the column of ``key`` as (n,) float: converted from the unit in its name, or else as written.
+        """Return the column of ``key`` as (n,) float. If its name has a unit, the values are converted to SI units.
 
         Raises:
             BadData: a cell is not a finite number.
@@ -165,8 +165,9 @@ class Table:
         Dates become seconds since 1970, and times of day become seconds since midnight.
 
         Args:
-            path_s: the times at which the path begins and ends. The largest unit is assumed that puts half of the times
-                between them. Without a path, the intervals decide the unit.
+            path_s: the times at which the recorded path begins and ends. The largest unit is assumed with which at
+                least half of the times fall into this span. Without a path, the intervals between the lines decide the
+                unit.
         """
         written = self.numbers("t")
         steps = np.diff(np.unique(written))
@@ -181,7 +182,7 @@ class Table:
         return np.asarray(written / 1000.0 ** min(max(thousands, 0), 3))
 
     def has_unit(self, key: str) -> bool:
-        """Whether the column says its unit: by its name, or because it holds dates or times of day."""
+        """Whether the unit of a column is known, from its name or because it holds dates or times of day."""
         index = self._find(key)
         return index is not None and (bool(_unit(self.head[index])) or any(":" in row[index] for row in self.rows[:1]))
 
@@ -189,8 +190,8 @@ class Table:
         """Turn a table with a line for each time into a table with a line for each range.
 
         Args:
-            columns: the beacon whose ranges each column holds, by the column's index. A cell that is empty, NaN, 0 or
-                less means that the beacon did not answer.
+            columns: maps the index of a column to the beacon whose ranges it holds. A cell that is empty, NaN, 0 or
+                negative means that the beacon did not answer.
 
         Raises:
             BadData: a range is not a number.
@@ -261,7 +262,7 @@ def _unit(head: str) -> str:
 
 
 def _quantity(head: str) -> str:
-    """The quantity that a column's name gives, without its unit and without the ends of a distance."""
+    """Return a column's name without its unit, and without an ending such as ``_to_tag`` or ``_from_anchor``."""
     return re.sub(r"_(to|from)_[a-z]+$", "", head.removesuffix(f"_{_unit(head)}"))
 
 
@@ -276,8 +277,8 @@ def read_table(file: Path, remedy: str = DATA_SET, unnamed: Sequence[tuple[str, 
 
     Args:
         file: the file.
-        remedy: what to do if there is no such file.
-        unnamed: the columns that a file without a header may have; their number decides.
+        remedy: the advice that the error gives if there is no such file.
+        unnamed: the possible column names for a file without a header. The entry of the right length is used.
 
     Raises:
         BadData: there is no such file, it is not text, or a line has another number of cells than the header.
@@ -299,7 +300,7 @@ def read_table(file: Path, remedy: str = DATA_SET, unnamed: Sequence[tuple[str, 
     lines = [(number, line) for number, line in filled if not _REMARK.match(line)]
     if lines and _NUMBER.match(lines[0][1]) and (before := [one for one in filled if one < lines[0]]):
         remark = before[-1][1].lstrip("# ")
-        if _has_known_name(re.split(r"[,;\s]", remark)) and ":" not in remark:  # some mark the header as a remark
+        if _has_known_name(re.split(r"[,;\s]", remark)) and ":" not in remark:  # the header may be written as a remark
             lines.insert(0, (before[-1][0], remark))
     while len(lines) > 1 and _is_title(lines[0][1], lines[1][1]):
         del lines[0]
@@ -353,7 +354,7 @@ def _is_title(line: str, following: str) -> bool:
 def _name_columns(file: Path, cells: list[tuple[str, ...]], unnamed: Sequence[tuple[str, ...]]) -> tuple[str, ...]:
     """Name the columns of a file without a header; empty if ``unnamed`` offers no names."""
     names = next((names for names in unnamed if len(names) == len(cells[0])), ())
-    # Data sets of pedestrians have frame, id, x, y, which would pass for t, x, y, z.
+    # Data sets of pedestrians have the columns frame, id, x, y. These must not be mistaken for t, x, y, z.
     may_have_ids = names == ("t", "x", "y", "z") and all(
         re.fullmatch(r"\d{1,3}(\.0)?", "".join(row[1:2])) for row in cells
     )

@@ -1,7 +1,7 @@
-"""Reads the positions of one person or vehicle from a log, with the flaws that recordings have.
+"""Reads the positions of one person or vehicle from a log, and repairs the usual flaws of recordings.
 
-Lines without a position are dropped, lines are sorted by time, and positions at one time become their mean. Each such
-change is reported. Nothing here depends on the units.
+Lines without a position are dropped, and lines are sorted by time. Positions with the same time are replaced by their
+mean. Each such change is reported. Nothing here depends on the units.
 """
 
 from __future__ import annotations
@@ -19,7 +19,8 @@ from planning.arrays import Floats, Ints
 from planning.map_files.text_file import split_level
 
 UNNAMED: Final = (("t", "x", "y"), ("t", "x", "y", "z"), ("t", "x", "y", "z", "qx", "qy", "qz", "qw"))
-"""The columns of a file without a header, by their number. The last is the form of the TUM RGB-D benchmark."""
+"""The possible columns of a file without a header. The entry of the right length is used. The last entry is the format
+of the TUM RGB-D benchmark."""
 
 _WHO: Final = re.compile(
     r"(person|ped|pedestrian|people|human|subject|participant|user|agent|track|tracker|tag|object|obj|target|marker"
@@ -38,7 +39,7 @@ class Positions:
     Attributes:
         table: the file's first line for each position.
         places: (n, 2) float, in metres if the names of the columns have a unit, else as written.
-        changes: a few words on each part that was dropped, sorted or merged.
+        changes: short notes on the lines that were dropped, sorted or merged.
     """
 
     table: Table
@@ -50,8 +51,8 @@ def read_positions(named: Path, remedy: str) -> Positions:
     """Read a log with the columns t, x, y.
 
     Args:
-        named: the file. If it has several people, ``#id=7`` behind its name chooses one by any column.
-        remedy: what to do if there is no such file.
+        named: the file. If it has several people, a suffix such as ``#id=7`` chooses one. Any column may be named.
+        remedy: the advice that the error gives if there is no such file.
 
     Raises:
         BadData: the file cannot be read, has several people and none is chosen, or has fewer than two times.
@@ -89,7 +90,7 @@ def _of_one(table: Table, wanted: str | None, changes: list[str]) -> Table:
     """Select the lines of the chosen person, or of the only person."""
     columns = {field: table.column(index) for index, field in enumerate(table.fields)}
     columns |= {head: table.column(index) for index, head in enumerate(table.head)}
-    # A column with a new value in nearly every line numbers the lines, and not the people.
+    # A column with a new value in nearly every line is a line counter, and does not identify people.
     telling = [name for name, ids in columns.items() if _WHO.fullmatch(name) and 1 < len(set(ids)) <= len(ids) / 2]
 
     if wanted is None:
@@ -122,7 +123,7 @@ def _some(ids: list[str]) -> str:
 
 
 def _without_lost(table: Table, changes: list[str]) -> Table:
-    """The table without the lines in which the marker was lost: x or y is empty or NaN, or both jump to 0."""
+    """Drop the lines in which the tracker lost the person: x or y is empty or NaN, or both jump to 0."""
     cells = zip(table.texts("x"), table.texts("y"), strict=True)
     kept = table.select([row for row, pair in enumerate(cells) if not any(cell.lower() in SILENT for cell in pair)])
     if table.rows and not kept.rows:

@@ -1,4 +1,4 @@
-"""The table ``[channels]``: the name and the kind of each channel for users' data, besides the built-in ones."""
+"""The table ``[channels]``: the name and kind of each channel that a user adds to the built-in channels."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ MOST_CHANNELS: Final = 16
 
 
 def find_channels_fault(channels: Mapping[str, Any]) -> str:
-    """Say what is wrong in the table, and what to do; empty if nothing is."""
+    """Say what is wrong in the table, and what to do; empty if the table is valid."""
     if len(channels) > MOST_CHANNELS:
         return f"[channels] has {len(channels)} channels, and at most {MOST_CHANNELS} are allowed; remove some"
     for name, kind in channels.items():

@@ -13,7 +13,7 @@ def offer_door_margin(team: Team, clear_m: float, width_m: float) -> str:
     """Suggest a door margin with which robots of clear radius ``clear_m`` pass a door of ``width_m``.
 
     The text is empty if no margin helps. The suggested margin is the one that a profile would give, rounded up to a
-    centimetre. Robots without a scanner, and robots that state a margin, keep their own.
+    centimetre. It is not applied to robots without a scanner, or to robots that state their own door margin.
     """
     robots = [*team.robots.values()]
     lacking = [one for one in robots if one.scanner and one.door_margin_m is None and one.clear_radius_m <= clear_m]

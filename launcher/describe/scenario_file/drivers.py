@@ -41,7 +41,7 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
     """Return the checked driver of each robot, base station or person that has one.
 
     Raises:
-        ScenarioFault: a driver cannot be loaded, or does not take its options; or nobody could range a real person.
+        ScenarioFault: a driver cannot be loaded or refuses its options, or nothing measures ranges to a real person.
     """
     choices: dict[str, DriverChoice] = {}
     drivers = drivers_of(scenario.robots, scenario.own)
@@ -57,7 +57,7 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
     remedy = "add it to a driver"
 
     for peer, (driver, options) in drivers.items():
-        json_options = json.decode(json.encode(options))  # as its process will read them
+        json_options = json.decode(json.encode(options))  # as the peer's process will read them
         choice = choices[peer] = DriverChoice(driver=driver, options=json_options, folder=str(file.parent.absolute()))
         own = scenario.own.get(peer)
         place = f"robots.{peer}.driver" if own is not None and own.driver is not None else "robots.driver"
@@ -92,7 +92,7 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
 
 
 def _checked_pose_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
-    """Return the driver that reads the pose of each robot agent. Raises ScenarioFault if a driver cannot do that."""
+    """Return the pose driver of each agent that is a robot. Raises ScenarioFault if a driver cannot read poses."""
     choices = {}
     ports = count(AGENT_PORT, -1)
     for (name, agent), table in zip(scenario.persons.items(), scenario.person_tables, strict=True):
@@ -146,7 +146,7 @@ def _ranges_a_person(file: Path, scenario: Scenario, peer: str, targets: Collect
 
 
 def checked_policy(file: Path, scenario: Scenario) -> PolicyChoice | None:
-    """Return the checked policy of a scenario; None for Sightline's own.
+    """Return the checked policy of a scenario; None for Sightline's own policy.
 
     Raises:
         ScenarioFault: the class cannot be loaded, or is not a policy.
@@ -172,7 +172,7 @@ def checked_policy(file: Path, scenario: Scenario) -> PolicyChoice | None:
 
 
 def checked_estimator(file: Path, scenario: Scenario, floor: Environment) -> EstimatorChoice | None:
-    """Return the checked estimator of a scenario on its floor; None for Sightline's own.
+    """Return the checked estimator of a scenario on its floor; None for Sightline's own estimator.
 
     Raises:
         ScenarioFault: the class cannot be loaded, is not an estimator, or would get no ranges.
@@ -225,10 +225,10 @@ def check_real_time(scenario: Scenario, place: str = "") -> None:
 
 @contextmanager
 def blaming_policy(mission: Mission) -> Iterator[None]:
-    """Report in one sentence any error that a mission's policy raises while it is built or makes its first plan.
+    """Report in one sentence any error that a mission's policy raises during its construction or its first plan.
 
     Raises:
-        ScenarioFault: it replaces any other exception, if the mission names a policy.
+        ScenarioFault: the block has raised an exception, and the mission names a policy.
     """
     try:
         yield
@@ -237,7 +237,7 @@ def blaming_policy(mission: Mission) -> Iterator[None]:
             raise
         if isinstance(problem, PolicyEnded):
             raise ScenarioFault(f"the first plan failed: {problem}") from problem
-        if isinstance(problem, UnfitPosts):  # names policy and remedy itself
+        if isinstance(problem, UnfitPosts):  # its text already names the policy and the remedy
             raise ScenarioFault(f"{locate(check_policy(mission.policy), problem)}: {problem}") from problem
         cause = (problem.__cause__ if isinstance(problem, FailedPolicy) else None) or problem
         raise ScenarioFault(

@@ -1,4 +1,4 @@
-"""Checks that the robots of a scenario suffice for its map, at the reach of their radios."""
+"""Checks that a scenario has enough robots for its map, given the reach of their radios."""
 
 from __future__ import annotations
 
@@ -24,7 +24,8 @@ from protocol.messages import Point
 _UNRANGED: Final = "a carried router relays there, but measures no ranges; set steps = true in [{table}]"
 
 LEAST_LINK_RADII: Final = 4.0
-"""Least length of a link, in clear radii. With a shorter link, two robots have no room to move at its ends."""
+"""Least length of a link, as a multiple of a robot's radius with its margin. With a shorter link, the two robots at its
+ends have no room to move."""
 
 
 def check_reach(file: Path, mission: Mission) -> None:
@@ -46,10 +47,11 @@ def check_robots_suffice(
     *,
     explores: bool = False,
 ) -> tuple[str, ...]:
-    """Return a warning if some positions need more robots than the team has, or ``announce`` that routers fill in.
+    """Return a warning if some positions need more robots than the team has.
 
-    A router that a person carries counts as a relay to their goals, if the team locates that person without ranges.
-    If the team ``explores``, positions that no chain on the known floor reaches are ignored.
+    If carried routers make up for the missing robots, ``announce`` is told so instead. A router that a person carries
+    counts as a relay to that person's goals, provided that the team can locate the person without ranges. If the team
+    ``explores``, a position is ignored if no chain on the known floor reaches it.
 
     Raises:
         ScenarioFault: a person's start needs more robots than the team has, or no chain at all reaches a goal.
@@ -137,7 +139,7 @@ def check_robots_suffice(
 
 
 def _count_own_routers(scenario: Scenario, roadmap: Roadmap) -> Counter[str]:
-    """Count the routers that each person carries, will put down when asked, and can use as their last hop."""
+    """Count the routers that each person carries. A router counts only if the person will put it down when asked."""
     carriers = [router.carried_by for router in roadmap.team.routers.values()] if roadmap.has_default_policy else []
     return Counter(
         name
@@ -148,21 +150,21 @@ def _count_own_routers(scenario: Scenario, roadmap: Roadmap) -> Counter[str]:
 
 
 def _needs_no_ranges(roadmap: Roadmap, name: str) -> bool:
-    """Whether the team can locate a person well enough without ranges. A router measures none."""
+    """Whether the team can locate a person well enough without ranges. This matters, as a router measures no ranges."""
     person = roadmap.team.persons[name]
     return person.announces or person.has_steps or not person.is_located
 
 
 def _count_by_radio(roadmap: Roadmap, points: ArrayLike) -> int:
-    """Count the relays that the farthest of some positions (n, 2), metres, needs if none has to see the person."""
+    """Count the relays that the farthest of ``points`` (n, 2; metres) needs, if no relay has to see the person."""
     return int(roadmap.relays_needed(points, is_ranged=False).max())
 
 
 def name_barring_door(ground: Ground, mission: Mission, towards: Point | None = None) -> str:
     """Describe a door that is too narrow for every robot; empty if there is none.
 
-    The door is the one on the path to ``towards`` (metres, map frame). Without that position, it is the door that lets
-    a person onto the most floor.
+    The door is the one on the path to ``towards`` (metres, map frame). If ``towards`` is None, it is the door with the
+    most floor behind it that a person can reach.
     """
     team = brief(mission).team
     clear_m = min(one.clear_radius_m for one in team.robots.values() or [team.envelope])
@@ -183,7 +185,7 @@ def name_barring_door(ground: Ground, mission: Mission, towards: Point | None = 
 
 
 def _is_by_key(mission: Mission) -> bool:
-    """Whether ``max_link_m`` limits the links, and not the radio's power."""
+    """Whether the length of links is limited by ``max_link_m``, rather than by the radio's power."""
     radio = brief(mission).radio
     longest_m = mission.radio.max_link_m
     return longest_m is not None and radio.planned_reach_m >= longest_m - 2.0 * radio.margin_m

@@ -8,10 +8,10 @@
 
 A fault begins at mission time ``at_s`` and lasts ``for_s`` seconds, or until the mission ends. ``who`` is a name on the
 roster, or a role: ``leader``, ``relay`` or ``escort``. A fault by role waits until a peer has that role, and then stays
-with that peer. Without ``speakers`` or ``hearers``, a fault of links concerns all peers. Faults of one kind on one link
-or peer do not add up: the latest counts.
+with that peer. A fault of links that names no ``speakers`` or ``hearers`` concerns all peers. Faults of the same kind
+on the same link or peer do not add up: only the latest fault counts.
 
-Simulated teams (:mod:`launcher.simulate.virtual_team`) know all kinds; live teams know all but delay, duplicate,
+Simulated teams (:mod:`launcher.simulate.virtual_team`) support all kinds. Live teams do not support delay, duplicate,
 corrupt, disk and clock. ``docs/reference/scenario_keys.md`` lists the keys of each kind.
 """
 
@@ -76,8 +76,8 @@ class _PeerFault(_Fault, frozen=True, kw_only=True):
     """The affected team member, by name or by role: ``"leader"``, ``"relay"``, or ``"escort"`` for a robot that follows
     the person (docs/reference/faults.md#faults-by-role)."""
     person: Name | None = None
-    """With several persons, and a role such as ``"relay"`` in ``who``: the person whom the affected robot serves.
-    Default: the first person."""
+    """The person whose relay or escort is meant, if there are several persons and ``who`` is such a role. Default: the
+    first person."""
 
 
 class _LinkFault(_Fault, frozen=True, kw_only=True):
@@ -193,7 +193,8 @@ class Clock(_PeerFault, frozen=True, kw_only=True, tag="clock"):
     rate: Annotated[float, Meta(gt=0.0, le=10.0)] = 1.0
     """Seconds of this clock per true second. The leader election tolerates 0.95 to 1.05."""
     offset_s: Annotated[float, Meta(ge=-86400.0, le=86400.0)] = 0.0
-    """How far the clock is ahead after a restart of the peer. A clock that is in use does not jump."""
+    """How far the clock is ahead. The offset applies only after a restart of the peer, because a clock does not jump
+    while it is in use."""
 
 
 Fault: TypeAlias = (
@@ -243,7 +244,7 @@ def checked(
     Args:
         timetable: the timetable as it was read.
         peers: the names of the processes.
-        persons: the persons by name, in roster order. With None, the persons of faults by role are not checked.
+        persons: the persons by name, in roster order. If this is None, the key ``person`` of a fault is not checked.
 
     Raises:
         FaultyTimetable: the timetable names a peer that is not on the roster, pauses a peer for ever, or names a role
@@ -266,7 +267,7 @@ def checked(
 
 
 def true_role(who: str, peers: Collection[str]) -> str:
-    """Return ``who`` if it is the role relay or escort; otherwise empty. A peer of that name takes precedence."""
+    """Return ``who`` if it is the role relay or escort; otherwise empty. A peer's name is never taken as a role."""
     return who if who in (RELAY, ESCORT) and who not in peers else ""
 
 
@@ -323,7 +324,7 @@ def cut_pairs(fault: Fault, names: Collection[str]) -> tuple[tuple[str, str], ..
 
 
 def describe(fault: Fault, role: str = "") -> str:
-    """Describe a fault in a few words, without its start time. ``role`` is the role by which it found its robot."""
+    """Describe a fault in a few words, without its start time. ``role`` is the role by which the robot was chosen."""
     if role and isinstance(fault, PeerFault):
         fault = structs.replace(fault, who=f"{fault.who} ({describe_role(role, fault.person)})")
     elif role and isinstance(fault, Partition):

@@ -24,7 +24,10 @@ MOST_DOORS: Final = 5
 
 
 def describe_reach(preparation: Preparation) -> list[str]:
-    """Describe the reach of each size of robot. There are no lines without a map, or if equal robots reach all."""
+    """Describe the reach of each size of robot.
+
+    There are no lines if the scenario has no map, or if all robots are alike and no door stops them.
+    """
     mission = preparation.mission
     ground = preparation.ground
     if preparation.scenario.map is None:

@@ -29,7 +29,7 @@ class BadFootprint(ValueError):
 
 
 def with_footprint(table: Any, name: str) -> Any:
-    """Return a parsed table with its footprint as corners, and with their radius unless it states a larger one.
+    """Return a parsed table with its footprint as corners. ``radius_m`` defaults to the radius around the corners.
 
     Raises:
         BadFootprint: the footprint is not a simple polygon around the origin, or reaches beyond ``radius_m``.

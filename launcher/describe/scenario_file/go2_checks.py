@@ -30,10 +30,10 @@ _Table = TypeVar("_Table", Robots, OwnTable)
 
 
 def list_concessions(scenario: Scenario, *, has_stairs: bool) -> Iterator[tuple[str, Scenario]]:
-    """Yield variants of a scenario whose Go2 are as in the data sheet: smaller, able to climb stairs, or both.
+    """Yield variants of a scenario in which each Go2 is as in its data sheet: smaller, able to climb stairs, or both.
 
-    Each variant comes with a text that says what it assumes. The variants keep scenarios usable that were written for
-    the data sheet's figures. No value that a scenario states is changed.
+    Each variant comes with a text that says what it assumes. With these variants, a scenario that was written for the
+    data sheet's figures can still be run. No value that a scenario states is changed.
     """
     smaller = "has its size at rest"
     climbs = "takes stairs"
@@ -101,7 +101,7 @@ def _check_body(robots: Robots) -> Iterator[str]:
 
 
 def _check_package(robots: Robots, options: Mapping[str, Any]) -> Iterator[str]:
-    """Yield the settings that do not suit go2_ros2_sdk. ``options`` are checked, and include the profile's."""
+    """Yield a warning for each setting that does not suit go2_ros2_sdk. ``options`` include the profile's options."""
     cloud, scan = (options.get(key, "").rpartition("/")[2] for key in ("cloud", "scan"))
     if scan == "scan":
         yield (

@@ -1,4 +1,4 @@
-"""Checks that peers fit where a file places them, and can get where it sends them. Each fault is one sentence."""
+"""Checks that each peer fits at its position in a file, and can reach its goals. Each fault is one sentence."""
 
 from __future__ import annotations
 
@@ -26,11 +26,14 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 MOST_CORNERS = 4000
-"""Greatest number of reflex vertices of a mission's map. The planner keeps the paths between all of them."""
+"""Greatest number of reflex vertices of a mission's map. The planner stores a path for each pair of these vertices."""
 
 
 class Ground:
-    """A map, and the scenario or map file whose positions are checked on it. Each fault begins with ``which``."""
+    """A map, together with the scenario or map file whose positions are checked against that map.
+
+    ``which`` is put at the beginning of each fault. It names the map, if the file has several maps.
+    """
 
     def __init__(self, file: Path, environment: Environment, which: str = "") -> None:
         self.file = file
@@ -39,7 +42,10 @@ class Ground:
         self._rooms: dict[tuple[float, Point, DoorRadii], Environment] = {}
 
     def check_inside(self, place: str, point: Point, radius_m: float = 0.0, length: str = "its radius") -> None:
-        """Raise unless a disc at ``point`` lies in free space. ``place`` and ``length`` name its key and radius."""
+        """Raise unless a disc at ``point`` lies in free space.
+
+        The fault names the position by ``place``, its scenario key, and the radius by the words ``length``.
+        """
         building = self.environment.building
         inside = bool(self.environment.contains([point])[0]) and (building is None or building.settle(point) == point)
         clearance = shapely.distance(self.environment.polygon.boundary, shapely.Point(point))
@@ -62,7 +68,7 @@ class Ground:
     def around(
         cls, file: Path, map_file: Path, place: str, point: Point, tolerance_m: float | None = None, which: str = ""
     ) -> Ground:
-        """Load the map, or the part of it that holds a point of the file.
+        """Load the map. If the map has several separate parts, load the part that holds ``point``.
 
         Args:
             file: the file that faults name.
@@ -82,7 +88,7 @@ class Ground:
 
     @property
     def unwalled(self) -> Ground:
-        """The same map, on which unexplored space counts as floor."""
+        """The same map, except that unexplored space counts as floor."""
         unwalled = self.environment.unwalled
         return self if unwalled is None else Ground(self.file, unwalled, self._which)
 
@@ -106,7 +112,7 @@ class Ground:
         return text_of(point, self.environment.building)
 
     def describe_caveats(self) -> list[str]:
-        """Lines on what the map's reader has assumed, and its doubts. For a scenario, the doubts are only counted."""
+        """List what the map's reader has assumed, and the map's doubts. For a scenario, doubts are only counted."""
         floor = self.environment
         doubts = floor.describe_doubts()
         if doubts and self.file.suffix.lower() == ".toml":
@@ -150,12 +156,12 @@ class Ground:
             )
 
     def _drawn_at(self, point: Point) -> Environment:
-        """The map as its file has it; in a building, that of the storey of a position."""
+        """Return the map as its file has it. In a building, return the map of the storey on which ``point`` lies."""
         floor = self.environment
         return floor if floor.building is None else floor.drawn[floor.building.storey_of(point)]
 
     def _too_small(self, radius_m: float) -> str:
-        """A hint for maps smaller than a disc, which happens when coordinates are not in metres."""
+        """Return a hint if the whole map is smaller than a disc. That happens when coordinates are not in metres."""
         x0, y0, x1, y1 = self.environment.bounds
         if max(x1 - x0, y1 - y0) > 2 * radius_m:
             return ""
@@ -171,9 +177,10 @@ class Ground:
         origin_place: str,
         doors: DoorRadii = NO_LANES,
     ) -> None:
-        """Raise unless a disc fits at every position, and can get there from ``origin`` or from a point in its sight.
+        """Raise unless a disc fits at each of the ``places``, and can reach them all from ``origin``.
 
-        ``key`` names the radius in the file. A robot's disc may pass the ``doors`` of its team.
+        If the disc does not fit at ``origin``, it starts from a point in sight of ``origin``. ``key`` is the scenario
+        key of the radius. ``doors`` says which narrow doors a robot's disc may pass.
         """
         for place, point in places.items():
             self.check_inside(place, point, radius_m)
@@ -186,7 +193,7 @@ class Ground:
                 )
 
     def check_way(self, key: str, places: dict[str, Point], radius_m: float, origin: Point, origin_place: str) -> None:
-        """Check that stairs or lifts lead to some positions that :meth:`check_walk` has accepted.
+        """Check that stairs or lifts lead to each of the ``places``. Call :meth:`check_walk` for them first.
 
         Raises:
             ScenarioFault: a position is on a storey to which there is no path.
@@ -206,10 +213,11 @@ class Ground:
     def room(
         self, key: str, radius_m: float, origin: Point, origin_place: str, doors: DoorRadii = NO_LANES
     ) -> Environment:
-        """The free space of a disc's centre: the part that holds ``origin``, or else the nearest part in its sight.
+        """Return the connected free space of a disc's centre around ``origin``.
 
-        ``key`` names the radius in the file. A robot's space has the lanes for the ``doors`` of its team. Each
-        space is computed once.
+        If the disc does not fit at ``origin``, the nearest part in sight of ``origin`` is returned. ``key`` is the
+        scenario key of the radius. ``doors`` adds the lanes on which a robot passes narrow doors. Each space is
+        computed once.
         """
         if (radius_m, origin, doors) in self._rooms:
             return self._rooms[radius_m, origin, doors]
@@ -241,7 +249,7 @@ class Ground:
 
 
 def read_with_map(file: Path) -> tuple[Scenario, Ground]:
-    """Read a scenario and its map. If it has no map, the floor around its starts serves as the map.
+    """Read a scenario and its map. If the scenario names no map, the floor around the starts serves as the map.
 
     Commands call this first, so that they refuse a bad map before the slow import of compiled code.
 
@@ -289,14 +297,14 @@ def check_corners(place: str, environment: Environment) -> None:
 
 
 def start_ground(file: Path, scenario: Scenario, starts: Sequence[Point]) -> Ground:
-    """The first map of a team that has none: the floor around its robots' ``starts`` (metres, map frame)."""
+    """Return the first map of a team without a floor plan: the floor around the ``starts`` (metres, map frame)."""
     from planning.world.start_floor import start_floor
 
     return Ground(file, start_floor([scenario.base.position, *starts], scenario.clear_radius_m))
 
 
 def load_map(file: Path, map_file: Path, containing: Point | None, tolerance_m: float | None) -> Environment:
-    """Load a map, or the part of it that holds a point.
+    """Load a map. If it has several separate parts, load the part that holds the point ``containing``.
 
     Args:
         file: the file that faults name: the scenario, or the map itself.
@@ -317,13 +325,13 @@ def load_map(file: Path, map_file: Path, containing: Point | None, tolerance_m: 
 
 
 def load_part(file: Path, map_file: Path, containing: Point | None, tolerance_m: float | None) -> Environment:
-    """As :func:`load_map`, but a point off the floor is no fault of the map. The caller checks that point."""
+    """Load a map as :func:`load_map` does, but accept a point that is off the floor. The caller checks that point."""
     try:
         return load_map(file, map_file, containing, tolerance_m)
     except BadGrid:
         if containing is None:
             raise
-        # An occupancy grid is a map only around free floor. Any other fault of the grid is raised again here.
+        # A grid cannot be read around a point that is not free. If the grid has another fault, this call raises it.
         return load_map(file, map_file, None, tolerance_m)
 
 
@@ -338,7 +346,7 @@ def named(place: str, points: tuple[Point, ...]) -> dict[str, Point]:
 
 
 def find_building_fault(scenario: Scenario) -> str:
-    """Say in a sentence what a scenario asks for that works only on a single floor; empty if there is nothing."""
+    """Say in a sentence which of a scenario's settings works only on a single floor; empty if there is none."""
     planning = scenario.planning
     usual = Planning()
     for key in ("motion", "placements", "search", "topology"):

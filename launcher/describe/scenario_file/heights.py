@@ -1,4 +1,4 @@
-"""Derives the heights of tags and the greatest rise of a range from the heights that a scenario gives."""
+"""Derives from a scenario the heights of the tags, and the greatest difference in height along a range."""
 
 from __future__ import annotations
 
@@ -14,9 +14,10 @@ USUAL_TAG_M: Final = 1.7
 
 
 def with_heights(mission: Mission) -> Mission:
-    """Return the mission with the heights of the tags that need one, and the greatest rise from antenna to tag.
+    """Return the mission with the height of each tag, and the greatest difference in height between antenna and tag.
 
-    The built-in radio ranges a tag at the height of the person's ranging sensor, so a simulation is like a live run.
+    A tag gets a height only if it needs one. The simulated tag is at the height of the person's ranging sensor, so that
+    a simulation behaves like a live run.
     """
     persons = mission.person_traits
     lines = mission.sensors.items()
@@ -31,7 +32,7 @@ def with_heights(mission: Mission) -> Mission:
         return mission
 
     antennas_m = [height_m for peer, own_m in stated_m.items() if peer not in persons for height_m in own_m]
-    if not antennas_m or any(one.simulated for one in persons.values()):  # the built-in radio may range them
+    if not antennas_m or any(one.simulated for one in persons.values()):  # the built-in radio may range these persons
         antennas_m.append(USUAL_ANTENNA_M)
     rise_m = max(max(one_m, highest_m - one_m) for one_m in antennas_m)
 

@@ -1,4 +1,4 @@
-"""Finds the credentials of a team before it starts. Refuses a team without them if others could reach it."""
+"""Finds a team's credentials before it starts. A team that other machines could reach is refused without them."""
 
 from __future__ import annotations
 
@@ -13,20 +13,20 @@ from protocol.credentials.holders import LAUNCHER, KeyFault, Office, is_exposed,
 
 
 def offices_of(scenario: Scenario) -> dict[str, Office]:
-    """Map each peer of a scenario to the office that its certificate has to name."""
+    """Map each peer of a scenario to its office: the role that its certificate has to name."""
     return {name: "router" if name in scenario.routers else "peer" for name in scenario.processes}
 
 
 def driver_offices_of(scenario: Scenario) -> dict[str, Office]:
-    """Map the driver of each real robot agent to its office. In a crew, the name alone does not show the office."""
+    """Map the driver of each agent that is a real robot to its office. In a crew, the name does not show the office."""
     return {f"{name}_driver": "driver" for name, one in scenario.persons.items() if one.pose_driver is not None}
 
 
 def make_lacking_keys(file: Path, scenario: Scenario) -> list[str]:
-    """Make credentials for the launcher and each peer that has never had any, and return these names.
+    """Make credentials for the launcher and each peer, unless they have had credentials before. Return their names.
 
-    An empty folder gets an authority first. Nothing is made if the scenario names no folder, or if the authority's key
-    is kept elsewhere. A revoked or expired certificate is not replaced.
+    In an empty folder, a certificate authority is made first. Nothing is made if the scenario names no folder, or if
+    the authority's key is kept elsewhere. A revoked or expired certificate is not replaced.
 
     Raises:
         KeyFault: the folder cannot be written.
@@ -50,7 +50,7 @@ def make_lacking_keys(file: Path, scenario: Scenario) -> list[str]:
 
 
 def key_folder(file: Path, scenario: Scenario) -> str:
-    """Return the folder of the credentials that a scenario names, or "". Call this before anything that takes long.
+    """Return the folder of the credentials that a scenario names, or "". Call this before any slow work.
 
     Args:
         file: the scenario's file.
@@ -70,7 +70,7 @@ def key_folder(file: Path, scenario: Scenario) -> str:
         )
     try:
         for name, office in offices_of(scenario).items():
-            if folder.office(name) != office:  # else `prepare` could put an operator's key on a router
+            if folder.office(name) != office:  # otherwise `prepare` could put an operator's key on a router
                 whom = f"the router {name}" if office == "router" else f"the peer of {name}"
                 raise KeyFault(f"{folder.path} has no key for {whom}", f"`sightline keys add {name} {file}` makes it")
             folder.credential(name, time.time())
@@ -81,7 +81,7 @@ def key_folder(file: Path, scenario: Scenario) -> str:
 
 
 def with_keys(file: Path, scenario: Scenario, mission: Mission) -> Mission:
-    """The mission with the folder of the scenario's keys, if it names one.
+    """Return the mission with the folder of the credentials, if the scenario names such a folder.
 
     Args:
         file: the scenario's file.
@@ -89,8 +89,8 @@ def with_keys(file: Path, scenario: Scenario, mission: Mission) -> Mission:
         mission: the mission, with the endpoints that are known so far.
 
     Raises:
-        ScenarioFault: a peer or the launcher has no valid key; the team has keys, and a link would not be
-            encrypted; or it has none, and other machines can reach an endpoint.
+        ScenarioFault: a peer or the launcher has no valid key. Also raised if a team with keys has a link that would
+            not be encrypted, or if other machines can reach an endpoint of a team without keys.
     """
     folder = key_folder(file, scenario)
     if folder:
@@ -101,7 +101,7 @@ def with_keys(file: Path, scenario: Scenario, mission: Mission) -> Mission:
 
 
 def _check_protected(file: Path, mission: Mission) -> None:
-    """Refuse a zenoh driver whose link the team's keys would not protect. The endpoints of peers are always tcp."""
+    """Refuse a zenoh driver whose link the team's keys would not protect. Peers need no check, as they use tcp."""
     from agents.hardware.loading import BUILT_IN  # it imports numba, for which `sightline keys` should not wait
 
     for peer, choice in mission.drivers.items():

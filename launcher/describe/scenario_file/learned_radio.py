@@ -1,4 +1,4 @@
-"""The file that keeps the signal losses that a team has learned in its building, for the next mission.
+"""The file in which a team saves the signal losses that it has learned in its building, for use in the next mission.
 
 See docs/reference/radio.md.
 """
@@ -29,7 +29,7 @@ class LearnedFile(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fiel
 
 
 def save_learned(path: Path, learned: LearnedRadio, frequency_ghz: float, space: Space) -> None:
-    """Write the file. In a building, a comment beside each position gives its storey and its coordinates there.
+    """Write the file. In a building, a comment beside each position gives the storey, and x and y on that storey.
 
     Raises:
         OSError: the file cannot be written.
@@ -52,7 +52,7 @@ def _write_place(x: float, y: float, loss_db: float, space: Space) -> str:
 
 
 def read_learned(path: Path, frequency_ghz: float, fault: type[ValueError]) -> LearnedRadio:
-    """Read the file, and check that it was learned at the given frequency.
+    """Read the file, and check that its losses were measured at the given frequency.
 
     Raises:
         ValueError: the file is not valid, or is for another frequency. The exception has the type ``fault``.

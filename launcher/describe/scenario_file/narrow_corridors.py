@@ -1,4 +1,4 @@
-"""Finds the corridors that a team's robots can enter, and in which a person cannot get past them."""
+"""Finds the corridors that are wide enough for a robot, but too narrow for a person to pass that robot."""
 
 from __future__ import annotations
 
@@ -27,10 +27,11 @@ TILE_M: Final = 8.0
 """The grid is measured in tiles of this size, so that only the walls nearby are tested."""
 
 ON_WALL_M: Final = 0.01
-"""A point this near a wall is left out, because the wall's inside would be measured as a corridor."""
+"""A grid point within this distance of a wall is left out. Otherwise the inside of the wall would be measured as a
+corridor."""
 
 SHORTEST_M: Final = 1.5
-"""Least length of a narrow corridor. Robots clear a shorter narrow place as they do a door."""
+"""Least length of a narrow corridor. Robots treat a shorter narrow place like a door, and drive out of it."""
 
 MOST_NAMED: Final = 3
 """Greatest number of corridors that a warning names."""
@@ -47,7 +48,7 @@ class NarrowCorridor(NamedTuple):
 
 
 def find_narrow_corridors(floor: Environment, narrows: Narrows, drivable: Environment) -> list[NarrowCorridor]:
-    """The corridors without a lane, the longest first. ``drivable`` is where a robot's centre can be."""
+    """Return the corridors that have no lane, the longest first. ``drivable`` is where a robot's centre can be."""
     found = [np.empty((0, 3))]
     for tile in _list_tiles(floor):
         places = tile[floor.contains(tile) & ~floor.space.are_on_stairs(tile)]
@@ -84,7 +85,7 @@ def _measure(samples: Floats) -> NarrowCorridor:
 
 
 def warn_of_corridors(preparation: Preparation) -> tuple[str, ...]:
-    """For each size of robot, a warning if the map has corridors that it can enter and in which nobody can pass it."""
+    """Return a warning for each size of robot that can enter a corridor in which nobody can pass the robot."""
     roadmap = preparation.casting.roadmap
     if preparation.scenario.map is None:
         return ()

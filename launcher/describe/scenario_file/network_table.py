@@ -10,7 +10,7 @@ import msgspec
 from msgspec import Meta
 
 HOSTS_PORT: Final = 17447
-"""Default first port of a team on several hosts. It is fixed, because all hosts must know it beforehand."""
+"""Default first port of a team on several hosts. The port is fixed, because all hosts must know it beforehand."""
 
 
 class Network(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -23,8 +23,8 @@ class Network(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     hosts: Mapping[str, str] = {}
     """The addresses of the peers that run on other hosts: ``robot1 = "10.0.0.11"``."""
     keys: str = ""
-    """The folder of the team's credentials, relative to the scenario (docs/reference/keys.md). It is required if other
-    machines can reach a peer or a driver."""
+    """The folder of the team's credentials, relative to the scenario (docs/reference/keys.md). Credentials are required
+    if other machines can reach a peer or a driver."""
     kind: Literal["auto", "ad-hoc", "routed"] = "auto"
     """The kind of network between the hosts (docs/reference/hosts.md#the-network)."""
 

@@ -1,4 +1,4 @@
-"""The two keys that say where north is, ``north_deg`` and ``anchor.bearing_deg``. Each implies the other."""
+"""The two keys that say where north is: ``north_deg`` and ``anchor.bearing_deg``. Each follows from the other."""
 
 from __future__ import annotations
 
@@ -16,7 +16,11 @@ TOLERANCE_DEG: Final = 0.5
 def with_north(
     north_deg: float | None, anchor: GeographicAnchor | None, *, has_bearing: bool
 ) -> tuple[float | None, GeographicAnchor | None]:
-    """Return both keys, deriving one that the file leaves out from the other. A default bearing implies no north."""
+    """Return the values of both keys. If the file states only one key, the other is derived from it.
+
+    ``has_bearing`` says whether the file states ``anchor.bearing_deg``. North is never derived from the default
+    bearing.
+    """
     if anchor is None or has_bearing == (north_deg is not None):
         return north_deg, anchor
     if north_deg is None:

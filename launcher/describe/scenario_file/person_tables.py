@@ -60,16 +60,16 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     start: Point
     """Where the person starts."""
     kind: Literal["person", "robot"] = "person"
-    """A ``"robot"`` reports its own pose, so nobody ranges it. Somebody else drives it, and never Sightline
-    (docs/reference/drivers.md#your-robot-as-the-agent)."""
+    """What the agent is. A ``"robot"`` reports its own pose, so no ranges to it are measured. Sightline never drives
+    that robot (docs/reference/drivers.md#your-robot-as-the-agent)."""
     pose_driver: str | None = None
     """The driver that reads the pose of a real robot, and its planned path: ``"zenoh"``, ``"ros2"`` or
     ``"package.module:Class"``. It implies ``kind = "robot"``, ``simulated = false`` and ``device = true``."""
     pose_options: dict[str, Any] = {}
     """The options of the driver that ``pose_driver`` names."""
     pose_error_m: Error = 0.0
-    """For a robot: an upper bound on the error of the position that it reports. The team's robots keep this much more
-    distance. Default: ``0``, and **0.3 with** ``pose_driver``."""
+    """For a robot: an upper bound on the error of the position that it reports. The team's robots add this value to
+    their distance from it. Default: ``0``, and **0.3 with** ``pose_driver``."""
     behaviour: Literal["script", "wander", "goals", "replay", "tour", "evade"] = "wander"
     """What the simulated person does. ``"wander"`` explores, ``"tour"`` visits far rooms at random, ``"evade"``
     hides from the team, ``"script"`` visits ``goals`` in order, ``"goals"`` waits for ``sightline goal``, and
@@ -87,15 +87,15 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     around_corner_share: Annotated[float, Meta(ge=0, le=1)] = 0.5
     """For ``"wander"``: the share of goals that lie just around a corner."""
     announces: bool | None = None
-    """Whether the person publishes position and route. If not, the team locates the person by radio ranging. Default:
-    ``true`` for a simulated person, unless they have ``steps`` or ``ranging.kit`` is ``false``. A simulated
-    robot always publishes its position, and its route only with ``true``."""
+    """Whether the person publishes position and route. If not, the team locates the person by radio ranging. A
+    simulated robot always publishes its position, but its route only with ``true``. Default: ``true`` for a simulated
+    person, unless they have ``steps`` or ``ranging.kit`` is ``false``."""
     simulated: bool = True
     """With ``false``, the person is real, and drivers or sensors measure the ranges
     (docs/reference/drivers.md#a-real-person)."""
     device: bool = False
-    """Whether a real person carries a device that exchanges data with the team, and tells them when to wait or turn
-    back (docs/reference/contact.md#the-persons-device). A simulated person always has one."""
+    """Whether a real person carries a device (docs/reference/contact.md#the-persons-device). The device exchanges data
+    with the team, and tells the person when to wait or turn back. A simulated person always has a device."""
     driver: str | None = None
     """The driver of a real person's tag, as ``"package.module:Class"`` (docs/reference/drivers.md#a-tag-that-measures).
     It needs ``device``, and ``ranging.at_tag`` or ``barometer``."""
@@ -105,14 +105,14 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """The ranging tag and the other sensors that the person carries, each as ``sensors.NAME = { ... }``
     (docs/reference/sensors.md)."""
     heeds: bool = False
-    """Whether the simulated person waits or turns back when the team tells them to. They react 0.7 s late,
-    and give up a goal after 30 s without progress. A simulated robot reacts after 0.1 s."""
+    """Whether the simulated person follows the team's advice to wait or turn back. The person reacts 0.7 s late, and
+    gives up a goal after 30 s without progress. A simulated robot reacts after 0.1 s."""
     barometer: bool = False
     """Whether the person and the base station have barometers, which tell the storey
     (docs/reference/storeys.md#the-persons-storey)."""
     steps: bool = False
     """Whether the team also locates the person by their steps (docs/design/locating.md). A real person's ``device``
-    counts them, from the phone's page or from a sensor."""
+    gets the steps from the phone's page or from a sensor."""
     manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
     """Texts that the simulated person sends to the base station."""
@@ -120,9 +120,9 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """Whether the simulated person sends voice to the base station all the time (docs/reference/radio.md#airtime). A
     live run ignores this key."""
     tag_height_m: Annotated[float, Meta(gt=0, le=3)] | None = None
-    """The height of the simulated person's tag. If it is given, simulated ranges are 3D distances between the tag and
-    antennas 0.3 m above the floor (docs/design/estimation.md#heights). Default: that of the person's ranging sensor, or
-    1.7 with ``postures``."""
+    """The height of the simulated person's tag. If it is given, simulated ranges are 3D distances from the tag to
+    antennas that are 0.3 m above the floor (docs/design/estimation.md#heights). Default: the height of the person's
+    ranging sensor, or 1.7 with ``postures``."""
     speed_m_s: Speed = 0.5
     """The person's top speed. The estimate of the person's position and the robots' safety distance rely on this limit.
     Default: ``0.5``, and **1.5 for a real person**.
@@ -134,7 +134,7 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     stays_with: str = ""
     """The name of another person whom this person follows, instead of having a ``behaviour``."""
     priority: Annotated[int, Meta(ge=-100, le=100)] = 0
-    """If the robots are too few for all persons, the team keeps contact with those of higher priority."""
+    """If there are too few robots for all persons, the team keeps contact with the persons of higher priority."""
     enters_s: PauseSeconds = 0.0
     """With several persons: when this person enters the building at ``start``."""
     leaves_s: PauseSeconds | None = None
@@ -143,7 +143,7 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
 
     @property
     def is_announcing(self) -> bool:
-        """Whether the agent announces its position, so that nobody ranges it."""
+        """Whether the agent announces its position, so that no ranges to the agent are measured."""
         if self.is_robot:
             return True
         return self.simulated and not self.steps if self.announces is None else self.announces
@@ -155,12 +155,12 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
 
     @property
     def tells_route(self) -> bool:
-        """Whether an agent that announces its position also announces its route. A real robot does if it has one."""
+        """Whether an agent that announces its position also announces its route, if it has a route."""
         return not (self.is_robot and self.simulated) or bool(self.announces)
 
 
 def with_implied_keys(table: object) -> object:
-    """An agent's parsed table, with the defaults of a real person or a real robot filled in if it describes one."""
+    """Return an agent's parsed table. For a real person or a real robot, their special defaults are filled in."""
     if isinstance(table, dict) and "pose_driver" in table:
         table = {"kind": "robot", "simulated": False, "device": True, "pose_error_m": REAL_POSE_ERROR_M} | table
     if isinstance(table, dict) and table.get("simulated") is False:
@@ -169,7 +169,7 @@ def with_implied_keys(table: object) -> object:
 
 
 def tables_of(crew: Mapping[str, Agent], agent: Agent) -> dict[str, Agent]:
-    """The persons of a crew, or else the single agent, by the names of their tables."""
+    """Map the name of each table to its person: all persons of a crew, or the single agent if there is no crew."""
     return {f"agents.{name}": person for name, person in crew.items()} or {"agent": agent}
 
 
@@ -215,7 +215,7 @@ def _differs(person: Agent, key: str) -> bool:
 
 
 def _find_pose_key(table: str, person: Agent) -> str:
-    """Name a key in a person's table that only a robot has."""
+    """Name a key that a person's table has, although the key is only for robots."""
     key = next((key for key in ("pose_driver", "pose_options", "pose_error_m") if _differs(person, key)), "")
     return key and f'{table}.{key} is for a robot that reports its pose; set kind = "robot", or remove {key}'
 

@@ -23,9 +23,9 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     """
 
     placements: Literal["cells", "points"] = "points"
-    """The candidate positions for relays: ``"points"`` at the map's corners and on a grid, or the convex ``"cells"``
-    into which the map is divided. Cells often need more relays. A map may have at most 6,000 cells. Once the team has
-    corrected its map, the planner always uses points."""
+    """The candidate positions for relays. ``"points"`` lie at the map's corners and on a grid. ``"cells"`` are the
+    convex cells into which the map is divided, and often need more relays. A map may have at most 6,000 cells. Once the
+    team has corrected its map, the planner always uses points."""
     spacing_m: Metres | None = None
     """The spacing of the grid of candidate positions for relays. Default: one that suits the map."""
     decomposition: Literal["inflection", "aspect"] = "inflection"
@@ -42,8 +42,8 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     """How the leader finds chains. The thesis' searches are ``"exact"`` (all trees; slow above 10 robots),
     ``"one-edge"`` (one edge changes, §3.6) and ``"fixed"`` (no edge changes, §3.5.1)."""
     topology: Literal["optimum", "auction"] = "optimum"
-    """With ``"optimum"``, the leader plans the next tree of links. With ``"auction"``, the robots bid for it
-    (docs/design/election.md#the-tree-of-links); leave out ``search`` then."""
+    """With ``"optimum"``, the leader plans the next tree of links. With ``"auction"``, the robots bid for the next tree
+    (docs/design/election.md#the-tree-of-links). Leave out ``search`` with ``"auction"``."""
     policy: str = FORESIGHT
     """The policy that positions the robots: ``"foresight"``, ``"convoy"``, ``"thesis"``, ``"still"`` or
     ``"package.module:Class"`` (docs/reference/policies.md)."""
@@ -58,14 +58,14 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     all robots (docs/design/motion.md#the-staged-motion-of-the-thesis)."""
     retreat_after_s: Annotated[float, Meta(ge=5, le=86400)] = 10.0
     """After this time without orders from any leader, robots drive back to regain contact
-    (docs/design/motion.md#robots-without-a-leader). With ``motion = "steering"``, in a team whose peers relay messages,
-    the robots wait only a tenth of this time."""
+    (docs/design/motion.md#robots-without-a-leader). The robots wait only a tenth of this time if ``motion`` is
+    ``"steering"`` and the peers relay each other's messages."""
     leave_chain_to_find: bool = True
     """Whether relays may leave the chain to search for a lost person
     (docs/reference/policies.md#searching-for-the-person)."""
     needs_majority: bool = False
-    """With ``true``, robots that are cut off from the majority of the team do not go on under a leader of their own,
-    even if all robots have scanners (docs/reference/scenario.md#when-the-team-splits)."""
+    """With ``true``, robots that are cut off from the majority of the team do not drive on under a leader of their own.
+    This holds even if all robots have scanners (docs/reference/scenario.md#when-the-team-splits)."""
     period_s: Annotated[float, Meta(ge=0.05, le=86400)] = 0.5
     """The time between two planning cycles of the leader. The default policy skips periods in which nothing has
     changed."""
@@ -118,7 +118,7 @@ def _find_fault_in_without(planning: Planning) -> str:
 
 
 def _refuse_name(name: str) -> str:
-    """The sentence that refuses a name in ``without`` that is not an optional planner."""
+    """Return the error for a name in ``without`` that does not belong to an optional planner."""
     near = difflib.get_close_matches(name.lower(), (*OPTIONAL_PLANNERS, ALL, *ALWAYS_ON), n=1)
     if near and near[0] in ALWAYS_ON:
         return (

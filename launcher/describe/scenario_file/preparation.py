@@ -1,6 +1,6 @@
 """Turns a scenario into a mission. Everything is checked against the map before any process starts.
 
-A scenario that cannot work raises one sentence. A risk, such as too few robots for some far place, becomes a warning.
+If a scenario cannot work, an error of one sentence is raised. A mere risk, such as too few robots, becomes a warning.
 """
 
 from __future__ import annotations
@@ -93,7 +93,7 @@ class Preparation:
     """The scenario. Its faults name only peers on the roster."""
     ground: Ground
     mission: Mission
-    """The mission. It has no endpoints yet, and its time begins in 1970: the launcher fills both in."""
+    """The mission. The launcher still has to fill in its endpoints and its start time, which is 1970 until then."""
     casting: Casting
     """The factory of all peers' roles and bodies."""
     warnings: tuple[str, ...]
@@ -107,12 +107,15 @@ class Preparation:
 
     @property
     def true_floor(self) -> Environment:
-        """The floor as it truly is, without things: ``[world] map``, or else the team's map."""
+        """The true floor, without the obstacles of ``[[world.things]]``: ``[world] map``, or else the team's map."""
         return self.casting.truth.floor
 
     @property
     def open_ground(self) -> Ground:
-        """The map on which a robot may be put down during the mission. A team that explores outgrows its first map."""
+        """The map on which a robot may be put down during the mission.
+
+        If the team explores, this map is larger than the map with which the team starts.
+        """
         if not explores(self.scenario, self.ground):
             return self.ground
         true_floor = self.casting.true_floor
@@ -130,8 +133,8 @@ def prepare(
 
     Args:
         file: the scenario's file.
-        announce: receives the assumptions about the map, and a message before anything that takes long. It also
-            receives the size of a majority, if the robots need one and the team can split into halves.
+        announce: receives the assumptions about the map, and a notice before any slow work. If the robots need a
+            majority and the number of voters is even, it also receives the size of that majority.
         read: the scenario and its map, if they have been read.
         asks_policy: whether a user's policy makes its first plan in this process. A faulty policy can end the process.
 
@@ -140,7 +143,7 @@ def prepare(
         ValueError: the map cannot be read.
     """
     scenario, ground = read or read_with_map(file)
-    announce = cache(announce)  # a second attempt says nothing twice
+    announce = cache(announce)  # so that a second attempt repeats no message
     try:
         return _prepare(file, announce, scenario, ground, asks_policy)
     except ScenarioFault as refusal:
@@ -273,7 +276,9 @@ def has_users_policy(mission: Mission) -> bool:
 
 
 def rehearse_policy(ready: Preparation) -> None:
-    """Make the first plan, if the preparation has left it out. A policy that exits or hangs fails the mission instead.
+    """Make the first plan, if the preparation has left it out.
+
+    If the policy exits or hangs, nothing is raised here. The mission fails later instead.
 
     Raises:
         ScenarioFault: the policy raises an exception, or its goals are unfit.
@@ -286,7 +291,7 @@ def rehearse_policy(ready: Preparation) -> None:
 def rehearse_planning(mission: Mission, casting: Casting) -> str:
     """Plan the first motion. Return why the robots cannot leave their starts; empty if they can.
 
-    This also loads what planning needs, before mission time begins.
+    This also loads the code and the tables that planning needs, before mission time begins.
     """
     places = {entry.name: entry.start for entry in (mission.base_station, *mission.robots)}
     roadmap = casting.roadmap
@@ -411,7 +416,7 @@ def roadmap_of(scenario: Scenario, world: World) -> Roadmap:
 
 
 def count_relays(scenario: Scenario, environment: Environment) -> int:
-    """As many relays as the map can need at the reach of the radios, without routers."""
+    """Return the greatest number of relays that a chain on this map needs with the scenario's radios and no routers."""
     mission = make_mission(
         structs.replace(scenario, radio=structs.replace(scenario.radio, routers=()), routers={}), (), None, {}, None
     )
@@ -500,7 +505,7 @@ def _behaviour_of(person: Agent) -> Behaviour:
 def _ranging(scenario: Scenario, *, is_built_in: bool) -> RangingModel:
     """The ranging model: what the team is told of its radios, and what the simulated radios really do.
 
-    Built-in ranges travel as messages. So if the team is told that walls stop messages, it knows that they stop ranges.
+    Simulated ranges travel as messages. So if walls are known to stop messages, they are known to stop ranges too.
     """
     told = scenario.ranging
     radio = scenario.ranging.simulated
@@ -544,7 +549,7 @@ def _noise_m(told: Ranging) -> float:
 
 
 def _check_yaw(environment: Environment, drivers: dict[str, DriverChoice]) -> tuple[str, ...]:
-    """Warn if ROS 2 robots place the occupancy grid in another frame than the team does."""
+    """Warn if the ROS 2 robots and the team would place the occupancy grid differently, because of its yaw."""
     is_turned = any(TURNED in text for text in (*environment.assumptions, environment.source))  # a saved map's source
     if not is_turned or not any("ros2" in choice.driver for choice in drivers.values()):
         return ()
@@ -562,7 +567,7 @@ def _check_times(mission: Mission) -> Iterator[str]:
 
 
 def _check_speeds(scenario: Scenario) -> Iterator[str]:
-    """Warn of each person who is much faster than every robot, and is not known to wait for them."""
+    """Warn of each person who is much faster than every robot, and who is not known to wait for the robots."""
     fastest_m_s = max((one.robots.speed_m_s for one in scenario.by_robot.values()), default=math.inf)
     for name, (table, person) in zip(scenario.persons, scenario.person_tables.items(), strict=True):
         if is_outpaced(fastest_m_s, person.speed_m_s) and not (person.heeds or person.stays_with or person.track):
@@ -575,7 +580,7 @@ def _check_speeds(scenario: Scenario) -> Iterator[str]:
 
 
 def _check_real_speeds(scenario: Scenario) -> Iterator[str]:
-    """Warn of each real person whose stated speed is below a walk. Nothing makes a real person keep to it."""
+    """Warn of each real person whose stated top speed is below walking speed. A real person may well be faster."""
     for table, person in scenario.person_tables.items():
         if scenario.ranging.kit and not (person.simulated or person.is_robot) and person.speed_m_s < WALKING_M_S:
             yield (
@@ -586,7 +591,7 @@ def _check_real_speeds(scenario: Scenario) -> Iterator[str]:
 
 
 def _check_real_tags(scenario: Scenario) -> Iterator[str]:
-    """Warn if a real person's range errors are taken to be symmetric. Most worn radios read too long."""
+    """Warn if the errors of ranges to a real person are assumed to be symmetric. Most worn tags read too long."""
     real = [table for table, person in scenario.person_tables.items() if not (person.simulated or person.is_robot)]
     if real and scenario.ranging.kit and scenario.ranging.tag is None:
         yield (

@@ -17,7 +17,7 @@ from protocol.messages import LearnedRadio, Point
 USUAL = RadioModel()
 
 MOST_ROUTERS: Final = 20
-"""Greatest number of routers. A motion message names every robot and router, and has room for 64."""
+"""Greatest number of routers. A motion message lists every robot and router, and has room for 64 names."""
 
 
 Gigahertz = Annotated[float, Meta(ge=2.4, le=7.2)]
@@ -47,7 +47,7 @@ class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     power_dbm: Power = USUAL.power_dbm
     """The transmit power, including the gain of both antennas."""
     sensitivity_dbm: Sensitivity = USUAL.sensitivity_dbm
-    """The power that a packet needs to be received."""
+    """The least power at which a packet is received."""
     wall_db: Loss = USUAL.wall_db
     """The loss in each wall."""
     floor_db: Loss = USUAL.floor_db
@@ -63,7 +63,7 @@ class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """A file with the signal losses that an earlier mission has learned in this building
     (docs/reference/radio.md#the-team-learns-its-building). It needs ``links = "radio"``.
 
-    The scenario has the file's path, and this field has its content, a :class:`LearnedRadio`.
+    The scenario file gives the path of that file. This field holds the file's content, a :class:`LearnedRadio`.
     """
 
 
@@ -89,7 +89,7 @@ def with_learned(raw: object, file: Path, fault: type[ValueError]) -> object:
         raise fault(f'{file}: radio.learned has no effect on links by sight; set links = "radio", or remove learned')
     frequency_ghz = raw.get("frequency_ghz", USUAL.frequency_ghz)
     if not isinstance(frequency_ghz, int | float):
-        return {**raw, "learned": None}  # the table is refused for its frequency
+        return {**raw, "learned": None}  # the invalid frequency is reported later
     learned = read_learned(file.parent / raw["learned"], frequency_ghz, fault)
     return {**raw, "learned": msgspec.to_builtins(learned)}
 
@@ -100,7 +100,7 @@ def find_radio_fault(radio: Radio, *, through_walls: bool, weighed: bool) -> str
     Args:
         radio: the table.
         through_walls: whether simulated ranges are to pass walls.
-        weighed: whether the costs of links come from the path loss, whatever the model.
+        weighed: whether the costs of links come from the path loss. The path-loss keys then apply with any model.
     """
     if radio.links == "radio" and radio.model != "path-loss":
         return (
@@ -124,7 +124,7 @@ def find_radio_fault(radio: Radio, *, through_walls: bool, weighed: bool) -> str
 
 
 def find_links_fault(radio: Radio, planning: Planning) -> str:
-    """Say what in ``[planning]`` needs lines of sight although links are by radio; empty if nothing does."""
+    """Say which key of ``[planning]`` needs lines of sight, although links are by radio; empty if no key does."""
     for key, value in (("motion", "stages"), ("placements", "cells")):
         if radio.links == "radio" and getattr(planning, key) == value:
             return (

@@ -1,4 +1,4 @@
-"""The tables ``[ranging]`` and ``[ranging.simulated]``: what the team is told of its radios, and what they really do.
+"""The tables ``[ranging]`` and ``[ranging.simulated]``: the assumed and the true behaviour of the ranging radios.
 
 Unknown keys are faults, as in all tables.
 """
@@ -23,8 +23,8 @@ class SimulatedRanging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown
 
     model: Literal["uniform", "building"] = "uniform"
     """With ``"building"``, ranges behave like published ultra-wideband ranges
-    (docs/reference/simulation.md#simulated-ranges). Of the other keys, only ``bias_m``, ``scale`` and ``unplugged_s``
-    may be given then."""
+    (docs/reference/simulation.md#simulated-ranges). The only other keys that may be given with ``"building"`` are
+    ``bias_m``, ``scale`` and ``unplugged_s``."""
     noise_m: Annotated[float, Meta(ge=0, le=100)] | None = None
     """The largest error of a range, besides bias, scale, walls and outliers. It may exceed ``ranging.bound_m``.
     Default: as in ``[ranging]``."""
@@ -48,17 +48,17 @@ class SimulatedRanging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown
 class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """``[ranging]`` tells the team about its ranging radios.
 
-    Unless the key ``tag`` is set, the team notices from its measurements if these values are wrong, and corrects most
-    of them (docs/design/estimation.md#when-the-bound-is-wrong).
+    If these values are wrong, the team notices that from its measurements, and corrects most of the values
+    (docs/design/estimation.md#when-the-bound-is-wrong). It does not do so if the key ``tag`` is set.
     """
 
     kit: bool = True
-    """With ``false``, the team has no ranging radios and no robots. It reports the router that hears the person best,
-    and a position only for a person with ``steps`` (docs/guides/routers.md#begin-with-three-laptops)."""
+    """With ``false``, the team has no ranging radios and no robots. The team then reports which router hears the person
+    best. It reports a position only if the person has ``steps`` (docs/guides/routers.md#begin-with-three-laptops)."""
     rate_hz: Annotated[float, Meta(ge=0.1, le=20)] = 4.0
     """How often each radio measures its distance to the person."""
     bound_m: Annotated[float, Meta(ge=0, le=100)] = 0.2
-    """An upper bound on the error of a range. If ``tag`` is set, it bounds only by how much a range reads too short.
+    """An upper bound on the error of a range. If ``tag`` is set, the bound applies only to ranges that read too short.
     Default: ``0.2``, and 0.35 with ``tag``."""
     noise_m: Annotated[float, Meta(ge=0, le=100)] | None = None
     """The largest error of simulated ranges. Default: half of ``bound_m``."""
@@ -67,10 +67,11 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     through_walls: bool = False
     """Whether the radios are known to range through walls, so that a range does not prove a line of sight."""
     needs_sight: bool = False
-    """Whether walls are known to stop the radios, which shrinks the region in which the person may be. A team of
-    built-in simulated robots also assumes this if ``radio.model`` is ``"sight"``."""
+    """Whether walls are known to stop the radios. This knowledge shrinks the feasible set of the person's position. A
+    team of built-in simulated robots also assumes it if ``radio.model`` is ``"sight"``."""
     outliers: Annotated[float, Meta(ge=0, le=0.4)] = 0.05
-    """The share of ranges whose error may exceed ``bound_m``. If more ranges do, the team treats the bound as wrong."""
+    """The share of ranges whose error may exceed ``bound_m``. If a larger share exceeds the bound, the team treats the
+    bound as wrong."""
     bias_m: Readings = 0.0
     """By how much ranges are known to read too long: one number, or a table such as ``{ agent = 0.35, robot3 = 0.1
     }``."""
@@ -87,24 +88,25 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """With ``at_tag``: how many radios the tag ranges at a time. The leader chooses these radios, if the tag supports
     that. Default: all."""
     estimator: str = TRACK
-    """What locates the person for the policy and the advice: the built-in ``"track"``, the thesis' ``"ellipsoid"``
-    filter, or ``"package.module:Class"`` (docs/guides/compare.md). The guard always goes by the built-in one."""
+    """The method that locates the person for the policy and the advice: the built-in ``"track"``, the thesis'
+    ``"ellipsoid"`` filter, or ``"package.module:Class"`` (docs/guides/compare.md). The guard always uses the built-in
+    estimate."""
     options: dict[str, Any] = {}
     """The options of the estimator: the further arguments of its class."""
     simulated: SimulatedRanging = SimulatedRanging()
 
 
 _REPLACED_KEYS: Final = ("noise_m", "through_walls", "wall_m", "outliers", "outlier_m")
-"""The keys of ``[ranging.simulated]`` that the building's model replaces."""
+"""The keys of ``[ranging.simulated]`` that the model ``"building"`` replaces."""
 
 
 def with_tag_bound(table: object) -> object:
-    """The parsed table ``[ranging]``, with the default bound of a worn tag filled in if it names one."""
+    """Return the parsed table ``[ranging]``. If it has the key ``tag``, ``bound_m`` gets the default of a worn tag."""
     return {"bound_m": SHORTEST_M} | table if isinstance(table, dict) and "tag" in table else table
 
 
 def denies_walls(table: object) -> str:
-    """Say where the parsed table ``[ranging]`` explicitly denies that its ranges pass walls; empty if nowhere."""
+    """Name a key of the parsed table ``[ranging]`` that wrongly says that no range passes walls; empty if none does."""
     if not isinstance(table, dict):
         return ""
     if "tag" in table and table.get("through_walls") is False:

@@ -1,7 +1,7 @@
-"""Recorded tracks that the person walks again: logs with the columns t, x, y.
+"""Recorded tracks that a simulated person replays: logs with the columns t, x, y.
 
 :mod:`launcher.describe.logs.recorded_positions` reads the log, and :mod:`launcher.describe.scenario_file.track_repair`
-makes it walkable. All their changes are reported in one line.
+makes the track walkable. The changes that both modules make are reported in one line.
 """
 
 from __future__ import annotations
@@ -25,7 +25,8 @@ from planning.arrays import Floats
 from planning.environment import Environment
 
 CRAWL_M_S: Final = 0.02
-"""Least plausible walking speed. If a track is hardly ever faster, its times are in a smaller unit than seconds."""
+"""Least plausible walking speed. If a track is almost always slower, its times must be in a smaller unit than
+seconds."""
 
 IN_WALL_M: Final = 0.15
 """Depth to which a track may lie within a wall, as neither maps nor trackers are exact."""
@@ -39,7 +40,7 @@ class RecordedTrack:
 
     Attributes:
         rows: (n, 4) float: t [s], x, y [m], and the line of the file.
-        changes: a few words on each part that was dropped or converted.
+        changes: short notes on the data that were dropped or converted.
     """
 
     rows: Floats
@@ -52,7 +53,8 @@ def read_track(scenario: Path, name: str, fit: Callable[[Floats], float] = lambd
     Args:
         scenario: the scenario's file.
         name: the name of the track's file, with the suffix that chooses a person in it.
-        fit: rates how well positions (n, 2) in metres suit the scenario. It chooses the unit if the file names none.
+        fit: rates how well positions (n, 2) in metres suit the scenario. If the file names no unit of length, the unit
+            with the best rating is taken.
 
     Raises:
         ScenarioFault: the file cannot be read, or is not a track.
@@ -82,8 +84,8 @@ def _in_metres(positions: Positions, fit: Callable[[Floats], float], changes: li
 def _in_seconds(table: Table, places: Floats, changes: list[str]) -> Floats:
     """Return the times (n,) in seconds.
 
-    If the column names no unit, the largest unit is taken that gives a plausible walking speed. The intervals would not
-    show the unit, because a track that was written by hand has a position only every few seconds.
+    If the column names no unit, the largest unit is taken that gives a plausible walking speed. The intervals between
+    the lines would not show the unit, because a track that was written by hand has a position only every few seconds.
     """
     written = table.numbers("t")
     steps_m = np.hypot(*np.diff(places, axis=0).T)
@@ -106,8 +108,8 @@ def checked_replay(ground: Ground, agent: Agent, announce: Callable[[str], None]
         announce: receives one line on the changes to the track, if there are any.
 
     Raises:
-        ScenarioFault: the track cannot be read, begins elsewhere, leads through a wall, or is too fast. The sentence
-            names the moment and the line.
+        ScenarioFault: the track cannot be read, does not begin at ``agent.start``, leads through a wall, or is too
+            fast. The error names the time and the line.
     """
     free = ground.room("agent.radius_m", agent.radius_m, agent.start, "agent.start")
     space = ground.environment.space  # in a building, the track is on the storey of the person's start
@@ -160,7 +162,7 @@ def checked_replay(ground: Ground, agent: Agent, announce: Callable[[str], None]
 
 
 def _check_start(file: Path, agent: Agent, first: Floats, free: Environment, reach_m: float) -> None:
-    """Raise unless a track begins at ``agent.start``, or beside it if it begins too near to a wall."""
+    """Raise unless a track begins at ``agent.start``. If it begins too near a wall, it may be ``reach_m`` away."""
     if math.dist(first, agent.start) > (repair.STRAY_M if free.contains([first])[0] else reach_m):
         raise ScenarioFault(
             f"{file}: agent.start {text_of(agent.start, free.building)} is not where {agent.track} begins; make it "

@@ -43,7 +43,8 @@ from planning.map_files.storeys.drawn_building import DrawnLift, DrawnStairs
 from protocol.docstrings import as_markdown, declared_fields, markdown_table
 
 ROOT: Final = Path(__file__).parents[3]
-"""The root of the repository. The manual is read there, because a link to a section bears that section's heading."""
+"""The root of the repository. The manual's pages are read from it, because a link to a section shows that section's
+heading."""
 
 OPENING: Final = """\
 # Scenario keys
@@ -88,7 +89,8 @@ SECTIONS: Final[dict[str, type]] = {
 """Heading → the class that reads such a table."""
 
 REPEATS: Final[dict[type, type]] = {OwnTable: Robots, TrueRadio: Radio}
-"""A table → the table whose keys it repeats. Only the keys that have their own docstrings are listed again."""
+"""A table → another table that has the same keys. For the first table, only keys with docstrings of their own are
+listed."""
 
 NO_KEYS: Final = {(Ros2Options, "name"), (Ros2PoseOptions, "name")}
 """Fields that Sightline fills in."""
@@ -174,7 +176,7 @@ def _value(kind: types.Type, *, limits: bool = True) -> str:
             return f"[{', '.join(_value(part, limits=False) for part in parts)}]"
         case types.CollectionType(item_type=part, max_length=most):
             return f"list of {f'up to {most:,} × ' if most else ''}{_value(part, limits=False)}"
-    # The only struct without a section stands for a file, whose name the scenario gives.
+    # Only radio.learned is a struct without a section. In a scenario, its value is the name of a file.
     words = {types.BoolType: "boolean", types.StrType: "string", types.DictType: "table", types.StructType: "string"}
     return words[type(kind)]
 

@@ -1,4 +1,4 @@
-"""The limits of wheels and scanner that the keys of ``[robots]`` stand for."""
+"""Derives the limits of a robot's wheels and scanner from the keys of ``[robots]``."""
 
 from __future__ import annotations
 
@@ -13,7 +13,8 @@ from agents.scanner_limits import ScannerLimits
 from launcher.describe.scenario_file.robot_tables import ROS_2, Robots, wheel_speed_m_s
 
 PATH_CANCEL_S: Final = 0.55
-"""Nav2 follows a path for this long after Sightline has died, until ``examples/ros2_follow_path.py`` cancels it."""
+"""The time for which Nav2 still follows a path after Sightline has died. Then ``examples/ros2_follow_path.py`` cancels
+the path."""
 
 
 def wheel_limits_of(robots: Robots, drivers: Sequence[DriverChoice]) -> WheelLimits:
@@ -35,14 +36,14 @@ def wheel_limits_of(robots: Robots, drivers: Sequence[DriverChoice]) -> WheelLim
 
 
 def scanner_limits_of(robots: Robots) -> ScannerLimits | None:
-    """The limits of a robot's scanner; None if it has no scanner, or the table says nothing about it."""
+    """Return the limits of a robot's scanner; None if the robot has no scanner, or the table states no limit."""
     field_deg = None if robots.body == "disc" else robots.scan_field_deg  # a disc has no heading
     stated = _stated(rate_hz=robots.scan_hz, reach_m=robots.scan_reach_m, field_deg=field_deg, model=robots.scan_model)
     return ScannerLimits(**stated) if robots.scanner and stated else None
 
 
 def _timeout_s(robots: Robots, driver: DriverChoice | None) -> float:
-    """How long a robot keeps its last command. A real robot has its stock timeout, unless the scenario states one."""
+    """How long a robot keeps its last command. For a real robot, the default is its manufacturer's timeout."""
     if driver is not None and driver.driver in ROS_2:
         timeout_s = float(driver.options.get("command_timeout_s", robots.command_timeout_s or ROS_TIMEOUT_S))
         return max(timeout_s, PATH_CANCEL_S) if driver.options.get("command") == "path" else timeout_s

@@ -1,4 +1,4 @@
-"""The table ``[robots]``, and ``[robots.robot2]`` and the like for robots that differ: bodies and drivers."""
+"""The robots' bodies and drivers: the table ``[robots]``, and tables such as ``[robots.robot2]`` for single robots."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ BatterySeconds = Annotated[float, Meta(ge=1, le=1e6)]
 ChargeShare = Annotated[float, Meta(gt=0, le=1)]
 
 MOST_ROBOTS = 40
-"""Greatest number of robots. Every peer is connected to every other, which works for about this many."""
+"""Greatest number of robots. Every peer is connected to every other peer, and that works for up to about 40 robots."""
 
 ROS_2 = ("ros2", ROS_2_DRIVER)
 """The names of the ROS 2 driver."""
@@ -62,16 +62,16 @@ _NEED_SCANNER = ("scan_hz", "scan_reach_m", "scan_field_deg", "scan_model")
 class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """A table with the name of a robot says how that robot differs from the others (docs/reference/fleets.md).
 
-    It takes all keys of ``[robots]`` except ``count``, ``starts`` and ``nodes``.
+    The table takes all keys of ``[robots]`` except ``count``, ``starts`` and ``nodes``.
 
-    A field that is None is as in :class:`Robots`.
+    If a field is None, the value of :class:`Robots` applies.
     """
 
     driver: str | None = None
     """This robot's driver. Default: ``robots.driver``."""
     options: dict[str, Any] = {}
-    """The options of this robot's driver. They take precedence over ``robots.options``, which count only if the driver
-    is the same."""
+    """The options of this robot's driver. They take precedence over ``robots.options``. ``robots.options`` apply to
+    this robot only if its driver is ``robots.driver``."""
     sensors: dict[str, Any] = {}
     """This robot's sensors. These keys take precedence over those of ``robots.sensors``, and ``false`` removes a
     sensor."""
@@ -111,9 +111,9 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
 
     @property
     def differences(self) -> dict[str, Any]:
-        """The values that this table gives instead of those of ``[robots]``, except for the driver and the sensors."""
+        """The values of this table that replace those of ``[robots]``. The driver and the sensors are left out."""
         given = {key: value for key, value in msgspec.structs.asdict(self).items() if value is not None}
-        if self.profile is not None:  # a model without this limit must not inherit that of another model
+        if self.profile is not None:  # a model without a wheel limit must not inherit the limit of another model
             given |= {"wheel_m_s": self.wheel_m_s, "axle_m": self.axle_m}
         apart = ("driver", "options", "sensors", "range_bound_m")
         return {key: value for key, value in given.items() if key not in apart}
@@ -127,23 +127,23 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """
 
     count: Annotated[int, Meta(ge=0, le=MOST_ROBOTS)] | None = None
-    """The number of robots, which then start around the base station. A scenario without ``[robots]`` has none."""
+    """The number of robots. They start around the base station. A scenario without ``[robots]`` has no robots."""
     starts: tuple[Point, ...] = ()
     """A start position for each robot."""
     profile: ProfileName | None = None
     """A model of robot, which sets the defaults for size, motion, scanner and errors
     (docs/reference/fleets.md#profiles).
 
-    Reading a file fills in its keys (:func:`with_profile`).
+    :func:`with_profile` fills in the profile's keys when a file is read.
     """
     speed_m_s: Speed = 1.0
     """A robot's top speed."""
     radius_m: Metres = 0.2
-    """The radius of the disc around a robot. Without ``footprint`` in the same table, the robot is that disc. Default:
-    0.2, or the disc around the footprint."""
+    """The radius of the disc around a robot. If the same table has no ``footprint``, the robot is treated as that disc.
+    Default: 0.2, or the disc around the footprint."""
     footprint: Footprint = ()
-    """A robot's outline, as in Nav2: its corners in metres ahead of its turning centre and to the left
-    (docs/reference/fleets.md#footprints). Default: the disc of ``radius_m``."""
+    """A robot's outline, as in Nav2. Each corner is ``[x, y]`` in metres from the turning centre, with x ahead and y to
+    the left (docs/reference/fleets.md#footprints). Default: the disc of ``radius_m``."""
     pose_error_m: Error | None = None
     """An upper bound on the localisation error of robots and base station. Default: ``pose_jump_m`` + 3 ×
     ``pose_noise_m``."""
@@ -156,15 +156,15 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """How far a robot may deviate from its path, besides the pose error. Default: a third of ``pose_error_m`` for
     discs, and 0.1 + ``slip`` for wheels and drivers."""
     door_margin_m: DoorMargin | None = None
-    """The distance that a robot with a scanner keeps from the jambs of a door that is too narrow for its usual safety
-    margin (docs/design/motion.md#narrow-doors). Default: none, or 0.1 with a profile and a scanner.
+    """The distance that a robot with a scanner keeps from the jambs of a narrow door. It applies where the usual safety
+    margin does not fit (docs/design/motion.md#narrow-doors). Default: none, or 0.1 with a profile and a scanner.
 
-    :func:`door_margin` finds the value that counts.
+    :func:`door_margin` computes the value that is used.
     """
     body: Literal["disc", "differential"] | None = None
-    """The body of a simulated robot. A ``"disc"`` turns and stops at once. A ``"differential"`` drive keeps the
-    limits on acceleration and turning in this table. Default: ``"disc"``, or ``"differential"`` with drivers, a
-    footprint or a simulator."""
+    """The body of a simulated robot. A ``"disc"`` turns and stops at once. A ``"differential"`` drive obeys this
+    table's limits on acceleration and turning. Default: ``"disc"``, or ``"differential"`` with drivers, a footprint or
+    a simulator."""
     slip: Slip = 0.0
     """The largest slip ratio of simulated wheels."""
     scanner: bool = False
@@ -178,8 +178,8 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """The scanner's field of view, centred on the heading. With less than 360, a robot reverses only to back out
     of a door. Default: 360."""
     scan_model: ScanModel | None = None
-    """The real scanner whose flaws a simulated one has (docs/reference/simulation.md#models-of-scanners). Default:
-    ``"ideal"``."""
+    """The real scanner whose flaws the simulated scanner imitates (docs/reference/simulation.md#models-of-scanners).
+    Default: ``"ideal"``."""
     nodes: Annotated[int, Meta(ge=0, le=9)] = 0
     """How many radio routers each robot carries, and can drop as fixed relays (docs/reference/radio.md#routers)."""
     driver: str | None = None
@@ -196,9 +196,9 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     ``latency_s``."""
     command_timeout_s: Latency | None = None
     """How long a robot's base keeps its last velocity when Sightline's process or computer dies
-    (docs/reference/ros2.md#the-robot-must-stop-by-itself). 0 means that the base itself ends each command in time,
-    which no ROS 2 base does. Default: 0.5 with a profile or the ROS 2 driver, but 1 for a Go2, and 0.2 for a simulated
-    Jackal; else 0."""
+    (docs/reference/ros2.md#the-robot-must-stop-by-itself). 0 means that the base itself ends each command in time. No
+    ROS 2 base does that. Default: 1 for a Go2, 0.2 for a simulated Jackal, 0.5 with any other profile or the ROS 2
+    driver, and otherwise 0."""
     deceleration_m_s2: Deceleration | None = None
     """How hard a robot brakes and accelerates. Default: 3."""
     turning_rad_s: Turning | None = None
@@ -206,7 +206,7 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     turning_rad_s2: Turning | None = None
     """A robot's angular acceleration. Default: 12."""
     wheel_m_s: Speed | None = None
-    """The greatest speed of each wheel. With it, a robot slows down in curves. It needs ``axle_m``."""
+    """The greatest speed of each wheel. If it is given, a robot slows down in curves. This key needs ``axle_m``."""
     axle_m: Metres | None = None
     """The distance between the wheels."""
     reverses: bool = True
@@ -232,16 +232,20 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
 
     @property
     def pose_bound_m(self) -> float:
-        """``pose_error_m``, or else a jump plus three standard deviations of the noise, which bound 99 % of it."""
+        """The bound on the pose error: ``pose_error_m`` if it is given.
+
+        Otherwise the bound is a jump plus three standard deviations of the noise. 99 % of the noise lies within three
+        standard deviations.
+        """
         return self.pose_jump_m + 3.0 * self.pose_noise_m if self.pose_error_m is None else self.pose_error_m
 
 
 def with_profile(table: Any, team: Mapping[str, Any] | None = None) -> Any:
-    """Return a parsed table of robots, with its profile's values for the keys that it leaves out.
+    """Return a parsed table of robots, in which missing keys take the values of the table's profile.
 
     Args:
         table: ``[robots]``, or the table of one robot.
-        team: the parsed table ``[robots]``, if ``table`` is that of one robot.
+        team: the parsed table ``[robots]``, if ``table`` describes a single robot.
     """
     if not isinstance(table, dict):
         return table
@@ -252,10 +256,10 @@ def with_profile(table: Any, team: Mapping[str, Any] | None = None) -> Any:
         keys["footprint"] = ()
     if (top_m_s := _added_lidar_m_s(both.get("profile"), table.get("scan_reach_m"))) is not None:
         keys["speed_m_s"] = top_m_s if "profile" in table else (team or {}).get("speed_m_s", top_m_s)
-    if "latency_s" in (team or {}):  # it depends on the lab's network more than on the model
+    if "latency_s" in (team or {}):  # the latency depends on the lab's network more than on the model
         keys.pop("latency_s", None)
     if both.get("driver") in ROS_2 and _keys_of(both.get("profile")):
-        # The scanner is the one that the robot's localisation needs.
+        # A ROS 2 robot needs a scanner for its localisation, so it is assumed to have one.
         keys |= {} if "scanner" in shared else {"scanner": True}
         if "pose_error_m" not in (team or {}) and (both | keys | table).get("scanner"):
             keys["pose_error_m"] = PROFILES[both["profile"]].scanned_error_m
@@ -267,7 +271,7 @@ def _find_profile(name: object) -> RobotProfile | None:
 
 
 def _added_lidar_m_s(name: object, reach_m: object) -> float | None:
-    """The top speed of a model that its own scanner slows, if a longer scan reach is stated; otherwise None."""
+    """Return a model's top speed with an added lidar; None unless ``reach_m`` exceeds the reach of its own scanner."""
     profile = _find_profile(name)
     if profile is None or not isinstance(reach_m, int | float) or reach_m <= profile.scanner.reach_m:
         return None
@@ -297,12 +301,12 @@ def _keys_of(name: object) -> dict[str, Any]:
 
 
 def _is_given(table: Robots | OwnTable, key: str) -> bool:
-    """Whether a key has another value than the table's profile gives. A profile's values suit any robot."""
+    """Whether a key's value differs from the profile's value. The profile's own values never count as a fault."""
     return getattr(table, key) not in (None, _keys_of(table.profile).get(key))
 
 
 def wheel_speed_m_s(robots: Robots) -> float | None:
-    """The speed limit of each wheel, or None. A speed above the model's means that the owner has unlocked it."""
+    """The speed limit of each wheel, or None. A stated speed above the model's means that the limit was unlocked."""
     if robots.profile is None or _is_given(robots, "wheel_m_s"):
         return robots.wheel_m_s
     profile = PROFILES[robots.profile]
@@ -349,8 +353,8 @@ def _stock_options(robot: Robots, *, alone: bool) -> dict[str, Any]:
     """The options of the ROS 2 driver that a robot's keys and its profile stand for.
 
     Args:
-        robot: ``[robots]`` with the values of that robot.
-        alone: whether no other robot is in its ROS domain. It then needs no namespace, and a stock robot has none.
+        robot: ``[robots]``, with the values of this robot's own table applied.
+        alone: whether no other robot is in its ROS domain. Such a robot needs no namespace. A stock robot has none.
     """
     options: dict[str, Any] = {} if robot.reverses else {"reverses": False}
     limits = {key: getattr(robot, key) for key in TURNING_KEYS}
@@ -378,9 +382,10 @@ def braking(robots: Robots, *, inert: bool) -> tuple[float, float]:
 
 
 def door_margin(robots: Robots, margin_m: float) -> float | None:
-    """A robot's margin in narrow doors, metres. None without a scanner, or without both that key and a profile.
+    """Return a robot's margin in narrow doors, in metres.
 
-    A profile gives :func:`least_door_margin_m`.
+    It is None if the robot has no scanner. Otherwise ``door_margin_m`` is used. If that key is missing, a robot with a
+    profile gets :func:`least_door_margin_m`, and any other robot gets None.
 
     Args:
         robots: the table.
@@ -394,7 +399,7 @@ def door_margin(robots: Robots, margin_m: float) -> float | None:
 
 
 def least_door_margin_m(margin_m: float) -> float:
-    """The door margin for a robot's full margin, in metres. Errors beyond the usual ones add to both margins."""
+    """Return the door margin, metres. It grows as much as the full margin ``margin_m`` exceeds the usual errors."""
     return DOOR_MARGIN_M + max(margin_m - (MATCHED_M + OFF_M), 0.0)
 
 
@@ -417,13 +422,13 @@ def find_robots_fault(robots: Robots, own: Mapping[str, OwnTable], tracking_erro
 
 
 def find_own_table_fault(name: str, own: OwnTable, robots: Robots, tracking_error_m: float) -> str:
-    """Say what contradicts itself about one robot that has a table, and what to do; empty if nothing does.
+    """Say what is contradictory in the table of a single robot, and what to do; empty if nothing is.
 
     Args:
         name: the robot's name.
-        own: its table.
-        robots: ``[robots]`` with the values of that table.
-        tracking_error_m: the tracking error that follows from those values.
+        own: the robot's own table.
+        robots: ``[robots]``, with the values of ``own`` applied.
+        tracking_error_m: the tracking error that follows from ``robots``.
     """
     table = f"robots.{name}"
     has_driver = bool(own.driver or robots.driver)

@@ -81,7 +81,7 @@ class RunFolder:
 
     @property
     def device(self) -> Path:
-        """The folder beside the runs with the addresses of the persons' pages. Its reader can speak as a person."""
+        """The folder with the addresses of the persons' pages. Anybody who reads it can speak as one of the persons."""
         return self.path.resolve().parent / ".device"
 
     def owns(self, recording: Path) -> bool:
@@ -144,9 +144,10 @@ class RunFolder:
         scenery: Scenery = NO_SCENERY,
         scenario_text: str | None = None,
     ) -> None:
-        """Write what the peers read and what documents the run; point ``latest`` to it.
+        """Write the files that the peers read, and those that document the run. Point ``runs/latest`` to this folder.
 
-        ``scenario_text`` is kept instead of the file's content, if it is given. A router's host has no ``environment``.
+        If ``scenario_text`` is given, it is saved instead of the scenario file's content. ``environment`` is None on a
+        router's host.
 
         Raises:
             ScenarioFault: writing failed; the folder is removed again.

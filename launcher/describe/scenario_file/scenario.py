@@ -140,8 +140,9 @@ class Scenario(_Table, frozen=True, kw_only=True):
     radio: Radio = Radio()
     network: Network = Network()
     north_deg: Annotated[float, Meta(ge=-360, le=360)] | None = None
-    """The direction of north, counter-clockwise from the map's x axis: 90 if north is up. The compass of a person with
-    ``steps`` then tells their heading. Default: what a stated ``anchor.bearing_deg`` says, and else unknown."""
+    """The direction of north, counter-clockwise from the map's x axis: 90 if north is up. With this key, the compass of
+    a person with ``steps`` gives their heading. Default: derived from ``anchor.bearing_deg`` if that is stated, and
+    otherwise unknown."""
     anchor: GeographicAnchor | None = None
     """``[anchor]``: where the map lies on the globe."""
     channels: dict[str, Any] = {}
@@ -187,17 +188,20 @@ class Scenario(_Table, frozen=True, kw_only=True):
 
     @property
     def body(self) -> Literal["disc", "differential"]:
-        """The kind of built-in bodies. Beside robots with drivers, and in a simulator, they have inertia."""
+        """The kind of the built-in bodies. They have inertia if other robots have drivers, or in a simulator."""
         has_inertia = drivers_of(self.robots, self.own) or self.world.simulator is not None
         return self.robots.body or ("differential" if has_inertia or self.robots.footprint else "disc")
 
     @property
     def footprint(self) -> Footprint:
-        """The outline by which a robot is steered; empty for a disc. In a mixed fleet, ask :attr:`by_robot`."""
+        """The outline by which a robot is steered; empty for a disc. In a mixed fleet, use :attr:`by_robot`."""
         return self.robots.footprint if self.body == "differential" and self.planning.motion != "stages" else ()
 
     def with_discs(self, names: Collection[str]) -> Scenario:
-        """Return the scenario with discs for the named robots' footprints. A robot given paths may turn anywhere."""
+        """Return the scenario in which the named robots are discs, and have no footprints.
+
+        This is for robots whose drivers take paths. Such a robot may turn at any point of its path.
+        """
         replace = msgspec.structs.replace
         robots = self.robots
         own = dict(self.own)
@@ -210,12 +214,12 @@ class Scenario(_Table, frozen=True, kw_only=True):
 
     @property
     def robot_radius_m(self) -> float:
-        """Radius of a robot; in a mixed fleet, the greatest."""
+        """The radius of a robot. In a mixed fleet, it is the greatest radius."""
         return max(one.robots.radius_m for one in self.by_robot.values() or [self])
 
     @property
     def clear_radius_m(self) -> float:
-        """Radius that is kept clear around a robot's position; in a mixed fleet, the greatest."""
+        """The radius that is kept clear around a robot's position. In a mixed fleet, it is the greatest radius."""
         return max(one.robots.radius_m + one.margin_m for one in self.by_robot.values() or [self])
 
     @property
@@ -233,7 +237,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
 
     @property
     def margin_m(self) -> float:
-        """How far a robot's body may be from its path; in a mixed fleet, ask the scenario of one robot."""
+        """How far a robot's body may be from its path. In a mixed fleet, use :attr:`by_robot`."""
         robots = self.robots
         return margin_of(
             robots.pose_bound_m, self.tracking_error_m, scanner=robots.scanner, pose_noise_m=robots.pose_noise_m
@@ -241,7 +245,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
 
     @property
     def door_margin_m(self) -> float | None:
-        """The margin in narrow doors; None if the full margin is needed. In a mixed fleet, ask :attr:`by_robot`."""
+        """The margin in narrow doors; None if the full margin is needed. In a mixed fleet, use :attr:`by_robot`."""
         return door_margin(self.robots, self.margin_m)
 
     @property
@@ -284,7 +288,8 @@ class Scenario(_Table, frozen=True, kw_only=True):
 
 
 MOST_MEMBERS = 60
-"""Greatest number of robots, nodes and routers together. A motion message names them all, and has room for 64."""
+"""Greatest number of robots and routers together, including those that robots carry (``robots.nodes``). A motion
+message lists them all, and has room for 64 names."""
 
 BASE = "base"
 """Name of the base station."""
@@ -309,7 +314,7 @@ def packaged() -> list[str]:
 
 
 def is_packaged(name: str) -> bool:
-    """Whether a name is that of a packaged scenario, or of one of the benchmark, such as ``benchmark/ring_radio``."""
+    """Whether a name belongs to a packaged scenario. Benchmark scenarios such as ``benchmark/ring_radio`` count too."""
     in_tiers = (f"{file.parent.name}/{file.stem}" for file in _PACKAGED.glob("benchmark*/*.toml"))
     return name in packaged() or name in in_tiers
 
@@ -318,7 +323,7 @@ def find_scenario(name_or_path: str) -> Path:
     """Find a scenario file: by path, or by the name of a packaged one.
 
     Raises:
-        ScenarioFault: there is neither.
+        ScenarioFault: there is no such file, and no such packaged scenario.
     """
     path = Path(name_or_path)
     if stat.S_ISREG(_mode(path)):
@@ -345,10 +350,10 @@ def _mode(path: Path) -> int:
 
 
 def find_map(name_or_path: str, folder: Path, place: str = "") -> Path:
-    """Find a map file: by the name of a packaged one, or by its path relative to ``folder``, with ``#`` and a level.
+    """Find a map file by the name of a packaged map, or by a path relative to ``folder``. ``#level`` may follow a path.
 
     Raises:
-        ScenarioFault: there is neither. The sentence begins with ``place``, which says who asks.
+        ScenarioFault: there is no such map. The error begins with ``place``, which names the key or option.
     """
     if name_or_path in maps.names():
         return maps.path(name_or_path)
@@ -374,7 +379,7 @@ def read_scenario(path: Path) -> Scenario:
 
 
 def parse_scenario(text: str, path: Path) -> Scenario:
-    """As :func:`read_scenario`, for valid TOML text. ``path`` is named in faults, and gives the team's name."""
+    """Parse valid TOML text as :func:`read_scenario` does. ``path`` is named in faults, and gives the team's name."""
     return _convert(tomllib.loads(text), path)
 
 
@@ -382,7 +387,7 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
     place = ""
     try:
         raw = with_storeys(raw, lambda: _name_storeys(raw.get("map"), path))
-        faults = timetable_of({"faults": raw.pop("faults", [])}).faults  # words its own faults
+        faults = timetable_of({"faults": raw.pop("faults", [])}).faults  # it explains its errors itself
         if "own" in raw:
             raise ScenarioFault(f"{path}: {_unknown_key('own', '')}")
 
@@ -410,7 +415,7 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
             raise ScenarioFault(f"{path}: {fault}")
         for name, table in raw.get("routers", {}).items():
             place = f"routers.{name}"
-            msgspec.convert(table, RouterTable)  # converted with the whole file, a fault would not name its router
+            msgspec.convert(table, RouterTable)  # converted alone, so that a fault names its router
 
         if "agent" in raw:
             raw["agent"] = with_implied_keys(raw["agent"])
@@ -424,7 +429,7 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
     except msgspec.ValidationError as problem:
         raise ScenarioFault(f"{path}: {_explain(str(problem), place)}") from problem
     except (FaultyTimetable, BadBuilding, BadFootprint) as problem:
-        # A misspelt table, such as [stories.ground], is the cause of what seems to be missing.
+        # If a table is misspelt, such as [stories.ground], report that, and not the key that then seems to be missing.
         unknown = [key for key in raw if key not in Scenario.__struct_fields__]
         raise ScenarioFault(f"{path}: {_unknown_key(unknown[0], '') if unknown else problem}") from problem
 
@@ -453,7 +458,7 @@ def _without_announcements(scenario: Scenario) -> Scenario:
 
 
 def _name_storeys(name: object, path: Path) -> list[str]:
-    """The names of the storeys in the map of a scenario; none if that is one floor."""
+    """Return the names of the storeys in a scenario's map; empty if the map is a single floor."""
     from planning.map_files.map_file import read_map
 
     building = read_map(find_map(name, path.parent, f"{path}: map: ")).building if isinstance(name, str) else None
@@ -741,11 +746,11 @@ def _choices(place: str) -> list[str]:
     """The values that a key allows."""
     table, _, key = place.rpartition(".")
     allowed = get_args(get_type_hints(_table_at(table))[key])
-    return list(get_args(allowed[0]) or allowed)  # a key that may be left out has its values one level deeper
+    return list(get_args(allowed[0]) or allowed)  # the values of an optional key are nested one level deeper
 
 
 def _unknown_key(key: str, place: str) -> str:
-    """Say which key was probably meant: a similar one, one of another table, or any of those there."""
+    """Report an unknown key. Suggest a similar key or the right table if possible, or list the table's keys."""
     table = _table_at(place)
     known = [name for name in table.__struct_fields__ if name != "own"]  # that field is filled from [robots]
     title = f"in [{place}]" if place else "at the top of the file"

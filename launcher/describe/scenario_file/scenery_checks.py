@@ -47,7 +47,7 @@ def scenery_of(file: Path, scenario: Scenario, mission: Mission) -> Scenery:
 def check_scenery(file: Path, mission: Mission, truth: GroundTruth) -> None:
     """Raise unless the things stand on the floor and leave room for everybody, and the simulator can be built.
 
-    This builds the floor for every set of things that occurs, so that no peer has to do that while it drives.
+    This also builds the floor for each combination of things that occurs, so that no peer builds one while it drives.
     """
     floor = truth.changing
     building = floor.bare.building
@@ -78,7 +78,7 @@ def check_scenery(file: Path, mission: Mission, truth: GroundTruth) -> None:
 
 
 def trace_radio(file: Path, mission: Mission, truth: GroundTruth, announce: Callable[[str], None]) -> None:
-    """Trace the true radio, so that no peer has to do that while it drives.
+    """Ray-trace the true radio in advance, so that no peer has to do that while it drives.
 
     Raises:
         ScenarioFault: the map has storeys, or is too large.
@@ -129,7 +129,7 @@ def _covered(mission: Mission, thing: Thing, shape: shapely.Polygon, building: B
 
 
 def _crossed(name: str, person: PersonTraits, thing: Thing, shape: shapely.Polygon) -> str:
-    """Say when a recorded track, which cannot go round a thing, runs into it; empty if it does not."""
+    """Say when a recorded track runs into a thing; empty if it never does. A recorded track cannot avoid things."""
     if not isinstance(person.behaviour, Replay):
         return ""
     from_s, until_s = thing.span_s

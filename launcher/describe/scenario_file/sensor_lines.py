@@ -24,7 +24,7 @@ from launcher.describe.scenario_file.scenario import BASE, Scenario, ScenarioFau
 class SensorLine(msgspec.Struct, frozen=True):
     """Each sensor has a line ``sensors.NAME = { ... }`` (docs/reference/sensors.md).
 
-    Sightline reads these keys of the line itself, and hands all others to the sensor as its options.
+    Sightline itself reads the following keys of the line. All other keys are passed to the sensor as its options.
     """
 
     driver: str = ""
@@ -34,9 +34,9 @@ class SensorLine(msgspec.Struct, frozen=True):
     """The antenna's height above the floor. For a tag, it is the height while the wearer stands
     (docs/design/estimation.md#heights). Every sensor that measures ranges needs this key."""
     offset_m: Annotated[float, Meta(ge=-10, le=10)] = 0.0
-    """By how much the sensor's ranges read too long. The offsets of both ends add up."""
+    """By how much the sensor's ranges read too long. The offsets of the two sensors at the ends of a range add up."""
     address: str | int = ""
-    """The number or text by which the other peers' sensors know this one."""
+    """The number or text by which the other peers' sensors identify this sensor."""
 
 
 _WANTED: Final = {
@@ -51,7 +51,7 @@ def sensors_of(file: Path, scenario: Scenario) -> dict[str, dict[str, SensorChoi
     """Return the checked sensors of each peer or person, by name.
 
     Raises:
-        ScenarioFault: a line is malformed, its class is missing, or the ends of a range do not fit together.
+        ScenarioFault: a line is malformed, its class is missing, or the sensors at the ends of a range do not match.
     """
     sensors: dict[str, dict[str, SensorChoice]] = {}
     for peer, name, line in _lines(file, scenario):
@@ -76,7 +76,7 @@ def sensors_of(file: Path, scenario: Scenario) -> dict[str, dict[str, SensorChoi
 
 
 def ranges_persons(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]]) -> bool:
-    """Whether sensors measure ranges to a person. :func:`sensors_of` has checked that they have another end."""
+    """Whether sensors measure ranges to a person. :func:`sensors_of` has checked that each tag has an anchor."""
     return any(line.height_m is not None for person in scenario.persons for line in sensors.get(person, {}).values())
 
 
@@ -91,7 +91,7 @@ def check_sensor_options(file: Path, scenario: Scenario, mission: Mission) -> No
 
 
 def check_choosing_tags(scenario: Scenario, mission: Mission) -> Iterator[str]:
-    """Warn of a tag that ranges only some of the radios, and chooses those itself."""
+    """Warn of a tag that ranges only some of the radios, and does not let the leader choose which."""
     for person, table in zip(scenario.persons, scenario.person_tables, strict=True):
         tags: list[tuple[type[Any], int | None, int]] = []
         for name, line in mission.sensors.get(person, {}).items():
@@ -112,7 +112,7 @@ def check_choosing_tags(scenario: Scenario, mission: Mission) -> Iterator[str]:
 
 
 def _lines(file: Path, scenario: Scenario) -> Iterator[tuple[str, str, dict[str, Any]]]:
-    """Yield each sensor's carrier, name and keys. A robot's own line extends that of ``[robots]``, or removes it."""
+    """Yield each sensor's carrier, name and keys. A robot's own line extends or removes the line in ``[robots]``."""
     tables = [(BASE, scenario.base.sensors)]
     for robot in scenario.radios[1:]:
         tables.append((robot, scenario.robots.sensors))
@@ -155,7 +155,7 @@ def _choice(place: str, name: str, line: Mapping[str, Any], folder: Path) -> Sen
     options = {key: value for key, value in line.items() if key not in _WANTED}
     return SensorChoice(
         driver=own.driver or name,
-        options=json.decode(json.encode(options)),  # as its process will read them
+        options=json.decode(json.encode(options)),  # as the peer's process will read them
         folder=str(folder.absolute()),
         height_m=own.height_m,
         offset_m=own.offset_m,
@@ -164,7 +164,7 @@ def _choice(place: str, name: str, line: Mapping[str, Any], folder: Path) -> Sen
 
 
 def _unread(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]]) -> str:
-    """Name a person's sensor that nothing would read. A tag's line needs no device: it describes the far end."""
+    """Name a person's sensor that nothing would read. A tag needs no device, unless it measures the ranges itself."""
     at_tag = scenario.ranging.at_tag
     for (name, person), table in zip(scenario.persons.items(), scenario.person_tables, strict=True):
         lines = sensors.get(name, {})
@@ -178,7 +178,7 @@ def _unread(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]
 
 
 def _unpaired(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]]) -> str:
-    """Name a ranging radio that lacks its other end; empty if there is none."""
+    """Name a ranging radio that has no counterpart to measure a range to; empty if there is none."""
     for peer, lines in sensors.items():
         for name, line in lines.items():
             ends = scenario.radios if peer in scenario.persons else scenario.persons

@@ -1,4 +1,4 @@
-"""Says which rule holds for a team that splits, why, and what that rule costs."""
+"""Says which robots drive on if a team splits, why that rule applies, and what its drawback is."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from agents.wording import list_robots
 
 
 def describe_split_rule(mission: Mission) -> list[str]:
-    """A line on the rule and its reason, and a line on its cost; none for a team without robots."""
+    """Return a line on the rule and its reason, and a line on its drawback. A team without robots gets no lines."""
     if not mission.robots:
         return []
     if brief(mission).drives_in_parts:
@@ -20,7 +20,7 @@ def describe_split_rule(mission: Mission) -> list[str]:
     voters = mission.voters
     count = len(voters.voters)
     cost = "The robots stop whenever the leader loses its majority."
-    if count > 2:  # the side with the base station is the larger one, and no tie is broken in its favour
+    if count > 2:  # in the example, the base station's side is not the smaller one, and still has no majority
         cost = (
             f"The robots of a smaller partition stop. All stop if a dead relay leaves {count // 2} on the base "
             f"station's side and {(count - 1) // 2} on the other."

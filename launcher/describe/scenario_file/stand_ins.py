@@ -14,10 +14,10 @@ from launcher.describe.scenario_file.sensor_lines import sensors_of
 
 
 def with_stand_ins(file: Path, scenario: Scenario, announce: Callable[[str], None]) -> Scenario:
-    """Return the scenario with a simulated person on a tour in place of each real one, and ``announce`` that.
+    """Replace each real person of a scenario by a simulated person on a tour, and ``announce`` the replacement.
 
-    A simulation opens no sensor and joins no host. So a real person is kept only if drivers alone track them, because
-    those drivers may belong to a simulator.
+    A simulation opens no sensor and connects to no host. So a real person is kept only if drivers alone track that
+    person. Such drivers may belong to a simulator.
 
     Raises:
         ScenarioFault: a sensor's line is faulty.

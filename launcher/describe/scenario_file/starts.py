@@ -20,26 +20,27 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 RADIUS: Final = "robots.radius_m"
-"""The key that faults name for the radius that robots keep clear. That radius includes their errors."""
+"""The key that a fault names if the radius that robots keep clear does not fit. That radius is the body's radius plus
+the errors of pose and tracking."""
 
 OWN_PLANNING: Final = (FORESIGHT, "points", "chain", "optimum")
 """Policy, placements, search and topology with which Sightline's own policy plans."""
 
 GAP: Final = 0.25
-"""Automatic starts leave this share of a radius between two discs."""
+"""The gap between two robots at automatic starts, as a share of the radius."""
 
 
 def explores(scenario: Scenario, ground: Ground) -> bool:
-    """Whether the team's map has unexplored space, and its robots can explore that."""
+    """Whether the team's map has unexplored space, and the robots have scanners to explore it."""
     return scenario.robots.scanner and ground.environment.unwalled is not None
 
 
 def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> tuple[Ground, tuple[Point, ...]]:
-    """The team's map, and the starts of the robots in metres in its frame.
+    """Return the team's map, and the robots' starts in metres in the map frame.
 
     Args:
         scenario: the scenario with all positions.
-        ground: the team's map. If the scenario names none, the floor around the starts replaces it.
+        ground: the team's map. If the scenario names no map, the floor around the starts is returned instead.
         truth: the true floor, if the scenario names one.
 
     Raises:
@@ -63,7 +64,7 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
 
     for table, person in scenario.person_tables.items():
         walk = {f"{table}.start": person.start} | named(f"{table}.goals", person.goals)
-        # The person walks on the true floor, and the team has to be able to plan for where the person starts and goes.
+        # The person walks on the true floor. The start and the goals must also be on the map that the team plans on.
         for floor in filter(None, (ground if truth is None and person.simulated else possible, truth)):
             floor.check_walk(f"{table}.radius_m", walk, person.radius_m, person.start, f"{table}.start")
             floor.check_way(f"{table}.radius_m", walk, person.radius_m, person.start, f"{table}.start")
@@ -96,7 +97,7 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
 
 
 def _sizes(scenario: Scenario) -> list[tuple[str, float]]:
-    """Each robot's key for its radius, and its clear radius. Policies other than ours take the greatest for all."""
+    """Return each robot's radius key and clear radius. With another policy than ours, all get the greatest radius."""
     sizes = [(_key_of(scenario, name), one.clear_radius_m) for name, one in scenario.by_robot.items()]
     planning = scenario.planning
     tells_apart = (planning.policy, planning.placements, planning.search, planning.topology) == OWN_PLANNING
@@ -119,7 +120,7 @@ def _check_bodies(truth: Ground, scenario: Scenario, starts: tuple[Point, ...]) 
 
 
 def _is_open(ground: Ground, scenario: Scenario, positions: list[Point]) -> bool:
-    """Whether the convex hull of some positions holds no wall, and at the start no thing that stops sight."""
+    """Whether the convex hull of some positions is free of walls, and of things that block sight at the start."""
     hull = shapely.MultiPoint(positions).convex_hull
     things = (table.thing for table in scenario.world.things if table.from_s == 0.0 and table.stops_sight)
     return ground.environment.polygon.covers(hull) and not any(
@@ -128,7 +129,7 @@ def _is_open(ground: Ground, scenario: Scenario, positions: list[Point]) -> bool
 
 
 def _automatic_starts(ground: Ground, scenario: Scenario) -> tuple[Point, ...]:
-    """Choose a start for each robot: the first of the candidate positions."""
+    """Choose a start for each robot, by taking the candidate positions in order."""
     count = scenario.robots.count or 0
     radius = scenario.clear_radius_m
     if not count:
@@ -144,7 +145,7 @@ def _automatic_starts(ground: Ground, scenario: Scenario) -> tuple[Point, ...]:
 
 
 def _in_the_open(ground: Ground, scenario: Scenario, places: Iterator[Point]) -> Iterator[Point]:
-    """Yield each position that has no wall between it, the base station and the positions yielded before."""
+    """Yield positions greedily, so that their convex hull with the base station stays free of walls."""
     taken = [scenario.base.position]
     for place in places:
         if _is_open(ground, scenario, [*taken, place]):
@@ -153,7 +154,7 @@ def _in_the_open(ground: Ground, scenario: Scenario, places: Iterator[Point]) ->
 
 
 def _candidates(ground: Ground, scenario: Scenario) -> Floats:
-    """Positions (g, 2) in sight of the base station, nearest first, apart from each other, persons and things."""
+    """Return starts (g, 2) in sight of the base station, nearest first. None overlaps another, a person or a thing."""
     base = scenario.base.position
     radius = scenario.clear_radius_m
     free = ground.room(max(_sizes(scenario), key=lambda size: size[1])[0], radius, base, "base.position")

@@ -21,7 +21,8 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 BEFORE_STAIRS_M: Final = 0.6
-"""If a storey's map has several parts, the part is taken that lies this far in front of the storey's first stairs."""
+"""A storey's map may have several separate parts. The part is kept that holds the point at this distance in front of
+the storey's first stairs."""
 
 
 def read_storeys(file: Path, scenario: Scenario) -> Environment:
@@ -51,7 +52,7 @@ def read_storeys(file: Path, scenario: Scenario) -> Environment:
 
 
 def join_storeys(file: Path, scenario: Scenario, floor: Environment) -> Environment:
-    """The building of a scenario's ``map``, with the scenario's stairs and lifts before its own.
+    """Return the building of a scenario's ``map``. The scenario's stairs and lifts are listed before those of the map.
 
     Raises:
         ScenarioFault: the map is one floor, or stairs or lifts do not fit it.
@@ -79,7 +80,10 @@ def _stack(file: Path, drawn: DrawnBuilding) -> Environment:
 
 
 def _find_inside(scenario: Scenario, name: str, number: int) -> Floats | None:
-    """A point (2,) in the part of a storey's map to keep, metres, building's frame; None to keep the largest part."""
+    """Return a point in the part of a storey's map that is to be kept; None if the largest part is to be kept.
+
+    The point is (2,), in metres in the building's frame.
+    """
     for stairs in scenario.stairs:
         path = [stairs.ends[0][:2], *stairs.turns, stairs.ends[1][:2]]
         for end, (first, second) in zip(stairs.ends, (path[:2], path[:-3:-1]), strict=True):

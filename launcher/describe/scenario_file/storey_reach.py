@@ -89,7 +89,7 @@ def are_driven(roadmap: Roadmap, robots: Iterable[str]) -> Bools:
 
 
 class _StoreyReach:
-    """Tries remedies on a team's placements, so that a warning names only those that help on all its storeys."""
+    """Tries out remedies on a team's placements. A warning names a remedy only if it helps on all storeys concerned."""
 
     def __init__(self, scenario: Scenario, roadmap: Roadmap, building: Building) -> None:
         self._scenario = scenario
@@ -106,7 +106,7 @@ class _StoreyReach:
         return [storey for storey in range(len(self._building.storeys)) if storey not in self._layers[placements]]
 
     def unlinked(self, storeys: Iterable[int], links: LinkModel, members: Bools) -> list[int]:
-        """The given storeys that no chain from the base station reaches, with relays at the ``members`` (N,)."""
+        """Return the given storeys that no chain from the base reaches. ``members`` (N,) marks where relays stand."""
         left = members.copy()
         last = np.array([self._roadmap.team.base_position])
         goals = np.isin(self._layers, storeys := [*storeys])
@@ -120,7 +120,7 @@ class _StoreyReach:
         return storeys
 
     def bring_robots(self, storeys: Sequence[int]) -> list[str]:
-        """The remedies that bring robots to some storeys. A robot that starts there helps only if a link reaches it."""
+        """List the remedies that bring robots to some storeys. Starting there helps only if a link gets there."""
         climbing_helps = not self._climbs and set(storeys).isdisjoint(self.without(self._climbed))
         remedies = [_CLIMB] if climbing_helps else []
         if not self.unlinked(storeys, self._links, self._carried):

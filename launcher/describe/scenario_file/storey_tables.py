@@ -15,23 +15,23 @@ _WITHOUT_POSITIONS = frozenset({"storeys", "stairs", "lifts", "options", "channe
 
 
 class StoreyTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """In a building, one such table for each storey takes the place of ``map`` (docs/reference/storeys.md)."""
+    """A building has one such table for each storey, instead of the key ``map`` (docs/reference/storeys.md)."""
 
     map: str
     """The map of this storey, in the frame that all storeys share."""
     elevation_m: Annotated[float, Meta(ge=-1e4, le=1e4)] | None = None
-    """The height of the storey's floor. Default: 3.5 above the storey before it, and 0 for the first."""
+    """The height of the storey's floor. Default: 3.5 above the previous storey, and 0 for the first storey."""
 
 
 def with_storeys(raw: dict[str, Any], names_in_map: Callable[[], Sequence[str]]) -> dict[str, Any]:
-    """Return a parsed file in which each position that names a storey is moved into that storey's layer of the plane.
+    """Return a parsed file in which each position ``[x, y, storey]`` is converted to ``[x, y]`` in that storey's layer.
 
     Args:
         raw: the parsed file.
         names_in_map: reads the names of the storeys from the scenario's ``map``.
 
     Raises:
-        BadBuilding: a position names no storey of the building, or ``map`` stands beside ``[storeys]``.
+        BadBuilding: a position names an unknown storey, or the file has both ``map`` and ``[storeys]``.
     """
     storeys = raw.get("storeys")
     names = list[str]()

@@ -1,4 +1,4 @@
-"""The floor that a standing chain of a team is expected to reach, by the map and the model of its links."""
+"""Estimates from the map and the link model which part of the floor a team's chain reaches when it stands still."""
 
 from __future__ import annotations
 
@@ -28,13 +28,14 @@ from planning.world.world import World
 from protocol.messages import LearnedRadio
 
 SPOTS: Final = 2000
-"""Approximate number of positions that stand for the floor."""
+"""Approximate number of spots: the sample positions that represent the floor."""
 
 MOST_DRAWN: Final = 400_000
-"""Greatest number of positions that are drawn in the floor's bounding box. Those on the floor become spots."""
+"""Greatest number of positions that are sampled in the floor's bounding box. The positions on the floor become
+spots."""
 
 SQUARES: Final = 6400
-"""Approximate number of points at which the bounding box of the floor is judged for a picture."""
+"""Approximate number of grid points in the floor's bounding box at which reach is tested for a picture."""
 
 _STRIDES: Final = (0.7548776662466927, 0.5698402909980532)
 """The strides of Roberts' R2 sequence. It spreads points evenly and, unlike a grid, never lines up with walls."""
@@ -51,8 +52,10 @@ def are_in_reach(
     """Whether a chain of the given robots reaches each position (n, 2), metres, map frame: (n,) bool.
 
     The chain may also have ``carried`` routers. A relay may stand wherever one of these robots can drive from its
-    start, or anywhere if a person carries routers. If the person ``is_ranged``, or carries no peer, the chain's last
-    member has to see a person who announces nothing.
+    start. If a person carries routers, a relay may stand anywhere.
+
+    The chain's last member has to see a person who announces nothing in two cases: if ``is_ranged`` is set, and if the
+    person carries no device.
 
     Raises:
         ValueError: the map cannot be planned on.
@@ -67,7 +70,9 @@ def are_in_reach(
 def find_unreached(
     mission: Mission, plan: Environment, robots: Collection[str], learned: LearnedRadio | None
 ) -> Strips:
-    """The part of the person's floor that no chain of these robots reaches, by ``learned`` or the mission's radio.
+    """Return the part of the person's floor that no chain of these robots reaches.
+
+    The links follow the ``learned`` losses if they are given, and otherwise the mission's radio model.
 
     Raises:
         ValueError: the map cannot be planned on.
@@ -78,12 +83,12 @@ def find_unreached(
         briefing = replace(briefing, radio=replace(briefing.radio, model=model))
     roadmap = roadmap_for(briefing, World(plan, briefing.team.base_position))
     walked = roadmap.world.space(briefing.team.person_radius_m, briefing.team.first_person.start).free
-    carried = count_carried(briefing.team)  # also those of other robots, which may have left them behind
+    carried = count_carried(briefing.team)  # the other robots' routers count too, as those may have been put down
     return find_strips(walked, lambda points: ~are_in_reach(roadmap, robots, points, carried), SQUARES)
 
 
 def describe_share(roadmap: Roadmap) -> str:
-    """How much of the person's floor the whole team reaches, such as "about 60 % of the floor", and of each storey."""
+    """Say how much of the person's floor and of each storey the whole team reaches: "about 60 % of the floor"."""
     free = roadmap.world.free
     team = roadmap.team
     spots = spread_spots(walked := roadmap.destinations.geodesics.environment)
@@ -130,7 +135,7 @@ def _in_words(reached: Bools) -> str:
 
 
 def spread_spots(free: Environment) -> Floats:
-    """About :data:`SPOTS` positions (n, 2), metres, that stand for equal areas. None is on stairs or in a lift."""
+    """Sample about :data:`SPOTS` positions (n, 2), metres, evenly over the floor. Stairs and lifts are left out."""
     drawn = []
     for layer in free.layers:
         low, high = np.reshape(layer.bounds, (2, 2))

@@ -10,7 +10,7 @@ from typing import Any, Final
 from planning.map_files.text_file import NotText, decode
 
 MOST_DEPTH: Final = 8
-"""Greatest depth of nested tables and lists. No key of these files needs that depth."""
+"""Greatest depth of nested tables and lists. No valid key of these files is nested as deeply."""
 
 _TOO_DEEP: Final = "is nested too deeply; a position is [x, y], and no key takes more than a list of positions"
 

@@ -16,16 +16,16 @@ from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 
 STRAY_M: Final = 0.01
-"""A position is left out if the thinned track passes within this distance of it at its time."""
+"""Thinning drops a position if the thinned track is within this distance of it at the same time."""
 
 MOST_SKIPPED: Final = 256
-"""Greatest number of positions in a row that are left out."""
+"""Greatest number of successive positions that thinning drops."""
 
 JITTER_M: Final = 0.5
 """Greatest distance by which smoothing moves a position."""
 
 WINDOWS_S: Final = (0.1, 0.2, 0.3, 0.5, 0.7, 1.0)
-"""Lengths of time over which a track may be smoothed. A longer one would hide how fast the person walks."""
+"""The time windows over which a track may be smoothed. A longer window would hide how fast the person walks."""
 
 SPRINT_M_S: Final = 12.0
 """The speed of a sprint. No person is faster."""
@@ -34,7 +34,7 @@ _CLEAR_M: Final = 1e-3
 
 
 class Blocked(ValueError):
-    """A track leads through a wall. ``place`` is the row (4,) at which it leaves free space."""
+    """A track leads through a wall. ``place`` is the row (4,) at which the track leaves free space."""
 
     def __init__(self, place: Floats) -> None:
         super().__init__()
@@ -42,12 +42,12 @@ class Blocked(ValueError):
 
 
 def speeds(track: Floats) -> Floats:
-    """The speed on each piece of a track: (n - 1,) float, m/s."""
+    """The speed between each two successive positions of a track: (n - 1,) float, m/s."""
     return np.asarray(np.hypot(*np.diff(track[:, 1:3], axis=0).T) / np.diff(track[:, 0]))
 
 
 def without_spikes(track: Floats) -> Floats:
-    """The track without single positions that it jumps to and back from, faster than anybody runs."""
+    """Drop each single position to which the track jumps, and from which it jumps back, faster than anybody runs."""
     steps_m = np.hypot(*np.diff(track[:, 1:3], axis=0).T)
     jumps = (speeds(track) > SPRINT_M_S) & (steps_m > JITTER_M)
     past_m = np.hypot(*(track[2:, 1:3] - track[:-2, 1:3]).T)
@@ -58,8 +58,9 @@ def without_spikes(track: Floats) -> Floats:
 def smoothed(track: Floats, speed_m_s: float) -> tuple[Floats, float]:
     """Return the smoothed track, and the window that was used, in seconds.
 
-    The window is the shortest that keeps the track within ``speed_m_s``, or else the longest that is allowed. It is 0
-    if the track is unchanged. Both ends stay where they are.
+    The shortest window is used that keeps the track's speed within ``speed_m_s``. If no window does, the longest
+    allowed window is used. The returned window is 0 if the track is unchanged. Both ends of the track stay where they
+    are.
     """
     best = track
     used_s = 0.0
@@ -76,7 +77,7 @@ def smoothed(track: Floats, speed_m_s: float) -> tuple[Floats, float]:
 
 
 def _averaged(track: Floats, window_s: float) -> Floats:
-    """The mean position over a window around each time; exact for straight pieces, so times need not be even."""
+    """Average the position over a window around each time. The integral is exact, so the times may be uneven."""
     # The track is mirrored through each end, so that the mean at an end is that end.
     own = track[:, :3] - track[0, :3]
     times, *axes = np.concatenate([-own[:0:-1], own, 2 * own[-1] - own[-2::-1]]).T
@@ -91,7 +92,7 @@ def _averaged(track: Floats, window_s: float) -> Floats:
 
 
 def thinned(track: Floats) -> Floats:
-    """Drop the positions that a straight walk at constant speed passes anyway. O(n) times the longest straight."""
+    """Drop the positions that lie on a straight walk at constant speed. Takes O(n × the longest such walk)."""
     kept = [0]
     begin = 0
     for end in range(2, len(track)):
@@ -105,7 +106,7 @@ def thinned(track: Floats) -> Floats:
 
 
 def clear_of_walls(track: Floats, free: Environment, reach_m: float) -> tuple[Floats, float]:
-    """Move a track into free space. Return it, and how far it was moved, in metres. It may be faster than before.
+    """Move a track into free space. Return the new track, which may be faster, and how far it was moved, in metres.
 
     Args:
         track: a track that begins in free space.
@@ -144,7 +145,7 @@ def clear_of_walls(track: Floats, free: Environment, reach_m: float) -> tuple[Fl
 
 
 def _last_free(before: Floats, after: Floats, free: Environment) -> Floats:
-    """The row (4,) at which a straight piece of a track first leaves free space, with the line of the piece's end."""
+    """Return the row (4,) at which a segment first leaves free space. Its line number is that of ``after``."""
     near = 0.0
     far = 1.0
     for _ in range(20):
@@ -157,6 +158,6 @@ def _last_free(before: Floats, after: Floats, free: Environment) -> Floats:
 
 
 def within_speed(track: Floats, speed_m_s: float) -> Floats:
-    """Delay each position of a track as little as keeps the track within ``speed_m_s``."""
+    """Delay each position of a track just enough that the speed stays within ``speed_m_s``."""
     least_s = np.concatenate([[0.0], np.cumsum(np.hypot(*np.diff(track[:, 1:3], axis=0).T))]) / speed_m_s
     return np.column_stack([least_s + np.maximum.accumulate(track[:, 0] - least_s), track[:, 1:]])

@@ -20,7 +20,7 @@ SAME_WALL_M: Final = 0.02
 """Walls of the two floors count as the same if they are at most this far apart."""
 
 OPENING_M2: Final = 0.02
-"""The smallest opening that is worth a warning: about a door in a thin wall."""
+"""The smallest opening in a wall that causes a warning. It is about the area of a door in a thin wall."""
 
 
 def read_true_floor(file: Path, scenario: Scenario) -> Ground | None:
@@ -41,7 +41,7 @@ def read_true_floor(file: Path, scenario: Scenario) -> Ground | None:
 
 
 def check_openings(ground: Ground, truth: Ground | None, things: Iterable[Thing] = ()) -> tuple[str, ...]:
-    """Return a warning if the true floor is free where the team's map has walls, and no thing stays there for ever."""
+    """Warn if the true floor is free where the team's map has walls, unless a permanent obstacle fills that place."""
     if truth is None:
         return ()
     believed = ground.environment.unwalled or ground.environment

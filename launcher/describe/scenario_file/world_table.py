@@ -14,7 +14,7 @@ from protocol.messages import Point
 MOST_THINGS: Final = 1000
 MOST_CORNERS: Final = 100
 MOST_CHANGES: Final = 200
-"""Greatest number of times at which things come or go. A floor has to be built for each."""
+"""Greatest number of times at which things appear or disappear. A new floor has to be built for each such time."""
 
 FARTHEST_M: Final = 1e7
 LEAST_AREA_M2: Final = 1e-4
@@ -25,29 +25,29 @@ MissionSeconds = Annotated[float, Meta(ge=0, le=86400)]
 class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """Each such table puts one obstacle on the true floor, such as a shut door or a cart.
 
-    Give either ``box`` or ``outline``. A scenario may have 1,000 obstacles, which may come and go at 200 different
-    times.
+    Give either ``box`` or ``outline``. A scenario may have up to 1,000 obstacles. They may appear and disappear at up
+    to 200 different times.
 
-    It becomes a :class:`~agents.simulated.scenery.Thing`.
+    The table becomes a :class:`~agents.simulated.scenery.Thing`.
     """
 
     outline: tuple[Point, ...] = ()
     """The 3 to 100 corners of a polygon."""
     box: tuple[float, ...] = ()
-    """Two opposite corners of a rectangle along the axes: ``[x0, y0, x1, y1]``. It may reach into walls. In a
-    building, the name of a storey may follow."""
+    """Two opposite corners of a rectangle along the axes: ``[x0, y0, x1, y1]``. The rectangle may reach into walls. In
+    a building, the name of a storey may follow."""
     from_s: MissionSeconds = 0.0
     """When the obstacle appears."""
     until_s: MissionSeconds | None = None
     """When the obstacle disappears. Default: never."""
     stops_sight: bool = True
-    """With ``false``, radio and ranges pass through the obstacle. It always stops robots and people."""
+    """With ``false``, radio and ranges pass through the obstacle. An obstacle always stops robots and people."""
     stops_scans: bool = True
     """With ``false``, the rays of scanners pass through the obstacle. Set this key and ``stops_sight`` to ``false`` for
     a stairwell or clear glass."""
     loss_db: Loss | None = None
-    """With ``"path-loss"``: the loss of a link that passes the obstacle, such as 25 for a steel door. Default: that of
-    a wall."""
+    """With ``"path-loss"``: the loss of a link that passes the obstacle, such as 25 for a steel door. Default: the loss
+    of a wall."""
 
     @property
     def thing(self) -> Thing:
@@ -93,12 +93,12 @@ class TrueRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
 class TrueWorld(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """``[world]`` describes the true world of simulated robots and people (docs/reference/simulation.md).
 
-    The team learns of it only through its sensors.
+    The team learns about this world only through its sensors.
     """
 
     map: str | None = None
-    """A map of the true floor, in the same frame as the team's ``map``. For a building, it is a saved building with
-    the same storeys, stairs and lifts. Default: the team's ``map``."""
+    """A map of the true floor, in the same frame as the team's ``map``. In a building, name a saved building with the
+    same storeys, stairs and lifts. Default: the team's ``map``."""
     things: tuple[ThingTable, ...] = ()
     bystanders: Annotated[int, Meta(ge=0, le=50)] = 0
     """The number of people who walk to random positions, and stand there for 2 to 8 s. They give way to nobody, and
@@ -114,7 +114,7 @@ class TrueWorld(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
 
 
 def find_world_fault(world: TrueWorld) -> str:
-    """Say what is wrong with the table, as far as that shows without a map; empty if nothing is."""
+    """Say what is wrong with the table; empty if nothing is. Checks that need a map are not made here."""
     if world.options and world.simulator is None:
         return "world.options are given and world.simulator is not; add simulator, or remove them"
     if len(world.things) > MOST_THINGS:

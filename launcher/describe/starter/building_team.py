@@ -1,4 +1,4 @@
-"""The team of a first scenario in a building: how many robots it has, and where those on wheels start."""
+"""The team of a first scenario in a building: how many robots it has, and where the wheeled robots start."""
 
 from __future__ import annotations
 
@@ -33,15 +33,15 @@ def draft_scenario(
 def settle_team(
     ground: Ground, base: Point, start: Point, kind: OfferedKind, count: int | None, radio: OfferedRadio
 ) -> tuple[Scenario, StoreyChains]:
-    """The first scenario in a building, and the chains that its team can make.
+    """Return the first scenario in a building, and the chains that its team can form.
 
     Args:
         ground: the building.
         base: the base station's position; metres, in the building's plane.
         start: the person's start, in the same plane.
         kind: the kind of the robots.
-        count: the number of robots. With None, robots on wheels are as many as the storeys need. Robots that climb are
-            six, or as many as the longest chain needs.
+        count: the number of robots. If this is None, a team on wheels gets as many robots as the storeys need. A team
+            that climbs gets six, or more if the longest chain needs more.
         radio: the radio of all peers.
 
     Raises:

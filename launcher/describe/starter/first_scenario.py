@@ -1,4 +1,4 @@
-"""Turns whatever a user names into a scenario: a scenario stays as it is, and a bare map gets a first one."""
+"""Turns the file that a user names into a scenario. A scenario is read as it is. For a bare map, a scenario is made."""
 
 from __future__ import annotations
 
@@ -37,14 +37,15 @@ if TYPE_CHECKING:
 
 
 _MISTAKEN_SUFFIXES: Final = (".pgm", ".ppm", ".pbm", ".pnm", ".dwg", ".shp", ".gpkg", ".kml", *BY_SUFFIX)
-"""Suffixes of unsupported files that users mean as maps. The map reader says what to do with them."""
+"""Suffixes of map formats that are not supported. Such a file goes to the map reader, which tells the user what to
+do."""
 
 SPARE_ROOM: Final = 12
-"""Where it can, a first scenario has room for this many robots, so that the user can raise their number."""
+"""A first scenario leaves room for this many robots if the floor allows, so that the user can add robots."""
 
 FARTHEST_START_M: Final = 6.0
-"""If that spare room puts the person farther from the base station, as in a narrow corridor, the person starts just
-ahead of the actual team."""
+"""Greatest distance between the person's start and the base station that the spare room may cause. Beyond it, as in a
+narrow corridor, the person starts just ahead of the actual team."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -73,15 +74,17 @@ def open_scenario(
     radio: OfferedRadio = BY_SIGHT,
     containing: Point | None = None,
 ) -> OpenedScenario:
-    """Read a scenario, or make one under field conditions for a bare map. A name of both means the scenario.
+    """Read a scenario, or make a scenario under field conditions for a bare map.
+
+    If a packaged scenario and a packaged map have the same name, the scenario is meant.
 
     Args:
         named: a file, with ``#`` and options if it is a map, or the name of a packaged scenario or map.
         kind: the kind of the robots on a bare map.
-        count: the number of these robots. With None it is six, as under field conditions. It is less if the floor has
-            no room for six, and more if its longest chain needs more.
+        count: the number of these robots. The default is six, as under field conditions. The default is smaller if the
+            floor has no room for six, and larger if the floor's longest chain needs more.
         radio: the radio of the team on a bare map.
-        containing: a position in the part of a bare map that is to be the floor; metres, map frame.
+        containing: if a bare map has several separate parts, a position in the part to use; metres, map frame.
 
     Raises:
         ScenarioFault: there is no such file, the scenario is faulty, or the map has no room.
@@ -94,7 +97,7 @@ def open_scenario(
 
 
 def is_bare_map(named: str) -> bool:
-    """Whether a name on the command line stands for a map. Any file that is not named like a map is a scenario."""
+    """Whether a name on the command line means a map. A file without the suffix of a map counts as a scenario."""
     if is_packaged(named):
         return False
     with contextlib.suppress(OSError, ValueError):  # an impossible file name is refused later, as a scenario
@@ -131,11 +134,12 @@ def start_scenario(
     base: Point | None = None,
     tours: bool = True,
 ) -> OpenedScenario:
-    """The first scenario on a floor whose map is ``named``. Its agent is ``robot``, or else a person.
+    """Make the first scenario on a floor. ``named`` is the name of its map.
 
-    ``base`` is the position of the base station as ``--base`` gives it; with None, Sightline chooses one. If ``tours``
-    is false, the caller gives the agent another behaviour, so the sentences on the choices name only its start. The
-    other arguments are those of :func:`open_scenario`, but ``count`` may be 0 if the radio passes walls.
+    The agent is ``robot``, or a person if ``robot`` is None. ``base`` is the position of the base station as ``--base``
+    gives it; with None, Sightline chooses the position. Set ``tours`` to false if the caller will give the agent
+    another behaviour. The sentences on the choices then do not mention a tour. The other arguments are those of
+    :func:`open_scenario`, but ``count`` may be 0 if the radio passes walls.
     """
     from launcher.describe.scenario_file.preparation import count_relays
 
@@ -154,7 +158,7 @@ def start_scenario(
     text, scenario = make(count)
     why = ""
     if count is None and FIELD_COUNT == scenario.robot_count < (needed := count_relays(scenario, floor)):
-        with contextlib.suppress(ScenarioFault):  # without room for more, the check warns that these are too few
+        with contextlib.suppress(ScenarioFault):  # if more do not fit, a later check warns of too few robots
             text, scenario = make(min(needed, MOST_ROBOTS))
             why = ", for the longest chain on this floor"
     chosen = _describe_choices(scenario, floor, kind, radio, why, robot, tours=tours)
@@ -162,7 +166,7 @@ def start_scenario(
 
 
 def on_storey_of(floor: Environment, base: Point, other: Point) -> Point:
-    """Place the position that ``--base`` gives in a building's frame on the storey of ``other``, in the plane.
+    """Convert the position of ``--base`` from the building's frame to the plane, on the same storey as ``other``.
 
     Raises:
         ScenarioFault: the position is off the map.
@@ -280,7 +284,7 @@ def place_team(
         named: the map's name, for faults.
         floor: the map as drawn. In a building, the team sets out on one storey.
         clear_radius_m: a robot's radius and margin.
-        count: the number of robots. With None it is that of field conditions, or as many as have room.
+        count: the number of robots. The default is six, as under field conditions, or fewer if six do not fit.
         remote: see :func:`launcher.describe.starter.places.choose_places`.
         base: the position of the base station, if that is given.
         near: in a building, a position on the storey that the base station is to stand on.
@@ -312,5 +316,5 @@ def place_team(
             continue
         if room_for <= wanted or base is not None or not describe_obstruction(floor, places.base):
             return places, min(wanted, room_for)
-        in_the_way = places  # without the spare room, there may be a clear position
+        in_the_way = places  # without the spare room, there may be a position that blocks nothing
     raise ScenarioFault(f"{named}: {lack}")

@@ -14,10 +14,10 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 SWING_M: Final = 1.0
-"""A door sweeps the floor within this distance of its posts. Any corner that juts out may be such a post."""
+"""A door sweeps the floor within this distance of its jambs. Any corner that juts out may be a jamb."""
 
 LANDING_M: Final = 1.0
-"""Depth of the floor that is kept free in front of a flight, and around a lift."""
+"""Depth of the floor that is kept free in front of a flight of stairs, and around a lift."""
 
 
 def are_in_swing(floor: Environment, positions: Floats) -> Bools:

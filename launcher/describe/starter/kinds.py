@@ -100,4 +100,4 @@ KINDS: Final = {GENERIC.name: GENERIC} | {
     name: OfferedKind(name, profile.model, {"profile": name, "scanner": True, "pose_noise_m": POSE_NOISE_M})
     for name, profile in PROFILES.items()
 }
-"""All kinds by name, the default first. Real robots have the scanner that their localisation needs."""
+"""All kinds by name, the default first. Each real model has a scanner, because its localisation needs one."""

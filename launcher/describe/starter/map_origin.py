@@ -11,12 +11,15 @@ if TYPE_CHECKING:
 
 
 def assumptions_of(floor: Environment) -> list[str]:
-    """The reader's assumptions without its advice to draw the floor, for pages that show the floor."""
+    """Return the map reader's assumptions, for pages that show the floor. The advice to draw it is left out."""
     return [line for line in floor.assumptions if line != COMPARE_WITH_PLAN]
 
 
 def describe_origin(floor: Environment) -> str:
-    """The ``source`` of a floor that is saved as a new map. A map file has no other field for assumptions."""
+    """Return the ``source`` of a floor that is saved as a new map.
+
+    The source includes the assumptions, because a map file has no other field for them.
+    """
     assumed = "; ".join(assumptions_of(floor))
     return f"{floor.source or floor.name} (as read: {assumed})".lstrip() if assumed else floor.source
 

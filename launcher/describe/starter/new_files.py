@@ -29,7 +29,7 @@ class NewFiles:
     scenario_file: Path
     map_file: Path
     is_original: bool
-    """Whether ``map_file`` is the user's own map. It is then not overwritten, and the path keeps its ``#`` options."""
+    """Whether ``map_file`` is the user's own map. That map is not overwritten, and its path keeps the ``#`` options."""
 
     @classmethod
     def choose(cls, named: str, folder: Path, further: Iterable[str] = ()) -> NewFiles:
@@ -57,7 +57,7 @@ class NewFiles:
 
     @property
     def written(self) -> tuple[Path, ...]:
-        """The files that :meth:`write` makes, without the picture of the original plan beside the map."""
+        """The files that :meth:`write` makes. The picture of the original plan is written too, but is not listed."""
         return (self.scenario_file,) if self.is_original else (self.map_file, self.scenario_file)
 
     def beside(self, ending: str) -> Path:
@@ -67,7 +67,7 @@ class NewFiles:
     def write(
         self, opened: OpenedScenario, kind: OfferedKind, robot: RobotAgent | None = None, *, hosts: bool = False
     ) -> None:
-        """Write the first scenario of a bare map, whose robots are of this kind. The folder is made if it is absent.
+        """Write the first scenario of a bare map. ``kind`` is the kind of its robots. A missing folder is made.
 
         The scenario's agent is ``robot``, or else a person. With ``hosts``, that person and all computers are real.
 

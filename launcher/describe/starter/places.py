@@ -1,9 +1,9 @@
 """Chooses where base station and person start on a floor, and judges the positions that a user chooses.
 
-The base station stands where the view is longest, which is usually at an end of the main corridor or hall, as an
-entrance is. An evaluation wants the hardest case instead: the most remote position, from which the paths to all others
-are longest. Either position has room for the team, and is clear of doors and stairs if the floor has such a position.
-Positions are in metres, in the map frame.
+The base station stands where the view is longest. That is usually at an end of the main corridor or hall, like an
+entrance. An evaluation wants the hardest case instead: the most remote position, from which the paths to all other
+positions are longest. In both cases the position has room for the team. It is also clear of doors and stairs, if the
+floor allows that. Positions are in metres, in the map frame.
 """
 
 from __future__ import annotations
@@ -39,19 +39,21 @@ ROOM_M2: Final = 16.0
 """Least area of floor in sight that makes a position roomy."""
 
 START_DISTANCE_M: Final = 3.0
-"""The person's preferred distance from the base station at the start, unless the robots reach farther."""
+"""The person's preferred distance from the base station at the start. It is greater if the robots' starts cover this
+distance."""
 
 APART_M: Final = 0.5
 """Least gap between the person's body and the circle that a robot keeps clear."""
 
 OPEN_SHARE: Final = 0.5
-"""A person is hemmed in if the robots at their starts cut off more than this share of the floor."""
+"""A start is rejected if the robots at their starts cut the person off from more than this share of the floor."""
 
 MOST_TRIED: Final = 40
-"""Number of the best positions that are tried for the base station. As many more come from all over the floor."""
+"""Number of the best-ranked positions that are tried for the base station. After them, as many positions from all over
+the floor are tried."""
 
 SAMPLES: Final = 1000
-"""Approximate number of evenly spread points that stand for the floor when views are compared."""
+"""Approximate number of evenly spread points that represent the floor when views are compared."""
 
 _STEP_M: Final = 0.25
 """The spacing of the positions that are tried for the person."""
@@ -78,7 +80,9 @@ def choose_places(
     remote: bool = False,
     near: Point | None = None,
 ) -> StartPlaces:
-    """Positions with room for the robots around the base station, and the person in its sight, ahead of the robots.
+    """Choose the positions of the base station and the person.
+
+    The robots have room around the base station. The person is in sight of the base station, and ahead of the robots.
 
     The positions also suit any smaller team.
 
@@ -123,9 +127,10 @@ def choose_places(
 
 
 def _find_main_part(floor: Environment, radius_m: float) -> Point | None:
-    """A point in the part of the robots' space with the longest outline; None if they fit nowhere.
+    """Return a point in the part of the robots' free space that has the longest outline; None if they fit nowhere.
 
-    If doors are too narrow for the robots, that part is the corridor, while the largest may be a single room.
+    If doors are too narrow for the robots, the part with the longest outline is the corridor. The part with the largest
+    area may be a single room.
     """
     parts = shapely.get_parts(floor.polygon.buffer(-1.01 * radius_m))  # inflation takes up to 0.5 % more
     main = max(parts, key=shapely.length, default=shapely.Polygon())
@@ -153,7 +158,10 @@ def _remote_first(compiled: CompiledMap) -> Floats:
 
 
 def _shortlist(floor: Environment, ranked: Floats, *, remote: bool) -> Iterator[Point]:
-    """Yield the best of the ranked positions (n, 2), only roomy ones if ``remote``, then others from everywhere."""
+    """Yield the best of the ranked positions (n, 2), then others from all over the floor.
+
+    If ``remote`` is set, only roomy positions count among the best.
+    """
     positions = [(x, y) for x, y in ranked.tolist()]
     yield from islice((one for one in positions if not remote or _is_roomy(floor, one)), MOST_TRIED)
     yield from positions[:: len(positions) // MOST_TRIED + 1]
@@ -165,7 +173,7 @@ def _is_roomy(floor: Environment, position: Point) -> bool:
 
 
 def _choose_start(floor: Environment, free: Environment, base: Point, robots: Floats, radius_m: float) -> Point | None:
-    """A start in sight of the base station from which the person can leave without passing the robots (n, 2)."""
+    """Choose a start in sight of the base station. The person can leave it without passing the ``robots`` (n, 2)."""
     reach_m = START_DISTANCE_M + float(np.linalg.norm(robots - base, axis=1).max())
     steps = np.arange(-np.ceil(reach_m / _STEP_M), np.ceil(reach_m / _STEP_M) + 1) * _STEP_M
     starts = (np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2) + base).round(2)
@@ -216,7 +224,7 @@ def judge_start(floor: Environment, start: Point) -> str:
 def _judge_clearance(floor: Environment, position: Point, least_m: float, who: str) -> str:
     if not floor.contains([position])[0]:
         return f"{who} is in a wall or outside the floor."
-    # The scenario has the position in millimetres, and inflated corners are a little wider than their arcs.
+    # 5 mm are added, because the scenario rounds to millimetres, and inflated corners are a little wider than arcs.
     if shapely.distance(floor.polygon.boundary, shapely.Point(position)) < least_m + 0.005:
         return f"{who} has to be more than {least_m:.2f} m from the walls."
     return ""

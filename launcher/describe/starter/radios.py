@@ -67,7 +67,7 @@ RADIOS: Final[dict[RadioName, OfferedRadio]] = {
 
 
 def name_radio(table: Radio) -> RadioName:
-    """The offered radio that is most like a scenario's."""
+    """Return the name of the offered radio that is most similar to a scenario's radio."""
     if table.links == "sight":
         return "sight"
     return "2.4ghz" if table.frequency_ghz < 4.0 else "5ghz"

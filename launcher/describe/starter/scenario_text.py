@@ -20,7 +20,7 @@ DURATION_S: Final = 90
 """The length of a mission under field conditions."""
 
 SLOW_DURATION_S: Final = 300
-"""The length of a mission with slow robots. A person who waits for them needs longer to see a few rooms."""
+"""The length of a mission with slow robots. A person who waits for these robots needs longer to visit a few rooms."""
 
 _COMMENT_AT: Final = 26
 """The column of comments."""
@@ -59,11 +59,11 @@ def write_scenario(
 
     Args:
         map_name: the value of ``map``: a packaged map, or a file relative to the scenario, with its ``#`` options.
-            Or else the map of each storey by its name; the scenario then also states the stairs and lifts.
+            It may also map each storey's name to its map. The scenario then also states the stairs and lifts.
         base: the base station's position; metres, map frame. It is rounded to millimetres.
         start: the person's start, in the same form.
         kind: the kind of the robots. If they are slow, the person heeds the team's advice.
-        count: the number of robots. A team without any has no ranging kit, and measures the signals of its links.
+        count: the number of robots. A team without robots has no ranging kit, and measures the signals of its links.
         suggested: whether Sightline chose the position of the base station.
         heeds: whether the person heeds the advice even if the robots are fast.
         radio: the radio of all peers.
@@ -75,8 +75,8 @@ def write_scenario(
         goals: weak places to which the agent walks, instead of making a tour.
         duration_s: replaces the usual length of a mission.
         hosts: whether the person is real, and each peer has its own computer. The mission then has no end.
-        north_deg: the direction of north, counter-clockwise from the map's x axis. With None, a comment asks for it if
-            the agent is a person.
+        north_deg: the direction of north, counter-clockwise from the map's x axis. If this is None and the agent is a
+            person, a comment asks the user to state north.
     """
 
     def placed(position: Point) -> Sequence[float | str]:
@@ -145,7 +145,7 @@ def _north_lines(north_deg: float | None, *, has_phone: bool) -> list[str]:
 def _person_lines(
     robots: int, heeds: bool, why: str, building: Building | None, *, is_real: bool
 ) -> list[tuple[str, Any, str]]:
-    """The keys of a person besides ``start``, each with its value and a comment. ``why`` comments ``heeds``."""
+    """Return a person's keys besides ``start``, each with value and comment. ``why`` is the comment of ``heeds``."""
     steps = ("steps", True, "the team locates the person by the steps that their phone counts")
     if is_real:
         return [("simulated", False, ""), ("device", True, "carries a computer, which serves the phone's page"), steps]

@@ -1,4 +1,4 @@
-"""Where robots may start on the storeys of a building, and which of these spots link them to the base station.
+"""Finds the spots at which robots may start on a building's storeys, and chooses spots that are linked to the base.
 
 Positions are in metres, in the building's plane.
 """
@@ -38,20 +38,22 @@ SPREAD: Final = 150
 """Approximate number of spots that are spread evenly over each storey."""
 
 SLACK_M: Final = 0.002
-"""A start keeps this much more room than it needs, because a file rounds positions to millimetres."""
+"""Extra clearance of a start. It is needed because a scenario file rounds positions to millimetres."""
 
 LANDING_COST: Final = 0.6
-"""Extra cost of a relay on a landing, in robots. So a relay stands there only if that saves a robot."""
+"""Extra cost of a relay on a landing, where 1 is the cost of a robot. So a relay stands on a landing only if that saves
+a robot."""
 
 SWING_COST: Final = 0.1
-"""Extra cost of a relay that a door may sweep over, in robots."""
+"""Extra cost of a relay in the swing of a door, where 1 is the cost of a robot."""
 
 METRE_COST: Final = 0.002
-"""Extra cost, in robots, of each metre between a relay and the position at which a person arrives on its storey."""
+"""Extra cost of each metre between a relay and the position at which a person arrives on the relay's storey. The cost
+of a robot is 1."""
 
 
 class StartSpots:
-    """The spots at which the robots of a scenario may start, so far apart that a robot fits on each.
+    """The spots at which the robots of a scenario may start. Robots on different spots do not overlap.
 
     Args:
         scenario: gives the base station, the persons, the robots' size and the radio. The number of robots is ignored.
@@ -74,7 +76,10 @@ class StartSpots:
         self._links = radio.planned_links(World(floor, base).sight(radio.margin_m))
 
     def at_arrival(self, storey: int) -> list[Point]:
-        """Starts near the position at which a person arrives on a storey, or near the base station; nearest first."""
+        """Return starts near the position at which a person arrives on a storey, nearest first.
+
+        On the storey of the base station, the starts are near the base station.
+        """
         places = places_around(self._floor, self._free, self._arrivals[storey], self._radius_m, MOST_ROBOTS)
         places = places[self._have_room(storey, places) & ~are_on_landing(self._building, places, self._radius_m)]
         return [(x, y) for x, y in places[:MOST_ROBOTS].round(3).tolist()]
@@ -85,13 +90,14 @@ class StartSpots:
         return bool((count_links(self._links.strained.linked(peers, peers), np.arange(len(peers)) == 0) >= 0).all())
 
     def count_needed(self, storeys: Sequence[int]) -> int | None:
-        """Count the robots that :meth:`choose` needs to put one on each storey; None if links do not reach them all."""
+        """Count the robots that :meth:`choose` needs to serve each storey; None if links cannot reach a storey."""
         return len(self._join(storeys)) if set(storeys) <= self._reached else None
 
     def choose(self, at_base: int, shared: int, wanted: Mapping[int, int]) -> list[Point]:
-        """Choose starts that are all linked to the base station. They are fewer than requested if there is no room.
+        """Choose starts that are all linked to the base station. If room is lacking, fewer starts are returned.
 
-        Each storey gets a robot if chains of these robots reach it. The earlier storeys of ``wanted`` are served first.
+        Each storey gets a robot if a chain of these robots reaches that storey. The earlier storeys of ``wanted`` are
+        served first.
 
         Args:
             at_base: the number of robots that start around the base station. Their starts come first.
@@ -124,10 +130,10 @@ class StartSpots:
         return [spot for spot in linked if spot and spot not in taken and self._storeys[spot] == storey]
 
     def _join(self, storeys: Sequence[int]) -> list[int]:
-        """The spots of a tree from the base station that has a robot on each of some storeys.
+        """Return the spots of a tree of links from the base station, with a robot on each of the given storeys.
 
-        The last storey gets the cheapest chain, which often serves those before it. Each other one gets the cheapest
-        chain from the tree so far, as in the Steiner heuristic of Takahashi and Matsuyama.
+        The last storey gets the cheapest chain, which often serves the earlier storeys too. Each other storey gets the
+        cheapest chain from the tree so far, as in the Steiner heuristic of Takahashi and Matsuyama.
         """
         tree = [0]
         for storey in reversed(storeys):
@@ -172,7 +178,7 @@ class StartSpots:
         return np.vstack([self._base, spots[np.argsort(self._cost(spots), kind="stable")]])
 
     def _propose(self, storey: int) -> Floats:
-        """Starts (n, 2) on a storey: in line with its flights, at its arrival, at its corners, and all over it."""
+        """Propose starts (n, 2) on a storey: in front of stairs, where a person arrives, at corners, and on a grid."""
         in_line = [
             gate.at(storey, -(before_m + self._radius_m + 10.0 * SLACK_M))
             for gate in self._building.gates_of[storey]
@@ -204,7 +210,7 @@ class StartSpots:
         return np.asarray(self._free.contains(places) & level_floor(self._floor, storey).contains(places) & ~is_taken)
 
     def _cost(self, spots: Floats) -> Floats:
-        """The cost of a robot at each spot (n, 2), in robots."""
+        """The cost of a robot at each spot (n, 2). A robot at an ideal spot costs 1."""
         arrivals = [self._arrivals[self._building.storey_of((x, y))] for x, y in spots.tolist()]
         away_m = np.linalg.norm(spots - np.reshape(arrivals, (-1, 2)), axis=1)
         on_landing = are_on_landing(self._building, spots, self._radius_m)

@@ -1,4 +1,4 @@
-"""The standing chains that a team can make in a building, and how many of their robots stand on each storey."""
+"""The static chains that a team can form in a building, and how many of their robots stand on each storey."""
 
 from __future__ import annotations
 
@@ -22,13 +22,14 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 AHEAD_ON_STOREY: Final = 1
-"""Number of robots on wheels that each storey gets besides its part of the chain. This is a rule of thumb."""
+"""Number of wheeled robots that each storey gets besides the relays that it needs. They go ahead of a walking person.
+The value is a rule of thumb."""
 
 
 class StoreyChains:
     """The shortest chains from the base station, over the placements that the robots can get to.
 
-    Robots on wheels are assumed to have been carried to their storeys. If some robots climb, all are assumed to.
+    Wheeled robots are assumed to have been carried to their storeys. If any robot climbs, all are assumed to climb.
 
     Args:
         scenario: gives the base station, the robots and the radio. The number of robots is ignored.
@@ -36,7 +37,7 @@ class StoreyChains:
 
     Attributes:
         climbs: whether any robot takes stairs.
-        storeys: the numbers of the storeys that the person can get to, that of the base station first.
+        storeys: the numbers of the storeys that the person can get to. The base station's storey comes first.
     """
 
     def __init__(self, scenario: Scenario, floor: Environment) -> None:
@@ -57,7 +58,7 @@ class StoreyChains:
             [floor.building.storey_of((x, y)) for x, y in graph.positions.tolist()]
         ]
         self._relays = np.zeros_like(own)
-        """(placements, storeys): the relays on each storey of the chain that ends at each placement."""
+        """(placements, storeys): for the chain that ends at each placement, its number of relays on each storey."""
 
         reached = np.flatnonzero(left & np.isfinite(graph.sight.weights(self._base)))
         rounds = [reached]
@@ -77,9 +78,9 @@ class StoreyChains:
 
     @cached_property
     def needs(self) -> dict[int, int]:
-        """For each of the :attr:`storeys`, the most robots that any chain has there, and at least one.
+        """Map each of the :attr:`storeys` to the most robots that any chain has on that storey, but at least one.
 
-        A storey is absent if no link reaches a robot on wheels there.
+        A storey is left out if no link could reach a wheeled robot on it.
         """
         most = self._by_storey(self._probes)[0].max(axis=0, initial=1)
         served = [one for one in self.storeys if self.climbs or one == self.storeys[0] or self._relays[:, one].any()]
@@ -87,18 +88,18 @@ class StoreyChains:
 
     @cached_property
     def by_stairs(self) -> set[int]:
-        """The storeys that robots of this size get to from the base station if they climb."""
+        """The storeys that robots of this size could reach from the base station by climbing stairs."""
         reached = self._graph.positions[are_reached(self._graph, [self._base])]
         return {storey for storey in self.storeys if Space.of(self._building).are_on_storey(reached, storey).any()}
 
     @cached_property
     def most_needed(self) -> int:
-        """The fewest robots that suffice wherever the person stands, as far as chains reach."""
+        """The fewest robots that suffice for every position of the person that a chain can reach."""
         return int(self.relays_needed(self._probes).max()) if self.climbs else sum(self.needs.values())
 
     @property
     def wanted(self) -> dict[int, int]:
-        """As :attr:`needs`, with the robots that go ahead of a walking person."""
+        """The numbers of :attr:`needs`, plus the robots that go ahead of a walking person."""
         return {storey: robots + AHEAD_ON_STOREY for storey, robots in self.needs.items()}
 
     @cached_property

@@ -9,7 +9,7 @@ from launcher.describe.scenario_file.toml_file import read_toml
 
 
 def has_storeys(file: Path) -> bool:
-    """Whether a file is TOML with ``[storeys]``. It may be faulty otherwise."""
+    """Whether a file is TOML with ``[storeys]``. The rest of the file is not checked."""
     try:
         return file.suffix.lower() == ".toml" and bool(read_toml(file, ScenarioFault).get("storeys"))
     except ScenarioFault:

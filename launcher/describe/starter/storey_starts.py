@@ -21,7 +21,8 @@ if TYPE_CHECKING:
 def share_robots(count: int, wanted: Mapping[int, int]) -> list[int]:
     """Return the storey of each of ``count`` robots, in proportion to the weights in ``wanted``.
 
-    Each storey gets one robot before any gets two, and adding a robot moves no other. The earlier storey wins a tie.
+    Each storey gets one robot before any storey gets two. With one more robot, the other robots keep their storeys.
+    The earlier storey wins a tie.
     """
     storeys: list[int] = []
     for _ in range(count):
@@ -30,11 +31,12 @@ def share_robots(count: int, wanted: Mapping[int, int]) -> list[int]:
 
 
 def with_starts(scenario: Scenario, ground: Ground, wanted: Mapping[int, int]) -> Scenario:
-    """A scenario in a building with starts for its robots, if any of them is on wheels.
+    """Return a building's scenario with starts for its robots. It is unchanged if all robots climb.
 
-    Robots that climb start around the base station, and so do the robots on wheels that serve its storey. The others
-    start where a person from the base station arrives on their storey. If that would cut a robot off from the base
-    station, the robots start as chains to the storeys instead. A storey that the chains cannot reach gets no robot.
+    Robots that climb start around the base station. So do the wheeled robots that serve the base station's storey. Each
+    other robot starts where a person who comes from the base station arrives on that robot's storey. If a robot would
+    then have no link to the base station, the robots are placed as chains to the storeys instead. A storey that these
+    chains cannot reach gets no robot.
 
     Args:
         scenario: gives the number of robots, and no starts.
@@ -42,7 +44,7 @@ def with_starts(scenario: Scenario, ground: Ground, wanted: Mapping[int, int]) -
         wanted: storey → its weight in the sharing.
 
     Raises:
-        ScenarioFault: there is no room for the scenario's number of linked robots.
+        ScenarioFault: there are too few linked starts for the scenario's number of robots.
     """
     from launcher.describe.starter.start_spots import StartSpots  # loads compiled code
 

@@ -1,4 +1,7 @@
-"""Finds the storeys that can be reached from the base station, and the arrival on each, in the building's plane."""
+"""Finds the storeys that can be reached from the base station, and the position of arrival on each storey.
+
+Positions are in the building's plane.
+"""
 
 from __future__ import annotations
 
@@ -14,11 +17,12 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 ARRIVED_M: Final = 0.5
-"""Distance in front of a flight at which a walk over it ends. Every building has floor there."""
+"""Distance in front of a flight of stairs at which a person counts as having arrived. Every building has floor at this
+distance."""
 
 
 def find_arrivals(building: Building, base: Point, *, by_lift: bool = True) -> dict[int, Point]:
-    """Map each storey that can be reached from ``base`` to the position of arrival, by stairs if any lead there.
+    """Map each storey that can be reached from ``base`` to the position of arrival. Stairs are preferred to lifts.
 
     The storey of ``base`` comes first, and nearer storeys come before farther ones.
     """
@@ -45,9 +49,10 @@ def on_wheels(scenario: Scenario) -> list[str]:
 
 
 def storey_around(floor: Environment, position: Point | None) -> Environment:
-    """The floor on which a team sets out: a single floor itself, or else a storey without its stairs and lifts.
+    """Return the floor on which a team sets out. A single floor is returned as it is.
 
-    That is the storey of a position; without one, the storey that is nearest to the elevation 0.
+    In a building, the storey of ``position`` is returned, without its stairs and lifts. If ``position`` is None, the
+    storey nearest to the elevation 0 is taken.
     """
     if not isinstance(floor, BuildingFloor):
         return floor
@@ -59,6 +64,6 @@ def storey_around(floor: Environment, position: Point | None) -> Environment:
 
 @lru_cache(maxsize=16)
 def level_floor(floor: BuildingFloor, storey: int) -> Environment:
-    """The floor of a storey on which robots on wheels may be."""
+    """The part of a storey's floor on which wheeled robots may drive."""
     own = floor.layers[storey]
     return BuildingFloor([own], floor.building).without_lifts().without_flights().layer(storey) or own

@@ -1,4 +1,4 @@
-"""Says on which storeys of a first scenario no robot starts, and names only remedies that were tried."""
+"""Says on which storeys of a first scenario no robot starts. A remedy is suggested only if it is found to work."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _FARTHEST: Final = RADIOS["2.4ghz"]
 
 
 def describe_left_out(scenario: Scenario, ground: Ground, chains: StoreyChains) -> str:
-    """Say in one sentence which storeys the person can reach that have no robot on wheels; empty if there is none.
+    """Name in one sentence the storeys that the person can reach but that have no robot; empty if there are none.
 
     Args:
         scenario: a first scenario, with the starts of :func:`launcher.describe.starter.storey_starts.with_starts`.
@@ -46,7 +46,7 @@ def describe_left_out(scenario: Scenario, ground: Ground, chains: StoreyChains) 
 
 
 def _find_teams(scenario: Scenario, ground: Ground, chains: StoreyChains) -> Iterator[str]:
-    """Other teams on wheels that have a linked robot on every storey: a larger one, and one with a better radio."""
+    """Describe wheeled teams that would serve every storey: a larger team, and a team with a better radio."""
     needed = StartSpots(scenario, ground).count_needed(chains.storeys) if [*chains.wanted] == chains.storeys else None
     fewer_than = MOST_ROBOTS + 1
     if needed is not None and needed < fewer_than:

@@ -1,4 +1,4 @@
-/** Shows the editor's state in the header and the side panel. Whatever users and files have named is written as text. */
+/** Shows the editor's state in the header and the side panel. Names from users and files are never read as HTML. */
 
 import { drawSmall } from "./drawing.js";
 import { fill, keep, part, setText } from "./lists.js";
@@ -44,7 +44,7 @@ export function showControls(editor) {
 }
 
 /**
- * The positions that the search has chosen, if the draft has its base station elsewhere.
+ * The positions that the search has chosen, unless the draft's base station is already at the chosen position.
  * @param {Sizing | null | undefined} sizing
  * @param {Team | null | undefined} team
  */
@@ -55,7 +55,7 @@ export function betterPlace(sizing, team) {
 }
 
 /**
- * Write the draft's own values into the forms. This is done only when they change, so that nobody's typing is lost.
+ * Write the draft's own values into the forms. This is done only when the values change, so that no typing is lost.
  * @param {Draft} draft
  */
 export function fillForms({ file, levels, level, options, refusal, building }) {
@@ -203,7 +203,7 @@ function showTeam(editor, team) {
 
 /**
  * A button for each of some choices.
- * @param {string} id of their list
+ * @param {string} id of the list that holds the buttons
  * @param {[name: string, label: string][]} choices each label is a title, a colon, and details
  * @param {string} chosen
  * @param {(name: string) => void} choose
@@ -274,13 +274,13 @@ function showLines(id, lines, look = "") {
   });
 }
 
-/** @param {string} id @param {string} address empty: there is nothing to link to */
+/** @param {string} id @param {string} address empty if there is nothing to link to */
 function showLink(id, address) {
   part(id).hidden = !address;
   if (address) part(id).setAttribute("href", address);
 }
 
-/** The button of a list's entry, which is made the first time. @param {HTMLElement} entry @param {() => void} act */
+/** The button of a list's entry. The first call makes it. @param {HTMLElement} entry @param {() => void} act */
 export function buttonOf(entry, act) {
   const button = entry.querySelector("button") ?? entry.appendChild(document.createElement("button"));
   button.onclick = act;

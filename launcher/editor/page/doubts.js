@@ -37,7 +37,7 @@ export class Doubts {
     this.editor = editor;
   }
 
-  /** The doubt that is being asked. @returns {Doubt | undefined} */
+  /** The doubt that the user is being asked about. @returns {Doubt | undefined} */
   get asked() {
     const doubts = this.editor.draft?.doubts ?? [];
     return doubts.find(({ number }) => number >= this.#from) ?? doubts[0];

@@ -39,7 +39,7 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing,
     const [right, bottom] = view.toScreen([draft.bounds[2], draft.bounds[1]]);
     context.save();
     context.imageSmoothingQuality = "high";
-    // Once the floor is checked, the plan's own words must not compete with the names of the rooms.
+    // The plan fades in later steps, so that its printed text does not distract from the names of the rooms.
     context.globalAlpha = ["plan", "scale"].includes(step) ? 1 : showsTeam(step) ? 0.3 : 0.6;
     if (matchMedia("(prefers-color-scheme: dark)").matches) context.filter = "invert(1) hue-rotate(180deg)";
     context.drawImage(picture, left, top, right - left, bottom - top);
@@ -118,7 +118,7 @@ function drawFloor(context, { view, colours }, { floor, strokes, rooms, bounds }
 }
 
 /**
- * Draw the storey beneath while this one is laid on it, and else the stairs and lifts of this one.
+ * While the shown storey is being aligned, draw the storey beneath. Otherwise draw the shown storey's stairs and lifts.
  * @param {Context} context
  * @param {Sheet} sheet
  * @param {Building} building

@@ -28,7 +28,7 @@ export class Editor {
   step = "plan";
   canUndo = false;
   connected = false;
-  /** @type {[Point, Point] | null} two points whose distance has not been given yet */
+  /** @type {[Point, Point] | null} the ends of the ruler, until the user has given their distance */
   ruler = null;
   sheet = new Sheet(
     /** @type {HTMLCanvasElement} */ (part("sheet")),
@@ -46,9 +46,9 @@ export class Editor {
   picture = new Image();
   storeys = new Storeys(this);
   #doubts = new Doubts(this);
-  /** @type {Point | null} in the room whose name is being typed */
+  /** @type {Point | null} a position in the room whose name is being typed */
   #naming = null;
-  /** @type {"watch" | "size" | null} what was to follow the last saving */
+  /** @type {"watch" | "size" | null} the action that was asked for with the last save */
   #then = null;
   #asksTeam = false;
 
@@ -62,7 +62,7 @@ export class Editor {
     this.#feed.connect();
   }
 
-  /** @param {Step | undefined} step @param {Tool} [tool] instead of the step's first one */
+  /** @param {Step | undefined} step @param {Tool} [tool] replaces the step's default tool */
   goTo(step, tool) {
     if (!step) return;
     [this.step, this.storeys.flight] = [step, null];
@@ -74,7 +74,7 @@ export class Editor {
   }
 
   /**
-   * Send a request, and show why it is refused.
+   * Send a request. If it is refused, show the reason.
    * @param {object} request
    * @param {boolean} keepsNote whether the last refusal stays
    * @returns {Promise<boolean>}
@@ -84,7 +84,7 @@ export class Editor {
     return this.#note(await this.#feed.request(request));
   }
 
-  /** Read the plan with some options instead of those with the same keys. @param {Option[]} chosen */
+  /** Read the plan again. The chosen options replace those with the same keys. @param {Option[]} chosen */
   readWith(chosen) {
     if (!this.draft) return;
     const kept = this.draft.options.filter(([key]) => !chosen.some(([other]) => other === key));
@@ -106,7 +106,7 @@ export class Editor {
     this.#save("size");
   }
 
-  /** Take the recommended number of robots, and the position of the base station that it holds for. */
+  /** Accept the recommended number of robots, and the position of the base station that this number assumes. */
   async #adopt() {
     const [count, place] = [this.work?.sizing?.robots ?? null, betterPlace(this.work?.sizing, this.draft?.team)];
     const request = place ? { kind: "answer", base: place.position, start: place.start } : { kind: "robots" };
@@ -143,7 +143,7 @@ export class Editor {
       field("name").value = this.work?.name || field("name").value;
       const [from, to] = [before, draft].map((one) => one?.building?.storeys[one.building.shown].pose);
       if (from && to && before?.building?.name === draft.building?.name) field("name").value = name;
-      // The other end of stairs is looked for at the same place of the building.
+      // The view stays at the same place of the building, where the user looks for the other end of the stairs.
       if (from && to && this.step === "stairs") view.center = toPlan(to, toBuilding(from, view.center));
       else view.whole = true;
       this.ruler = null;
@@ -264,7 +264,7 @@ export class Editor {
   async #save(then, replaces = []) {
     if (!field("name").reportValidity()) return;
     this.#then = then;
-    // Browsers open a tab only at once after a click, so the tab waits for the console.
+    // Browsers open a tab only directly after a click. So the tab opens now, and gets the console's address later.
     const tab = then === "watch" ? window.open("starting.html") : null;
     const [name, time_s] = [field("name").value, Number(field("time").value)];
     const isDone = await this.send({ kind: "save", name, then, time_s, replaces });

@@ -7,21 +7,21 @@ import { distance_m } from "./words.js";
 /** @import {Tool} from "./drafts.js" */
 /** @import {Point} from "./types.js" */
 
-/** A pointer that moves less has clicked. */
+/** A gesture counts as a click if the pointer moves less than this. */
 const TAP_PX = 6;
 const KEY_PX = 20;
-/** Width of the plan that is shown around what is looked at, both sides together. */
+/** The margin that is shown around the points in focus. It is the sum of both sides. */
 const AROUND_M = 10;
 
-/** A line that is less askew is made level or upright: the tangent of 2°. */
+/** The tangent of 2°. A wall within this angle of an axis snaps to that axis. */
 const ASKEW = 0.035;
 
-/** @type {Tool[]} These draw by dragging. With the others, dragging moves the view. */
+/** @type {Tool[]} The tools that draw by dragging. With other tools, dragging moves the view. */
 const DRAGGED = ["wall", "door", "erase", "block", "clear", "lift"];
-/** @type {Tool[]} These need two points. */
+/** @type {Tool[]} The tools that need two points. */
 const PAIRED = ["ruler", "wall", "erase", "block", "clear", "lift", "shift", "turn"];
 
-/** @type {Record<string, Point>} right and down */
+/** @type {Record<string, Point>} the shift of each arrow key, with x to the right and y down */
 const ARROWS = { ArrowLeft: [1, 0], ArrowRight: [-1, 0], ArrowUp: [0, 1], ArrowDown: [0, -1] };
 
 export class Sheet {
@@ -31,7 +31,7 @@ export class Sheet {
   tool = "move";
   /** @type {[Point, Point] | null} what is being drawn: its first point, and where the pointer is; metres */
   sketch = null;
-  /** Whether the keys are in use, which click at the centre. */
+  /** Whether the user works with the keyboard. A key then clicks at the centre of the view. */
   aims = false;
   /** @type {Map<number, Point>} pixels */
   #fingers = new Map();
@@ -90,7 +90,7 @@ export class Sheet {
     this.#change(() => this.view.fit());
   }
 
-  /** Draw again before the next picture of the screen. */
+  /** Draw again before the screen's next frame. */
   touch() {
     if (this.#asked) return;
     this.#asked = true;

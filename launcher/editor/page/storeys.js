@@ -14,7 +14,7 @@ const MOST_STOREYS = 10;
 export class Storeys {
   /** @type {{from: number, to: number, path: Point[]} | null} the stairs being clicked, in the building's frame */
   flight = null;
-  /** What the forms were last filled from. */
+  /** The state from which the forms were last filled. */
   #filled = "";
 
   /** @param {Editor} editor */
@@ -109,14 +109,14 @@ export class Storeys {
     });
   }
 
-  /** This is done only when the storeys change, so that nobody's typing is lost. @param {Building} building */
+  /** Fill the forms only when the storeys change, so that no typing is lost. @param {Building} building */
   #fillForms({ storeys, shown }) {
     const state = JSON.stringify([storeys.map(({ name, elevation_m }) => [name, elevation_m]), shown]);
     if (state === this.#filled || this.flight) return;
     this.#filled = state;
     const { name, elevation_m } = storeys[shown];
     [field("storey-name").value, field("elevation").value] = [name, String(elevation_m)];
-    // The storey next above is the likeliest, and then the one next below.
+    // Stairs most likely lead to the next storey above. The next storey below comes second.
     const rise = (/** @type {number} */ number) => storeys[number].elevation_m - elevation_m;
     const others = [...storeys.keys()].filter((number) => number !== shown);
     const rank = (/** @type {number} */ number) => [1, -1, 0].indexOf(Math.sign(rise(number)));

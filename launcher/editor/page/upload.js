@@ -1,4 +1,4 @@
-/** Sends files to the server in pieces, each when the one before has arrived. */
+/** Sends files to the server in pieces. Each piece is sent when the previous piece has arrived. */
 
 /** @import {Answer} from "./types.js" */
 

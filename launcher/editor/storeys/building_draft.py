@@ -21,16 +21,16 @@ class StoreyPose(Struct, frozen=True):
     angle_rad: float = 0.0
 
     def to_building(self, point: Point) -> Point:
-        """A point of the plan in the building's frame."""
+        """Convert a point from the plan's frame to the building's frame."""
         cos, sin = math.cos(self.angle_rad), math.sin(self.angle_rad)
         return self.x + cos * point[0] - sin * point[1], self.y + sin * point[0] + cos * point[1]
 
     def to_plan(self, point: Point) -> Point:
-        """A point of the building in the plan's frame."""
+        """Convert a point from the building's frame to the plan's frame."""
         return StoreyPose(angle_rad=-self.angle_rad).to_building((point[0] - self.x, point[1] - self.y))
 
     def pinned(self, own: Point, at: Point) -> StoreyPose:
-        """The pose with the same angle that lays a point of the plan on a point of the building."""
+        """Return this pose, shifted so that the plan's point ``own`` lies on the building's point ``at``."""
         x, y = self.to_building(own)
         return replace(self, x=self.x + at[0] - x, y=self.y + at[1] - y)
 
@@ -48,17 +48,22 @@ class StoreyDraft(Struct, frozen=True, kw_only=True):
     plan: PlanDraft
     pose: StoreyPose = StoreyPose()
     pin: Point | None = None
-    """The point of the plan that the user has laid on the storey beneath. The plan turns and grows around it."""
+    """The point of the plan that the user has aligned with the storey beneath. The plan is turned and scaled around
+    this point."""
 
 
 class BuildingDraft(Struct, frozen=True, kw_only=True, tag=True):
-    """Storeys and what joins them. The first storey's plan has the choice of robots, and one plan has the positions."""
+    """The storeys, and the stairs and lifts between them.
+
+    The first storey's plan stores the choice of robots. The positions of base station and person are stored in the plan
+    of their storey.
+    """
 
     name: str
     """The name that is suggested for the files."""
     storeys: tuple[StoreyDraft, ...]
     shown: int = 0
-    """The number of the storey that the page shows, and that edits are about."""
+    """The number of the storey that the page shows. Edits apply to this storey."""
     stairs: tuple[DrawnStairs, ...] = ()
     lifts: tuple[DrawnLift, ...] = ()
 
@@ -69,13 +74,13 @@ class BuildingDraft(Struct, frozen=True, kw_only=True, tag=True):
 
     @property
     def beneath(self) -> StoreyDraft | None:
-        """The storey that the shown one is laid on: the nearest earlier storey at another elevation."""
+        """The storey on which the shown storey is laid: the nearest earlier storey at another elevation."""
         before = self.storeys[: self.shown]
         own_m = self.storey.elevation_m
         return min(before, key=lambda other: abs(other.elevation_m - own_m) or math.inf, default=None)
 
     def with_storey(self, storey: StoreyDraft, number: int | None = None) -> BuildingDraft:
-        """Return the draft with ``storey`` in place of the storey ``number``, or else of the shown storey."""
+        """Return the draft with ``storey`` in place of the storey ``number``. The default is the shown storey."""
         number = self.shown if number is None else number
         return replace(self, storeys=(*self.storeys[:number], storey, *self.storeys[number + 1 :]))
 

@@ -37,16 +37,17 @@ from planning.map_files.storeys.drawn_building import DrawnLift, DrawnStairs
 from planning.map_files.storeys.joints import LONGEST_NAME
 
 LEAST_ARM_M: Final = 2.0
-"""A storey is turned by a point that is at least this far from its pin."""
+"""Least distance from a storey's pin to the point by which the user turns the storey."""
 
 LEAST_CABIN_M: Final = 0.7
 
 MOST_STRETCH: Final = 0.05
-"""Greatest relative difference between a point's distances from the pin on the two storeys. Beyond it, a scale or a
-click is wrong."""
+"""To turn a storey, the user clicks the same point on two storeys. Its two distances from the pin may differ by this
+share. If they differ by more, a scale or a click is wrong."""
 
 SQUARE_RAD: Final = math.radians(0.5)
-"""An angle that is this near to a multiple of 90° is rounded to that multiple. No click is more exact."""
+"""An angle that is this near to a multiple of 90° is rounded to that multiple. Clicks are no more accurate than
+this."""
 
 
 def edit_any(draft: AnyDraft, edit: DraftEdit | StoreyEdit) -> AnyDraft:
@@ -190,7 +191,7 @@ def _add_stairs(draft: BuildingDraft, edit: AddStairs) -> BuildingDraft:
     )
     steps = shapely.LineString([first, *turns, last])
 
-    def is_replaced(lift: DrawnLift) -> bool:  # the reader found no flight in these stairs
+    def is_replaced(lift: DrawnLift) -> bool:  # stairs whose steps the reader did not find are listed as lifts
         is_here = {*lift.storeys} == {start, end} and steps.intersects(shapely.Polygon(lift.outline))
         return is_here and lift.kind != "lift"
 
@@ -223,14 +224,14 @@ def _choose_robots(draft: BuildingDraft, edit: ChooseRobots) -> BuildingDraft:
 
 
 def _set_north(draft: BuildingDraft, edit: SetNorth) -> BuildingDraft:
-    """Set north. The first storey's plan stores it, in the building's frame."""
+    """Set the direction of north. It is stored in the first storey's plan, in the building's frame."""
     first = draft.storeys[0]
     north_deg = turn_north(edit.north_deg, draft.storey.pose.angle_rad)
     return draft.with_storey(replace(first, plan=replace(first.plan, north_deg=north_deg)), 0)
 
 
 def _take_answer(draft: BuildingDraft, edit: TakeAnswer) -> BuildingDraft:
-    """Apply the answer of the search, which leaves the base station on its storey."""
+    """Apply the answer of the search for a team size. The base station stays on its storey."""
     if (number := (chosen := choose_team(draft)).storey) is None:
         raise EditRefused(chosen.team.fault)
     own = draft.storeys[number]
@@ -242,7 +243,7 @@ def _take_answer(draft: BuildingDraft, edit: TakeAnswer) -> BuildingDraft:
 
 
 def _place(draft: BuildingDraft, edit: PlaceSomebody) -> BuildingDraft:
-    """Place base station or person. The person starts on the base station's storey, and follows it to another one."""
+    """Place base station or person. If the base station moves to another storey, the person's start moves there too."""
     own = draft.storey.plan
     storeys = tuple(replace(one, plan=replace(one.plan, base=None, start=None)) for one in draft.storeys)
 

@@ -60,7 +60,7 @@ def make_building_files(draft: BuildingDraft, name: str) -> dict[str, bytes]:
 
 
 def _lay_plan(storey: StoreyDraft, file: Path) -> OriginalPlan | None:
-    """The picture of a storey in the building's frame, which is written into a file; None if it has none."""
+    """Turn a storey's picture into the building's frame, and write it to ``file``. None if there is no picture."""
     reading = read_draft(storey.plan)
     pose = storey.pose
     if reading.picture is None or reading.bounds is None:

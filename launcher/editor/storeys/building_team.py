@@ -33,7 +33,7 @@ _FILE: Final = Path("building")
 """A placeholder for the names of the files, which are not written yet."""
 
 _LEAST_REACHED_SHARE: Final = 0.9
-"""The page warns of a storey if chains reach less than this share of it."""
+"""The page warns of a storey if chains reach less than this share of its floor."""
 
 
 @dataclass(frozen=True)

@@ -19,7 +19,7 @@ from planning.map_files.storeys.building_doubts import is_settled
 
 
 def view_building(draft: BuildingDraft, *, with_team: bool) -> DraftView:
-    """The storey that is shown, with the building around it, and with the team if that is wanted."""
+    """Describe the shown storey and the building around it. The team is included if ``with_team`` is set."""
     view = view_draft(draft.storey.plan, with_team=False)
     storey = draft.storey
     beneath = draft.beneath
@@ -68,7 +68,7 @@ def view_building(draft: BuildingDraft, *, with_team: bool) -> DraftView:
 
 
 def _find_open(storey: StoreyDraft, building: Building | None, number: int) -> list[bool]:
-    """For each unanswered doubt of a storey, whether the stairs and lifts so far leave it open."""
+    """For each unanswered doubt of a storey, whether it is still open with the present stairs and lifts."""
     floor = lay_storey(storey)
     return [building is None or not is_settled(it, building, number) for it in (floor.doubts if floor else ())]
 

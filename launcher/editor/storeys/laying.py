@@ -36,8 +36,8 @@ def stack_draft(draft: BuildingDraft) -> BuildingFloor:
     """The floor of a building.
 
     Raises:
-        EditRefused: a storey has no floor, or stairs or lifts do not fit. The text numbers them from 1, as the page
-            does.
+        EditRefused: a storey has no floor, or stairs or lifts do not fit. The error numbers stairs and lifts from 1,
+            as the page does.
     """
     storeys = []
     for storey in draft.storeys:

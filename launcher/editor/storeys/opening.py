@@ -56,7 +56,7 @@ def open_file(named: PlanDraft, present: AnyDraft | None = None, *, adds: bool =
 
 
 def spread_storeys(plan: PlanDraft) -> AnyDraft:
-    """A building if the plan's file is one; else the plan itself."""
+    """Return the draft of a building if the plan's file describes a building. Otherwise return the plan itself."""
     floor = read_draft(plan).floor
     file = Path(plan.file)
     if not isinstance(floor, BuildingFloor):
@@ -64,7 +64,7 @@ def spread_storeys(plan: PlanDraft) -> AnyDraft:
     plans = [replace(_without_positions(plan), storey=number, levels=()) for number in range(len(floor.drawn))]
     if plan.level or plan.options or scenario_beside(file) is None:
         return _take_building(file, plans, floor, None)
-    scenario, ground = read_with_map(file.with_suffix(".toml"))  # it may add stairs
+    scenario, ground = read_with_map(file.with_suffix(".toml"))  # the scenario may add stairs
     return _take_building(file, plans, ground.environment, scenario)
 
 
@@ -118,7 +118,7 @@ def _add_storey(present: AnyDraft, plan: AnyDraft) -> BuildingDraft:
 
 
 def _without_positions(plan: PlanDraft) -> PlanDraft:
-    """Return a plan without the positions that it took from a scenario beside it."""
+    """Return a plan without the positions that came from a scenario beside its file."""
     return replace(plan, base=None, start=None)
 
 
