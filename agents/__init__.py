@@ -1,3 +1,3 @@
-"""The peers of a mission (base station, robots, person): their roles, and the shells that run the roles."""
+"""The peers of a mission (base station, robots, person): their logic, and the code that runs this logic."""
 
 import maps.former_names

@@ -22,8 +22,8 @@ def name_policy(policy: type) -> str:
 def locate(plug_in: type, problem: BaseException) -> str:
     """Return the file of a user's class, and the last line of that file in an exception's traceback.
 
-    Deeper frames are skipped, because the user did not write them. If the class inherits the method that failed, the
-    file of its parent class is returned.
+    Deeper frames are skipped, because the user did not write them. If the failed method is inherited, the file of the
+    parent class is returned.
     """
     frames = traceback.extract_tb(problem.__traceback__)
     modules = [one.__module__ for one in plug_in.__mro__]

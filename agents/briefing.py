@@ -1,7 +1,7 @@
 """What every peer is told before a mission, as small values. A component takes only the values that it needs.
 
-:func:`agents.mission.brief` makes these values from a mission. It leaves out what only a simulation knows: how the
-persons behave, how wheels slip, and the true errors of the simulated radios. Positions are metres in the map frame.
+:func:`agents.mission.brief` makes these values from a mission. A briefing leaves out what only a simulation knows: how
+the persons behave, how wheels slip, and the true errors of the simulated radios. Positions are metres in the map frame.
 """
 
 from __future__ import annotations
@@ -27,13 +27,13 @@ if TYPE_CHECKING:
     from agents.radio import Radio
 
 POSE_AGE_S: Final = 0.25
-"""Greatest age of a pose that the peer of a robot agent still publishes."""
+"""If the tracked agent is a robot, its peer publishes no pose that is older than this."""
 
 MATCHED_M: Final = 0.1
 """Greatest error of a pose, perpendicular to nearby walls, after a scan has been matched to those walls."""
 
 LEAST_PACE: Final = 0.5
-"""Robots with less than this share of a person's speed cannot follow a person who does not wait."""
+"""A ratio of a robot's speed to a person's speed. Below this ratio, robots can follow only a person who waits."""
 
 CHARGE_S: Final = 1800.0
 """Time that an empty battery takes to charge, unless the scenario gives it."""
@@ -42,13 +42,13 @@ Tag: TypeAlias = Literal["helmet", "body"]
 """Where a person wears the ranging tag."""
 
 SHORTEST_M: Final = 0.35
-"""Greatest length by which a range to a worn tag is too short. All 18,611 published ranges out of sight keep this
-bound."""
+"""Greatest length by which a range to a worn tag is too short. This bound holds for all 18,611 published ranges that
+were measured without a line of sight."""
 
 LONGER_M: Final[Mapping[Tag, float]] = {"helmet": 0.7, "body": 1.65}
-"""Length by which a range in sight may be too long, in addition to ``SHORTEST_M``. Of the published ranges in sight,
-99.9 % keep the helmet's bound. More than 99 % of the ranges through the body keep the body's bound
-(:mod:`agents.simulated.building_ranges`)."""
+"""Length by which a range with a line of sight may be too long, in addition to ``SHORTEST_M``. The bound for the helmet
+holds for 99.9 % of the published ranges with a line of sight. The bound for the body holds for more than 99 % of the
+ranges that pass through the body (:mod:`agents.simulated.building_ranges`)."""
 
 
 class RobotTraits(msgspec.Struct, frozen=True, kw_only=True):
@@ -103,7 +103,7 @@ class RobotTraits(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def clear_radius_m(self) -> float:
-        """The radius that is kept clear around the robot's position on its path: its own radius and its margin."""
+        """The radius that is kept clear around the robot's position on its path: the sum of its radius and margin."""
         return self.radius_m + self.margin_m
 
     @property
@@ -126,27 +126,28 @@ class Person:
     announces: bool
     """Whether the agent announces its position, and its path if it has one. Otherwise the team has only ranges."""
     simulated: bool
-    """Whether a process answers the built-in ranging radios in the person's place."""
+    """Whether the person is simulated. A process then answers the built-in ranging radios for the person."""
     is_located: bool = True
-    """False if the person neither announces nor is ranged. The team then knows only which radios hear them."""
+    """False if the person neither announces nor is ranged. The team then knows only which radios hear the person."""
     range_bias_m: float = 0.0
     """Known length by which all ranges to this person read too long."""
     priority: int = 0
-    """If the robots are too few, the team keeps the persons with the higher numbers."""
+    """If there are too few robots, the team keeps contact with the persons who have the higher priorities."""
     enters_s: float = 0.0
     leaves_s: float | None = None
     """Mission times at which the person comes in (``enters_s``), and starts to leave (``leaves_s``)."""
     tag_height_m: float | None = None
-    """Height of the tag that the built-in radio ranges, while the person stands. None: that radio measures horizontal
-    distances."""
+    """Height of a standing person's tag, for the built-in ranging radio. If this is None, that radio measures
+    horizontal distances."""
     has_steps: bool = False
-    """Whether the person's device counts their steps. The team then tracks them even without a ranging kit."""
+    """Whether the person's device counts steps. The team then tracks the person even without a ranging kit."""
     north_rad: float | None = None
-    """The direction of north, counter-clockwise from the map's x axis; None: unknown, so no compass tells a heading."""
+    """The direction of north, counter-clockwise from the map's x axis. If this is None, a compass cannot give a heading
+    on the map."""
     is_robot: bool = False
     """Whether the agent is a robot that reports its own pose. It then :attr:`announces`, perhaps with an empty path."""
     pose_error_m: float = 0.0
-    """Greatest distance between an announced position and where the agent is when it sends that message."""
+    """Greatest distance between an announced position and the agent's true position at the time of sending."""
 
     @property
     def called(self) -> str:
@@ -178,11 +179,12 @@ class Team:
     """The names of the members that run a process. A real person without a device has no process."""
     voters: Roster
     envelope: RobotTraits
-    """Bounds that hold for every robot: the greatest size, speed, errors and braking, and any robot's equipment."""
+    """Bounds that hold for every robot: the greatest size, speed, errors and braking in the team. The envelope has each
+    piece of equipment that any robot has."""
     nodes_per_robot: int = 0
     """Number of small routers that each robot carries and can drop."""
     routers: Mapping[str, RouterTraits] = field(default_factory=dict)
-    """The routers that are peers. :attr:`agents.radio.Radio.routers` also has those that do not run Sightline."""
+    """The routers that are peers. :attr:`agents.radio.Radio.routers` also lists routers without Sightline."""
 
     @property
     def base_position(self) -> Point:
@@ -195,7 +197,7 @@ class Team:
 
     @property
     def is_outpaced(self) -> bool:
-        """Whether even the fastest robot has less than half the speed of a person, who therefore has to wait."""
+        """Whether even the fastest robot has less than half of a person's speed, so that the person has to wait."""
         return self.envelope.speed_m_s < LEAST_PACE * self.person_speed_m_s
 
     def speed_of(self, voter: str) -> float:
@@ -220,7 +222,7 @@ class Team:
 
     @cached_property
     def first_person(self) -> Person:
-        """The person whom a message means if it names nobody."""
+        """The first person of the roster. A message that names no person is about this person."""
         return next(iter(self.persons.values()))
 
     @cached_property
@@ -230,7 +232,7 @@ class Team:
 
     @cached_property
     def named_persons(self) -> tuple[str, ...]:
-        """The persons whom messages name: all of them, or nobody if the scenario has one person without a name."""
+        """The persons whose names appear in messages. Empty if the scenario has a single, unnamed person."""
         return tuple(name for name, one in self.persons.items() if one.is_named)
 
     @cached_property
@@ -275,12 +277,12 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Greatest difference between the clocks of any two peers."""
     through_walls: bool = False
     """Whether the radio answers through walls, so that a range does not prove a line of sight. The team can also detect
-    this by itself."""
+    such ranges by itself."""
     needs_sight: bool = False
-    """Whether walls are known to stop the radio. Otherwise the team allows for ranges through walls until it has
-    learned that there are none."""
+    """Whether walls are known to stop the radio. If this is False, the team allows for ranges through walls, until it
+    has learned that no such ranges occur."""
     outliers: float = 0.05
-    """Share of ranges that may be wrong by any amount before the team doubts ``bound_m``."""
+    """Share of ranges that may be wrong by any amount. If more are wrong, the team doubts ``bound_m``."""
     bias_m: dict[str, float] = {}
     """Name of a ranging peer or a ranged person → known length by which its ranges read too long. The biases of both
     ends add up."""
@@ -290,11 +292,12 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Where the persons wear their tags. Ranges then have one-sided errors (:mod:`agents.sensing.one_sided_set`).
     None: ``bound_m`` holds on both sides."""
     at_tag: bool = False
-    """Whether the tags measure the ranges, and the persons' peers pass them on (:mod:`agents.sensing.tag_side`)."""
+    """Whether the tags measure the ranges, which the persons' peers then forward (:mod:`agents.sensing.tag_side`)."""
     radios_at_once: int | None = None
     """Number of radios that a measuring tag ranges at a time; None: all."""
     rise_m: float = 0.0
-    """The greatest difference between the heights of a radio and of a tag above their floors, in any posture."""
+    """The greatest difference in height between a radio and a tag, in any posture of the person. Each height is
+    measured from the local floor."""
 
     @property
     def longer_m(self) -> float:
@@ -344,6 +347,6 @@ class Briefing:
 
     @cached_property
     def drives_in_parts(self) -> bool:
-        """Whether a partition drives on without a majority, because scanners keep its robots clear of the others."""
+        """Whether a partition may drive without a majority. Scanners then keep its robots clear of all other robots."""
         has_scanners = all(one.scanner for one in self.team.robots.values()) and bool(self.team.robots)
         return has_scanners and self.planning.motion == "steering" and not self.planning.needs_majority

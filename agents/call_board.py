@@ -1,9 +1,9 @@
 """Shows to another process which call of a user's policy or estimator is under way.
 
-Compiled code can end its process or hold the interpreter lock, and then no thread of that process can report it. So
-the process posts each call in a file, its *board*. The first byte of that file is a pulse, which stops while the lock
-is held. The parent process reads the board (:class:`CallWatch`). It may *give up* the plug-in, which disables the
-plug-in in all processes that have their boards in the same folder.
+Compiled code can end its process or hold the interpreter lock. No thread of that process can then report the failure.
+So the process posts each call in a file, its *board*. The first byte of that file, the *pulse*, changes regularly
+unless the lock is held. The parent process reads the board (:class:`CallWatch`), and may *give up* the plug-in. The
+plug-in is then disabled in all processes that have their boards in the same folder.
 """
 
 from __future__ import annotations
@@ -32,11 +32,11 @@ FROZEN_S: Final = 5.0
 """Time without a change of the pulse after which a process is reported as frozen."""
 
 _DUMP: Final = signal.SIGRTMAX - 2
-"""The signal that makes a process write its threads' stacks to its standard error. It works without the interpreter
-lock."""
+"""The signal that makes a process write its threads' stacks to its standard error. The handler does not need the
+interpreter lock."""
 
 _DUMP_S: Final = 0.1
-"""Time that a process gets to write its stacks, because it may be killed next."""
+"""Time that a process gets to write its stacks. The caller may kill the process after this time."""
 
 _GIVEN_UP: Final = ".given_up.json"
 _STANDARD_ERROR: Final = 2
@@ -97,7 +97,7 @@ def post_calls(file: Path) -> None:
 
 @contextmanager
 def calling(who: str, patience_s: float) -> Iterator[None]:
-    """Post a call for the block, if this process has a board. Only one call may be under way at a time.
+    """Post a call while the ``with`` block runs, if this process has a board. Calls must not overlap.
 
     Raises:
         GivenUp: the plug-in has been given up. The block does not run.
@@ -129,7 +129,9 @@ def give_up(who: str, why: str) -> None:
 
 
 class CallWatch:
-    """The reading end of a board. It counts polls instead of reading a clock, because the watcher may be suspended.
+    """The reading end of a board.
+
+    Time is measured by counting polls and not by a clock, because the watching process may be suspended.
 
     Attributes:
         call: the call that was under way at the last poll.
@@ -175,7 +177,7 @@ class CallWatch:
 
 
 def dump_stacks(pid: int) -> None:
-    """Have a process that has posted a call write the stacks of its threads to its standard error."""
+    """Make a process write the stacks of its threads to its standard error. The process must have posted a call."""
     os.kill(pid, _DUMP)
     time.sleep(_DUMP_S)
 

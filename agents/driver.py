@@ -1,8 +1,8 @@
 """The interface to a body: its position, its ranges, and commands to move.
 
 Implement :class:`Driver` for a robot of your own, and name it in a scenario (docs/reference/drivers.md).
-:class:`RobotDriver` is how a peer sees any body: the built-in :class:`DiscDriver`, or yours behind
-:class:`agents.hardware.checked_driver.CheckedDriver`, which validates every result.
+:class:`RobotDriver` is the interface through which a peer uses any body, such as the built-in :class:`DiscDriver`. Your
+driver is wrapped in :class:`agents.hardware.checked_driver.CheckedDriver`, which validates every result.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 CLEARANCE_M: Final = 1e-3
-"""Distance by which a body may come nearer to walls than its path does, so that rounding never stops it."""
+"""Tolerance by which a body may come nearer to walls than its path does, so that rounding never stops the body."""
 
 Passes: TypeAlias = Callable[[Point, Point, float], bool]
 """Says whether the segment between two positions (metres, map frame) is free of obstacles at a mission time."""
@@ -45,18 +45,19 @@ class Ranged:
     range_m: float
     """The measured distance."""
     bound_m: float
-    """The greatest difference between ``range_m`` and the horizontal distance to where the person is now, including how
-    far they can have walked since the measurement. For a person on another storey, ``range_m`` + ``bound_m`` must be at
-    least the 3D distance."""
+    """The greatest difference between ``range_m`` and the horizontal distance to the person's present position. It
+    includes the distance that the person can have walked since the measurement. For a person on another storey,
+    ``range_m`` + ``bound_m`` must be at least the 3D distance."""
     to: str = ""
     """The name of the other end of the range. Leave it empty for the person, unless the scenario names its persons. A
-    range to a stationary team member calibrates the radio, and its ``bound_m`` is ignored. The driver of a person's tag
-    names the peer to which it has measured, and its ``anchor`` is ignored."""
+    range to a stationary team member calibrates the radio, and ``bound_m`` is then ignored. The driver of a person's
+    tag gives the name of the measured peer here, and ``anchor`` is then ignored."""
     age_s: float = 0.0
-    """The time since the measurement. Sightline widens the bound by how far the person can have walked in it."""
+    """The time since the measurement. Sightline widens the bound by the distance that a person can walk in this
+    time."""
     slant: Slant | None = None
-    """The measured 3D distance, if ``agents.slant.horizontal`` has projected it onto the floor to give ``range_m``. The
-    team uses it to notice that the person may be lying."""
+    """The measured 3D distance, if ``range_m`` is its projection onto the floor by ``agents.slant.horizontal``. The
+    team uses the 3D distance to detect a person who may be lying on the floor."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,11 +73,11 @@ class Pose:
     error_m: float = 0.0
     """An upper bound on the error of the position."""
     odometry: tuple[float, float, float] | None = field(default=None, compare=False, repr=False)
-    """The wheel odometry (x, y, heading), in its own frame. Give it if ``error_m`` is no true bound, but three standard
-    deviations of a particle filter such as AMCL. If the robot has scans, Sightline then bounds the position error by
-    scan matching."""
+    """The wheel odometry (x, y, heading), in its own frame. Give the odometry if ``error_m`` is only an estimate, such
+    as three standard deviations of AMCL's particle filter. If the robot has scans, Sightline then bounds the position
+    error by scan matching."""
     age_s: float = field(default=0.0, compare=False, repr=False)
-    """The time since the pose was measured. It counts only for an :class:`AgentDriver`, whose poses are dropped after
+    """The time since the pose was measured. It is used only for an :class:`AgentDriver`, whose poses are dropped after
     0.25 s."""
 
 
@@ -93,18 +94,19 @@ class Scan:
     ranges_m: Sequence[float]
     """The distance along each ray. Infinity where nothing is within range; NaN or 0 where the measurement failed."""
     sweep: Sequence[Pose] = ()
-    """The scanner's poses during the scan, for motion compensation. They are evenly spaced after the first ray, and end
-    at the last ray. Empty if the scanner did not move."""
+    """The scanner's poses during the scan, for motion compensation. They are evenly spaced. The pose at the first ray
+    is left out, and the last pose belongs to the last ray. Empty if the scanner did not move."""
     age_s: float | None = None
     """How long ago the oldest ray was measured. None: the sweep has ended within the last 0.1 s."""
     hides_failures: bool = False
-    """Whether the scanner cannot tell a failed ray from one with nothing in range. Infinity and 0 then both mean that
-    no echo came, which does not prove free floor. NaN still marks a ray that is known to be useless."""
+    """Whether the scanner gives the same reading for a failed ray and for a ray with nothing in range. Infinity and 0
+    then both mean that no echo came, which does not prove that the floor is free. NaN still marks a ray that is known
+    to be useless."""
     least_m: float | None = None
-    """The scanner's least range: nearer obstacles give no echo. None: with ``hides_failures``, it is the range of the
-    nearest echo so far, and at most 1 m."""
+    """The scanner's least range. Nearer obstacles give no echo. If this is None and ``hides_failures`` is set, the
+    range of the nearest echo so far is used, up to 1 m."""
     reach_m: float | None = None
-    """The scanner's greatest range. A ray that reads this range has no echo. None: as the scenario states."""
+    """The scanner's greatest range. A ray that reads this range has no echo. None: the scenario's value is used."""
     centre_at: tuple[float, float] = (0.0, 0.0)
     """The position of the robot's centre: metres ahead of the scanner, and to its left."""
 
@@ -116,7 +118,7 @@ class Battery:
     charge: float
     """The state of charge, from 0 (empty) to 1 (full)."""
     endurance_s: float | None = None
-    """How long the robot can drive with this charge. With None, it follows from the scenario's ``battery_s``."""
+    """How long the robot can drive with this charge. None: the time is computed from the scenario's ``battery_s``."""
     charging: bool = False
     """Whether the battery is being charged."""
 
@@ -124,9 +126,9 @@ class Battery:
 class Driver(Protocol):
     """The interface to a robot. All calls come from one thread, about ten times a second.
 
-    Subclass it, or write its methods. It is built as ``YourClass(name, **options)``, with the robot's name and the
-    ``options`` of the scenario. An exception, an impossible result, and a call that does not return are recorded;
-    the team then goes on without this robot (docs/reference/drivers.md).
+    Subclass this class, or implement its methods. Your class is built as ``YourClass(name, **options)``, with the
+    robot's name and the ``options`` of the scenario. If a call raises, hangs or returns an impossible result, the fault
+    is recorded. The team then goes on without this robot (docs/reference/drivers.md).
     """
 
     @abstractmethod
@@ -138,8 +140,8 @@ class Driver(Protocol):
         """Follow a path, which replaces the previous one.
 
         Args:
-            way: the path's next waypoints, x and y in metres. Keep to the straight lines between them, and stand at the
-                last one, because other robots may be beyond it.
+            way: the path's next waypoints, x and y in metres. Keep to the straight lines between them. Stop at the last
+                waypoint, because other robots may be beyond it.
             speed_m_s: the speed limit.
             valid_for_s: stop after this time, unless there has been another call.
         """
@@ -170,21 +172,21 @@ class Driver(Protocol):
         """Measure ranges only to these peers from now on. A person's tag gets this call whenever the list changes."""
 
     def link_qualities(self) -> Mapping[str, float]:
-        """Name of a peer → the share of packets that its radio gets through to that peer at present, from 0 to 1.
+        """Name of a peer → the share of this robot's packets that reach that peer at present, from 0 to 1.
 
-        Once a result has included a peer, the link to that peer counts as broken whenever a later result lacks it.
+        If a peer was in an earlier result and is missing from this result, the link to that peer counts as broken.
         """
         return {}
 
     def signal_strengths(self) -> Mapping[str, float]:
-        """Name of a peer → the power with which its radio has received that peer within the last half second, dBm.
+        """Name of a peer → the power that this robot has received from that peer within the last half second, dBm.
 
         With links by radio, the team learns the building's path loss from these signal strengths.
         """
         return {}
 
     def laser_scan(self) -> Scan | None:
-        """The newest scan, if there is a new one. After the first, the robot drives only while scans keep coming."""
+        """Return a new scan, or None. After its first scan, the robot drives only while new scans keep arriving."""
         return None
 
     def battery(self) -> Battery | None:
@@ -196,7 +198,7 @@ class Driver(Protocol):
 
         Args:
             name: the robot's storey; on stairs, the storey at their foot.
-            stairs_to: on stairs, the name of the storey at their head; else empty.
+            stairs_to: on stairs, the name of the storey at their head. Otherwise it is empty.
         """
 
     def air_pressure(self) -> float | None:
@@ -218,7 +220,7 @@ class Driver(Protocol):
 
 @runtime_checkable
 class ClockedDriver(Driver, Protocol):
-    """A driver that simulates its robot by a given clock. Only such drivers work in ``sightline simulate``."""
+    """A driver that simulates its robot and is told the time. Only such drivers work in ``sightline simulate``."""
 
     @abstractmethod
     def begin(self, x_m: float, y_m: float) -> None:
@@ -230,12 +232,13 @@ class ClockedDriver(Driver, Protocol):
 
 
 class AgentDriver(Protocol):
-    """The interface to a robot that is the tracked agent. Somebody else drives it, and Sightline only reads it.
+    """The interface to a robot that is the tracked agent. Sightline only reads this robot, and does not drive it.
 
-    It is built as ``YourClass(name, **pose_options)``, and called like a :class:`Driver`. Only :meth:`pose` is needed.
-    It may also have ``link_qualities``, ``signal_strengths`` and ``set_storey`` of a :class:`Driver`, and ``begin`` and
-    ``advance`` of a :class:`ClockedDriver`. With ``laser_scan``, the map's walls check its pose. If it has ``close``,
-    that is called when its peer ends. Sightline never calls ``drive``, ``stop`` or ``set_velocity``.
+    Your class is built as ``YourClass(name, **pose_options)``, and called like a :class:`Driver`. Only :meth:`pose` is
+    needed. The class may also have ``link_qualities``, ``signal_strengths`` and ``set_storey`` of a :class:`Driver`,
+    and ``begin`` and ``advance`` of a :class:`ClockedDriver`. If it has ``laser_scan``, the pose is checked against the
+    map's walls. If it has ``close``, that method is called when the peer ends. Sightline never calls ``drive``,
+    ``stop`` or ``set_velocity``.
     """
 
     @abstractmethod
@@ -269,7 +272,7 @@ class RobotDriver(Protocol):
         """
 
     def drive(self, velocity: Point, for_s: float) -> None:
-        """Move at ``velocity`` (m/s, map frame) for at most ``for_s``, then stop, even if the peer's role hangs."""
+        """Move at ``velocity`` (m/s, map frame) for at most ``for_s``. Then stop, even if the peer's program hangs."""
 
 
 @runtime_checkable
@@ -277,12 +280,12 @@ class WayDriver(RobotDriver, Protocol):
     """A body that cannot turn or stop at once, so it needs to know its path. It is never told to :meth:`drive`."""
 
     def follow(self, way: Sequence[Point], speed_m_s: float, for_s: float) -> None:
-        """Follow a path for at most ``for_s``, then brake along it. With an empty path, brake along the previous one.
+        """Follow a path for at most ``for_s``, then brake along it. If ``way`` is empty, brake along the previous path.
 
         Args:
             way: the path's next waypoints, metres, map frame. The body must be able to stop at the last one.
             speed_m_s: the speed limit.
-            for_s: time until the body brakes, even if the peer's role hangs.
+            for_s: time until the body brakes, even if the peer's program hangs.
         """
 
 
@@ -299,12 +302,12 @@ class VelocityDriver(Protocol):
         """The body's heading, counter-clockwise from the x axis."""
 
     def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
-        """Drive at a speed along the heading and turn at a rate for at most ``for_s``, then brake straight on."""
+        """Drive with a linear and an angular velocity for at most ``for_s``, then brake in a straight line."""
 
 
 @runtime_checkable
 class FallibleDriver(WayDriver, Protocol):
-    """A body whose driver may fail, because a user has written it."""
+    """A body with a driver that a user has written, and that may therefore fail."""
 
     lost: bool
     """Whether the body's position is unknown at present. :meth:`pose` then returns the last known position."""
@@ -363,7 +366,7 @@ class TurningBody(Protocol):
 
 @runtime_checkable
 class DroppingDriver(Protocol):
-    """A body that may take time to drop a router, or fail to."""
+    """A body that drops routers. A drop may take time, and may fail."""
 
     def drop_router(self, name: str) -> None:
         """Begin to drop a router."""
@@ -377,7 +380,7 @@ class RidingBody(Protocol):
     """A simulated body that a lift can carry."""
 
     def ride(self, to: Point) -> None:
-        """Move to ``to``, the same position in the lift on another storey; metres."""
+        """Move to ``to``, which is the same position in the lift but on another storey; metres."""
 
 
 class DiscDriver:
@@ -386,7 +389,7 @@ class DiscDriver:
     Args:
         position: the start position; metres, map frame.
         speed_limit_m_s: a faster command is scaled down to this speed.
-        free: where the centre of the disc may be, which is the map inflated by its radius; None: anywhere.
+        free: the free space of the disc's centre, with walls inflated by the disc's radius; None: no walls.
         localisation: gives the pose that the peer sees; None: the pose is exact.
         slip: greatest share of a commanded distance that is lost, 0 to 1.
         seed: seeds the random slip.
@@ -437,7 +440,7 @@ class DiscDriver:
         return settled(self._free, step_end(self._free, self._passes, self._position, wanted, time_s))
 
     def ride(self, to: Point) -> None:
-        """Move to ``to``, the same position in the lift on another storey; metres."""
+        """Move to ``to``, which is the same position in the lift but on another storey; metres."""
         self._position = to
 
     def _wanted_at(self, time_s: float) -> Point:
@@ -478,7 +481,7 @@ class DiscDriver:
 
 
 def settled(free: Environment | None, place: Point) -> Point:
-    """Return a position that a body has just reached, moved to a building's next level if it has crossed a gate."""
+    """Return the position that a body has just reached. If the body has crossed a gate, use the next layer."""
     return place if free is None else free.space.settle(place)
 
 
@@ -494,7 +497,10 @@ def step_end(free: Environment | None, passes: Passes | None, start: Point, end:
 
 
 def last_visible(free: Environment, start: Point, end: Point) -> Point:
-    """Farthest point towards a hidden ``end`` that ``start`` sees; exact to 2⁻³² of the distance."""
+    """Return the farthest point towards ``end`` that is visible from ``start``.
+
+    ``end`` itself must be hidden. The result is exact to 2⁻³² of the distance.
+    """
     return _farthest(lambda place: free.line_of_sight(start, place), start, end)
 
 

@@ -1,6 +1,6 @@
-"""Components as the former module names offer them (:mod:`maps.former_names`): built from a mission and a fixed map.
+"""Components with their former constructors, which take a mission and a fixed map (:mod:`maps.former_names`).
 
-Each class here only translates its arguments for the present code. Sightline itself uses none.
+Each class here only translates its arguments for the present code. Sightline itself uses none of these classes.
 """
 
 from __future__ import annotations
@@ -108,7 +108,7 @@ class LostPlace:
         self._failure: LinkFailure | None = None
 
     def note(self, position: Point, now_s: float, space: Space = ONE_FLOOR, *, in_contact: bool, is_seen: bool) -> None:
-        """Note where the person probably is, whether the chain holds, and whether any robot ranges them."""
+        """Note the person's likely position, whether the chain holds, and whether any robot ranges the person."""
         if in_contact:
             self.linked_at = position
             self.linked_s = now_s
@@ -129,7 +129,7 @@ class Ranger(ranging.Ranger):
 
 
 class Surroundings(surroundings.Surroundings):
-    """Surroundings on the map in their attribute ``environment``."""
+    """A peer's surroundings, which read the map from the attribute ``environment``."""
 
     def __init__(
         self,

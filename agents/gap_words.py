@@ -33,7 +33,7 @@ def name_gap(gap: Gap) -> str:
 
 
 def describe_closing(gap: Gap) -> str:
-    """Return which robots close a gap, and when; empty if none has to drive.
+    """Return a text that says which robots close a gap, and when. It is empty if no robot has to drive.
 
     The console's ``gap.js`` has the same words.
     """

@@ -1,6 +1,6 @@
 """The words for each cause that can hold up a robot. Logs, reports and the console's page take them from here.
 
-They are kept apart from the rules (:mod:`planning.guard.limits`), so that the code that judges missions need not import
+The words are kept apart from the rules (:mod:`planning.guard.limits`), so that a review of a mission need not import
 the guard.
 """
 
@@ -17,7 +17,7 @@ class HoldUp(NamedTuple):
     """The words after "waits" or "slows down"."""
 
     one: str
-    """The words in a sentence about one robot, if it does not name whom the robot waits for."""
+    """The words in a sentence about one robot. They are used if no person or teammate is named as the cause."""
     many: str = ""
     """The words in the totals of a whole mission; empty: the same as ``one``."""
     after_name: str = ""
@@ -27,7 +27,7 @@ class HoldUp(NamedTuple):
     joined_by: str = "for"
     """The preposition between the verb and the words."""
     makes_rest: bool = False
-    """Whether the cause takes a robot's goal away. No other cause holds up a robot that rests."""
+    """Whether the cause takes a robot's goal away. Only such a cause counts as holding up a resting robot."""
 
 
 @cache

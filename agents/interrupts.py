@@ -1,7 +1,7 @@
 """Ends a call of a user's code that takes too long, by an exception in the thread that runs it.
 
-The exception arrives only while that thread runs Python code, or while the main thread waits. To end compiled code,
-another process has to kill this one (:mod:`agents.call_board`).
+The exception arrives only while that thread runs Python code. In the main thread, it also interrupts a wait. To end
+compiled code, another process has to kill this process (:mod:`agents.call_board`).
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ _is_overdue: Final = threading.Event()
 
 
 class Overdue(BaseException):
-    """Ends a call. Like KeyboardInterrupt it is no Exception, so that a user's retry loop lets it pass."""
+    """Ends a call. Like KeyboardInterrupt, it does not derive from Exception, so a user's retry loop misses it."""
 
 
 def interrupt(thread: threading.Thread) -> None:
@@ -35,10 +35,10 @@ def interrupt(thread: threading.Thread) -> None:
 
 @contextmanager
 def time_limit(limit_s: float, tell: Callable[[float], None]) -> Iterator[None]:
-    """Raise :class:`Overdue` in the block once it has lasted ``limit_s`` seconds.
+    """Raise :class:`Overdue` in the ``with`` block once the block has run for ``limit_s`` seconds.
 
-    The time is counted in checks and not read from a clock, because the process may be suspended. At each check,
-    another thread calls ``tell`` with the seconds so far.
+    Time is measured by counting checks and not by a clock, because the process may be suspended. At each check, another
+    thread calls ``tell`` with the elapsed seconds.
     """
     caller = threading.current_thread()
     is_main = caller is threading.main_thread()

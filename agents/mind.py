@@ -1,12 +1,12 @@
 """A role that is composed of components with one concern each, such as obeying a leader, driving, or leading.
 
-The role is a :class:`Mind`, and each component is a :class:`Part`. Every component receives every event and returns
-effects, but it receives only the kinds of messages that it subscribes to. Components run in a fixed order and need not
-know each other. A component that needs another's state gets that other component from the factory
-(:mod:`agents.peer.composition`), and comes after it in the order.
+The role is a :class:`Mind`, and each component is a :class:`Part`. A component receives events and returns effects. It
+receives the kinds of messages that it subscribes to, and all events that are not messages. Components run in a fixed
+order and need not know each other. If component A needs the state of component B, the factory passes B to A
+(:mod:`agents.peer.composition`), and B runs before A.
 
-A component requests wake-ups through its :attr:`~Part.next_s`. A component that finds work during another event sets
-this to a time in the past, and is then woken immediately.
+A component requests wake-ups through its :attr:`~Part.next_s`. To be woken immediately, it sets ``next_s`` to a time in
+the past. It does so if it finds work while it handles another event.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ class Part(Protocol):
 
     @property
     def next_s(self) -> float:
-        """Mission time of the component's next wake-up; infinite for none. It may be woken at other times too."""
+        """Mission time of the component's next wake-up, or infinity. The component may be woken at other times too."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Return the effects of one event, without a :class:`~agents.role.WakeAt`.
@@ -72,7 +72,7 @@ class Mind:
                 failed = (*failed, part)
 
         wake_s = now_s + RETRY_S if failed else math.inf
-        for part in self._wakers:  # only now, because a component may have given work to an earlier one
+        for part in self._wakers:  # read only now, because a component may have given work to an earlier component
             next_s = math.inf if failed and part in failed else part.next_s
             if next_s < wake_s:
                 wake_s = next_s

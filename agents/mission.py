@@ -1,8 +1,8 @@
 """A mission: the checked, complete form of a scenario, as it is stored.
 
-The launcher writes it to ``runs/<name>/mission.json`` before it starts any process. Each process reads it and finds
-itself in the roster. The simulation builds the same roles from the same struct. The components of a peer never see it:
-they get the small values of a briefing (:func:`brief`).
+The launcher writes the mission to ``runs/<name>/mission.json`` before it starts any process. Each process reads that
+file and finds its own name in the roster. The simulation builds the same roles from the same struct. The components of
+a peer never see the mission. They get the small values of a briefing instead (:func:`brief`).
 """
 
 from __future__ import annotations
@@ -88,7 +88,7 @@ class Evading(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 class Accompanying(
     msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="accompany"
 ):
-    """The person stays with another one of the crew (:mod:`agents.simulated.person.company`)."""
+    """The person stays with another person of the crew (:mod:`agents.simulated.person.company`)."""
 
     person: str
     pause_s: float = 0.0
@@ -96,7 +96,7 @@ class Accompanying(
 
 
 class OnDemand(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="goals"):
-    """The person waits for goals from operators. The other behaviours obey these too, and then resume."""
+    """The person waits for goals from operators. With other behaviours, such a goal only interrupts the walk."""
 
 
 class Replay(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, tag_field="kind", tag="replay"):
@@ -119,7 +119,8 @@ class Remark(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     at_s: Annotated[float, msgspec.Meta(ge=0, le=86400)]
     """The mission time at which the text is sent."""
     text: Annotated[str, msgspec.Meta(min_length=1, max_length=500)]
-    """The text, of up to 500 characters. "I am leaving" sends the person to their start, until "I am staying"."""
+    """The text, of up to 500 characters. The text "I am leaving" sends the person back to their start, and "I am
+    staying" cancels that."""
     mayday: bool = False
     """Whether the text is a call for help."""
 
@@ -143,19 +144,19 @@ class PersonTraits(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     talks: bool = False
     tag_height_m: float | None = None
     priority: int = 0
-    """If the robots are too few, the team keeps contact with the persons who have the higher numbers; among equals, the
-    earlier ones."""
+    """If there are too few robots, the team keeps contact with the persons who have the higher priorities. Among equal
+    priorities, the order of the crew decides."""
     enters_s: float = 0.0
     leaves_s: float | None = None
     """Mission times at which the person comes in (``enters_s``), and starts to leave (``leaves_s``). See
     :mod:`agents.tracking.attendance`."""
     is_robot: bool = False
-    """Whether the agent is a robot that reports its own pose. It then ``announces``. A real one has a ``device``, and
-    :attr:`Mission.drivers` has the driver that reads it."""
+    """Whether the agent is a robot that reports its own pose. Such an agent always ``announces``. A real robot agent
+    has a ``device``, and its driver is in :attr:`Mission.drivers`."""
     pose_error_m: float = 0.0
     """Greatest error of the position that a robot agent reports."""
     tells_route: bool = True
-    """Whether a simulated agent that announces its position adds its goal and path."""
+    """Whether a simulated agent announces its goal and its path together with its position."""
 
 
 class GeographicAnchor(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -171,8 +172,8 @@ class GeographicAnchor(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown
     position: Point = (0.0, 0.0)
     """A position on the map."""
     bearing_deg: Annotated[float, msgspec.Meta(ge=-360, le=360)] = 0.0
-    """Where the map's y axis points, clockwise from true north. If the scenario has ``north_deg``, that gives the
-    default."""
+    """The direction of the map's y axis, clockwise from true north. The default follows from the scenario's
+    ``north_deg``, if that key is given."""
     height_m: Annotated[float, msgspec.Meta(ge=-1e4, le=1e4)] | None = None
     """The floor's height above the WGS 84 ellipsoid, which differs from its height above the sea. In a building,
     each storey's ``elevation_m`` is added. Default: unknown."""
@@ -182,7 +183,8 @@ class SimulatedFaults(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_
     """The errors of the built-in ranging radio besides its noise. They do not depend on what the team is told."""
 
     bias_m: dict[str, float] = {}
-    """Length by which ranges read too long: for a peer, its own ranges; for a person, all ranges to that person."""
+    """Name → length by which ranges read too long. A peer's bias applies to the ranges that this peer measures. A
+    person's bias applies to all ranges to that person."""
     scale: dict[str, float] = {}
     """Name of a peer → measured metres per true metre."""
     through_walls: bool = False
@@ -199,7 +201,7 @@ class SimulatedFaults(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_
 
 
 class RangingModel(Ranging, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """What the team knows of its ranging radios, and what the built-in ones truly do."""
+    """What the team knows of its ranging radios, and the true errors of the built-in radios."""
 
     noise_m: float = 0.1
     """Greatest actual error of the built-in radio, uniformly distributed; at most ``bound_m``."""
@@ -213,7 +215,8 @@ SCANNED_M: Final = 0.16
 def margin_of(pose_error_m: float, tracking_error_m: float, *, scanner: bool, pose_noise_m: float = 0.0) -> float:
     """Return how far a robot's body may be from its path, in metres.
 
-    A scanner corrects the drift and the jumps of its pose where walls are near, but not the noise between two scans.
+    Near walls, a scanner corrects the drift and the jumps of the robot's pose. It cannot correct the noise between two
+    scans.
     """
     if not scanner:
         return pose_error_m + tracking_error_m
@@ -263,17 +266,18 @@ _GREATEST: Final = (
     "robot_radius_m", "robot_speed_m_s", "pose_error_m", "pose_noise_m", "pose_jump_m", "tracking_error_m", "slip",
     "braking_s", "braking_m", "scanner", "ranges", "charge_s",
 )  # fmt: skip
-"""The fields in which a mission has the greatest value of its fleet."""
+"""The fields that a mission sets to the greatest value among its robots."""
 
 FIRST_RULES: Final = 1
 SECOND_RULES: Final = 2
 RULES: Final = 3
-"""The editions of the rules by which a review judges a mission. The second adds deadlocks, passers-by, and contacts
-with walls if the floor plan is correct. By the third, a moving robot that hits anything fails the mission."""
+"""The editions of the rules by which a review judges a mission. The second edition also judges deadlocks and
+passers-by. It judges contacts with walls too, if the floor plan is correct. In the third edition, the mission fails if
+a moving robot hits anything."""
 
 
 class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Everything that the processes of a team must agree on, and what a simulation needs besides."""
+    """Everything that the processes of a team must agree on, and the further values that a simulation needs."""
 
     team: Name
     map_path: str
@@ -312,9 +316,9 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     estimator: EstimatorChoice | None = None
     """The estimator that locates the persons for planners and advice; None: the built-in track."""
     motion: Literal["steering", "stages"] = "stages"
-    """How robots get to their goals: each steers itself (:mod:`agents.steering`), or the leader releases the stages of
-    a certified motion, as in the thesis. Stored missions without this field drove in stages. A mission that needs more
-    than the stages offer runs by steering all the same (:meth:`as_run`)."""
+    """How robots get to their goals. With ``steering``, each robot steers itself (:mod:`agents.steering`). With
+    ``stages``, the leader releases the stages of a certified motion, as in the thesis. A stored mission without this
+    field used stages. A mission that stages do not support always uses steering (:meth:`as_run`)."""
     retreat_after_s: float = 10.0
     """Time without a leader after which robots drive back along their paths (:mod:`agents.thesis.stages.retreat`)."""
     leave_chain_to_find: bool = True
@@ -332,7 +336,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     radio: RadioModel = RadioModel()
     """How messages pass from peer to peer: in simulation, and in runs on one machine."""
     dials: dict[str, tuple[str, ...]] = {}
-    """Always empty. In stored runs: the endpoints at which a process modelled each link as either up or down."""
+    """Always empty in new missions. In stored runs, it lists the endpoints of a process that switched each link on or
+    off."""
     planning_delay_s: float = 0.02
     """In simulation: modelled duration of a planning job."""
     pose_error_m: float = 0.0
@@ -351,14 +356,14 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     slip: float = 0.0
     """Greatest share of a commanded distance that the built-in robots lose to wheel slip."""
     scanner: bool = False
-    """Whether robots have laser scanners. Built-in ones get :mod:`agents.hardware.simulated_scanner`."""
+    """Whether robots have laser scanners. Built-in robots get :mod:`agents.hardware.simulated_scanner`."""
     braking_s: float = 0.0
     """Longest time for which a robot drives on along its path after a command to stop; 0: it stops at once."""
     braking_m: float = 0.0
     """Greatest distance that a robot covers after a command to stop."""
     agent_simulated: bool = True
-    """Whether a process plays the person. Otherwise the person is real: only the radios of drivers range them, and
-    nobody knows their true position."""
+    """Whether a process simulates the person. Otherwise the person is real: only the radios of drivers range the
+    person, and the true position is unknown."""
     agent_device: bool = False
     """Whether a real person carries a peer, which takes advice and data."""
     heeds: bool = False
@@ -379,10 +384,10 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     channels: dict[str, ChannelKind] = {}
     """The channels for users' data besides the built-in ones (:mod:`protocol.carrying.channels`)."""
     drivers: dict[str, DriverChoice] = {}
-    """Peer → its driver. Robots without one have built-in bodies. An agent's driver reads its pose if the agent is a
-    robot, and else its tag."""
+    """Peer → its driver. Robots without a driver have built-in bodies. The driver of a robot agent reads the robot's
+    pose, and the driver of a person reads the tag."""
     sensors: dict[str, dict[str, SensorChoice]] = {}
-    """Peer or person → name → each of its sensors. Only live peers open them."""
+    """Name of a peer or a person → name of a sensor → that sensor's choice. Only live peers open their sensors."""
     keys: str = ""
     """Folder of the keys that protect the team (docs/reference/keys.md); empty: nobody is authenticated."""
     meeting: str = ""
@@ -417,15 +422,15 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     fleet_margin_m: float | None = None
     """The greatest margin in a mixed fleet."""
     door_margin_m: float | None = None
-    """A robot's margin towards walls in narrow doors (:mod:`planning.world.door_radii`); None: it needs its whole
-    margin. In a mixed fleet, each build has its own."""
+    """A robot's margin towards walls in narrow doors (:mod:`planning.world.door_radii`). None: the robot needs its
+    whole margin there too. In a mixed fleet, each robot has its own value."""
     real_time_factor: float = 1.0
     """Seconds of mission time in each second of a live run (:mod:`launcher.run.live.real_time_factor`)."""
     carriers: dict[str, str] = {}
     """Router on the roster → the person or robot that carries it at the start. Any other router stays at its start."""
     rules: int = RULES
-    """The edition of the rules that the mission's robots were built to keep. A file without this field has the
-    first."""
+    """The edition of the rules that the mission's robots were built to keep. A file without this field is read as the
+    first edition."""
     agent_is_robot: bool = False
     agent_pose_error_m: float = 0.0
     agent_tells_route: bool = True
@@ -463,12 +468,12 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         )
 
     def as_run(self) -> Mission:
-        """Return the mission as a team runs it: by the newest rules, and by steering if stages do not support it."""
+        """Return the mission as a team runs it. It gets the newest rules, and steering if stages do not support it."""
         return msgspec.structs.replace(self, rules=RULES, motion="steering" if self.beyond_stages else self.motion)
 
     @property
     def recording_id(self) -> str:
-        """The identifier that joins the recordings of all processes of a run, whatever its folder is called."""
+        """The identifier that the recordings of all processes of a run share. The folder's name does not affect it."""
         return f"{self.team}-{self.epoch_unix_s:.6f}"
 
     @property
@@ -494,7 +499,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         return brief(self).team.door_radii
 
     def build_of(self, name: str) -> RobotBuild:
-        """The build of a robot. Any other name gets the mission's own fields, which hold for all robots."""
+        """The properties of the named robot. For any other name, the mission's bounds for all robots are returned."""
         fields = (field for field in RobotBuild.__struct_fields__ if field != "ranging_errors_m")
         return self.fleet.get(name) or RobotBuild(**{field: getattr(self, field) for field in fields})
 
@@ -505,8 +510,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     def with_fleet(self, fleet: dict[str, RobotBuild]) -> Mission:
         """Return the same mission for these robots, which must be on its roster.
 
-        The fields that describe a robot get the greatest size, speed, errors and braking, and the least battery. The
-        robots have wheels, scanners or ranging radios if any has.
+        The mission's own robot fields get the greatest size, speed, errors and braking, and the weakest battery. They
+        state wheels, a scanner or a ranging radio if any of the robots has that equipment.
         """
         builds = fleet.values()
         greatest = {field: max(getattr(one, field) for one in builds) for field in _GREATEST}
@@ -556,7 +561,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     @property
     def is_relayed(self) -> bool:
-        """Whether peers pass on each other's messages: a radio is modelled, or they run on several hosts."""
+        """Whether peers forward each other's messages. They do so with a modelled radio, or on several hosts."""
         return self.radio.model != "ideal" or bool(self.meeting)
 
     @property
@@ -572,7 +577,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             RosterFault: the roster is invalid.
         """
         voters = (self.base_station.name, *(robot.name for robot in self.robots))
-        # Robots that steer themselves cannot retreat far. So if the team splits into halves, they must not both stop.
+        # Robots that steer themselves cannot retreat far. So if the team splits into halves, one half must go on.
         breaks_ties = self.motion == "steering" and self.is_relayed
         return Roster(voters, tuple(person.name for person in self.persons), breaks_ties, tuple(self.router_traits))
 
@@ -624,8 +629,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     def with_crew(self, crew: dict[str, PersonTraits]) -> Mission:
         """Return the same mission for these persons, who must be on its roster.
 
-        The fields that describe the person get the greatest speed and radius. ``announces`` holds if it does for all
-        persons, and ``agent_simulated``, ``agent_device`` and ``heeds`` hold if they do for any.
+        The mission's own person fields get the greatest speed and radius. ``announces`` is true if all persons
+        announce. ``agent_simulated``, ``agent_device`` and ``heeds`` are true if they are true for any person.
         """
         everybody = crew.values()
         first = next(iter(crew.values()))
@@ -736,7 +741,7 @@ def _person_of(mission: Mission, entry: RosterEntry) -> Person:
 
 
 class _StoredRules(msgspec.Struct, frozen=True):
-    """The edition of the rules in a mission's file. The default of :class:`Mission` is the newest edition instead."""
+    """The edition of the rules in a mission's file. The default is the first edition, unlike in :class:`Mission`."""
 
     rules: int = FIRST_RULES
 

@@ -1,4 +1,4 @@
-"""Lets the seed of a simulated mission reach users' code, which mostly draws from the global generators."""
+"""Applies the seed of a simulated mission to the global random generators, which most users' code draws from."""
 
 from __future__ import annotations
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import Final
 
 OPTIONAL_PLANNERS: Final = ("ladder", "mender", "search", "posts", "swap", "escort", "door", "return", "leash")
-"""The names, in the order in which the planners run. Each name but ``swap`` is also a ``source`` of tasks."""
+"""The names, in the order in which the planners run. Each name except ``swap`` is also a ``source`` of tasks."""
 
 ALL: Final = "all"
 """The word that stands for all of these names in a scenario."""

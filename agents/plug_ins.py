@@ -32,10 +32,10 @@ IMPORT_SEED: Final = 0
 """The seed of the global generators while the module of a policy or an estimator is imported."""
 
 LOADED: Final[dict[str, Callable[[], object]]] = {}
-"""Each user's module that this process has loaded → a call that loads it in another process.
+"""Name of each user's module that this process has loaded → a function that loads the module in another process.
 
-A process with any such module must not fork. The module may have started threads, as PyTorch and JAX do, and a fork
-would wait for them for ever."""
+A process with any such module must not fork. The module may have started threads, as PyTorch and JAX do, and the forked
+process would wait for those threads for ever."""
 
 
 def is_users(named: str) -> bool:
@@ -52,10 +52,11 @@ class DriverChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     options: dict[str, Any] = {}
     """Arguments of the class, besides the robot's name."""
     folder: str = ""
-    """The scenario's folder, which is searched for modules after the Python path. In a mission's file it is relative to
-    that file's folder (:func:`agents.mission.read_mission`)."""
+    """The scenario's folder, which is searched for modules after the Python path. In a mission's file, this path is
+    relative to the folder of that file (:func:`agents.mission.read_mission`)."""
     state: str = ""
-    """A fingerprint of the driver's files, of which other hosts have copies; empty if it has no files."""
+    """A fingerprint of the driver's files, for comparison with the copies on other hosts. Empty if the driver has no
+    files."""
 
 
 class SensorChoice(DriverChoice, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -66,7 +67,7 @@ class SensorChoice(DriverChoice, frozen=True, kw_only=True, forbid_unknown_field
     offset_m: float = 0.0
     """Length by which the sensor's ranges read too long. The offsets of both ends add up."""
     address: str = ""
-    """The address by which the sensors of other peers identify this one; empty if the scenario gives none."""
+    """The address by which the sensors of other peers identify this sensor. Empty if the scenario gives no address."""
 
 
 FORESIGHT: Final = "foresight"
@@ -110,7 +111,7 @@ class EstimatorChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_
 
 
 class UnfitPlugIn(ValueError):
-    """A class that cannot be loaded or built. The text is the end of a sentence about it, with a remedy."""
+    """A class cannot be loaded or built. The text completes a sentence about the class, and gives a remedy."""
 
 
 @dataclass(frozen=True)
@@ -131,7 +132,7 @@ class Socket:
             named: ``package.module:Class``, or a short name.
             folder: the folder that is searched for modules after the Python path; empty for none.
             needed: the methods that the class must have.
-            import_seed: seeds the global generators while a user's module is imported; None: they are left alone.
+            import_seed: the seed of the global generators while a user's module is imported; None: no seeding.
 
         Raises:
             UnfitPlugIn: there is no such module or class, importing it fails, or it lacks a method.
@@ -222,7 +223,7 @@ def _import(place: str, folder: str) -> ModuleType:
 
 
 def _describe_missing_class(module: ModuleType, needed: Sequence[str]) -> str:
-    """Return the end of a sentence about a class that a module lacks. It never advises to edit an installed file."""
+    """Return the end of a sentence about a missing class. The text never advises the user to edit installed files."""
     place = module.__name__
     file = getattr(module, "__file__", None)
     if classes := [key for key, value in vars(module).items() if _has(value, needed) and value.__module__ == place]:

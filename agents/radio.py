@@ -1,6 +1,6 @@
 """The team's radio as its peers believe it to be, and the link models that follow from it.
 
-The methods import the link models themselves, because a router's process has a briefing and loads no kernels.
+The link models are imported inside the methods, because a router's process uses this module and must load no kernels.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ class Radio:
     routers: Mapping[str, Point]
     """Name → position of the routers that are placed before the mission, whether or not they run Sightline."""
     is_relayed: bool
-    """Whether peers pass on each other's messages: a radio is modelled, or they run on several hosts."""
+    """Whether peers forward each other's messages. They do so with a modelled radio, or on several hosts."""
     weighs_links: bool
     """Whether plans weigh a link by the packets that it loses."""
     margin_m: float
@@ -41,12 +41,12 @@ class Radio:
 
     @property
     def links_by_radio(self) -> bool:
-        """Whether a link needs packets that get through, and no line of sight."""
+        """Whether a link only needs packets to get through, so that no line of sight is required."""
         return self.model.links == "radio"
 
     @cached_property
     def planned_reach_m(self) -> float:
-        """The greatest length of a planned link. It holds wherever both ends are within their margins."""
+        """The greatest length of a planned link. Such a link holds as long as both ends stay within their margins."""
         from planning.links.radio_links import PLANNED, RadioLinks
         from planning.radio.reach import reliable_reach_m
 

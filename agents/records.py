@@ -1,7 +1,7 @@
 """What goes into a recording: the values that roles and shells record, and that a review reads back.
 
 ``Track`` is the truth about the recording peer, since each driver knows its own body. Everything else is what the peer
-believed or decided at the time. Only the messages in ``Told`` and ``Stepped`` cross the wire.
+believed or decided at the time. Only the messages in ``Told`` and ``Stepped`` are also sent over the network.
 
 In a building, a position also holds its storey (:mod:`planning.space`). The recorder then fills in ``location`` and
 ``locations``, which give the storey and the position in the building's frame. On a single floor they stay empty.
@@ -54,7 +54,7 @@ class Track(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="
     heading_rad: float | None = None
     """The heading, counter-clockwise from the x axis, if the body has wheels or its driver reports it."""
     driving: DrivingReport | None = None
-    """The report of a robot that steers itself: its activity and intention, and the limit that binds."""
+    """For a robot that steers itself: its activity, its intention, and the guard's limit that restrains it."""
     location: Location | None = None
     """The location of ``position`` in a building."""
 
@@ -66,7 +66,7 @@ class Decision(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     planning_s: float
     """Duration of the planning job (modelled in simulation)."""
     topology_changed: bool
-    """Whether the links differ from those of the decision before, and not only the robots at their ends."""
+    """Whether the links differ from those of the previous decision. An exchange of robots alone does not count."""
     locations: dict[str, Location] = {}
     """Robot → the location of its goal in a building."""
 
@@ -93,26 +93,26 @@ class Advance(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
 
 
 class TopologyChange(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="topology_change"):
-    """A proposal of another tree is settled: the tree is in force, or the leader has abandoned it."""
+    """The leader's proposal of a new tree is settled: the tree is in force, or the leader has abandoned it."""
 
     number: tuple[int, int]
     """Number of the tree: epoch of the leader, and count in that epoch."""
     committed: bool
     """Whether the tree is in force now."""
     before: tuple[NamedEdge, ...]
-    """Links of the tree that was in force when this one was proposed."""
+    """Links of the tree that was in force at the time of the proposal."""
     members: tuple[str, ...]
     """Members that the proposed tree joins."""
     edges: tuple[NamedEdge, ...]
     """Links of the proposed tree."""
     new: tuple[NamedEdge, ...]
-    """Links of the proposed tree that their ends had to confirm."""
+    """Links of the proposed tree that had to be confirmed by the peers at their ends."""
     released: tuple[NamedEdge, ...]
-    """Links of the previous tree that the proposed one does not have. They stay if the proposal was abandoned."""
+    """Links of the previous tree that the proposed tree lacks. They stay if the proposal was abandoned."""
     absent: tuple[str, ...]
     """Ends of new links that were absent and therefore not asked."""
     motion: tuple[int, int] | None
-    """Plan and revision of the motion that leads to the new links; none if everybody stands."""
+    """Plan and revision of the motion that leads to the new links; None if no robot has to move."""
     method: TreeMethod
     rounds: int
     """How often the leader published the proposal."""
@@ -123,12 +123,12 @@ class TopologyChange(msgspec.Struct, frozen=True, kw_only=True, tag_field="recor
 
 
 class TreeAnswer(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="tree_answer"):
-    """A peer's answer about the team's tree, recorded before it is published, with every change."""
+    """A peer's answer about the team's tree. Each changed answer is recorded before it is published."""
 
     proposal: tuple[int, int] | None
     """Number of the proposal that the peer answers."""
     confirmed: tuple[str, ...]
-    """The other ends of the peer's new links that it sees, or will see at the end of the motion."""
+    """The peers at the other ends of this peer's new links, if it sees them now or will see them after the motion."""
     kept: tuple[int, int] | None
     """Number of the tree whose links the peer keeps."""
 
@@ -142,7 +142,7 @@ class Taken(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="
     """Sequence of the order's authority."""
     decision: int
     motion: tuple[int, int] | None
-    """Plan and revision; none: hold."""
+    """Plan and revision of the ordered motion; None if the robots are ordered to hold still."""
     lease_s: float
     """Remaining time of the leader's lease when it gave the order."""
     sent_at_s: float
@@ -153,9 +153,9 @@ class Obeyed(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
     """The recording robot, which steers itself, obeys another task or another leader."""
 
     task: RobotTask | None = None
-    """The task. None: the robot stands, because it has no task in force, has lost its pose, or an operator holds it."""
+    """The task. It is None if the robot stands: it has no valid task, has lost its pose, or is held by an operator."""
     leader: str | None = None
-    """The elected or acting leader that gave the task; None for a retreat, on which the robot decides by itself."""
+    """The elected or acting leader that gave the task; None for a retreat that the robot has decided on by itself."""
 
 
 class Measured(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="measured"):
@@ -176,10 +176,11 @@ class Planned(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
     planning_s: float
     """Duration of the job (modelled in simulation)."""
     in_sight_s: float = 0.0
-    """Time from the start of the plan's motion for which the last relay, standing still, keeps seeing the person
-    wherever they go. Without a relay, the base station counts. At most a minute."""
+    """Time for which the last relay is certain to see the person, wherever the person goes. The time counts from the
+    start of the plan's motion, and assumes that the relay stands still. Without a relay, the base station is used. At
+    most a minute."""
     costs: dict[str, dict[str, float]] = {}
-    """Robot → name of each cost term → its cost of the chosen move; empty if the policy names no costs."""
+    """Robot → name of a cost term → the value of that term for the chosen move. Empty if the policy names no costs."""
 
 
 class Weighed(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="weighed"):
@@ -197,7 +198,7 @@ class Echoes(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
 
 
 class Lateness(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="lateness"):
-    """How late the recording peer's process woke for its work, in about the second before; not in virtual time."""
+    """How late the recording peer's process woke up during about the last second. Only live runs record this."""
 
     late_s: tuple[float, ...]
     """The delay of each wake-up after its due time."""
@@ -211,12 +212,12 @@ class JobFailure(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", 
     why: str
     """Kind and text of the exception."""
     by_launcher: bool = False
-    """Whether the launcher has recorded it instead, because the peer froze, hung or died in a call of a user's code.
-    ``job`` then names that code, and ``why`` says what it has done."""
+    """Whether the launcher has written this record, because the peer froze, hung or died in a call of a user's code.
+    ``job`` then names that code, and ``why`` says what the code has done."""
 
 
 class Connectivity(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="connectivity"):
-    """The links of the team, as the base station infers them from the latest reports, or as the referee finds them."""
+    """The links of the team. The base station infers them from the latest reports, or the referee finds them."""
 
     links: tuple[tuple[Point, Point], ...]
     agent_visible: bool | None
@@ -226,17 +227,19 @@ class Connectivity(msgspec.Struct, frozen=True, kw_only=True, tag_field="record"
     lambda2: float
     """Second smallest eigenvalue of the Laplacian of the whole team's visibility graph."""
     tree_links: tuple[tuple[Point, Point], ...] = ()
-    """Links of the present deployment, between the same positions. A link that is not among ``links``, in either order
-    of its ends, is out of sight at the moment."""
+    """Links of the present deployment, with the same end positions as in ``links``. If ``links`` has such a link in
+    neither direction, the link has no line of sight at the moment."""
     persons: dict[str, bool | None] = {}
-    """Each person of a crew who is inside → whether they are in contact; the fields above then are about them all."""
+    """Name of each crew member in the building → whether that person is in contact. For a crew, the fields above are
+    about all these persons together."""
 
 
 class TermChange(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="office"):
-    """The recording peer has begun or ended a term of its own, or obeys another term."""
+    """The recording peer has begun or ended its own term as leader, or has begun to obey another term."""
 
     incarnation: int
-    """Incarnation of the peer's process. A killed process records no end: its terms end with its last record."""
+    """Incarnation of the peer's process. A killed process cannot record the end of a term, so its terms end at its last
+    record."""
     standing: str
     """The peer's state in the election (:class:`protocol.election.election_states.Standing`)."""
     leads: Term | None
@@ -244,20 +247,20 @@ class TermChange(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", 
     obeys: Term | None
     """The term whose orders are in force for the peer; None: the peer holds still."""
     led_until_s: float | None = None
-    """The time at which the peer's previous own term ended. It is earlier than this record if the peer hung then."""
+    """The time at which the peer's previous term as leader ended. If the peer hung, this is earlier than the record."""
     obeyed_until_s: float | None = None
-    """The time at which the peer ceased to obey the previous term. It too may be earlier than this record."""
+    """The time at which the peer ceased to obey the previous term. This time may also be earlier than the record."""
 
 
 class Directed(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="directed"):
-    """The recording voter has begun or ceased to act as a leader, or does something else about a gap in the chain."""
+    """The recording voter has begun or ceased to be an acting leader, or has changed how it handles a gap."""
 
     acts: bool
     """Whether the voter is the acting leader of a partition."""
     gap: Gap | None = None
-    """The gap; None if the voter knows of none, or is neither the elected nor an acting leader."""
+    """The gap. It is None if the voter knows of no gap, or is neither the elected nor an acting leader."""
     posts: dict[str, Point] = {}
-    """Each robot in the voter's partition that closes the gap → the post to which the voter has sent it."""
+    """Name of each closer in the voter's partition → the post to which the voter has sent that robot."""
     locations: dict[str, Location] = {}
     """Robot → the location of its post in a building."""
 
@@ -283,11 +286,12 @@ class Estimate(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     late: int
     """Number of ranges that were dropped because they arrived after later ranges had been merged."""
     refused: int
-    """Number of ranges, digests and bases that were refused because no peer can have sent them."""
+    """Number of ranges, digests and base sets that were refused because no peer can have sent them."""
     compared_s: float
     """Mission time up to which ``fingerprint`` covers the ranges."""
     fingerprint: int | None
-    """Peers with equal fingerprints for the same time have equal sets; none if it cannot be computed any more."""
+    """A fingerprint of the set; None if it can no longer be computed. Peers with equal fingerprints for the same time
+    have equal sets."""
     agent: str = "agent"
     """The person whose set this is."""
     storeys: tuple[str, ...] = ()
@@ -297,14 +301,17 @@ class Estimate(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
 
 
 class Hearing(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="hearing"):
-    """The neighbours through which the recording peer hears the others, at each change. Only if peers relay."""
+    """The neighbours through which the recording peer hears the other peers.
+
+    If peers relay messages, this is recorded at each change.
+    """
 
     last_hops: dict[str, str]
     """Peer → the neighbour that forwards its messages; the peer itself if they arrive directly."""
 
 
 class ChannelUse(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="channel_use"):
-    """What was sent in about the second before: live by the recording peer, and in a simulation by all peers."""
+    """The traffic of about the last second: of the recording peer in a live run, and of all peers in a simulation."""
 
     frames: int = 0
     length_bytes: int = 0
@@ -316,7 +323,7 @@ class ChannelUse(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", 
     """Number of voice packets of simulated persons that reached the base station in time and in order, out of
     ``voice_sent``."""
     is_full: bool = False
-    """Whether a live peer pauses between its frames to a neighbour, because they queue in the radio."""
+    """Whether a live peer pauses between its frames to a neighbour, because the frames queue up in the radio."""
 
 
 class Told(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="told"):
@@ -340,11 +347,11 @@ class Advised(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
     what: Literal["go", "slow", "wait", "back"]
     text: str
     is_own: bool
-    """Whether the device gives it by itself, because it hears no advice of a leader."""
+    """Whether the device has made the advice itself, because it receives no advice from a leader."""
     source: str = ""
     """The rule that has decided."""
     reason: str = ""
-    """The finding of that rule when it began to decide."""
+    """The reason that this rule gave when it took effect."""
 
 
 class Heeded(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="heeded"):
@@ -355,7 +362,7 @@ class Heeded(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
 
 
 class Hindered(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="hindered"):
-    """Robots begin to hold the simulated person up, or no longer do (:mod:`agents.simulated.person.barred_way`)."""
+    """Robots have begun or ceased to block the simulated person (:mod:`agents.simulated.person.barred_way`)."""
 
     waits: bool
     """True from the first wait on, also while the person steps back."""
@@ -366,7 +373,7 @@ class Hindered(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
 
 
 class Bump(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="bump"):
-    """The recording peer's body has hit something while it moved, or its driver has reported a bump then."""
+    """The recording peer's body has hit something while moving, or its driver has reported a bump while moving."""
 
     position: Point
     """The body's position; metres, map frame."""
@@ -420,7 +427,7 @@ class MaydaySent(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", 
     sender: str
     text: str
     agent: str = ""
-    """The person of a crew whom an answer is for; empty: it is for all."""
+    """For an answer, the name of the crew member whom it is for. Empty if it is for all persons."""
 
 
 class OrderReceived(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="order_received"):
@@ -441,7 +448,7 @@ class Mishap(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
     """A process or a link has failed, by itself or on purpose (:mod:`launcher.run.live.chaos`), or works again."""
 
     kind: str
-    """Kind of the fault, as in a timetable; ``crash`` if nobody ordered it."""
+    """Kind of the fault, as in a scenario's timetable of faults. An unplanned failure has the kind ``crash``."""
     who: tuple[str, ...]
     """The peers whose processes or links the fault affects."""
     text: str
@@ -451,7 +458,8 @@ class Mishap(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
     cut: tuple[tuple[str, str], ...] = ()
     """Pairs of peers between which nothing passes, one way or both, while the fault lasts."""
     role: str = ""
-    """``relay`` or ``escort`` at the beginning of a fault that has selected its robot by this role."""
+    """The role (``relay`` or ``escort``) by which the fault has selected its robot. It is set only when a fault
+    begins."""
     is_planned: bool = False
     """Whether this record begins a fault of the scenario's timetable."""
     lost_share: float = 0.0

@@ -1,9 +1,9 @@
 """The interface between a peer's decisions and their surroundings: events and the time go in, effects come out.
 
-A :class:`Role` uses no socket, clock, thread or file. :mod:`agents.peer.shell` feeds it events and carries out its
-effects, both live (:mod:`agents.runtime`) and in virtual time (``launcher.simulate.virtual_team``). So the same role
-objects run in both. A role is deterministic: equal events at equal times give equal effects. Most roles are composed of
-components (:mod:`agents.mind`).
+A :class:`Role` uses no socket, clock, thread or file. The *shell* (:mod:`agents.peer.shell`) feeds events to the role
+and carries out its effects, both live (:mod:`agents.runtime`) and in virtual time (``launcher.simulate.virtual_team``).
+So the same role objects run in both. A role is deterministic: equal events at equal times give equal effects. Most
+roles are composed of components (:mod:`agents.mind`).
 """
 
 from __future__ import annotations
@@ -30,19 +30,20 @@ __all__ = [
 
 
 RETRY_S: Final = 0.2
-"""Delay after which a role is woken again if it failed during a wake-up, and so requested no further one."""
+"""Delay after which a role is woken again if it failed before it could request its next wake-up."""
 
 
 class Woken(msgspec.Struct, frozen=True):
-    """The time requested with :class:`WakeAt` has come. ``position`` is the body's position by its driver."""
+    """The time requested with :class:`WakeAt` has come. ``position`` is the position that the driver reports."""
 
     position: Point
     lost: bool = False
     """Whether the driver does not know where the body is now. ``position`` is then the last known position."""
     hears: tuple[str, ...] | None = None
-    """The peers that this one has heard directly within the last second; None: radio reaches everybody."""
+    """The peers that this peer has heard directly within the last second; None if the radio reaches everybody."""
     delivery: Mapping[str, float] | None = None
-    """Neighbour whose link holds → the share of its messages that arrive; None: radio reaches everybody."""
+    """Name of each neighbour with a working link → the share of its messages that arrive. None if the radio reaches
+    everybody."""
     link_qualities: Mapping[str, float] | None = None
     """The link qualities that the driver reports (:meth:`agents.driver.Driver.link_qualities`); None without any."""
     blocked: bool = False
@@ -107,7 +108,7 @@ class Publish(msgspec.Struct, frozen=True):
 class Drive(msgspec.Struct, frozen=True):
     """Move at this velocity, in metres per second, for a limited time. A later command replaces an earlier one.
 
-    The time counts from the :class:`Woken` that the command answers, so that a leg ends exactly where intended.
+    The time counts from the :class:`Woken` that the command answers, so that a move ends exactly where intended.
     """
 
     velocity: Point
@@ -116,11 +117,12 @@ class Drive(msgspec.Struct, frozen=True):
     way: tuple[Point, ...] = ()
     """For bodies that cannot turn or stop at once: the waypoints ahead. The body must stop at the last one."""
     may_turn: bool = False
-    """Whether a standing body that is not localised may turn on the spot meanwhile, to improve its pose."""
+    """Whether a body that is not localised may turn on the spot during this command, to improve its pose."""
     wheels: tuple[float, float] | None = None
-    """For a driver that takes velocities, instead of ``way``: speed along the heading (m/s), turning rate (rad/s)."""
+    """The linear velocity (m/s) and the angular velocity (rad/s). A driver that takes velocities gets these instead of
+    ``way``."""
     rides_to: Point | None = None
-    """For a simulated person in a lift: the same position on the storey at which the ride ends now."""
+    """For a simulated person whose ride in a lift ends now: their position on the new storey."""
 
 
 class DropNode(msgspec.Struct, frozen=True):
@@ -128,7 +130,7 @@ class DropNode(msgspec.Struct, frozen=True):
 
     name: str
     position: Point | None = None
-    """For a simulated person: the true position within their reach at which they put it instead."""
+    """For a simulated person: the true position, within arm's reach, at which the person puts the router instead."""
 
 
 class SendData(msgspec.Struct, frozen=True):
@@ -153,8 +155,8 @@ class WakeAt(msgspec.Struct, frozen=True):
 class Compute(msgspec.Struct, frozen=True):
     """Run a pure function beside the control loop; :class:`JobDone` returns the result under the same name.
 
-    Live, it runs in another thread; in simulation, inline with a modelled delay. A role runs only one job of each name
-    at a time.
+    In a live run, the function runs in another thread. In a simulation, it runs inline with a modelled delay. A role
+    runs only one job of each name at a time.
     """
 
     job: str
@@ -177,5 +179,5 @@ class Role(Protocol):
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Return the effects of one event. The shell carries out each effect as it comes.
 
-        No message of another peer may make this method raise.
+        This method must not raise, whatever message another peer has sent.
         """

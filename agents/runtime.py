@@ -1,12 +1,12 @@
 """One peer as a process: ``python -m agents.runtime MISSION.json NAME``. Started by the launcher's supervisor.
 
 One thread runs the role (:mod:`agents.peer.peer_loop`), and another relays messages. The main thread runs computations
-while these two are idle (:mod:`agents.peer.worker`). A further thread waits for the signal to end, and then arms a
+while these two threads are idle (:mod:`agents.peer.worker`). A further thread waits for SIGTERM or SIGINT, and arms a
 watchdog that needs no interpreter lock. So even a process that hangs ends within two seconds. If the launcher dies,
 the kernel kills this process at once.
 
-The module imports little before the peer is tied to its launcher. :func:`live` imports the rest, unless this process
-is a fork of a launcher that has imported it already.
+The module imports little before the peer is tied to its launcher (:func:`tie_to`). :func:`live` imports the rest. A
+process that is forked from a launcher may have inherited those imports.
 """
 
 from __future__ import annotations
@@ -38,11 +38,11 @@ if TYPE_CHECKING:
     from protocol.buses.inbox import Inbox
 
 CLOSE_WITHIN_S: Final = 2.0
-"""Longest time from the signal to the end of the process, whatever hangs."""
+"""Longest time from SIGTERM or SIGINT to the end of the process, even if a thread hangs."""
 
 LINGER_S: Final = 0.15
-"""Time between a peer's last work and its leaving the bus, so that peers that end at the same time do not report it as
-lost."""
+"""Time for which a peer stays on the bus after its last work. Otherwise peers that end at the same time would report it
+as lost."""
 
 _PR_SET_PDEATHSIG = 1
 _PR_SET_NAME = 15
@@ -81,9 +81,9 @@ class Ending:
 
 
 def tie_to(launcher: int) -> None:
-    """Make the kernel kill this process when its launcher dies; end now if that has happened.
+    """Make the kernel kill this process when its launcher dies. If the launcher is dead already, exit now.
 
-    The signal must be SIGKILL: a paused process would never receive another one.
+    The signal must be SIGKILL, because a paused process would never receive any other signal.
     """
     libc = ctypes.CDLL(None, use_errno=True)
     if libc.prctl(_PR_SET_PDEATHSIG, signal.SIGKILL, 0, 0, 0) != 0:
@@ -93,12 +93,12 @@ def tie_to(launcher: int) -> None:
 
 
 def call_oneself(name: str) -> None:
-    """Set the name that ``ps``, ``top`` and ``pgrep`` show: a fork has its launcher's command line."""
+    """Set the name that ``ps``, ``top`` and ``pgrep`` show. A forked process would show its launcher's name."""
     ctypes.CDLL(None).prctl(_PR_SET_NAME, name.encode(), 0, 0, 0)
 
 
 def import_all(*, routers_only: bool = False) -> None:
-    """Import everything that a peer needs, so that forks have it already. The recorder alone takes half a second."""
+    """Import everything that a peer needs, so that forked processes inherit it. The recorder takes half a second."""
     for module in (
         *(() if routers_only else ("agents.peer.composition", "agents.peer.sliced_mind")),
         "agents.call_board",
@@ -178,7 +178,7 @@ def live(
     role: Role
     driver: PeerBody
     devices = ExitStack()
-    if is_router and mission.meeting:  # its radio is real, so it needs neither a map nor the imports of a planner
+    if is_router and mission.meeting:  # a router with a real radio needs neither a map nor the imports of a planner
         casting = None
         equipment = Equipment(mission, name, None, folder)
         role, driver = compose_router(mission, name, equipment.sensors, now())
@@ -288,7 +288,7 @@ def live(
         if bodies is not None:
             driver.pace = bodies.pace(name)
         shell.wake(scans=not getattr(role, "is_interrupted", False))
-        if bodies is not None and name not in mission.carriers:  # its carrier puts a carried router down
+        if bodies is not None and name not in mission.carriers:  # the carrier sets a carried router's position
             bodies.put(name, driver.place)
             if battery is not None:
                 bodies.set_charge(name, battery.charge)
@@ -416,7 +416,7 @@ def main(arguments: Sequence[str] | None = None, casting: Casting | None = None)
     if options.launcher is not None:
         tie_to(options.launcher)
     call_oneself(options.name)
-    # One write, because the previous process may still write to the same log.
+    # The line is written in a single call, because the previous process may still write to the same log.
     os.write(1, f"--- {options.name}, incarnation {options.incarnation}, process {os.getpid()}\n".encode())
 
     workers: SimpleQueue[Worker] = SimpleQueue()

@@ -10,14 +10,14 @@ ScanModel: TypeAlias = Literal["ideal", "lds", "rplidar", "hokuyo"]
 
 @dataclass(frozen=True, slots=True)
 class ScannerLimits:
-    """One model of scanner. The defaults are those of the built-in one."""
+    """One model of scanner. The defaults describe the built-in scanner."""
 
     rate_hz: float = 5.0
     reach_m: float = 8.0
     field_deg: float = 360.0
     """The field of view, which is centred on the robot's heading."""
     model: ScanModel = "ideal"
-    """The model whose flaws the scanner has in a simulation (:mod:`agents.hardware.scanner_flaws`)."""
+    """The scanner model whose flaws are simulated (:mod:`agents.hardware.scanner_flaws`)."""
 
     @property
     def sees_behind(self) -> bool:

@@ -20,8 +20,8 @@ _added: set[str] = set()
 def look_beside(folder: str) -> None:
     """Make imports search a scenario's folder: after the Python path, but before the folders of other scenarios.
 
-    Python imports each name only once. So if this folder repeats the name of another scenario's module, that
-    scenario's modules are forgotten, and imported anew when it is loaded again.
+    Python imports each name only once. So if a module in this folder has the same name as a module of another scenario,
+    all modules of that other scenario are forgotten. They are imported anew when that scenario is loaded again.
     """
     if folder not in sys.path:
         _added.add(folder)
@@ -48,9 +48,10 @@ def path_environment() -> dict[str, str]:
 
 
 def describe_hiding(module: str, folder: str) -> str:
-    """Return the end of a sentence on a user's module that another module of the same name hides; else empty.
+    """Return the end of a sentence which says that another module of the same name hides a user's module.
 
-    The user's module lies in the scenario's folder, or in the working directory.
+    The user's module lies in the scenario's folder, or in the working directory. If it is not hidden, the text is
+    empty.
     """
     top = module.partition(".")[0]
     if (found := sys.modules.get(top)) is None:

@@ -1,6 +1,6 @@
 """The interface to a sensor: a ranging radio, a network card, a barometer or an IMU beside a peer's body.
 
-Implement :class:`Sensor` for a device of your own, and give it a line in a scenario (docs/reference/sensors.md).
+Implement :class:`Sensor` for a device of your own, and name your class in a scenario (docs/reference/sensors.md).
 Sightline's own sensors have the same interface. A peer validates every reading
 (:mod:`agents.hardware.checked_sensor`).
 """
@@ -23,7 +23,7 @@ class SlantRange:
     range_m: float
     """The measured distance."""
     bound_m: float = 0.0
-    """Greatest error of the range. If the scenario's ``ranging.bound_m`` is greater, Sightline uses that."""
+    """Greatest error of the range. If the scenario's ``ranging.bound_m`` is greater, Sightline uses that bound."""
     age_s: float = 0.0
     """Time since the measurement."""
 
@@ -39,7 +39,7 @@ class SensorTeam:
     carriers: tuple[str, ...]
     """The peers and persons that have a sensor of the same name."""
     addresses: Mapping[str, str] = field(default_factory=dict)
-    """The ``address`` that the scenario gives this sensor on each peer or person, where it gives one."""
+    """Name of a peer or a person → the ``address`` of this sensor there, if the scenario gives an address."""
     at_tag: bool = False
     """Whether the person's tag measures the ranges, instead of the robots' radios."""
     rate_hz: float = 4.0
@@ -49,9 +49,9 @@ class SensorTeam:
 class Sensor(Protocol):
     """The interface to a sensor. Every method is optional, but a sensor must measure something.
 
-    It is built as ``YourClass(name, **options)``, with the peer's name and its options in the scenario. It has a thread
-    of its own, which calls it about ten times a second. If it raises or hangs, the peer goes on without its readings.
-    If the constructor raises, Sightline calls it again.
+    Your class is built as ``YourClass(name, **options)``, with the peer's name and the sensor's options in the
+    scenario. Each sensor has its own thread, and is called about ten times a second. If a call raises or hangs, the
+    peer goes on without the sensor's readings. If the constructor raises, Sightline calls the constructor again.
 
     A reading identifies the other peer by its name or its address. Readings of devices outside the team are dropped.
     """
@@ -64,18 +64,18 @@ class Sensor(Protocol):
         """Measure ranges only to these peers from now on. A person's tag gets this call whenever the list changes."""
 
     def signal_strengths(self) -> Mapping[str, float]:
-        """Peer → the power with which it has been received directly within the last half second, dBm."""
+        """Peer → the power that has been received directly from that peer within the last half second, dBm."""
         return {}
 
     def neighbours(self) -> Collection[str] | None:
-        """All peers that the radio reaches without a relay; None while that is unknown. Others have no link.
+        """All peers that the radio reaches without a relay, or None while unknown. Peers not listed have no link.
 
         Return a dict to also give the share of each neighbour's packets that arrive, from 0 to 1.
         """
         return None
 
     def addresses(self) -> Collection[str]:
-        """The device's own addresses, such as its MAC address. Other peers use them to tell whom they measure."""
+        """The device's own addresses, such as its MAC address. Other peers identify this device by them."""
         return ()
 
     def air_pressure(self) -> float | None:

@@ -60,7 +60,8 @@ class SimulatorSetup:
 class Simulator(Protocol):
     """The interface to a simulator. It is built for each mission as ``YourClass(setup, **options)``.
 
-    Subclass it, or write its methods. An exception or an impossible result ends the mission with an error message.
+    Subclass this class, or implement its methods. An exception or an impossible result ends the mission with an error
+    message.
     """
 
     @abstractmethod
@@ -79,11 +80,11 @@ class Simulator(Protocol):
 
     @abstractmethod
     def scan(self, robot: str, first_rad: float, count: int, reach_m: float) -> ArrayLike:
-        """True distances (count,) from a robot's centre along rays that divide a full turn evenly; infinite: no hit."""
+        """The true distances from a robot's centre along ``count`` evenly spaced rays all round. Infinity: no hit."""
 
     @abstractmethod
     def sees(self, one: Point, other: Point) -> bool:
-        """Whether nothing that stops radio and ranges is between two positions."""
+        """Whether the line between two positions is free of obstacles that stop radio signals and ranges."""
 
     @abstractmethod
     def contacts(self) -> Sequence[tuple[str, str]]:

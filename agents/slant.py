@@ -22,16 +22,16 @@ class LevelRange(NamedTuple):
 def horizontal(slant_m: float, bound_m: float, antenna_m: float, tag_m: float, longer_m: float = 0.0) -> LevelRange:
     """Return the horizontal range to a tag that is anywhere between the floor and its stated height.
 
-    The range assumes the stated height, and its bound covers all other heights. Range and bound add up to at least
-    the 3D distance, which bounds the distance to a person on another storey.
+    The range assumes the stated height, and the bound covers all other heights. The sum of range and bound is at least
+    the 3D distance. So that sum also bounds the distance to a person on another storey.
 
     Args:
         slant_m: the measured distance between the two antennas.
         bound_m: the greatest error of that distance.
         antenna_m: the height of the radio's antenna above the floor.
         tag_m: the height of the tag while its wearer stands.
-        longer_m: length by which the distance may be too long, in addition to ``bound_m``. The user of the result
-            subtracts it.
+        longer_m: length by which the distance may be too long, in addition to ``bound_m``. The returned bound does not
+            include this length, so the caller has to allow for it.
     """
     rise_m = tag_m - antenna_m
     level_m = _along_floor_m(slant_m, rise_m)

@@ -16,7 +16,7 @@ class LogHost(Protocol):
     """A recorder that can take users' logs."""
 
     def as_default(self) -> AbstractContextManager[None]:
-        """Be rerun's default recording for the block, unless the user has set one."""
+        """Make this recorder rerun's default recording during the block, unless the user has set a default."""
 
     def stamp(self, time_s: float) -> None:
         """Set the mission time of what this thread logs from now on."""

@@ -33,7 +33,8 @@ def describe_plan(plan: Plan, rooms: Sequence[Room] = (), naming: Naming = PERSO
     """Return why a plan has this chain, or no chain. ``rooms`` is used only to find the building."""
     why = plan.why
     relays = len(plan.relays)
-    # Posts give every person their best route, however weak. So a plan without relays may still need some.
+    # The plan of posts gives every person their best route, however weak it is. So relays may still be needed even if
+    # the plan has none.
     manned = count_relays(relays) if relays else "no relay planned"
 
     if plan.branches:
@@ -48,7 +49,7 @@ def describe_plan(plan: Plan, rooms: Sequence[Room] = (), naming: Naming = PERSO
     elif plan.serves:
         text = f"{manned} {_describe_sight(why, rooms, naming)}{_describe_search(why)}"
     elif is_on_its_way(plan):
-        # A plan knows its links. Whether robots drive, and whether contact holds meanwhile, is told elsewhere.
+        # A plan knows only its links. Other texts say whether robots drive, and whether contact holds meanwhile.
         text = f"{count_relays(plan.relays_needed)} needed: the planned links do not reach {naming.the} yet"
     elif plan.relays_needed:
         missing = plan.relays_needed - len(plan.placements)
@@ -94,7 +95,7 @@ def _describe_miss(plan: Plan, why: ChainReason, rooms: Sequence[Room], naming: 
     person = naming.the if why.agent is None else f"{naming.the} at {describe_point(why.agent, rooms)}"
     if why.off_map:
         return f"{person} is outside the map: all robots wait"
-    if plan.relays:  # a policy may lead its chain elsewhere, as the thesis does to the person's goal
+    if plan.relays:  # a policy may plan its chain to another point; the thesis plans to the person's goal
         return f"the planned chain of {count_relays(len(plan.relays))} has no link to {person}"
     return f"no chain of relays reaches {person}"
 
@@ -130,7 +131,7 @@ def _describe_search(why: ChainReason) -> str:
 
 
 def describe_cost(order: DeploymentOrder) -> str:
-    """Return the cost and the lower bound of a deployment, as a text after its reason; empty without a chain."""
+    """Return a text on a deployment's cost and lower bound, which follows its reason. Empty without a chain."""
     cost_m = order.total_cost_m
     bound_m = order.lower_bound_m
     if cost_m is None or bound_m is None:
@@ -141,7 +142,7 @@ def describe_cost(order: DeploymentOrder) -> str:
 
 
 def describe_left_out(robots: Mapping[str, Point], rooms: Sequence[Room] = ()) -> str:
-    """Return a text on the robots that a plan left out for their impossible positions; empty if there are none."""
+    """Return a text on the robots that a plan left out because their positions are impossible. It may be empty."""
     return "; ".join(
         f"{name} reports the position {describe_point(place, rooms)}, where no robot can be"
         for name, place in robots.items()
@@ -241,8 +242,9 @@ def hold_up_of(driving: DrivingReport) -> str:
 def restraint_of(driving: DrivingReport) -> str:
     """Return the cause that restrains a robot, whether or not it wants to move; empty if there is none.
 
-    The cause is the name of the limit that binds, ``teammate`` for another robot's reserved area, ``passer_by``, or
-    ``stuck``. It is ``choice`` if no limit binds, and the robot's cost terms make it stay before the end of its path.
+    The cause is the name of the guard's active limit, ``passer_by``, ``stuck``, or ``teammate`` if another robot's
+    reserved area is in the way. It is ``choice`` if no limit is active, and the robot's cost terms make the robot stop
+    before the end of its path.
     """
     if driving.activity == "stuck":
         return "stuck"
@@ -271,13 +273,13 @@ def describe_late_odometry(delay_s: float) -> str:
 
 
 def describe_braking(robot: str, brakes_m_s2: float | None = None) -> str:
-    """Return the warning that a robot brakes worse than stated, with the deceleration that it now assumes, if given."""
+    """Return the warning that a robot brakes worse than stated. ``brakes_m_s2`` is the deceleration now assumed."""
     text = f"{robot} brakes worse than its scenario says, and therefore drives more slowly"
     return text if brakes_m_s2 is None else f"{text}; it counts on {brakes_m_s2:.1f} m/s²"
 
 
 def describe_escort(person: str, naming: Naming = PERSONS) -> str:
-    """The task of a robot that stays with a person, without its subject."""
+    """Return the words for the task of a robot that stays with a person, such as "escorts the person"."""
     return f"escorts {naming.call(person)}"
 
 
@@ -287,7 +289,7 @@ def describe_reason(source: str, reason: str) -> str:
 
 
 def is_standing(driving: DrivingReport) -> bool:
-    """Whether a robot stands or makes hardly any progress, as opposed to driving more slowly than it wishes."""
+    """Whether a robot stands or makes hardly any progress. A robot that is merely slowed down does not count."""
     return driving.activity != "driving"
 
 
@@ -297,7 +299,7 @@ def describe_hold_up(
     """Return why a robot is not faster, such as "robot3 waits for robot5 in the door"; empty without a cause.
 
     Args:
-        robot: the robot's name; empty for the words without their subject.
+        robot: the robot's name. If it is empty, the text begins with the verb.
         driving: the robot's report.
         room: the name of the robot's room, if it has one.
         past: whether the words are in the past tense.

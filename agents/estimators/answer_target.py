@@ -1,4 +1,4 @@
-"""Puts an estimator's answer into the form in which planners and advice know the person."""
+"""Converts an estimator's answer into the description of the person that planners and advice use."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from planning.environment.certain_sight import pulled_inside
 from protocol.messages import EstimatorReport, Point
 
 LEAST_RADIUS_M: Final = 0.1
-"""Radius of the disc around an answer's position that its region always includes, so that it is never empty."""
+"""An answer's region always includes a disc of this radius around its position, so that the region is never empty."""
 
 SPREAD: Final = 0.4
 """The standard deviation of the particles, as a share of the radius that holds 95 % of a normal distribution."""
@@ -34,7 +34,7 @@ class Answer(NamedTuple):
     """(n, 2), metres: particles around that centre."""
 
     def make_track(self, velocity: Point) -> ParticleTrack:
-        """The particles as a track in which all have this velocity, m/s."""
+        """Return the particles as a track in which every particle has this velocity, m/s."""
         return ParticleTrack(self.region.time_s, self.places, np.tile(velocity, (len(self.places), 1)))
 
 

@@ -1,4 +1,4 @@
-"""Calls an estimator, which may raise, hang or answer anything, and checks its answer."""
+"""Calls an estimator, and checks its answer. The estimator may raise, hang or return any value."""
 
 from __future__ import annotations
 
@@ -29,10 +29,11 @@ PATIENCE_S: Final = 5.0
 """Real time after which one call of an estimator counts as hanging."""
 
 FIRST_PATIENCE_S: Final = 20.0
-"""The time limit of a call until the first answer. It is longer, as the estimator may have to load or compile."""
+"""The time limit of a call until the estimator has first answered. It is longer than ``PATIENCE_S``, because the
+estimator may have to load or compile."""
 
 FARTHEST_M: Final = 1e5
-"""Greatest valid coordinate or radius. A filter that gives a greater one has diverged."""
+"""Greatest valid coordinate or radius. A filter that gives a greater value has diverged."""
 
 
 class FailedEstimator(ValueError):
@@ -139,7 +140,7 @@ class CheckedEstimator:
 
 
 def _read_numbers(value: object) -> list[float]:
-    """The numbers of a scalar or an array of any shape; none if it holds anything but plausible lengths."""
+    """Return the numbers of a scalar or of any array. The list is empty unless all are plausible lengths."""
     try:
         numbers = np.asarray(value, dtype=np.float64).ravel()
     except (TypeError, ValueError):

@@ -19,18 +19,18 @@ class EllipsoidEstimator:
         self._time_s = 0.0
 
     def update(self, ranges: Sequence[Range], time_s: float) -> PositionEstimate | None:
-        """Fuse the ranges, and return the feasible set at ``time_s``; None before the first range, or if empty."""
+        """Fuse the ranges, and return the feasible set at ``time_s``; None without a range, or if the set is empty."""
         for measured in ranges:
             self._predict(measured.time_s)
 
-            # The set may already be of a later time than a delayed range, and the person has walked on since.
+            # A delayed range may be older than the set. Its bound then grows by what the person can have walked since.
             bound_m = measured.bound_m + self._site.speed_m_s * (self._time_s - measured.time_s)
             self._filter.measure(measured.anchor, measured.range_m, (bound_m + self._site.longer_m, bound_m))
 
         if not self._filter.started:
             return None
 
-        # Only a copy grows until now, because the next ranges may have been measured before now.
+            # Only a copy is predicted to the present time, because the next ranges may have been measured earlier.
         present = RangeFilter()
         present.restore(self._filter.snapshot())
         present.predict(self._site.speed_m_s * max(time_s - self._time_s, 0.0))

@@ -1,7 +1,8 @@
 """The interface to an estimator: it is given the team's ranges to one person, and answers where that person is.
 
-The leader plans and advises by the answer. The guard and the watch for a lying person never read it, so the guard's
-promises hold whatever it says. Positions are metres in the map frame, and times are seconds of mission time.
+The leader plans and advises by the answer. The guard never reads the answer, so the guard's promises hold whatever the
+answer says. The detection of a person who lies on the floor does not read it either. Positions are metres in the map
+frame, and times are seconds of mission time.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ from protocol.messages import Point
 
 
 class Range(NamedTuple):
-    """One measured distance to the person, along the floor. The scenario's ``bias_m`` and ``scale`` are taken out."""
+    """One measured horizontal distance to the person, corrected for the scenario's ``bias_m`` and ``scale``."""
 
     radio: str
     """The name of the robot or base station that has measured it."""
@@ -29,7 +30,7 @@ class Range(NamedTuple):
     range_m: float
     """The measured distance."""
     bound_m: float
-    """The stated bound on the error, which includes the error of the anchor. Outliers exceed it."""
+    """The stated bound on the error, which includes the error of the anchor. Outliers exceed this bound."""
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)
@@ -37,11 +38,12 @@ class RangingSite:
     """What an estimator knows before the first range."""
 
     environment: Environment
-    """The floor plan. With several storeys, each has its own offset in x, so ask its ``space`` for distances."""
+    """The floor plan. In a building, each storey has its own offset in x, so use the plan's ``space`` for distances."""
     speed_m_s: float
     """The person's greatest speed."""
     longer_m: float = 0.0
-    """Length by which a range in sight may read too long, beyond its bound. It is 0 unless the person wears a tag."""
+    """Length by which a range with a line of sight may read too long, beyond its bound. It is 0 unless the person wears
+    a tag."""
     through_walls: bool = False
     """Whether the radios are known to range through walls. Such a range may read too long by any amount."""
     seed: int = 0
@@ -50,12 +52,12 @@ class RangingSite:
 
 @dataclass(frozen=True, eq=False)
 class PositionEstimate:
-    """The answer of an estimator. Give a radius or a region if you have one, and not both."""
+    """The answer of an estimator. If you know the uncertainty, give either a radius or a region, but not both."""
 
     position: ArrayLike
     """The likeliest position: (x, y) in metres, in the map frame. It may lie in a wall."""
     radius_m: float | None = None
-    """The distance from the position within which the person is, about 95 times in 100."""
+    """The radius around the position that holds the person with a probability of about 95 %."""
     region: shapely.Geometry | None = None
     """A shapely polygon or multipolygon in which the person is, in metres in the map frame."""
 
@@ -63,8 +65,8 @@ class PositionEstimate:
 class Estimator(Protocol):
     """Locates one person. It is built as ``YourClass(site)``, and keeps its state between two calls.
 
-    The base station runs one instance for each person. Each robot has another, which is called only while that robot
-    leads, and so misses the ranges until three seconds before each of its terms.
+    The base station runs one instance for each person. Each robot has its own instances, which are called only while
+    that robot leads. When a robot becomes leader, its instances get only the ranges of the last three seconds.
     """
 
     def __init__(self, site: RangingSite) -> None: ...
@@ -72,6 +74,6 @@ class Estimator(Protocol):
     def update(self, ranges: Sequence[Range], time_s: float) -> PositionEstimate | None:
         """Take the ranges since the last call, and return where the person is at this mission time; None if unknown.
 
-        It is called four times a second, also without ranges. The ranges are sorted by time. One that was delayed on
-        its way may be older than the last call.
+        It is called four times a second, also without ranges. The ranges are sorted by time. A range that was delayed
+        in the network may be older than the last call.
         """

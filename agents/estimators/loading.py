@@ -1,4 +1,4 @@
-"""Finds the estimator that a mission names, checks it, and gathers what it is built from."""
+"""Finds the estimator that a mission names, checks it, and describes the site from which it is built."""
 
 from __future__ import annotations
 

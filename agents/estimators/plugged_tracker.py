@@ -1,4 +1,4 @@
-"""The component that runs a scenario's estimator, and tells planners and advice where it finds the person."""
+"""The component that runs a scenario's estimator, and passes the estimated position to planners and advice."""
 
 from __future__ import annotations
 
@@ -29,16 +29,16 @@ LOCATING: Final = "locating"
 """The name of the job beside the control loop."""
 
 FRESH_S: Final = 1.5
-"""Greatest age of an answer that is used and published. After that, the built-in track takes its place."""
+"""Greatest age of an answer that is used and published. The built-in track replaces an older answer."""
 
 SLOW_S: Final = 1.0
-"""Delay above which an answer counts as a failure, because it leaves too little of :data:`FRESH_S`."""
+"""Delay above which an answer counts as a failure, because it then expires too soon (:data:`FRESH_S`)."""
 
 VELOCITY_S: Final = 1.0
 """Time over which the change of the answers' position gives the person's velocity."""
 
 FAILED_S: Final = 10.0
-"""Time after its last failure for which an estimator counts as failing."""
+"""An estimator counts as failing for this time after its last failure."""
 
 
 class PluggedTracker:
@@ -47,7 +47,8 @@ class PluggedTracker:
     Args:
         choice: names the estimator.
         site: the site from which the estimator is built.
-        built_in: is used while the estimator has no answer. It also knows who ranges the person, and if they stand.
+        built_in: the tracker that is used while the estimator has no answer. It also knows which radios range the
+            person, and whether the person stands.
         estimate: has the team's ranges to the person.
         floor: returns the floor on which the person can be, by the present map.
         is_needed: says whether this peer plans or reports.
@@ -79,7 +80,7 @@ class PluggedTracker:
         self._is_busy = False
 
         self._answers: deque[Answer] = deque()
-        """The answers of the last :data:`VELOCITY_S` and the one before, the oldest first."""
+        """The answers of the last :data:`VELOCITY_S`, and one earlier answer. The oldest comes first."""
         self._track: ParticleTrack | None = None
         """The track of the latest answer."""
         self._failure = ""
@@ -162,7 +163,7 @@ class PluggedTracker:
         return self._answers[-1] if is_fresh else None
 
     def _measure_velocity(self) -> Point:
-        """The velocity between the first and the last kept answer, cut to the person's speed; m/s."""
+        """Return the velocity between the first and the last stored answer, limited to the person's speed; m/s."""
         first = self._answers[0].region
         last = self._answers[-1].region
         x0, y0 = self._site.environment.space.project(first.center, last.center)

@@ -1,4 +1,4 @@
-"""Hands each of the team's ranges to an estimator once, however late it arrives."""
+"""Hands each of the team's ranges to an estimator exactly once, even if the range arrives late."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ class RangeQueue:
         self._handed: set[Range] = set()
 
     def add(self, ranges: Iterable[Range]) -> None:
-        """Take ranges, which may repeat earlier ones."""
+        """Queue ranges. Duplicates of earlier ranges are ignored."""
         self._waiting |= set(ranges) - self._handed
 
     def pop(self, now_s: float) -> list[Range]:
         """Remove and return the ranges for a call at this mission time, the oldest first.
 
-        A range waits if it bears a later time, because the clock of its radio is ahead.
+        A range with a later time stays in the queue. That happens if the clock of its radio is ahead.
         """
         since_s = now_s - REMEMBERED_S
         due = {measured for measured in self._waiting if measured.time_s <= now_s}

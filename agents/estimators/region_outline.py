@@ -17,15 +17,15 @@ FINEST_M: Final = 0.005
 """The first tolerance with which a region is simplified."""
 
 INTRICATE_CORNERS: Final = 1000
-"""Number of corners, at the finest tolerance, above which a region is first covered with convex pieces. Widening such a
-region directly, such as the discs around a cloud of particles, would take seconds."""
+"""If a region has more corners than this at the finest tolerance, it is first covered with convex pieces. The discs
+around a cloud of particles are an example. Widening such a region directly would take seconds."""
 
 MOST_PIECES: Final = 100
 """The greatest number of convex pieces in a cover."""
 
 
 def find_outline(region: shapely.Geometry) -> tuple[tuple[Point, ...], ...]:
-    """The open rings of a polygon that contains a valid region, and has at most :data:`MOST_CORNERS` corners."""
+    """Return the open rings of a polygon around a valid region, with at most :data:`MOST_CORNERS` corners."""
     polygons = shapely.get_parts(shapely.get_parts(region))  # a collection may hold a multipolygon
     boundary = cast(shapely.MultiLineString, shapely.multilinestrings(shapely.get_rings(polygons)))
     if shapely.get_num_coordinates(shapely.simplify(boundary, FINEST_M, preserve_topology=False)) > INTRICATE_CORNERS:
@@ -43,7 +43,7 @@ def find_outline(region: shapely.Geometry) -> tuple[tuple[Point, ...], ...]:
 
 
 def _cover(region: shapely.Geometry, boundary: shapely.MultiLineString) -> shapely.Geometry:
-    """A plainer polygon that contains a region. Each piece is the convex hull of the edges in one cell of a grid."""
+    """Return a simpler polygon around a region. The edges in each cell of a grid are replaced by their convex hull."""
     edge_m = boundary.length / shapely.get_num_coordinates(boundary)
     points, rings = shapely.get_coordinates(
         shapely.get_parts(shapely.segmentize(boundary, 2.0 * edge_m)), return_index=True

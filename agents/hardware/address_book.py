@@ -32,11 +32,11 @@ NONE: Final[Addresses] = {}
 class AddressBook:
     """Publishes this peer's addresses, and stores the addresses of the other peers.
 
-    It needs no wake-ups of its own, because every peer's role is woken often for its body.
+    The component requests no wake-ups, because every peer's role is woken often anyway, to control its body.
 
     Args:
         name: this peer's name.
-        carriers: each of this peer's sensors that has addresses → the other peers with a sensor of that name.
+        carriers: name of each own sensor that has addresses → the other peers with a sensor of that name.
     """
 
     hears = frozenset({"addresses"})
@@ -60,7 +60,7 @@ class AddressBook:
         return self._owners.get(sensor, {})
 
     def note_own(self, sensor: str, addresses: tuple[str, ...]) -> None:
-        """Take the addresses of one of this peer's sensors. A sensor that has failed keeps its last ones."""
+        """Note the addresses of one of this peer's sensors. A failed sensor keeps its last known addresses."""
         if addresses and addresses != self._told[self._name].get(sensor):
             self._enter(self._name, {**self._told[self._name], sensor: addresses})
             self._pause_s = SHORTEST_S

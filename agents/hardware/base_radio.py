@@ -38,11 +38,12 @@ class BaseRadio(CheckedDriver):
         self, briefing: Briefing, name: str, build: Callable[[], Any], building: Environment | None = None
     ) -> None:
         super().__init__(briefing, name, build, building)
-        self.lost = False  # always, because the mission gives its position
+        self.lost = False  # the base station is never lost, because the mission gives its position
         self._pressures: deque[tuple[float | Wrong, float]] = deque(maxlen=1)
         """The driver's newest unread answer about the pressure, and its time."""
         self._pressure_s: float | None = None
-        """The time of the last reading, or of the first request for one. While it is None, the driver is not asked."""
+        """The time of the last reading. Before the first reading, it is the time of the first request. While it is
+        None, the driver is not asked for the pressure."""
 
     def read_pressure(self, _position: Point, _now_s: float) -> float | None:
         """Return the barometer's newest plausible reading, pascals; None if there is none since the last call."""

@@ -1,4 +1,4 @@
-"""Calls functions one after another in a thread of its own, so that nobody has to wait for one that hangs."""
+"""Calls functions one after another in a separate thread, so that the caller never waits for a call that hangs."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ ReturnT = TypeVar("ReturnT")
 class CallThread:
     """Runs calls one after another in its own thread, and returns a future for each.
 
-    The thread starts with the first call, and ends when this object is gone.
+    The thread starts with the first call, and ends when this object is garbage-collected.
 
     Args:
         name: the thread's name.
@@ -48,4 +48,4 @@ def _serve(calls: SimpleQueue[Any]) -> None:
             future.set_result(function(*arguments))
         except BaseException as problem:  # every exception goes to the caller, even SystemExit
             future.set_exception(problem)
-        del call, future, function, arguments  # nothing is kept alive while it waits
+        del call, future, function, arguments  # keep no object alive while the thread waits

@@ -1,8 +1,8 @@
-"""A robot that is the tracked agent, behind a user's driver. Sightline reads it, and never drives it.
+"""A robot that is the tracked agent, behind a user's driver. Sightline reads this robot, and never drives it.
 
-The team's guards date a position by the message that carries it. So no pose older than
-:data:`agents.briefing.POSE_AGE_S` is published, and the team's bound on the agent's position includes its travel in
-that time.
+The team's guards take the time of a message as the time of the position in it. So no pose older than
+:data:`agents.briefing.POSE_AGE_S` is published. The team's error bound for the agent includes the distance that the
+agent can travel in that time.
 """
 
 from __future__ import annotations
@@ -28,13 +28,14 @@ from planning.environment import Environment
 from protocol.messages import Advice, Intent, Point
 
 START_M: Final = 1.0
-"""Distance between the first pose and the agent's start, beyond the pose error, at which a wrong frame is suspected."""
+"""A wrong frame is suspected if the first pose is farther from the agent's start than this distance plus the pose
+error."""
 
 STANDS_M_S: Final = 0.05
 """Speed below which a robot counts as standing."""
 
 TOO_FAST: Final = 1.25
-"""Multiple of its stated speed above which a robot's sustained speed cannot be explained by noise."""
+"""A ratio of a robot's sustained speed to its stated speed. Above this ratio, noise cannot explain the excess."""
 
 
 class _Answers(NamedTuple):
@@ -50,7 +51,7 @@ class _Answers(NamedTuple):
 
 
 class CheckedAgent(CheckedDriver):
-    """Checks the poses and paths of an :class:`agents.driver.AgentDriver`, and tells it the advice.
+    """Checks the poses and paths of an :class:`agents.driver.AgentDriver`, and passes the advice to that driver.
 
     Args:
         briefing: has the agent's speed, the names of the team, and the rates.
@@ -91,12 +92,12 @@ class CheckedAgent(CheckedDriver):
         super().advance(now_s)
 
     def failed_sensors(self) -> dict[str, str]:
-        """Return the failed sensors. The pose counts as soon as the robot is lost, as the team then cannot see it."""
+        """Return the failed sensors. The pose is listed as soon as the robot is lost, since the team depends on it."""
         text = self._troubles.lasting("pose", self._patience_s)
         return ({"pose": text} if text else {}) | super().failed_sensors()
 
     def close(self) -> None:
-        """Let the driver withdraw what it has told the robot, as the peer ends."""
+        """Close the driver when the peer ends, so that the driver can withdraw what it has told the robot."""
         wait([self._thread.call(self._try, "close")], self._patience_s)
 
     def _pass_on(self, command: Any) -> None:
@@ -153,12 +154,15 @@ class CheckedAgent(CheckedDriver):
         return point
 
     def _is_outdated(self, measured_s: float) -> bool:
-        """Whether a pose is older than the last one, which still counts. A poll's time dates a pose only roughly."""
+        """Whether a pose is older than the last accepted pose, while that pose is still valid.
+
+        The comparison has a tolerance, because the time of a poll gives the time of a pose only roughly.
+        """
         known_s = self._poses.known_s
         return measured_s < known_s - LOOKS_S and self._now_s <= known_s + POSE_AGE_S
 
     def _find_fault(self, error_m: float, age_s: float, waited_s: float) -> str:
-        """Return why a pose is too uncertain or too old; else empty. ``waited_s`` is the time that its answer took."""
+        """Return why a pose is too uncertain or too old; else empty. ``waited_s`` is the duration of the poll."""
         if error_m > self._error_m:
             return f"the pose error of {error_m:.2f} m exceeds {self._table}.pose_error_m = {self._error_m:g}"
         if not age_s >= 0.0:
@@ -182,7 +186,7 @@ class CheckedAgent(CheckedDriver):
         return share * u, share * v
 
     def _take_route(self, answer: Any, point: Point) -> tuple[Point, ...]:
-        """Return the route from the robot on, as far as it is free on the team's map and stays in the robot's layer."""
+        """Return the route ahead of the robot. It ends at the first wall of the team's map, or at the first stairs."""
         ahead = self._route.check(answer, point)
         wrong = f"{ahead}; the team follows the robot without a route" if isinstance(ahead, Wrong) else ""
         self._troubles.judge("route", wrong, self._now_s)

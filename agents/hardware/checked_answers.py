@@ -12,7 +12,7 @@ from agents.hardware.failure_codes import is_failure_code
 from protocol.messages import Point, Slant
 
 AGENT: Final = "agent"
-"""The name of the person in a mission that has only one."""
+"""The name of the person in a mission with a single person."""
 
 FARTHEST_M: Final = 1e7
 """Greatest valid coordinate. No map is larger, and messages hold no greater coordinates."""
@@ -84,12 +84,12 @@ def checked_obstacle(answer: Any) -> str:
 
 
 def checked_qualities(answer: Any, peers: Collection[str]) -> tuple[dict[str, float], str]:
-    """Return the valid values of :meth:`agents.driver.Driver.link_qualities`, and a text on an invalid one."""
+    """Return the valid values of :meth:`agents.driver.Driver.link_qualities`, and a text on any invalid value."""
     return _checked_links("link_qualities()", answer, peers, lambda share: 0.0 <= share <= 1.0, "a share from 0 to 1")
 
 
 def checked_signals(answer: Any, peers: Collection[str]) -> tuple[dict[str, float], str]:
-    """Return the valid values of :meth:`agents.driver.Driver.signal_strengths`, and a text on an invalid one."""
+    """Return the valid values of :meth:`agents.driver.Driver.signal_strengths`, and a text on any invalid value."""
     return _checked_links("signal_strengths()", answer, peers, is_signal, f"a power between {WEAKEST_DBM:g} and 0 dBm")
 
 
@@ -139,23 +139,24 @@ class RangeCheckpoint:
     def __init__(self, team: Team, ranging: Ranging, name: str) -> None:
         self._name = name
         self._speeds_m_s = {person: traits.speed_m_s for person, traits in team.persons.items()}
-        """The other end of each range that locates a person → the greatest rate at which that distance can change."""
+        """Name of each other end whose ranges locate a person → the greatest rate at which that range can change."""
         self._known = frozenset(team.voters.voters) - {name}
         self._is_tag = name in team.persons
         if self._is_tag:
             self._speeds_m_s = {radio: team.persons[name].speed_m_s + team.speed_of(radio) for radio in team.radios}
         self._rate_hz = ranging.rate_hz
         self._least_m = 0.0 if ranging.tag is None else team.traits_of(name).range_bound_m
-        """Least bound of a range. A driver knows its radio's noise, but not the building's effect on a worn tag's
-        ranges."""
+        """Least error bound of a range. It is needed for worn tags: a driver knows its radio's noise, but not how the
+        building affects the ranges."""
         self._credits = dict.fromkeys(self._speeds_m_s, 1.0)
         self._checked_s = math.nan
 
     def check(self, answer: Any, place: Point, now_s: float) -> tuple[list[Ranged], str]:
-        """Return the valid ranges of an answer, and the fault of the first invalid one.
+        """Return the valid ranges of an answer, and the fault of the first invalid range.
 
-        The bound of a range to a person grows by how far that person can have walked since the last call. Such a range
-        always names the person in ``to``. A tag's range names the radio, and that radio's own motion counts too.
+        The bound of a range to a person is widened by the distance that the person can have walked since the last call.
+        Such a range always names the person in ``to``. A range that a tag has measured names the radio instead, and its
+        bound also covers the motion of that radio.
 
         Args:
             answer: the result of :meth:`agents.driver.Driver.ranges`.

@@ -1,20 +1,20 @@
 """A body behind a user's driver. The driver may raise, hang or return false values, but never crashes its peer.
 
 The driver has a thread of its own. That thread polls the body each time that the peer wakes, and passes on commands.
-The peer waits for a poll for a moment only. Each result is checked. A fault is recorded once when it begins, and once
-more when it is over:
+The peer waits only briefly for a poll. Each result is checked. A fault is recorded once when it begins, and once more
+when it is over:
 
 ===========================================================  ==================================================
 the driver                                                   the robot counts as
 ===========================================================  ==================================================
 hangs, cannot be built, or reports no pose                   *lost*: others keep clear of wherever it may be
 reports too large a pose error                               lost; it stops at once, and may turn on the spot
-reports a position that its scans refute                     the same
+reports a position that its scans refute                     lost; it stops at once, and may turn on the spot
 reports an impossible position, or jumps                     lost, until its position is steady for a while
 fails to drive or stop, or reports that the body is blocked  stuck, if it makes no progress
 reports impossible wheel limits                              taking only paths
 reports impossible ranges                                    having no radio
-reports impossible scans, or stops reporting scans           stuck, once it has given a scan
+reports impossible scans, or stops reporting scans           stuck, if the driver has given a scan before
 reports an impossible charge, or stops reporting it          driving on its last charge, so it is sent home
 ===========================================================  ==================================================
 
@@ -64,23 +64,25 @@ LOOKS_S: Final = 0.05
 """Longest time that a live peer waits for a poll of its body. A later answer is used at the next poll."""
 
 BUILDS_EVERY_S: Final = 2.0
-"""Time after which a driver that could not be built is tried again, because its robot may be switched on later."""
+"""Time between two attempts to build a driver. A failed attempt is repeated, because the robot may be switched on
+later."""
 
 VIRTUALLY_HANGS_S: Final = 10.0
-"""Wall time after which a call counts as never returning in virtual time, where no answer can come late."""
+"""In a simulation, a call counts as hanging after this wall time. Virtual time waits for every other call."""
 
 FIRST_S: Final = 2.0
-"""Time that a body has to localise itself, before the delay is reported."""
+"""Time that a body gets to localise itself. A longer delay is reported."""
 
 ARRIVES_S: Final = 8.0
-"""Time after which a missing first pose is a fault, for a driver that waits for messages. DDS needs up to 4 s."""
+"""Time after which a missing first pose is a fault, if the driver is still waiting for messages. DDS needs up to 4
+s."""
 
 BATTERY_S: Final = 10.0
 """Time for which a reading of the battery is valid."""
 
 STALE_PERIODS: Final = 2.5
-"""Age of the last pose, in control periods, at which a body that takes velocities is stopped. The peer itself steers
-such a body."""
+"""Age of the last pose, in control periods, at which a body that takes velocities is stopped. The peer steers such a
+body itself, and needs a fresh pose for that."""
 
 _SENSORS: Final = {
     "scans": "laser_scan",
@@ -91,11 +93,11 @@ _SENSORS: Final = {
     "battery": "battery",
     "pressure": "air_pressure",
 }
-"""The subject of each trouble that concerns a sensor → the driver's method that reads the sensor."""
+"""Subject of a sensor's fault, as :class:`Troubles` knows it → the driver's method that reads the sensor."""
 
 
 class _Command(NamedTuple):
-    """A command for the driver. With neither a path nor a turning rate, the body turns to improve its pose."""
+    """A command for the driver. If it has neither a path nor a turning rate, the body turns to improve its pose."""
 
     way: tuple[Point, ...]
     speed_m_s: float
@@ -127,13 +129,13 @@ class _Look:
 
 
 class CheckedDriver:
-    """Checks all results of a driver. For its peer it is a ``WayDriver``, and may be a ``VelocityDriver``.
+    """Checks all results of a driver. The peer uses this class as a ``WayDriver``, or as a ``VelocityDriver``.
 
     Args:
         briefing: has the robot's traits, the names of the team, and the rates.
         name: the robot's name.
         build: builds the driver. It is called in the driver's thread.
-        plan: the map by which scans judge the pose, and which may be a building's; None if there is none.
+        plan: the map of a floor or a building, against which scans check the pose; None if there is no map.
     """
 
     def __init__(
@@ -149,7 +151,7 @@ class CheckedDriver:
         """The body's last reported position; at first its start in the mission."""
         self.heading_rad: float | None = None
         self.wheel_limits: WheelLimits | None = None
-        """The wheels' limits if the body takes velocities. They are settled with its first pose."""
+        """The wheels' limits if the body takes velocities. They are set when the first pose arrives."""
         self._reported_limits: Any = None
         self._stale_s = STALE_PERIODS / control_hz
         self.lost = True
@@ -208,7 +210,7 @@ class CheckedDriver:
         """Why the driver did not turn when it was last asked to."""
 
     def live_virtually(self) -> None:
-        """Wait for every call, because virtual time stands still meanwhile. A driver that hangs is not asked again."""
+        """Switch to virtual time: wait for every call, and never call a driver again after it has hung."""
         self._virtual = True
 
     def advance(self, now_s: float) -> None:
@@ -325,7 +327,7 @@ class CheckedDriver:
         wait([self._thread.call(self._obey)], self._patience_s)
 
     def _see(self, now_s: float) -> Any:
-        """Poll the driver, in its thread. Return None if there is no driver, because building it has just failed."""
+        """Poll the driver, in its thread. Return None if the driver does not exist, because building it has failed."""
         if self._driver is None:
             if now_s < self._built_s + BUILDS_EVERY_S:
                 return None
@@ -352,7 +354,7 @@ class CheckedDriver:
         return _Look(*(self._try(method.name) for method in fields(_Look)))
 
     def _tell_storey(self) -> None:
-        """Tell the driver a new layer, in its thread. If that fails, it is repeated at the next poll."""
+        """Tell the driver about a new layer, in its thread. If that fails, the next poll tries again."""
         if (names := self._layer.names) is not None and names != self._told_storey:
             answer = self._try("set_storey", *names)
             self._told_storey, self._storey_fault = (None, answer) if isinstance(answer, Wrong) else (names, "")
@@ -506,7 +508,7 @@ class CheckedDriver:
             self.wheel_limits = limits
 
     def _lose(self, why: str) -> None:
-        """Note why there is no pose now. The last pose still counts for a moment."""
+        """Note why there is no pose now. The last pose stays valid for a short time."""
         now_s = self._now_s
         self.lost = now_s - self._poses.known_s > self._patience_s
         waited_s = math.inf if self._poses.known_s > -math.inf else now_s - self._began_s

@@ -1,7 +1,7 @@
-"""Turns the path that a robot has planned into a route that the team can use: short, and from the robot on.
+"""Turns the path that a robot has planned into a route for the team, which has few points and begins at the robot.
 
-A planner's path has a point every few centimetres, begins where the robot was when it was planned, and may pass the
-same spot twice. Positions are in metres, in the driver's frame.
+A planner's path has a point every few centimetres, and may pass the same spot twice. It begins at the robot's position
+at the time of planning. Positions are in metres, in the driver's frame.
 """
 
 from __future__ import annotations
@@ -28,10 +28,11 @@ PITCH_M: Final = 0.1
 """Spacing of the samples along a path, by which the robot's progress is measured."""
 
 ALIKE_M: Final = 0.2
-"""If the robot's distances from two parts of a path differ by less than this, it is on the earlier part."""
+"""If the robot's distances from two parts of a path differ by less than this, the earlier part is chosen."""
 
 OFF_M: Final = 1.0
-"""Distance from its path, beyond its pose error, at which a robot no longer counts as following that path."""
+"""A robot no longer counts as following its path if it is farther from the path than this distance plus its pose
+error."""
 
 ARRIVED_M: Final = 0.3
 """Remaining length below which a path counts as finished."""
@@ -78,7 +79,8 @@ class CheckedRoute:
         if off_m.min() > self._off_m:
             return Wrong(f"the planned path does not lead from the robot, which is {off_m.min():.1f} m away from it")
 
-        first = self._reached if off_m[self._reached :].min() <= self._off_m else 0  # else it has driven back
+        # If no sample ahead is near, the robot has driven back, so search from the start.
+        first = self._reached if off_m[self._reached :].min() <= self._off_m else 0
         first += int(np.argmax(off_m[first:] <= off_m[first:].min() + ALIKE_M))
         while first + 1 < len(off_m) and off_m[first + 1] < off_m[first]:
             first += 1
@@ -106,7 +108,7 @@ class CheckedRoute:
 
 
 def cut_at_walls(route: Sequence[Point], floor: Environment) -> Sequence[Point]:
-    """Cut a route of two or more points at the beginning of its first leg that leaves the floor."""
+    """Cut a route of two or more points before the first segment that leaves the floor."""
     points = np.array(route)
     is_free = np.asarray(floor.line_of_sight(points[:-1], points[1:]))
     return route if is_free.all() else route[: int(np.argmin(is_free)) + 1]

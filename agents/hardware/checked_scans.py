@@ -18,7 +18,7 @@ FARTHEST_M: Final = 100.0
 """Greatest distance of a hit. Farther hits are left out."""
 
 MOST_FAILED: Final = 0.98
-"""Share of rays known to have failed above which a scanner counts as blind."""
+"""A scanner counts as blind if more than this share of its rays are known to have failed."""
 
 MOST_POSES: Final = 100
 """Greatest number of poses in one sweep."""
@@ -27,19 +27,19 @@ FRESH_S: Final = 0.6
 """Greatest age of a scan on which the guard drives."""
 
 OLDEST_S: Final = FRESH_S + 0.5
-"""Greatest age of a scan's first ray. Beyond it, even the last ray of the slowest scanner is too old to drive on."""
+"""Greatest age of a scan's first ray. In an older scan, even the last ray is too old for driving, with any scanner."""
 
 LATE_SCANS: Final = 10
-"""Number of successive scans that are too old on arrival, after which the scans are reported as late."""
+"""Scans are reported as late once this many successive scans have been too old on arrival."""
 
 TOO_NARROW: Final = "so it does not drive; use a scanner that sees the whole front, at least 180°"
-"""The end of the sentence about a narrow scanner on which the team relies."""
+"""The end of the sentence about a scanner whose field of view is too narrow, if the team relies on that scanner."""
 
 _LATE_REMEDY: Final = "check the scanner's clock, the network and the load of the robot's computer"
 
 
 class LatestScan:
-    """Keeps the newest scan until the role takes it, and adds the waiting time to its age."""
+    """Keeps the newest scan until the role takes it, and adds the waiting time to the scan's age."""
 
     def __init__(self) -> None:
         self._scan: Scanned | None = None
@@ -145,7 +145,7 @@ def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
 
 
 def _swept(places: Floats, angles_rad: Floats, ranges_m: Floats) -> Scanned:
-    """Return the scan of a scanner that has passed the poses (p, 3) at even intervals. Angles are from its heading."""
+    """Return the scan of a scanner that has passed the poses (p, 3) evenly. Angles are relative to its heading."""
     rays = np.linspace(0.0, 1.0, len(ranges_m))
     known = np.linspace(0.0, 1.0, len(places))
     origins = np.column_stack([np.interp(rays, known, places[:, axis]) for axis in (0, 1)])

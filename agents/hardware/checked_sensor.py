@@ -1,4 +1,4 @@
-"""Runs one sensor in its own thread. It may raise, hang or return false values, and each value is checked alone."""
+"""Runs one sensor in its own thread, and checks each value. The sensor may raise, hang or return false values."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ class Readings:
     """Neighbour → the share of its packets that arrive; NaN if the sensor reports an impossible share."""
     pressure_pa: float | None = None
     trouble: str = ""
-    """The sensor's fault, as it reports it or as its answers show it; empty if there is none."""
+    """The fault that the sensor reports, or that its answers show; empty if there is no fault."""
     addresses: tuple[str, ...] = ()
     motion: tuple[MotionReading, ...] = ()
 
@@ -68,7 +68,7 @@ class CheckedSensor:
         self._told: tuple[str, ...] = ()
 
     def ask(self, radios: tuple[str, ...] = ()) -> None:
-        """Begin a poll, unless one is still to be taken. ``radios`` are the peers that a person's tag is to range."""
+        """Begin a poll, unless the last poll has not been taken. ``radios`` are the peers that a tag is to range."""
         if self._look is None:
             self._look = self._thread.call(self._see, radios)
             self._asked_s = monotonic()

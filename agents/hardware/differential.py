@@ -1,7 +1,7 @@
 """A simulated differential drive, with a heading, limited accelerations, and a latency of its commands.
 
-Its controller knows the commands that have not taken effect yet, and plans from the state that they lead to. When it is
-told to stop, it brakes along its path.
+The controller knows its commands that have not taken effect yet, and plans from the state that these commands lead to.
+When the robot is told to stop, it brakes along its path.
 """
 
 from __future__ import annotations
@@ -36,11 +36,11 @@ BUMPED_S: Final = 0.15
 """Time for which the bumper reports a contact."""
 
 STEADY: Final = 0.15
-"""Weight of each tick's pose in the controller's own estimate of its position. The rest is dead reckoning."""
+"""Weight of each tick's pose in the controller's position estimate. Dead reckoning has the remaining weight."""
 
 FORGOTTEN: Final = 30
-"""Number of ticks after which less than a hundredth of the controller's old estimate is left. So a longer standstill
-needs no more computation."""
+"""Number of ticks after which the controller's old estimate has a weight below 0.01. So after a long standstill, only
+this many ticks are computed."""
 
 
 class DifferentialDriver:
@@ -57,7 +57,8 @@ class DifferentialDriver:
         passes: tests a step against obstacles; None if there are no obstacles.
         reverses: whether the robot drives backwards. If not, it turns on the spot instead of reversing.
         limits: the wheels' limits and latency.
-        bumper: returns where its footprint ends a step between two poses at a mission time; None for a disc.
+        bumper: takes the start pose, the end pose and the mission time of a step. It returns the pose at which the
+            robot's footprint stops. None for a disc.
     """
 
     def __init__(
@@ -109,7 +110,7 @@ class DifferentialDriver:
         self._now_s = -math.inf
         self._ticks = 0
         self._rested = 0
-        """Number of ticks for which the robot has stood, and whose poses its controller has yet to take in."""
+        """Number of ticks at a standstill whose poses the controller has not processed yet."""
 
     @property
     def wheel_limits(self) -> WheelLimits:
@@ -196,7 +197,10 @@ class DifferentialDriver:
         self._told_s = self._now_s
 
     def abandon(self) -> None:
-        """Simulate a peer that has died or hangs since the last :meth:`advance`. Only the base's timeout stops it."""
+        """Simulate that the peer has died or hung since the last :meth:`advance`.
+
+        The robot then drives on until the timeout of its mobile base stops it.
+        """
         if self._told is not None and self._now_s < self._until_s:
             self._until_s = max(self._until_s, self._told_s + self._limits.timeout_s)
 

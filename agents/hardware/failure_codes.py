@@ -1,4 +1,4 @@
-"""The numbers by which ranging radios report that they have no range, in each unit that they may have used."""
+"""The values by which ranging radios report a failed measurement, in each unit that a radio may use."""
 
 from __future__ import annotations
 
@@ -6,7 +6,8 @@ import math
 from typing import Final
 
 _CODES_M: Final = tuple((2**bits - 1) * unit_m for bits in (15, 16, 23, 24, 31, 32) for unit_m in (1.0, 0.01, 0.001))
-"""The greatest value of each signed and unsigned field. A failed range of FiRa's UCI reads 65535 cm."""
+"""The greatest values of signed and unsigned integer fields, in metres. For example, FiRa's UCI reports a failed range
+as 65535 cm."""
 
 
 def is_failure_code(range_m: float) -> bool:

@@ -8,13 +8,13 @@ from typing import Final, TypeAlias
 from protocol.messages import Point
 
 Place: TypeAlias = tuple[float, float, float]
-"""x and y in metres, heading in radians. It also stands for the frame that has its origin and x axis there."""
+"""A pose: x and y in metres, heading in radians. A pose also defines a frame, whose x axis points along the heading."""
 
 SAME_FRAME: Final[Place] = (0.0, 0.0, 0.0)
 
 
 def composed(origin: Place, place: Place) -> Place:
-    """Return the pose ``place``, which is given in the frame of ``origin``, in the frame that ``origin`` is in."""
+    """Transform the pose ``place`` from the frame of ``origin`` into the parent frame of ``origin``."""
     x, y, heading = origin
     u, v, turn = place
     cos, sin = math.cos(heading), math.sin(heading)
@@ -22,12 +22,12 @@ def composed(origin: Place, place: Place) -> Place:
 
 
 def carried(origin: Place, point: Point) -> Point:
-    """Return a position, which is given in the frame of ``origin``, in the frame that ``origin`` is in."""
+    """Transform a position from the frame of ``origin`` into the parent frame of ``origin``."""
     return composed(origin, (*point, 0.0))[:2]
 
 
 def inverted(place: Place) -> Place:
-    """Return the inverse of a pose: the outer frame's origin, in the frame of ``place``."""
+    """Return the inverse of a pose: the parent frame's origin, in the frame of ``place``."""
     x, y, heading = place
     cos, sin = math.cos(heading), math.sin(heading)
     return -cos * x - sin * y, sin * x - cos * y, -heading

@@ -28,7 +28,7 @@ ROS_2_POSE_DRIVER: Final = "agents.ros2.agent.pose_driver:Ros2PoseDriver"
 """The class that ``pose_driver = "ros2"`` stands for. A mission stores this full name."""
 
 RANGES: Final = ("ranges",)
-"""The methods that the driver of a base station must have. It is a radio, and moves nothing."""
+"""The methods that the driver of a base station must have. Such a driver only reads a radio."""
 
 
 DriverClass: TypeAlias = Callable[..., Driver]
@@ -58,10 +58,11 @@ def build(choice: DriverChoice, robot: str, keys: str = "") -> Driver:
 
 
 def check(choice: DriverChoice, robot: str, needed: Sequence[str] = NEEDED) -> DriverClass:
-    """Return a driver's class if it takes a robot's name and the options. It is not built, as that may start hardware.
+    """Return a driver's class if it takes a robot's name and the options.
 
-    A class may define a static method ``check_options``, which takes the arguments of the class, starts nothing, and
-    raises ValueError for invalid values. It is called here, so such values are refused before a mission starts.
+    No driver is built, because that may start hardware. A class may define a static method ``check_options``, which
+    takes the arguments of the class, starts nothing, and raises ValueError for invalid values. That method is called
+    here, so such values are refused before a mission starts.
 
     Args:
         choice: the class and its options.
@@ -80,7 +81,7 @@ def check_arguments(made: Callable[..., object], robot: str, options: Mapping[st
     """Raise UnfitPlugIn unless a class takes a peer's name and these options. ``page`` says where to read more."""
     if missing := getattr(made, "__abstractmethods__", None):
         raise UnfitPlugIn(f"has no method {min(missing)}; {page}")
-    own = vars(made).get("check_options")  # not an inherited one: a subclass may take other options
+    own = vars(made).get("check_options")  # an inherited method is ignored, because a subclass may take other options
     check_options = own.__func__ if isinstance(own, staticmethod) else None
     try:
         signature = inspect.signature(check_options or made)
@@ -104,7 +105,7 @@ def follows_clock(made: DriverClass) -> bool:
 
 
 def takes_only_paths(made: DriverClass) -> bool:
-    """Whether a class shows that its drivers take no velocities, whatever their options."""
+    """Whether the class alone shows that a driver cannot take velocities, whatever its options are."""
     for base in getattr(made, "__mro__", ()):
         if (
             f"{base.__module__}:{base.__name__}" == ROS_2_DRIVER
@@ -127,9 +128,9 @@ def can_drop(made: DriverClass) -> bool:
 
 
 def range_targets(made: DriverClass, choice: DriverChoice, robot: str) -> Collection[str] | None:
-    """Return the names of the peers that a driver ranges with its options; None if the driver does not declare them.
+    """Return the names of the peers that a driver will range, given its options; None if it does not declare them.
 
-    A class declares them by a static method ``range_targets``, which takes the arguments of the class.
+    A class declares these peers by a static method ``range_targets``, which takes the arguments of the class.
     """
-    own = vars(made).get("range_targets")  # not an inherited one: a subclass may have another radio
+    own = vars(made).get("range_targets")  # an inherited method is ignored, because a subclass may have another radio
     return own.__func__(robot, **choice.options) if isinstance(own, staticmethod) else None

@@ -15,8 +15,9 @@ JUMP_EVERY_S: Final = 20.0
 class Localisation:
     """Simulates the poses of one body.
 
-    Half of the time the pose has an offset of the length of a jump, each time in another direction. Jumps switch this
-    offset on and off. The noise is normal on both axes, but is clipped so that the whole error keeps its bound.
+    Half of the time, the pose has an offset of length ``jump_m``, each time in a new direction. Jumps switch this
+    offset
+    on and off. The noise is normal on both axes. It is clipped, so that the total error stays within ``bound_m``.
 
     Args:
         seed: seeds all errors.

@@ -1,7 +1,7 @@
-"""A robot whose pose is too uncertain to drive turns on the spot, so that its localiser gets new views.
+"""Turns a robot on the spot if its pose is too uncertain for driving, so that its localiser gets new views.
 
-AMCL improves its estimate only after a move, but a robot above ``pose_error_m`` is lost and must not drive. Turning
-keeps the robot's disc where it is, and the others already keep clear of a lost robot.
+AMCL improves its estimate only after a move. But a robot whose error exceeds ``pose_error_m`` is lost, and must not
+drive. Turning does not move the robot's disc, and the other robots already keep clear of a lost robot.
 
 The robot does not turn without a leader, under an operator's stop order, while it charges, or if its scanner shows that
 it has no room (:mod:`agents.hardware.turning_room`).
@@ -24,24 +24,24 @@ TURNS_S: Final = 20.0
 """The longest time that a robot turns: a full turn and a half at 0.5 rad/s."""
 
 SHORTEST_S: Final = 0.01
-"""Remaining turning time below which none counts as left. Rounding would never use it up."""
+"""A remaining turning time below this value counts as zero. Because of rounding, it would never reach exactly zero."""
 
 REGAINED: Final = 0.25
 """Seconds of turning that a robot regains with each second in which it knows its position."""
 
 WELL_BELOW: Final = 0.8
-"""Share of ``pose_error_m`` down to which a robot keeps turning. A robot that is only just below the bound would be
-lost again after a few centimetres, and each loss stops the team for a new plan."""
+"""A robot keeps turning until its error is below this share of ``pose_error_m``. If its error were only just below the
+bound, the robot would be lost again after a few centimetres. Each such loss stops the team for a new plan."""
 
 SETTLES_S: Final = 2.0
 """Longest time for which a robot keeps turning once its error is within ``pose_error_m``."""
 
 NEW_ESTIMATE: Final = 1.5
-"""Factor by which the error must grow, after the robot has given up, to show a new initial pose. The robot then turns
-again."""
+"""If the error grows by this factor after the robot has given up, the localiser must have got a new initial pose. The
+robot then turns again."""
 
 SCAN_S: Final = 1.0
-"""Time for which a scan shows that the robot has room."""
+"""Greatest age of a scan that still proves that the robot has room to turn."""
 
 
 class LocalisingTurn:
@@ -72,11 +72,11 @@ class LocalisingTurn:
         self._first_scan_s = math.inf
         """The time by which the first scan should have come. That scan may show that the pose is good."""
         self._failure: tuple[str, float] | None = None
-        """Why the robot has given up, and its error then."""
+        """Why the robot has given up, and its pose error at that time."""
 
     @property
     def awaits_scan(self) -> bool:
-        """Whether the first scan is still due, which may show that the pose is good."""
+        """Whether the robot still waits for its first scan. That scan may show that the pose is good."""
         return self._has_scanner and self._scanned_s == -math.inf and self._now_s < self._first_scan_s
 
     def see(self, estimate: Pose | Wrong, scan: Scanned | Wrong | None, now_s: float, *, has_scanner: bool) -> None:

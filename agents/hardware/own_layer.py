@@ -1,4 +1,4 @@
-"""Keeps the layer of a body in a building, whose driver knows only the frame that all storeys share."""
+"""Keeps track of a body's layer in a building. The body's driver knows only the frame that all storeys share."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ class OwnLayer:
 
     Args:
         plan: the map of the mission; None if there is none.
-        start: the body's first position, in the plane. After a restart of its peer, that is its last known position.
-        climbs: whether the body takes stairs. If not, it takes only ramps, whatever its pose says.
+        start: the body's first position, in the plane. If the peer has restarted, this is the last known position.
+        climbs: whether the body can take stairs. Otherwise it changes layers only on ramps, whatever its pose says.
     """
 
     def __init__(self, plan: Environment | None, start: Point, *, climbs: bool) -> None:
@@ -67,7 +67,10 @@ class OwnLayer:
         return [next(same) for _, same in groupby(points, lambda point: (round(point[0], 4), round(point[1], 4)))]
 
     def way_into_plane(self, way: Sequence[Point]) -> Sequence[Point]:
-        """Convert a path from the body into the plane. It ends at the first stairs: the driver names no storeys."""
+        """Convert a path that begins at the body into the plane.
+
+        The result ends at the first stairs, because the driver's path names no storeys.
+        """
         if (building := self._building) is None:
             return way
         flights = {gate.flight for gate in building.gates_of[self._layer]}

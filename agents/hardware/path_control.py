@@ -1,8 +1,8 @@
-"""Steers a differential drive along a path, so that it keeps to the path and can always stop on it.
+"""Steers a differential drive along a path, so that the body keeps to the path and can always stop on the path.
 
-The body aims at the farthest point ahead such that the straight line to that point keeps to the path. It turns towards
-that point. It drives as fast as it can while it can still slow down for the next bends, and stop at the end. All
-functions are pure.
+The body aims at the farthest point ahead that it can reach in a straight line without leaving the path. It turns
+towards that point. Its speed is the greatest from which it can still slow down for the next bends, and stop at the end.
+All functions are pure.
 """
 
 from __future__ import annotations
@@ -33,8 +33,9 @@ BEND_M: Final = 0.2
 """Distance within which several bends count as one."""
 
 ROUND: Final = 0.9
-"""Share of the greatest turning rate that the controller plans with. With :data:`CUTS_M` the body keeps within 7 cm of
-its path. Plans allow 10 cm, and a body that used only a third of that would lose half a second more at each door."""
+"""Share of the greatest turning rate that the controller plans with. With this value and :data:`CUTS_M`, the body keeps
+within 7 cm of its path. Plans allow 10 cm. A body that kept within a third of that would take half a second longer at
+each door."""
 
 PER_S: Final = 8.0
 """Turning rate for each radian of heading error."""
@@ -43,7 +44,7 @@ ASIDE_RAD: Final = 0.7
 """Heading error above which the body turns on the spot."""
 
 BACK_M: Final = 0.3
-"""Greatest distance of a point behind the body to which it drives backwards, if it may."""
+"""The body drives backwards to a point behind it if that point is within this distance, and reversing is allowed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,7 +90,7 @@ def foresee(
     turning = wheels.turning_rad_s
     gain = tick_s * limits.gain_m_s2
     turn_gain = tick_s * limits.turn_gain_rad_s2
-    for wanted in decided:  # as `Wheels.approach` does, in a quarter of the time
+    for wanted in decided:  # the same as `Wheels.approach`, but four times faster
         more = wanted.speed_m_s - speed
         faster = wanted.turning_rad_s - turning
         speed += gain if more > gain else -gain if more < -gain else more
@@ -110,7 +111,7 @@ def steer(
     """Return the velocity command that follows a path.
 
     Args:
-        way: the path, from an earlier position of the body on; metres. The body is to stop at its end.
+        way: the path, which begins at an earlier position of the body; metres. The body is to stop at the path's end.
         here: the body's position.
         heading_rad: the body's heading, counter-clockwise from the x axis.
         speed_limit_m_s: the speed limit.
@@ -160,7 +161,7 @@ def _wrap(angle_rad: float) -> float:
 
 
 def _aim(ahead: Sequence[Point], here: Point) -> Point:
-    """Return the farthest point within :data:`AHEAD_M` along the path whose line cuts no corner by too much."""
+    """Return the farthest point within :data:`AHEAD_M` along the path whose straight line stays near the path."""
     aim = ahead[-1]
     along_m = 0.0
     for number, (a, b) in enumerate(pairwise(ahead)):

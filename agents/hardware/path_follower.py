@@ -1,4 +1,4 @@
-"""Follows a geodesic: drives straight to the next corner, arrives on it exactly, then heads for the one after."""
+"""Follows a shortest path: drives straight to the next corner, arrives exactly, and heads for the following corner."""
 
 from __future__ import annotations
 
@@ -23,18 +23,22 @@ ARRIVED_M: Final = 1e-3
 """Distance within which a corner counts as passed, and a target as reached."""
 
 PASSED_M = 1e-7
-"""Distance within which an exact body has reached a waypoint of a motion. Certificates have this precision."""
+"""Distance within which a body without errors has reached a waypoint of a motion. The certificate of a motion has this
+precision."""
 
 BESIDE_M = 0.3
-"""Distance within which a body with inertia cuts corners. It has passed a farther waypoint only if it is also this far
-from the path to that waypoint. That can happen, because it drives on for a while when its role hangs."""
+"""Distance within which a body with inertia cuts corners. If a waypoint is farther away than this, the body has passed
+it only if the body is also this far from the path to that waypoint. That can happen, because the body drives on for a
+while when its peer hangs."""
 
 TIP_M = 0.05
-"""A body with inertia has passed the tip of a hairpin bend that is within this distance. Its steering turns back a
-little nearer than this. If the tip were still ahead then, the body would rock back and forth for good."""
+"""The tip of a hairpin bend counts as passed when a body with inertia is within this distance. The body's controller
+turns back when the tip is a little nearer than this. If the tip still counted as ahead at that moment, the body would
+rock back and forth for ever."""
 
 ASTRAY_M = 0.01
-"""Distance from its path at which an exact body has left the path. The certificate then does not cover its position."""
+"""Distance from its path at which a body without errors has left the path. The certificate of the motion then does not
+cover the body's position."""
 
 
 class Routes(Protocol):
@@ -85,7 +89,7 @@ def straight_to(place: Point, position: Point, speed_m_s: float, *then: Point) -
 
 
 def slowed(leg: Leg, position: Point, share: float, for_s: float) -> Leg:
-    """A part of a leg, driven at a share of its speed. A body with inertia still knows where the leg ends."""
+    """Return a part of a leg, driven at a share of the leg's speed. A body with inertia still gets the leg's end."""
     x, y = position
     u, v = leg.velocity
     way = leg.way or ((x + u * leg.lasts_s, y + v * leg.lasts_s),)
@@ -96,15 +100,16 @@ def slowed(leg: Leg, position: Point, share: float, for_s: float) -> Leg:
 def passed(start: Point, ahead: Sequence[Point], position: Point, within_m: float) -> int:
     """Return how many waypoints a body with inertia has passed.
 
-    The body has passed a waypoint if it is at that waypoint, or nearer to the path after it. A body may stop anywhere
-    near the end of its path. So it has passed all waypoints as soon as all remaining ones are near.
+    The body has passed a waypoint if it is at that waypoint, or is nearer to the path after the waypoint than to the
+    path before. A body may stop anywhere near the end of its path. So all waypoints count as passed as soon as all
+    remaining waypoints are near.
 
     Args:
         start: the start of the path to the first waypoint.
         ahead: the waypoints, metres.
         position: the body's position.
-        within_m: greatest distance at which the body is at a waypoint. Otherwise it must be nearer to the path after
-            the waypoint by half of this distance.
+        within_m: greatest distance at which the body is at a waypoint. A body that is not at the waypoint must be
+            nearer to the path after it by half of this distance.
     """
     count = 0
     off_m = distance_off(start, ahead[0], position)
@@ -197,7 +202,7 @@ class PathFollower:
         return (position, *self._ahead) if here == position else (position, here, *self._ahead)
 
     def rides_to(self, position: Point) -> Point | None:
-        """Return the end of the ride if the body stands in a lift and its path takes that lift; else None. Metres."""
+        """Return the position after the ride, in metres, if the body is in a lift that its path takes; else None."""
         space = self._space
         if not self._ahead or space.share_level(position, there := self._ahead[0]):
             return None

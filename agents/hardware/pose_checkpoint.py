@@ -1,7 +1,7 @@
-"""Passes only plausible poses: a body does not jump, and its pose error keeps the mission's bound.
+"""Passes only plausible poses: a body does not jump, and its pose error stays within the mission's bound.
 
-A single bad pose is left out. A body that stays where it has jumped to has been carried, and its pose is accepted after
-a while.
+A single bad pose is left out. If the pose jumps and then stays at the new position, the body has probably been carried.
+The new pose is then accepted after a while.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ FASTER: Final = 1.5
 """Factor by which a body may exceed its stated speed before its change of position counts as a jump."""
 
 SLACK_M: Final = 0.1
-"""Further distance, besides the errors of two poses, that a body may move before that counts as a jump."""
+"""Tolerance of the test for jumps. It is added to the errors of the two poses."""
 
 STEADY_S: Final = 1.0
 """Time without another jump after which a body's new position is accepted."""

@@ -1,11 +1,12 @@
 """Judges a driver's pose by how its scans fit the walls of the plan.
 
-A particle filter's spread is no bound on its error. AMCL reports more than a metre while it is right to a tenth, and it
-stays sure after the robot has been carried away. So for a pose that comes with odometry, the judge keeps a pose of its
-own. Each scan is matched to the walls to correct that pose, and odometry carries it on. The possible positions form a
-capsule. Walls constrain it in their normal direction, and along a bare corridor it grows with the distance driven.
+The spread of a particle filter does not bound its error. AMCL may report more than a metre while its true error is
+0.1 m, and it stays confident after the robot has been carried away. So if a pose comes with odometry, the judge keeps
+its own pose. Odometry moves that pose, and each scan corrects it by a match to the walls. The possible positions form a
+capsule. Walls constrain the capsule in their normal direction. Along a bare corridor, the capsule grows with the
+distance driven.
 
-A pose without odometry keeps its driver's bound. Scans can only show that it is wrong.
+A pose without odometry keeps its driver's error bound. Scans can only show that such a pose is wrong.
 """
 
 from __future__ import annotations
@@ -27,42 +28,46 @@ from planning.mapping.wall_error import WallError
 from protocol.messages import Point
 
 HELD_M: Final = 0.07
-"""Greatest error of a position perpendicular to the walls that constrain it, if the map has them exactly."""
+"""Greatest error of a position perpendicular to the walls that constrain it, if the map of these walls is exact."""
 
 DRIFT: Final = 0.03
 """Greatest assumed error of the odometry, as a share of the distance driven and of the angle turned."""
 
 ASSUMED_M: Final = 0.15
-"""Assumed error along the walls of a first pose that fits them. No scan can check that direction."""
+"""Assumed error of a first pose along parallel walls, if the pose fits these walls. No scan can check that
+direction."""
 
 TOLERATED_M: Final = 0.7
-"""Greatest error of a localiser that is corrected. A localiser with a greater error has lost the robot."""
+"""Greatest error of a localiser that the judge corrects. A localiser with a greater error has lost the robot."""
 
 NEW_POSE_M: Final = 0.35
-"""Jump of a localiser's position above which it is taken to have been given a new pose. AMCL also jumps this far by
-itself. So a position that a corner has proven is dropped only for a jump beyond the reach of the search."""
+"""If a localiser's position jumps by more than this, the judge assumes that the localiser was given a new pose. But
+AMCL also jumps this far by itself. So once a corner has proven the judge's position, only a jump beyond ``SEARCH_M``
+counts."""
 
 NEW_POSE_RAD: Final = 0.5
-"""Jump of a localiser's heading above which it is taken to have been given a new pose."""
+"""If a localiser's heading jumps by more than this, the judge assumes that the localiser was given a new pose."""
 
 NUDGE_M: Final = 0.17
-"""Greatest distance by which scans move the pose, unless they rule out the previous pose. A row of cabinets looks like
-a nearer wall."""
+"""Greatest distance by which scans may move the pose, unless they rule out the previous pose. The limit is needed
+because a row of cabinets looks like a nearer wall."""
 
 TROUBLE_M: Final = 4.0
-"""Spread above which a localiser does not know the room. Scans cannot make up for that, because rooms look alike."""
+"""Spread above which a localiser does not know in which room the robot is. Scans cannot decide that either, because
+rooms look alike."""
 
 STRIKES: Final = 3
 """Number of successive scans that refute a pose, or restore it."""
 
 SEARCHES_S: Final = 0.35
-"""Least time between two searches for a better pose that find none."""
+"""Least time after a failed search for a better pose until the next search."""
 
 FULL_HITS: Final = 90
-"""Number of hits that do not vanish from one scan to the next unless the robot is moved, or its scanner is covered."""
+"""If a scan has at least this many hits and the next scan shows nothing, the robot has been moved or its scanner is
+covered."""
 
 SAME_SCENE_M: Final = 0.25
-"""Distance from the previous scan's hits within which most hits of a scan lie, unless the scene has changed."""
+"""In an unchanged scene, most hits of a scan lie within this distance of the previous scan's hits."""
 
 SAME_SCENE_S: Final = 1.0
 """Greatest age of the earlier scan with which a scan is compared."""
@@ -70,7 +75,7 @@ SAME_SCENE_S: Final = 1.0
 
 @dataclass(slots=True)
 class _Belief:
-    """The possible positions of the robot: within ``radius_m`` of a segment, whose middle its odometry gives."""
+    """The possible positions of the robot: all within ``radius_m`` of a segment. Odometry gives its middle."""
 
     frame: Place
     """The odometry's frame in the map."""
@@ -85,7 +90,7 @@ class _Belief:
         return self.radius_m + math.hypot(*self.half)
 
     def widened(self, offset: Floats) -> _Belief:
-        """Return the least disc around this belief and a matched position at ``offset`` (2,) from its middle."""
+        """Return the least disc that holds this belief and a matched position at ``offset`` (2,) from its middle."""
         x, y, turn_rad = self.frame
         apart_m = math.hypot(*offset)
         more_m = max(0.5 * (apart_m + HELD_M - self.error_m), 0.0)
@@ -97,7 +102,8 @@ class PoseJudge:
     """Takes a driver's poses and scans, and returns them as the team should believe them.
 
     Args:
-        plan: the map of the mission, without corrections: a robot's own scans must not vouch for it. None: no plan.
+        plan: the map of the mission; None if there is no plan. The map must be without corrections, because they come
+            from the robot's own scans, and so would confirm a wrong pose.
         allowed_m: the greatest error of a pose that the mission allows.
     """
 
@@ -105,7 +111,8 @@ class PoseJudge:
         self.correction = SAME_FRAME
         """The frame of the driver's poses in the map."""
         self.doubt = ""
-        """Why the last pose is not good enough, with a remedy after a semicolon; empty if scans are not the reason."""
+        """Why the last pose is not good enough, and a remedy after a semicolon. Empty if the pose is good, or if scans
+        are not the reason."""
         self.fit: ScanFit | None = None
         """The fit of the last scan; None if that scan showed nothing."""
 
@@ -121,16 +128,17 @@ class PoseJudge:
         """The time of the last scan, its hits, and the share of them that lay on walls."""
         self._wall_error = WallError()
         self._is_proven = False
-        """Whether walls have constrained the belief in both directions since it began."""
+        """Whether walls have constrained the present belief in both directions at some time."""
         self._nudged: Floats = np.zeros(2)
-        """The offset by which scans have moved the pose, without proof and beyond the drift of the odometry."""
+        """The total offset by which scans have moved the pose without proof, less the drift that odometry may have
+        had."""
 
         self._searched_s = -math.inf
         self._strikes = 0
         self._refuted = ""
         """Why scans have refuted the pose; empty if they have not."""
         self._share_before = 1.0
-        """The share of the hits that lay on walls before scans began to speak against the pose."""
+        """The share of the hits that lay on walls before scans began to contradict the pose."""
 
     def use_plan(self, plan: Environment) -> None:
         """Judge by the map of another storey from now on. Odometry carries the pose over."""
@@ -267,7 +275,8 @@ class PoseJudge:
             self._belief = _narrowed(belief, on_map, fit, in_odometry.origin, frame[2], is_new=is_first or is_found)
             self._wall_error = fit.wall_error
             self._is_proven = fit.held == 2 or (self._is_proven and not (is_first or is_found))
-            if may_be_furniture and moved_m <= self._tolerated_m:  # so the robot is at either position, or between
+            # The match may be to furniture, so the robot is at the old position, at the matched one, or in between.
+            if may_be_furniture and moved_m <= self._tolerated_m:
                 self._belief = self._belief.widened(before - fit.position)
 
     def _strike(self, why: str) -> None:
@@ -278,7 +287,7 @@ class PoseJudge:
             self._strikes = 0
 
     def _is_new_scene(self, hits: Floats, fit: ScanFit, now_s: float) -> bool:
-        """Whether the surroundings have changed at once, and no longer fit: the robot was put somewhere else."""
+        """Whether the scene has changed suddenly and no longer fits the map. The robot has then been put elsewhere."""
         scene = self._scene
         self._scene = (now_s, hits, fit.share)
         if scene is None or now_s > scene[0] + SAME_SCENE_S or fit.share > scene[2] - 0.2:

@@ -1,7 +1,7 @@
 """The velocity of a robot that reports only poses.
 
-A localiser corrects its pose in steps, and one step would look like a dash in any direction. The median of three
-successive differences leaves such a step out. The cost is a lag of about 0.15 s.
+A localiser corrects its pose by jumps, and one jump would look like a burst of speed in any direction. The median of
+three successive differences ignores such a jump. The cost is a lag of about 0.15 s.
 """
 
 from __future__ import annotations
@@ -50,7 +50,7 @@ class PoseVelocity:
 
     @property
     def least_m_s(self) -> float:
-        """The speed that all recent differences reach; zero until there are enough poses."""
+        """The least speed among the recent differences; zero until there are enough poses."""
         if len(self._velocities) < DIFFERENCES:
             return 0.0
         return min(math.hypot(*one) for one in self._velocities)

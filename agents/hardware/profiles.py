@@ -1,38 +1,38 @@
 """Robots as they are sold: what their makers publish about size, motion, scanner and topics.
 
 ============  ======================================================================================================
-turtlebot3    The Burger. Speed and turning: what its wheels can do, 0.16 m apart. Radius: ROBOTIS-GIT/turtlebot3,
-              ``turtlebot3_navigation/param/costmap_common_params_burger.yaml``. Braking: ``decel_lim_x`` in
-              ``turtlebot3_navigation2/param/jazzy/burger.yaml``. Its battery reports percent, from 0 to 100:
-              ``turtlebot3_node/src/sensors/battery_state.cpp``. It switches its motors off at 11.0 V, which is 28 %:
-              ROBOTIS-GIT/OpenCR, ``turtlebot3_diagnosis.cpp``. Scanner: the LDS-01 in
+turtlebot3    The Burger. Speed and turning: the limits of its wheels, which are 0.16 m apart. Radius:
+              ROBOTIS-GIT/turtlebot3, ``turtlebot3_navigation/param/costmap_common_params_burger.yaml``. Braking:
+              ``decel_lim_x`` in ``turtlebot3_navigation2/param/jazzy/burger.yaml``. The battery reports percent, from
+              0 to 100: ``turtlebot3_node/src/sensors/battery_state.cpp``. The robot switches its motors off at 11.0 V,
+              which is 28 %: ROBOTIS-GIT/OpenCR, ``turtlebot3_diagnosis.cpp``. Scanner: the LDS-01 in
               ROBOTIS-GIT/turtlebot3_simulations, ``turtlebot3_gazebo/models/turtlebot3_burger/model.sdf``.
 turtlebot4    Radius: turtlebot/turtlebot4, ``turtlebot4_navigation/config/nav2.yaml``. Speed with the cliff sensors
-              on, turning and braking: those of its base, the Create 3, in iRobotEducation/create3_sim,
+              on, turning and braking: the values of its base, the Create 3, in iRobotEducation/create3_sim,
               ``irobot_create_common/irobot_create_control/config/control.yaml``. That base reverses 0.15 m at most,
-              and then refuses the whole command. This, its timeout and its limit for each wheel are in
-              ``irobot_create_nodes/src/motion_control_node.cpp`` there. Scanner: the reach and the field in
-              ``turtlebot4_description/urdf/sensors/rplidar.urdf.xacro``, and the 0.135 s between the scans of a real
-              robot in ethanckim/MTE544_student, ``laser_content_spiral.csv``.
-jackal        clearpathrobotics/clearpath_nav2_demos, ``config/j100/nav2.yaml``: its ``footprint``
-              of 0.508 m by 0.432 m, and its topics of odometry and scan. Speed: clearpath_control's
-              ``config/j100/control.yaml``. Braking: our choice, well below the 10 m/s² of that Nav2 file. Turning:
-              half of the 4 rad/s in ``control.yaml``, at which it would leave its path by more than 0.1 m in bends.
-              Its timeout is the default of ros2_control's ``diff_drive_controller``. The angular acceleration is our
-              choice: full turning rate in 0.25 s, a third of what ``control.yaml`` allows. That file limits no single
-              wheel. Scanner: the Hokuyo UST in clearpath_sensors_description's ``urdf/hokuyo_ust.urdf.xacro``.
-go2           Unitree's data sheet, as dealers quote it: 0.70 m by 0.31 m when it stands, 2.5 m/s for the slowest
-              model, and steps of 0.15 m. It keeps a command for 1 s: Unitree, Motion Services Interface V2.0.
+              and then refuses the whole command. That rule, the base's timeout and its limit for each wheel are in
+              ``irobot_create_nodes/src/motion_control_node.cpp`` of the same repository. Scanner: the reach and the
+              field in ``turtlebot4_description/urdf/sensors/rplidar.urdf.xacro``, and the 0.135 s between the scans of
+              a real robot in ethanckim/MTE544_student, ``laser_content_spiral.csv``.
+jackal        Footprint (0.508 m by 0.432 m), and topics of odometry and scan: clearpathrobotics/clearpath_nav2_demos,
+              ``config/j100/nav2.yaml``. Speed: clearpath_control's ``config/j100/control.yaml``. Braking: our choice,
+              well below the 10 m/s² of that Nav2 file. Turning: half of the 4 rad/s in ``control.yaml``. At the full
+              rate, the robot would leave its path by more than 0.1 m in bends. Timeout: the default of ros2_control's
+              ``diff_drive_controller``. Angular acceleration: our choice, a third of what ``control.yaml`` allows. It
+              reaches the full turning rate in 0.25 s. ``control.yaml`` has no limit for a single wheel. Scanner: the
+              Hokuyo UST in clearpath_sensors_description's ``urdf/hokuyo_ust.urdf.xacro``.
+go2           Unitree's data sheet, as dealers quote it: 0.70 m by 0.31 m when standing, 2.5 m/s for the slowest
+              model, and steps of 0.15 m. The robot keeps a command for 1 s: Unitree, Motion Services Interface V2.0.
               All else is from abizovnuralem/go2_ros2_sdk. Footprint and both accelerations:
-              ``go2_robot_sdk/config/nav2_params.yaml``. Turning: our choice of 2 rad/s, between the 1 of its
-              recoveries and the 3 of its controller. Its cloud comes at 7 Hz, and is the robot's voxel map, which
-              ends 3.2 m to each side. That cloud has ``base_link`` 0.4 m above the floor (``ros2_publisher.py``).
-              We assume that it turns about ``base_link``, that its scans have the flaws of an RPLIDAR,
-              and that it needs the watchdog. Its pace on stairs is the default of all robots.
+              ``go2_robot_sdk/config/nav2_params.yaml``. Turning: our choice of 2 rad/s. That file has 1 rad/s for
+              recoveries and 3 rad/s for the controller. The point cloud comes at 7 Hz. It is the robot's voxel map,
+              which ends 3.2 m to each side. In that cloud, ``base_link`` is 0.4 m above the floor
+              (``ros2_publisher.py``). We assume that the robot turns about ``base_link``, that its scans have the flaws
+              of an RPLIDAR, and that it needs the watchdog. Its speed on stairs is the default of all robots.
 ============  ======================================================================================================
 
 Each robot accelerates as hard as it brakes. The constants below name the sources of the other values.
-No maker bounds the error of the pose. All localise by AMCL, and their scans bound its error.
+No maker bounds the error of the pose. All these robots localise by AMCL, and Sightline bounds AMCL's error by scans.
 """
 
 from __future__ import annotations
@@ -50,27 +50,27 @@ ROS_2_DRIVER: Final = "agents.ros2.ros2_driver:Ros2Driver"
 """The driver whose options the profiles give."""
 
 TURNING_KEYS: Final = ("turning_rad_s", "turning_rad_s2", "wheel_m_s", "axle_m")
-"""These limits have the same names in a profile, in a scenario, and among the options of that driver."""
+"""These limits have the same names in a profile, in a scenario, and among the options of the ROS 2 driver."""
 
 AMCL_ERROR_M: Final = 0.3
-"""Allowed pose error of a robot with AMCL. Scans bound the error to 0.07 m on an exact map. The rest lets the odometry
-drift along 7.7 m of bare corridor."""
+"""Allowed pose error of a robot with AMCL. Scans bound the error to 0.07 m on an exact map. The remaining 0.23 m allow
+for the drift of the odometry along 7.7 m of bare corridor."""
 
 SHORT_SIGHTED_ERROR_M: Final = 0.5
-"""Allowed pose error of a TurtleBot 3, which may scan only 3.5 m far. It lets the robot cross 14 m in which it sees no
-corner and no open door."""
+"""Allowed pose error of a TurtleBot 3, whose scanner may reach only 3.5 m. With this bound, the robot can drive 14 m
+without seeing a corner or an open door."""
 
 BURGER_WHEEL_M_S: Final = 0.205
-"""Greatest wheel speed of a Burger. Its servo rejects a higher speed and keeps its last one, although the robot is sold
-with 0.22 m/s (ROBOTIS-GIT/turtlebot3, issue 765)."""
+"""Greatest wheel speed of a Burger. The robot is sold with 0.22 m/s. But its servo rejects any speed above this value,
+and keeps its previous speed (ROBOTIS-GIT/turtlebot3, issue 765)."""
 
 CREATE_3_WHEEL_M_S: Final = 0.306
-"""Greatest wheel speed of a Create 3 with its cliff sensors on. The base scales a command down, turn included, until
-both wheels keep this limit."""
+"""Greatest wheel speed of a Create 3 with its cliff sensors on. The base scales down both the speed and the turning
+rate of a command, until both wheels are within this limit."""
 
 ROS_LATENCY_S: Final = 0.3
-"""Time until a ROS 2 robot obeys. No maker gives it. It is one period of the peer (0.1 s), one of the driver (0.05 s),
-and the 0.15 s that the driver assumes for link and base."""
+"""Time until a ROS 2 robot obeys. No maker states this time. It is the sum of one period of the peer (0.1 s), one
+period of the driver (0.05 s), and the 0.15 s that the driver assumes for link and base."""
 
 ROS_USUAL_LATENCY_S: Final = 0.15
 """The usual time until a ROS 2 robot obeys: the part of :data:`ROS_LATENCY_S` for link and base."""
@@ -79,17 +79,20 @@ ROS_TIMEOUT_S: Final = 0.5
 """Time for which a ROS 2 base keeps its last velocity, as it is sold or with ``examples/ros2_watchdog.py``."""
 
 SHORT_TIMEOUT_S: Final = 0.2
-"""The timeout that the manual recommends for a fast robot: two control periods, so that a late command is no stop."""
+"""The timeout that the manual recommends for a fast robot. It is two control periods, so that one late command does not
+stop the robot."""
 
 GO2_TIMEOUT_S: Final = 1.0
-"""Time for which a Go2 keeps its last velocity. The watchdog cannot reliably shorten it: its stop command passes
-through the Go2's ROS node and link, which may die too."""
+"""Time for which a Go2 keeps its last velocity. The watchdog cannot reliably shorten this time, because the watchdog's
+stop command passes through the Go2's ROS node and link, which may fail too."""
 
 SHORT_SIGHTED_M_S: Final = 0.4
-"""The guard's crawl speed. The guard allows no more to a robot that sees 3 m far and keeps a command for a second."""
+"""The guard's crawl speed. The guard allows no higher speed if a robot sees only 3 m far and keeps a command for a
+second."""
 
 NAV2_TURNING_RAD_S2: Final = 3.2
-"""The default limit of Nav2's velocity smoother. A driver that counts on more overshoots each turn, and swings."""
+"""The default angular acceleration of Nav2's velocity smoother. A driver that assumes a higher value overshoots each
+turn, and oscillates."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -105,7 +108,7 @@ class RobotProfile:
     standing_footprint: Footprint = ()
     """For a robot with legs: its smaller outline at rest."""
     speed_m_s: float
-    """The top speed, as far as the scanner that the robot is sold with allows."""
+    """The top speed, limited by the reach of the robot's standard scanner."""
     added_lidar_m_s: float | None = None
     """The top speed if the owner states a longer reach of the scanner; None if the scanner does not limit the speed."""
     deceleration_m_s2: float
@@ -117,23 +120,23 @@ class RobotProfile:
     scanner: ScannerLimits = BUILT_IN_SCANNER
     pose_error_m: float = AMCL_ERROR_M
     scanned_error_m: float = AMCL_ERROR_M
-    """Replaces ``pose_error_m`` for a ROS 2 robot, whose scans have to prove that bound."""
+    """Replaces ``pose_error_m`` for a ROS 2 robot. The robot's scans have to prove this bound."""
     reverses: bool = True
     """Whether the robot, as it is sold, obeys commands to drive backwards."""
     climbs: bool = False
     """Whether the robot is built for stairs. It takes them if the scenario says so."""
     unlocked_m_s: float | None = None
-    """The wheels' limit if the owner states more than ``speed_m_s``, and so has unlocked the robot; None: no such
-    limit."""
+    """The wheels' limit after the owner has unlocked the robot. It applies if the scenario states more than
+    ``speed_m_s``. None: there is no such limit."""
     timeout_s: float | None = None
     """Time without a command after which the robot's base stops; None: it needs the watchdog."""
     configured_timeout_s: float = ROS_TIMEOUT_S
     """The base's timeout after the setup that the manual describes. A simulated robot has this timeout."""
     bringup: str = ""
-    """Package and launch file that start the base; empty if the robot starts it when it is switched on."""
+    """Package and launch file that start the base; empty if the base starts by itself at power-on."""
     prefixes_frames: bool = False
-    """Whether a namespace prefixes the robot's frames, on the common ``/tf``. Otherwise it prefixes the topic
-    ``tf``."""
+    """Whether a namespace prefixes the robot's frames, on the common topic ``/tf``. Otherwise the namespace prefixes
+    the topic ``tf``."""
     ros2: Mapping[str, Any]
     """Options of the ROS 2 driver that differ from its defaults, with topics relative to the robot's namespace.
     The values of :data:`TURNING_KEYS` are added to them."""

@@ -1,7 +1,7 @@
 """Finds the rays of a scanner that say nothing of the building: rays that hit the robot's own body, and dead rays.
 
-Both kinds move with the robot, so they are learned only while it turns. A ray counts as normal again as soon as it
-behaves otherwise.
+Both kinds of rays move with the robot, so they can be recognised only while the robot turns. A ray counts as normal
+again as soon as it behaves normally.
 """
 
 from __future__ import annotations
@@ -25,23 +25,27 @@ FLICKERS_S = 2.0
 """Longest time between two echoes from the robot's own body."""
 
 SPINS_RAD = 1.9
-"""Turn through which an echo within the robot's diameter must stay to count as its own. No flat wall's echo does."""
+"""An echo within the robot's diameter comes from the robot's own body if its range stays the same during a turn by this
+angle. The echo of a flat wall never does that."""
 
 TURNS_RAD = 0.8
-"""Turn through which an echo within the robot's radius must stay to count as its own. Driving straight proves nothing,
-because the robot may be pushing something."""
+"""An echo within the robot's radius comes from the robot's own body if its range stays the same during a turn by this
+angle. Driving straight proves nothing, because the robot may be pushing something."""
 
 DUE_S = 1.0
-"""Time after an echo from a direction for which any ray in that direction is expected to have an echo too."""
+"""For this time after an echo from a direction of the map, any ray in that direction is expected to have an echo
+too."""
 
 DEAD_RAD = 1.5
-"""Angle that a ray must sweep without an expected echo to count as dead."""
+"""A ray counts as dead once it has swept this angle without returning the expected echoes."""
 
 SUSPECT_S: Final = 1.0
-"""Time without a result after which a ray may miss a leg too. A shorter silence is mostly due to a dark surface."""
+"""A ray that has given no result for this time might also miss a person's leg. A shorter silence is mostly due to a
+dark surface."""
 
 OUTAGE_DEG: Final = 27
-"""Width of a sector without results that counts as an *outage*. Its rays may miss a leg from their first scan on."""
+"""Width from which a sector without results counts as an *outage*. The rays of an outage might miss a person's leg from
+the first such scan on."""
 
 
 class RayWatch:
@@ -66,11 +70,14 @@ class RayWatch:
 
     @property
     def is_dead(self) -> Bools:
-        """Which degrees of the scanner's own frame give no echo where one is due."""
+        """Which degrees of the scanner's own frame give no echo where an echo is expected."""
         return np.asarray(self._missed_rad >= DEAD_RAD)
 
     def check(self, scan: Scanned, now_s: float) -> Scanned:
-        """Return the scan with own and dead rays marked as failed. A scan without bearings stays as it is."""
+        """Return the scan in which dead rays, and rays that hit the robot, are marked as failed.
+
+        A scan without bearings is returned unchanged.
+        """
         if scan.bearings_rad is None:
             return scan
         degrees = in_degrees(scan.bearings_rad)
@@ -122,7 +129,7 @@ class RayWatch:
 
         needed_rad = np.where(ranges_m < self._radius_m, TURNS_RAD, SPINS_RAD)
         self.is_own[rows[np.cos(self._begun_rad[rows] - heading_rad) <= np.cos(needed_rad)]] = True
-        beside = (rows + np.array([[-1], [0], [1]])) % DEGREES  # the rays at an edge hit it now and then
+        beside = (rows + np.array([[-1], [0], [1]])) % DEGREES  # rays beside the body's edge hit the body now and then
         is_near[is_near] = (self.is_own[beside] & (np.abs(ranges_m - self._near_m[beside]) <= SAME_M)).any(axis=0)
         return is_near
 

@@ -14,17 +14,19 @@ from planning.arrays import Floats
 from protocol.messages import Point
 
 MOST_OPENINGS: Final = 8
-"""Greatest plausible number of open doors in a scan. More runs of rays without an echo are due to dark or shiny
-surfaces."""
+"""Greatest plausible number of open doors in a scan. If a scan has more runs of rays without an echo, dark or shiny
+surfaces are the cause."""
 
 FAILED_RUN_RAD: Final = math.radians(30.0)
 """Widest run of rays without an echo that dark or shiny surfaces usually cause."""
 
 LEAST_FIELD_RAD: Final = math.radians(175.0)
-"""Least field of view of a scanner on which a robot relies. With less, somebody could walk into its front unseen."""
+"""Least field of view of a scanner on which a robot relies. With a narrower field, somebody could step in front of the
+robot unseen."""
 
 AT_REACH: Final = 0.999
-"""Share of the scanner's reach from which a range counts as no echo. Many scanners report a failed ray like that."""
+"""A range above this share of the scanner's reach counts as no echo. Many scanners report their reach for a failed
+ray."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -34,7 +36,8 @@ class Scanned:
     origin: Point
     """The scanner's estimated position in the middle of the sweep, metres."""
     angles_rad: Floats
-    """(n,) float: the direction of each ray, counter-clockwise from the x axis. Neighbours follow each other."""
+    """(n,) float: the direction of each ray, counter-clockwise from the x axis. The rays are in the order of the
+    sweep."""
     ranges_m: Floats
     """(n,) float: the distance along each ray; infinite where it hit nothing, and NaN where it failed."""
     origins: Floats | None = None
@@ -44,7 +47,7 @@ class Scanned:
     age_s: float | None = None
     """The age of the oldest ray when the role gets the scan; None if the scan has no time."""
     hides_failures: bool = False
-    """Whether the scanner reports a ray that has failed like one that hit nothing. Both are then infinite."""
+    """Whether the scanner gives the same reading for a failed ray and for a ray that hit nothing. Both are infinite."""
     least_m: float | None = None
     reach_m: float | None = None
     """The scanner's least range (``least_m``) and greatest range (``reach_m``), if it reports them."""
@@ -81,7 +84,7 @@ class Scanned:
 
     @property
     def blanks_rad(self) -> Floats:
-        """The directions (k,) of the rays that seem to have met nothing. Narrow runs of rays fail by chance."""
+        """The directions (k,) of the rays that seem to have hit nothing. Narrow runs count as random failures."""
         blank = ~np.isfinite(self.ranges_m)
         inner = blank & np.roll(blank, 1) & np.roll(blank, -1)
         if self.hides_failures and (inner & ~np.roll(inner, 1)).sum() > MOST_OPENINGS:

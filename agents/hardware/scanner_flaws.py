@@ -1,7 +1,7 @@
-"""The flaws of real laser scanners, for simulated ones: lost echoes, and late scans.
+"""The flaws of real laser scanners, for use in simulated scanners: lost echoes, and late scans.
 
-A ray loses its echo with a probability that grows with its range and its angle of incidence. The patch of surface that
-a ray hits mostly decides whether it fails. So rays fail in runs, and at the same positions for each robot.
+A ray loses its echo with a probability that grows with its range and its angle of incidence. Whether a ray fails
+depends mostly on the patch of surface that it hits. So rays fail in runs, and at the same positions for each robot.
 
 The shares and the lengths of the runs are fitted to logs of two TurtleBot 4 (on GitHub, ethanckim/MTE544_student and
 Gfcello/MTE544_student_group_2) and of a Hokuyo (angusleigh/leg_tracker). The values of the LDS, the effect of the
@@ -24,10 +24,10 @@ GRAZING: Final = 0.4
 """Share of the remaining echoes that is lost where rays run along a surface."""
 
 LEG_RAYS = 31
-"""Number of rays that a leg is narrower than."""
+"""An object counts as a leg only if it is narrower than this number of rays."""
 
 LEG_BEFORE_M = 0.15
-"""Least distance by which a leg stands before its background."""
+"""Least distance by which a leg stands in front of its background."""
 
 LEG_WITHIN_M = 3.0
 """Distance within which a leg loses only the share ``LEG_LOST`` of its echoes."""
@@ -44,7 +44,7 @@ class ScannerFlaws(NamedTuple):
     """The flaws of one model of scanner. Such a scanner reports a lost echo like a ray that hit nothing."""
 
     lost: float
-    """The share of echoes that far surfaces lose, if they face the scanner."""
+    """The share of echoes that are lost on far surfaces which face the scanner."""
     fades_m: float
     """The range at which the loss is 63 % of ``lost``."""
     flicker: float
@@ -70,7 +70,7 @@ FLAWS: Final[dict[ScanModel, ScannerFlaws]] = {
 def find_lost(
     flaws: ScannerFlaws, origins: Floats, angles_rad: Floats, ranges_m: Floats, chance: np.random.Generator
 ) -> Bools:
-    """Which of n rays, each a degree from the next, return no echo: (n,) bool. O(n).
+    """Return which of n rays, one degree apart, give no echo: (n,) bool. O(n).
 
     Args:
         flaws: the scanner's flaws.
@@ -81,7 +81,8 @@ def find_lost(
     """
     away_m = np.clip(ranges_m, 1e-3, 1e3)
     ends = origins.T + away_m * np.array([np.cos(angles_rad), np.sin(angles_rad)])
-    columns, rows = np.floor(ends / flaws.patch_m + 1 / math.pi).astype(np.int64) % _PATCHES  # no wall lies on a border
+    # The offset 1/π keeps walls off the borders between patches.
+    columns, rows = np.floor(ends / flaws.patch_m + 1 / math.pi).astype(np.int64) % _PATCHES
 
     steps_m = np.abs(np.diff(away_m, prepend=math.inf, append=math.inf))
     apart_m = math.radians(1.0) * away_m

@@ -23,14 +23,14 @@ RAYS: Final = 360
 
 PERIOD_S: Final = 1.0 / BUILT_IN_SCANNER.rate_hz
 REACH_M: Final = BUILT_IN_SCANNER.reach_m
-"""The time between two scans and the reach, unless a scenario states others."""
+"""``PERIOD_S`` and ``REACH_M`` are the time between two scans and the reach, unless a scenario states other values."""
 
 NOISE_M: Final = 0.02
 """The standard deviation of a range."""
 
 READ_S: Final = 0.09
-"""Least time between two reads of a fast scanner. A peer reads only the newest scan, once in a control period, as it
-does from a driver."""
+"""Least time between two reads of a fast scanner. As with a driver, a peer reads only the newest scan, once in a
+control period."""
 
 FAILS: Final = 0.04
 """The share of the ideal model's rays that fail, independently of each other."""
@@ -42,10 +42,10 @@ RayCast: TypeAlias = Callable[[Point, float, float], Floats]
 
 
 class SimulatedScanner:
-    """A scanner whose head goes round while the robot moves. Ranges are noisy, and some rays fail.
+    """A scanner whose head rotates while the robot moves. Ranges are noisy, and some rays fail.
 
-    Each poll measures the rays that the head has passed since the previous poll, in the world of that moment. So a
-    scan shows a walking person at different times, and a robot that turns leaves a gap or an overlap in it.
+    Each poll measures the rays that the head has passed since the previous poll, in the world at the time of the poll.
+    So one scan shows a walking person at different times. If the robot turns, the scan has a gap or an overlap.
 
     Args:
         floor: the true floor.
@@ -73,7 +73,7 @@ class SimulatedScanner:
         """When each finished sweep arrives, and its rays."""
 
     def scan(self, place: Point, pose: Callable[[], Point], now_s: float, heading_rad: float = 0.0) -> Scanned | None:
-        """Return the newest sweep that has arrived since the last poll, placed by the robot's pose; else None.
+        """Return the newest sweep that has arrived since the last poll, or None. It is placed by the robot's pose.
 
         Args:
             place: the robot's true position; metres, map frame.

@@ -1,4 +1,4 @@
-"""A robot with the controller of the built-in differential drive, whose body an external simulator moves."""
+"""A robot that has the controller of the built-in differential drive. An external simulator moves its body."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
-"""Mission time of a team that follows a simulator, in a file that all processes of the run map.
+"""Mission time of a team that follows a simulator. All processes of the run share it through a mapped file.
 
-One process writes it (:mod:`launcher.run.live.clock_process`). Readers never extrapolate, so their time stands still
-when the simulator does.
+One process writes the file (:mod:`launcher.run.live.clock_process`). Readers never extrapolate, so their time stands
+still when the simulator does.
 """
 
 from __future__ import annotations

@@ -35,7 +35,7 @@ class TagRadio(BaseRadio):
         self._told: frozenset[str] = frozenset()
 
     def _try(self, method: str, *arguments: Any) -> Any:
-        """Call the driver. Before it is asked for ranges, tell it a new choice of radios, until that succeeds."""
+        """Call the driver. Before asking for ranges, tell it any new choice of radios. A failure is retried."""
         if method == "ranges" and frozenset(radios := self._chosen()) != self._told:
             if isinstance(failure := super()._try("range_only", radios), Wrong):
                 return failure

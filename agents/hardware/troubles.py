@@ -1,7 +1,7 @@
 """Reports each fault of a driver once when it begins and once when it is over, however often it recurs.
 
-Meanwhile each new reason is reported too. For example, a program that was silent at first may now send unreadable
-messages.
+While a fault lasts, each new reason for it is reported too. For example, a program that was silent at first may now
+send unreadable messages.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ QUIET_S: Final = 2.0
 """Time without a recurrence after which a fault is over."""
 
 LASTS_S: Final = 2.0
-"""Time for which a fault must recur to count as lasting, and not as a single wrong answer."""
+"""A fault counts as lasting once it has recurred for this time. A single wrong answer does not."""
 
 MOST_REASONS: Final = 4
 """Greatest number of reasons that are reported for the same fault."""

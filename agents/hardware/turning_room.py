@@ -1,4 +1,4 @@
-"""Tells from its scans alone whether a robot without a pose has room to turn on the spot."""
+"""Decides whether a robot without a pose has room to turn on the spot, from the robot's scans alone."""
 
 from __future__ import annotations
 
@@ -16,20 +16,20 @@ from planning.arrays import Floats
 from protocol.messages import Point
 
 ROOM_M: Final = 0.1
-"""Room that a robot needs around its disc to turn. It may stray by some centimetres, and the scanner of a small robot
-is blind within the disc itself."""
+"""Room that a robot needs around its disc to turn. The robot may drift by some centimetres, and the scanner of a small
+robot is blind within the disc itself."""
 
 WALKED_M: Final = 1.5
 """Distance that a passer-by walks until a robot has ended its turn."""
 
 NEARER_M = 0.1
-"""Distance by which a direction has to read less than before, to count as nearer."""
+"""A direction counts as nearer if its range has become shorter by this distance."""
 
 NEARER_DEG = 3
-"""Number of degrees that have to read nearer, to show that something has approached."""
+"""Number of one-degree directions that must be nearer, to show that something has approached."""
 
 BESIDE_DEG = 5
-"""Width of the sector of earlier echoes with whose nearest one each direction is compared."""
+"""Each direction is compared with the nearest earlier echo in a sector of this width."""
 
 COMPARED_S = 0.5
 """Age of the earlier scan with which a scan is compared."""
@@ -39,7 +39,7 @@ WAITS_S = 3.0
 
 
 class TurningRoom:
-    """Watches the surroundings of one robot. Only a robot with corners must wait for people who may step near."""
+    """Watches the surroundings of one robot. A robot that is not round must also wait while people may approach."""
 
     def __init__(self, robot: RobotTraits) -> None:
         self.hindrance = ""

@@ -1,4 +1,4 @@
-"""The kinematic limits of differential drives, and the values for the built-in one."""
+"""The kinematic limits of differential drives, and the values for the built-in drive."""
 
 from __future__ import annotations
 
@@ -26,8 +26,8 @@ class WheelLimits:
     turn_gain_rad_s2: float = TURN_GAIN_RAD_S2
     """Greatest angular acceleration."""
     latency_s: float | None = None
-    """The usual time from a command until the pose shows its effect; None: a little less than the scenario's
-    ``latency_s``."""
+    """The usual time from a command until the pose shows its effect. If this is None, a little less than the scenario's
+    ``latency_s`` is used."""
     wheel_m_s: float | None = None
     """Greatest speed of each wheel; None: only the robot's own speed is limited."""
     axle_m: float | None = None
@@ -35,8 +35,8 @@ class WheelLimits:
     reverses: bool = True
     """Whether the robot may drive backwards."""
     timeout_s: float = 0.0
-    """The longest time for which the base keeps a velocity if the driver's process or computer dies, counted from that
-    command. Leave it at 0 if the base itself ends each command after its ``valid_for_s``."""
+    """The longest time for which the base keeps the last commanded velocity if the driver's process or computer dies.
+    The time counts from that command. Leave it at 0 if the base itself ends each command after its ``valid_for_s``."""
 
     def within_wheels(self, speed_m_s: float, turning_rad_s: float) -> tuple[float, float]:
         """Return the speed and the turning rate, reduced to the wheels' limits. Turning takes precedence."""
@@ -61,10 +61,10 @@ LATE_S: Final = (LATENCY + 2) * TICK_S
 """Time until the body begins to do what it is told, in whole ticks."""
 
 USUAL_DELAY: Final = 0.8
-"""Unless its usual latency is stated, a body obeys after this share of its longest one."""
+"""The usual latency of a body as a share of its longest latency, unless the usual latency is stated."""
 
 OFF_M: Final = 0.1
-"""Greatest distance from its path of a body whose pose is exact and whose wheels do not slip."""
+"""Greatest distance between a body and its path, if the pose is exact and the wheels do not slip."""
 
 
 def braking_s(speed_m_s: float) -> float:

@@ -1,4 +1,4 @@
-"""A driver for bodies that are moved by another program, in any language: both speak JSON over zenoh.
+"""A driver for bodies that another program moves, in any language. Driver and program exchange JSON over zenoh.
 
 The program connects to the driver and publishes ``pose``, ``range``, ``link``, ``scan``, ``battery`` and ``pressure``.
 The driver publishes ``waypoints`` or ``velocity``, ``stop`` and ``storey`` (:mod:`protocol.messages.bodies`). While the
@@ -49,16 +49,17 @@ FIRST_PORT: Final = 17500
 """The base of the drivers' ports. The driver of robot n listens at this port plus n."""
 
 AGENT_PORT: Final = FIRST_PORT - 1
-"""The port of the first robot agent's driver. The second agent's driver listens at the port below, and so on."""
+"""The port of the first robot agent's driver. The second agent's driver listens at the next lower port, and so on."""
 
 PATH_S: Final = 3.0
 """Time for which a planned path is valid, unless it is repeated."""
 
 REFUSED_S: Final = 5.0
-"""Time for which a refused pose is given as the reason for the lack of poses."""
+"""Time after a refused pose for which the refusal is reported as the reason why there is no pose."""
 
 AHEAD_S: Final = 0.05
-"""Greatest time by which a pose's stamp may lie after its arrival. More shows that the program's clock is wrong."""
+"""Greatest time by which a pose's stamp may be later than its arrival. A later stamp shows that the program's clock is
+wrong."""
 
 MOST_RANGES: Final = 64
 """Greatest number of ranges that wait to be read."""
@@ -72,9 +73,9 @@ class ZenohDriver(Driver):
 
     Args:
         name: the robot's name.
-        listen: endpoint for the program to dial, such as ``tcp/0.0.0.0:17502``; if not given, 127.0.0.1 at port 17500
-            plus the robot's number.
-        keys: folder of the team's keys, by which a program on another machine proves that it may move this body
+        listen: endpoint to which the program connects, such as ``tcp/0.0.0.0:17502``. The default is 127.0.0.1, with
+            the port 17500 plus the robot's number.
+        keys: folder of the team's keys. A program on another machine needs a key to prove that it may move this body
             (docs/reference/keys.md).
         wheels: the fields of :class:`WheelLimits`, if the program takes ``velocity`` instead of ``waypoints``.
 
@@ -122,7 +123,7 @@ class ZenohDriver(Driver):
 
     @staticmethod
     def check_options(name: str, listen: str = "", keys: str = "", wheels: Mapping[str, float] | None = None) -> None:
-        """Raise ValueError if ``wheels`` lacks a limit, or has an invalid one."""
+        """Raise ValueError if ``wheels`` lacks a limit, or has an invalid limit."""
         del name, listen, keys  # the signature tells `check` which options there are
         _read_wheels(wheels)
 
@@ -276,7 +277,7 @@ class ZenohDriver(Driver):
         return "" if self._pose is None else self._pose[0].blocked
 
     def caveat(self) -> str:
-        """Why a pose has been refused since the last call, although others arrive; empty if none has."""
+        """Why a pose has been refused since the last call, although other poses arrive; empty if none was refused."""
         return "" if self._pose is None else self._wrong.pop("pose", "")
 
     def close(self) -> None:

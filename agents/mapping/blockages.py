@@ -1,4 +1,4 @@
-"""Corrects the map without scanners: from robots that were blocked, and from links that carry nothing."""
+"""Corrects the map without scanners, from robots that were blocked and from links that deliver no packets."""
 
 from __future__ import annotations
 
@@ -17,18 +17,19 @@ from planning.world.world import World
 from protocol.messages import MapArea, Point
 
 LASTS_S: Final = 120.0
-"""Time after which a guessed obstacle leaves the map, so that a robot may try again. No sensor sees it go."""
+"""Time after which a guessed obstacle is removed from the map, so that a robot may try again. A timeout is needed
+because no sensor notices when the obstacle is gone."""
 
 DEEP_M: Final = 0.2
 WIDE_M: Final = 0.6
 """The guessed size of an obstacle that has blocked a robot: its depth along the robot's path, and its width."""
 
 DOOR_M: Final = 2.2
-"""Greatest width of a passage in which the obstacle is taken for a shut door, and fills the whole width."""
+"""In a passage up to this width, the obstacle is taken for a shut door, which fills the whole width."""
 
 
 def blocked_area(robot: RobotTraits, world: World, position: Point, velocity: Point, now_s: float) -> MapArea | None:
-    """Return the guessed obstacle that has stopped a robot with this velocity; None if the map already has one."""
+    """Return the guessed obstacle that has stopped a robot with this velocity; None if the map explains the stop."""
     floor = (world.drivable or world.free).polygon
     speed_m_s = math.hypot(*velocity)
     if speed_m_s == 0.0 or not floor.contains(shapely.Point(position).buffer(robot.radius_m + robot.pose_error_m)):
@@ -53,7 +54,7 @@ def blocked_area(robot: RobotTraits, world: World, position: Point, velocity: Po
 
 
 def age_blockages(areas: Iterable[MapArea], dead: Sequence[tuple[Point, Point]], now_s: float) -> MapNews:
-    """Return the changes to the blockages: expired ones go, and those across a dead link now stop sight too."""
+    """Return the changes to the blockages. Expired ones are removed. One across a dead link now also stops sight."""
     guessed = [area for area in areas if area.since_s and area.kind in ("blocked", "obstacle")]
     over = [area for area in guessed if now_s > area.since_s + LASTS_S]
     opaque = [

@@ -18,20 +18,23 @@ from protocol.orders.subjects import AREAS
 
 @lru_cache(maxsize=8)
 def closed_areas(ledger: Ledger) -> tuple[MapArea, ...]:
-    """The area of each ``close``, without the area of each ``open`` that names it."""
+    """Return the area of each ``close`` order, minus the areas of the ``open`` orders that refer to that order."""
     parts = (part for _, shape in _closed(ledger) for part in shapely.get_parts(shape) if part.area > 0.0)
     return tuple(dict.fromkeys(area_of("closed", part) for part in parts))
 
 
 def with_own_areas(revision: MapCorrections, closed: Sequence[MapArea], own: Iterable[MapArea] = ()) -> MapCorrections:
-    """Return a revision with exactly these closed areas, and with further areas of any kind. It keeps its number."""
+    """Return a copy of a revision, with exactly the areas ``closed`` closed, plus the areas ``own``.
+
+    The copy keeps the revision's number.
+    """
     kept = [area for area in revision.areas if area.kind != "closed" or area in closed]
     areas = (*kept, *(area for area in (*closed, *own) if area not in kept))
     return revision if areas == revision.areas else structs.replace(revision, areas=areas)
 
 
 def reopened_by(order: OperatorOrder, ledger: Ledger) -> list[str]:
-    """The ids of the ``close`` orders of which an ``open`` opens some part; none for any other order."""
+    """Return the ids of the ``close`` orders that this ``open`` order partly or wholly undoes; else none."""
     if order.what != "open" or order.only_seen:
         return []
     opened = shapely.Polygon(order.area)
@@ -39,14 +42,14 @@ def reopened_by(order: OperatorOrder, ledger: Ledger) -> list[str]:
 
 
 def is_blocked(order: OperatorOrder, corrections: MapCorrections) -> bool:
-    """Whether an ``open`` finds something in its area to take out of the map."""
+    """Whether the area of an ``open`` order holds an obstacle or a closed area that the order would remove."""
     opened = shapely.Polygon(order.area)
     blocking = shapes_of(corrections.areas, STOPS_WHEELS)
     return not order.only_seen and any(shape.intersection(opened).area > 0.0 for shape in blocking)
 
 
 def object_to_closing(atlas: Atlas, corrections: MapCorrections, order: OperatorOrder) -> str:
-    """Return why the map's tables cannot be built with the area of a ``close``; else empty. A job calls this."""
+    """Return why the map's tables cannot be built after a ``close`` order; else empty. A job calls this."""
     areas = (*corrections.areas, area_of("closed", shapely.Polygon(order.area)))
     fault = object_to_tables(atlas.tables(structs.replace(corrections, areas=areas)))
     return fault and f"the order cannot be carried out, because then {fault}"

@@ -1,8 +1,9 @@
-"""Keeps one robot's wrong scans from walling the team in.
+"""Prevents one robot's wrong scans from enclosing the team in false walls.
 
-A robot is *refuted* if it reports an obstacle again after other robots have seen through it, unless as many others see
-the obstacle too. After two refutations in a tile, its hits there do not count for a while. After that has happened in
-several tiles, none of its hits count. The robot still stops for what it sees itself.
+A robot is *refuted* if it reports an obstacle again after other robots have seen through the obstacle. It is not
+refuted if equally many other robots see the obstacle too. After two refutations in a tile, the robot is *muted* there:
+its hits in that tile do not count for a while. If a robot is muted in several tiles, none of its hits count. The robot
+still stops for what it sees itself.
 """
 
 from __future__ import annotations

@@ -1,7 +1,8 @@
-"""Tells which hits of a scan are teammates, people or the base station. They do not belong in the map.
+"""Tells which hits of a scan are on teammates, people or the base station. Such hits do not belong in the map.
 
 Finding the person in a scan is also useful by itself. A range has no direction, and a scan does not tell people apart.
-But the one body that stands at the range just measured is the person, and that locates them across a corridor.
+But if exactly one body stands at the range just measured, that body is the person. This gives the person's position
+across the width of a corridor.
 """
 
 from __future__ import annotations
@@ -37,13 +38,13 @@ OLD_S: Final = 0.2
 """The assumed age of a teammate's report plus the age of a scan."""
 
 FIXED_M: Final = 0.5
-"""Radius around the base station and a router in which hits are their casings."""
+"""Radius around the base station or a router within which hits are taken for that device's casing."""
 
 SURE_M: Final = 0.7
-"""Greatest radius of a person's estimate for which all hits near it are taken for the person."""
+"""If a person's estimate has at most this radius, all hits near the estimate are taken for the person."""
 
 WIDEST_M: Final = 0.75
-"""Greatest width of a run of hits that is taken for the person, if their estimate is wider than ``SURE_M``."""
+"""Greatest width of a run of hits that is taken for the person, if the estimate's radius exceeds ``SURE_M``."""
 
 STEP_M: Final = 0.2
 """Gap between neighbouring hits above which a new run begins."""
@@ -52,13 +53,14 @@ LEGS_M: Final = 0.45
 """Greatest width of a run of hits that may be a leg, or two legs side by side."""
 
 PAUSE_S: Final = 2.0
-"""Time after which a walker who stands enters the map, so that robots plan their paths around them."""
+"""A walker who has stood for this time enters the map, so that robots plan their paths around the walker."""
 
 TAG_SILENCE_S: Final = 2.0
-"""Time for which a worn tag may miss its answers in full sight. Its wearer must not enter the map meanwhile."""
+"""Time for which a worn tag may fail to answer, even with a line of sight. Its wearer must not enter the map
+meanwhile."""
 
 KIT_STARTS_S: Final = 10.0
-"""Time after the first scan by which a ranging kit gives its first range."""
+"""A ranging kit gives its first range within this time after the first scan."""
 
 FRESH_S: Final = 0.35
 FARTHEST_M: Final = 7.0
@@ -136,7 +138,8 @@ class KnownBodies:
     def on_person(self, hits: Floats, now_s: float, around: Unfolding | None = None) -> Bools:
         """Which hits (m, 2), metres, in the order of their rays, may be on a person: (m,) bool.
 
-        In a building, ``around`` is the scanner's view of it: a person who has just stepped on a flight is seen, too.
+        In a building, ``around`` is the building as the scanner sees it. With that view, a person who has just stepped
+        onto a flight of stairs is recognised too.
         """
         return np.asarray(np.any([_on_person(one, hits, now_s, around) for one in self._persons], axis=0))
 
@@ -169,7 +172,7 @@ class KnownBodies:
         radius_m = person.radius_m
         counts = np.bincount(runs)
         arms = np.column_stack([np.bincount(runs, hits[:, axis]) for axis in (0, 1)]) / counts[:, None] - origin
-        # The hits on a disc lie, on average, this far before its centre.
+        # On average, the hits on a disc are nearer than its centre by π/4 of its radius.
         centres = origin + arms * (1.0 + 0.25 * np.pi * radius_m / np.maximum(np.hypot(*arms.T), radius_m))[:, None]
 
         fits = np.abs(np.hypot(*(centres - own.anchor).T) - own.range_m) <= _slack_m(person, own, now_s)
@@ -181,13 +184,15 @@ class KnownBodies:
 
 
 def on_walkers(origin: Point, hits: Floats, on_open_floor: Bools, movers: Sequence[Mover]) -> Bools:
-    """Return which hits may be on a walker: (m,) bool. In each step a foot rests long enough to pass for an obstacle.
+    """Return which hits may be on a walker: (m,) bool.
+
+    In each step, a foot rests long enough to be mistaken for an obstacle.
 
     Args:
         origin: the origin of the rays; metres, map frame.
         hits: (m, 2) in the order of their rays.
         on_open_floor: (m,): which hits the map does not explain.
-        movers: the tracked movers after this scan. None is tracked far away, so anything slim there counts as legs.
+        movers: the tracked movers after this scan. Far movers are not tracked, so any far, slim object counts as legs.
     """
     if not on_open_floor.any():
         return on_open_floor
@@ -212,7 +217,7 @@ def _on_person(located: LocatedPerson, hits: Floats, now_s: float, around: Unfol
         centre = tuple(around.met(np.array([(*centre, *centre, radius_m)]), REACH_M)[0, :2])
     walked_m = person.speed_m_s * min(max(now_s - known[1], 0.0), OLD_S)
     beyond_m = np.hypot(*(hits - centre).T) - (radius_m + walked_m + person.radius_m + 0.1)
-    if located.may_lie(now_s):  # mapped as an obstacle, the body would push the set off the person
+    if located.may_lie(now_s):  # if the body became an obstacle in the map, the feasible set would exclude the person
         return np.asarray(beyond_m <= BODY_M)
 
     runs, widths_m = find_runs(hits, STEP_M)

@@ -1,4 +1,4 @@
-"""Brings the operators' orders to close or open an area from the ledger into the leader's revisions of the map."""
+"""Applies the operators' orders to close or open an area to the leader's revisions of the map."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from protocol.orders.subjects import AREAS
 
 
 class MapDesk:
-    """Handles the area orders of one term. An order is *done* when a majority of voters has a revision with it.
+    """Handles the area orders of one term. An order is *done* when a majority of voters has a revision that holds it.
 
     Args:
         book: has the orders.
@@ -30,9 +30,9 @@ class MapDesk:
         self._at_hand: list[LedgerEntry] = []
         """The orders that the last call of :meth:`news` has covered."""
         self._awaited: dict[LedgerEntry, MapRevision] = {}
-        """Orders that are not done yet, each with the revision that has it."""
+        """Each order that is not done yet → the revision that holds the order."""
         self._seen: object = None
-        """The ledger and the revision for which there is no news, or whose news was refused."""
+        """The last pair of ledger and revision that was checked. It gave no changes, or its changes were refused."""
 
     def news(self, revised: MapCorrections) -> MapNews | None:
         """Return the orders' changes to a revision, with at most one ``open``; None if they change nothing."""
@@ -72,7 +72,7 @@ class MapDesk:
         return bool(self._awaited)
 
     def look(self, others: Mapping[str, MapRevision]) -> None:
-        """Mark the orders as done whose revision enough of the other voters have."""
+        """Mark an order as done if a majority of the voters has its revision."""
         for entry, awaited in tuple(self._awaited.items()):
             if self._voters.is_majority({self._leader, *(name for name, one in others.items() if one >= awaited)}):
                 self._book.finish([entry])

@@ -1,7 +1,7 @@
 """Makes the revisions of the map. Every voter has this component, but it is idle while another voter leads.
 
-The leader gathers tiles, blockages, doubts and operators' orders. A job makes a revision of them, at most once a
-second. A new leader first waits for the latest revision that any voter has.
+The leader gathers tiles of scanned cells, blockages, doubts and operators' orders. A job turns them into a revision, at
+most once a second. A new leader first waits for the latest revision that any voter has.
 """
 
 from __future__ import annotations
@@ -41,8 +41,8 @@ PERIOD_S: Final = 1.0
 """Least time between two revisions."""
 
 QUIET_S: Final = 5.0
-"""Time after a revision for which a slight change waits, unless a greater change comes. Each revision costs all peers
-new tables, and robots avoid what they scan without the map."""
+"""For this time after a revision, a slight change is postponed, unless a greater change comes. Each revision makes all
+peers build new tables. Postponing is safe, because robots avoid what they scan even if the map lacks it."""
 
 CHECK_PERIOD_S: Final = 0.1
 """Time between two checks of whether a revision is due."""
@@ -51,13 +51,13 @@ COLLECTS_S: Final = 0.3
 """Time for which a new leader listens to the others before its first revision."""
 
 PATIENCE_S: Final = 3.0
-"""Longest time that a new leader waits for a later revision that another peer has."""
+"""Longest time for which a new leader waits to receive a later revision from another peer."""
 
 MOST_SEEN: Final = 256
 """Greatest number of one robot's tiles that enter a revision. The robot repeats the other tiles."""
 
 BLOCKED_WITHIN_M: Final = 1.0
-"""Greatest distance between a reported blockage and the robot's reported position. A farther one is ignored."""
+"""Greatest distance between a reported blockage and the robot's reported position. A farther blockage is ignored."""
 
 
 @dataclass
@@ -71,10 +71,10 @@ class _Term:
     """One wall check for each person's estimate."""
     disputes: Disputes = field(default_factory=Disputes)
     tiles: tuple[MapRevision, Tiles] | None = None
-    """The leader's own last revision, and the cells behind it."""
+    """The leader's own last revision, and the cells from which it was made."""
     seen: list[tuple[str, Index, Int8s]] = field(default_factory=list)
     added: dict[str, MapArea] = field(default_factory=dict)
-    """Robot → the obstacle that has blocked it. The empty name holds a doubt."""
+    """Robot → the obstacle that has blocked that robot. A doubt from the wall check is stored under the empty name."""
     revises_s: float = -math.inf
     """When the next revision may be made."""
     postponed: Collection[Index] = ()
@@ -87,7 +87,7 @@ class _Term:
 class MapMaker:
     """Turns observations and orders into revisions of the map while this peer leads.
 
-    It needs no wake-ups of its own, because every peer's role is woken often for its body.
+    The component requests no wake-ups, because every peer's role is woken often anyway, to control its body.
 
     Args:
         team: the members of the mission.
@@ -95,8 +95,8 @@ class MapMaker:
         atlas: builds the tables of revisions.
         team_map: holds the map.
         allegiance: says whether this peer leads.
-        position_of: returns the position of any robot, including this one; None if that robot is not heard.
-        link_watch: knows the links that carry nothing.
+        position_of: returns the position of any robot, including this peer; None if that robot is not heard.
+        link_watch: knows the links that deliver no packets.
         estimates: have the ranges, one for each person who does not announce.
         book: has the orders to close or open an area.
     """
@@ -132,7 +132,7 @@ class MapMaker:
         self._next_check_s = -math.inf
 
     def observe(self, robot: str, observation: MapObservation, now_s: float) -> None:
-        """Take an observation of a robot, which may be this one."""
+        """Take an observation that a robot has made. That robot may be this peer."""
         term = self._term
         position = self._position_of(robot)
         if term is None or position is None:
@@ -210,7 +210,8 @@ class MapMaker:
 
     def _check_walls(self, term: _Term, now_s: float) -> None:
         for estimate, check in zip(self._estimates, term.walls, strict=True):
-            if self._reads_long or not check.is_due(estimate.newest_s, now_s):  # a long range refutes no wall
+            # Ranges that may read too long cannot refute a wall.
+            if self._reads_long or not check.is_due(estimate.newest_s, now_s):
                 continue
             walls = self._map.tables.world.possible
             ranges = estimate.latest(now_s).ranges
@@ -245,7 +246,7 @@ class MapMaker:
             revised = Revised(refusal="another revision would be lost")
         elif revised.tables is not None:
             yield from self._map.commit(revised.tables, now_s)
-            # A slow host has to plan, too, and jobs run one after the other.
+            # Jobs run one after the other, so leave time for planning on a slow host.
             term.revises_s = max(term.revises_s, now_s + 2.0 * done.duration_s)
             term.quiet_until_s = now_s + QUIET_S
         elif not revised.refusal:

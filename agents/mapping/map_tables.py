@@ -1,4 +1,4 @@
-"""All that peers derive from one revision of the map. Peers of one process share it."""
+"""The tables that peers derive from one revision of the map. Peers of one process share these tables."""
 
 from __future__ import annotations
 
@@ -40,7 +40,8 @@ KEPT: Final = 4
 """Number of revisions whose tables are cached."""
 
 UNNOTICED_M: Final = (CLEAR + 1) * CELL_M
-"""Distance by which a wall may stand farther out than in the plan before scanners notice. The person may go there."""
+"""Distance by which a true wall may lie behind the plan's wall before scanners notice. The person may be in that
+strip."""
 
 
 class Atlas:
@@ -60,8 +61,8 @@ class Atlas:
         self.possible = lru_cache(KEPT)(self._find_possible)
         """Doubted areas → the floor that is not known to be wall."""
         self.agent_sight = lru_cache(KEPT * len(self.briefing.team.persons))(self._find_agent_sight)
-        """Doubted areas and a person's name → the positions that the person's disc can have, and from which it is
-        visible."""
+        """A cached function of the doubted areas and a person's name. It returns where the person's disc can be, and
+        from where it is visible."""
 
     def tables(self, corrections: MapCorrections) -> MapTables:
         """The tables of a revision. Nothing is computed yet."""
@@ -81,7 +82,7 @@ class Atlas:
     def _find_agent_sight(self, doubted: tuple[MapArea, ...], name: str) -> AgentSight:
         """Build a person's sight from the plan's walls alone, because an obstacle that scanners see may be a door.
 
-        Unexplored space hides nobody for certain.
+        Unexplored space is not assumed to hide anybody.
         """
         robots = self.briefing.team.envelope
         person = self.briefing.team.persons[name]
@@ -130,7 +131,7 @@ class MapTables:
 
     @cached_property
     def alarming(self) -> tuple[MapArea, ...]:
-        """The areas that raise an alarm: each location's first doubt, unless opened, and all seen-through areas."""
+        """The areas that raise an alarm: all seen-through areas, and the first doubt at each unopened location."""
         opened = shapely.union_all(shapes_of(self.corrections.areas, {"opened"}))
         doubted = (area for area in first_doubts(self.doubted) if not shape_of(area).intersects(opened))
         return (*doubted, *(area for area in self.corrections.areas if area.kind == "seen_through"))
@@ -151,7 +152,8 @@ class MapTables:
         if self.corrections is PLAN:
             return self._plan
         possible = self._atlas.possible(self.doubted)
-        revision = max(self.corrections.revision, (0, 1))  # the plan with a voter's own areas is not the plan
+        # Use at least (0, 1), so that the plan with a voter's own areas differs from the bare plan.
+        revision = max(self.corrections.revision, (0, 1))
         return corrected_world(self.floor, self._plan.anchor, revision, possible)
 
     @cached_property
@@ -189,7 +191,7 @@ class MapTables:
 
     @cached_property
     def likely_links(self) -> LinkModel:
-        """The expected links, including the floor that is guessed behind the frontier."""
+        """The expected links, on a floor that includes the guessed floor beyond the border of explored space."""
         return self._radio.nominal_links(self.world.likely) if self.world.guessed else self.nominal_links
 
     @cached_property
@@ -198,14 +200,14 @@ class MapTables:
         return {name: BreaksAhead(self.roadmap, person) for name, person in self._team.persons.items()}
 
     def sight_of(self, person: str) -> AgentSight:
-        """Return the positions that a person's disc can have, and from which it is visible; for the shared estimate."""
+        """Return where a person's disc can be, and from where it is visible. The shared estimate uses this."""
         if (sight := self._sights.get(person)) is None:
             sight = self._sights[person] = self._atlas.agent_sight(self.doubted, person)
         return sight
 
     @cached_property
     def hidden(self) -> dict[str, HiddenGround]:
-        """For each ranged person, where they may be hidden from a position. Found obstacles hide them too."""
+        """For each ranged person: where that person may be hidden from a position, by walls or found obstacles."""
         margin_m = self._radio.margin_m
         ranged = (name for name, one in self._team.persons.items() if not one.announces)
         certain = self.world.sight(margin_m)
@@ -227,7 +229,7 @@ class MapTables:
 
     @cached_property
     def expectation(self) -> Expectation:
-        """The outlines that scanners should see, without operators' orders and obstacles that a bumper has felt."""
+        """The outlines that scanners should see. Operators' orders and obstacles found by a bumper are left out."""
         floor = self.floor
         areas = self.corrections.areas
         things = shapely.union_all(shapes_of(areas, {"obstacle", "thin"}))
@@ -242,7 +244,7 @@ class MapTables:
 
 
 def object_to_tables(tables: MapTables) -> str:
-    """Build the tables, and return why that is impossible; else empty. A received revision may hold anything."""
+    """Build the tables. Return why that fails, or else empty. A received revision may be invalid in any way."""
     try:
         tables.prepare()
     except ValueError as problem:

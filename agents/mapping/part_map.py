@@ -1,8 +1,8 @@
 """The obstacles that a partition without an elected leader has found, such as a door that has shut.
 
-They become no revision. The acting leader makes them of its members' tiles, and sends them with its tasks. Every member
-puts them on top of the last revision. Once a leader is elected, the robots send it the same tiles, and the partition's
-own obstacles expire.
+These obstacles do not become a revision of the map. The acting leader finds them in its members' tiles, and sends them
+with its tasks. Every member adds them to the last revision. Once a leader is elected, the robots send the same tiles to
+that leader, and the partition's own obstacles expire.
 """
 
 from __future__ import annotations
@@ -25,13 +25,13 @@ FINDING: Final = "finding the partition's obstacles"
 """Name of the job beside the control loop."""
 
 OUTLASTS_S: Final = 4.0
-"""Time for which a partition's obstacles stay under an elected leader, until that leader's revisions have them."""
+"""Time for which a partition's obstacles stay after an election. The new leader needs it to add them to a revision."""
 
 
 class PartMap:
     """Keeps the obstacles of this voter's partition in its map.
 
-    It needs no wake-ups of its own, because every peer's role is woken often for its body.
+    The component requests no wake-ups, because every peer's role is woken often anyway, to control its body.
 
     Args:
         team_map: holds the map.
@@ -52,13 +52,13 @@ class PartMap:
         self._unled_s = -math.inf
 
     def observe(self, observation: MapObservation) -> None:
-        """Take an observation of a robot, which may be this one."""
+        """Take an observation that a robot has made. That robot may be this peer."""
         if self._direction.acts:
             tiles = (((one.column, one.row), unpack_tile(one)) for one in observation.tiles)
             self._seen = [*self._seen, *((index, cells) for index, cells in tiles if cells is not None)][-MOST_SEEN:]
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Follow the acting leader's obstacles, or find them."""
+        """Adopt the acting leader's obstacles. If this voter is the acting leader, find the obstacles."""
         direction = self._direction
         last = self._direction.last
         if isinstance(event, Heard) and isinstance(event.envelope.body, MapObservation):
@@ -90,7 +90,7 @@ class PartMap:
         return (Compute(FINDING, find_things, (self._map.atlas.plan.world.free, areas, self._tiles, seen)),)
 
     def _use(self, areas: Iterable[MapArea]) -> None:
-        # Another peer may have sent anything. Only obstacles are accepted, because they make no robot bolder.
+        # Another peer may have sent any area. Only obstacles are accepted, because they only make robots more careful.
         if (things := tuple(one for one in areas if one.kind in ("obstacle", "thin"))) != self._areas:
             self._areas = self._direction.areas = things
             self._map.add(things)

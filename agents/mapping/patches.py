@@ -11,7 +11,7 @@ PLAN: Final = MapCorrections()
 """The revision without any correction."""
 
 MOST_CORNERS: Final = 20_000
-"""Greatest number of corners in all areas of a revision. The message that holds them all then has about 350 kB."""
+"""Greatest number of corners in all areas of a revision. A message with that many corners has about 350 kB."""
 
 
 def patch_between(before: MapCorrections, after: MapCorrections) -> MapPatch:
@@ -27,7 +27,7 @@ def patch_between(before: MapCorrections, after: MapCorrections) -> MapPatch:
 
 
 def patched(before: MapCorrections, patch: MapPatch) -> MapCorrections | None:
-    """The revision that a patch leads to; None if it has another base, or leads beyond the limits."""
+    """Return the revision that a patch leads to; None if the patch has another base, or exceeds the limits."""
     if patch.base not in (before.revision, PLAN.revision):
         return None
     removed = set(patch.removed)

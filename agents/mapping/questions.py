@@ -1,7 +1,8 @@
 """Where scanners see through the plan's walls, the team asks an operator whether robots may drive there.
 
-A scanner cannot tell a door that the plan lacks from glass or a stairwell. The areas of the kind ``seen_through`` are
-these questions. They only mark: :attr:`~planning.world.corrected_floor.CorrectedFloor.drivable` keeps the wheels out.
+A scanner cannot distinguish a door that the plan lacks from glass or a stairwell. Each question is an area of the kind
+``seen_through``. Such an area is only a mark. Robots are kept out of the floor there by
+:attr:`~planning.world.corrected_floor.CorrectedFloor.drivable`.
 """
 
 from __future__ import annotations
@@ -19,16 +20,16 @@ from planning.environment import Environment
 from protocol.messages import MapArea
 
 ROOM_M: Final = 0.15
-"""Distance from all remaining walls that some seen-through floor must have to raise a question. Otherwise the wall is
-only displaced a little."""
+"""A question is raised only if some of the seen-through floor is this far from all remaining walls. Otherwise the wall
+is only displaced a little."""
 
 LEAST_M: Final = 0.5
-"""Least size of an area that raises a question. A smaller one is no door, but a chair of the plan or the tip of a
-wall."""
+"""Least size of an area that raises a question. A smaller area cannot be a door. It is a chair that the plan shows, or
+the tip of a wall."""
 
 RIM_M: Final = 0.05
-"""Distance by which questions, and what their answers open, overlap the floor around, so that rounding leaves no
-seam."""
+"""Distance by which a question overlaps the surrounding floor, so that rounding leaves no seam. The area that an answer
+opens has the same overlap."""
 
 MOST_CORNERS: Final = 64
 """Greatest number of corners of a question, because its outline becomes the area of an order."""
@@ -37,8 +38,9 @@ MOST_CORNERS: Final = 64
 def with_questions(plan: Environment, areas: Sequence[MapArea], since_s: float) -> list[MapArea]:
     """Return a revision's areas, with one question for each connected area that is seen through and not closed.
 
-    A question has the time at which its area was first doubted or asked about, or else the mission time ``since_s``.
-    Doubts never leave the map, so that time outlasts a change of shape, a door that shuts for a while, and the leader.
+    A question's time is the time at which its area was first doubted or asked about. For a new area, it is the mission
+    time ``since_s``. Doubts never leave the map. So the time stays the same if the shape changes, if a door shuts for a
+    while, or if the leader changes.
     """
     asked = [area for area in areas if area.kind == "seen_through"]
     earlier = [area for area in areas if area.kind in ("seen_through", "doubted")]
@@ -55,7 +57,7 @@ def with_questions(plan: Environment, areas: Sequence[MapArea], since_s: float) 
 
 
 def first_doubts(doubted: Sequence[MapArea]) -> list[MapArea]:
-    """Return the doubted areas, except those that only extend an earlier one along its wall."""
+    """Return the doubted areas, without those that only extend an earlier doubt along its wall."""
     shapes = [*map(shape_of, doubted)]
     cores = [shape.buffer(LEAST_M - DOUBTED_M) for shape in shapes]
     pairs = shapely.STRtree(shapes).query(np.array(cores, dtype=np.object_), "intersects").T.tolist()
@@ -64,7 +66,7 @@ def first_doubts(doubted: Sequence[MapArea]) -> list[MapArea]:
 
 
 def opened_by_answer(plan: Environment, areas: Sequence[MapArea], shape: shapely.Polygon) -> list[MapArea]:
-    """Return the areas that open the seen-through floor within a shape (metres, map frame), and no other wall."""
+    """Return the areas that open the seen-through floor within a shape (metres, map frame). Other walls stay."""
     undecided, ground = _undecided(plan, areas)
     widened = shapely.buffer(undecided, RIM_M, join_style="mitre", mitre_limit=1.5)
     parts = shapely.get_parts(shapely.intersection(shapely.intersection(widened, shape), ground))

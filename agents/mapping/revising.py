@@ -37,13 +37,14 @@ from planning.mapping.things import is_thin, revise_things
 from protocol.messages import MOST_AREAS, MapArea, MapCorrections, MapRevision
 
 AHEAD_S: Final = 0.2
-"""Delay after which a doubt takes effect, so that all peers apply it to the same ranges."""
+"""Delay after which a doubt takes effect, so that all peers apply the doubt to the same ranges."""
 
 NIBBLE_M: Final = 0.04
-"""Depth to which found floor may reach into a wall of the plan, from either side, without casting doubt on it."""
+"""Found floor may reach this deep into a wall of the plan, from either side, before that wall is doubted."""
 
 SLIGHT_M: Final = 0.25
-"""Greatest shift of obstacles' outlines in a slight change. Thin obstacles may also come or go in such a change."""
+"""A change is *slight* if no outline of an obstacle shifts by more than this. Thin obstacles may also appear or vanish
+in a slight change."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -59,7 +60,7 @@ class MapNews:
     keeps_walls: bool = False
     """Whether the plan's walls stay within ``opened``."""
     only_seen: bool = False
-    """Whether everything within ``opened`` stays, except the plan's walls that scanners see through."""
+    """Whether the order opens only the plan's walls that scanners see through. Everything else in ``opened`` stays."""
     postponed: Collection[Index] = ()
     """The tiles whose changes the last job has postponed."""
     may_postpone: bool = False
@@ -135,7 +136,7 @@ class FoundThings(NamedTuple):
 def find_things(
     plan: Environment, areas: Sequence[MapArea], tiles: Tiles | None, seen: Sequence[tuple[Index, Int8s]]
 ) -> FoundThings:
-    """The obstacles of a map with some areas, after some more tiles. The other arguments are as for :func:`revise`."""
+    """Return the obstacles of a map with ``areas``, after adding ``seen``. ``tiles`` is as for :func:`revise`."""
     known = _add_cells(areas, tiles, seen)
     revised = _with_things(plan, [*areas], known, {index for index, _ in seen})
     return FoundThings([area for area in revised if area.kind in ("obstacle", "thin")], known)
@@ -180,8 +181,8 @@ def _with_things(
     ground = corrected_floor(plan, areas).ground
     rows, new = revise_things([*map(shape_of, things)], ground, tiles, changed)
     gone = {things[row] for row in rows}
-    # Far rays do not clear a thin obstacle, so the remains of an obstacle that is leaving would stay. They are dropped.
-    # If they are real, a robot reports them again.
+    # Far rays do not clear a thin obstacle. So when an obstacle is being removed, its thin remains would stay. These
+    # remains are dropped. If they are real, a robot reports them again.
     leaving = shapely.union_all(shapes_of(gone, {"obstacle"}))
     rests = [one for one in new if is_thin(one) and leaving.intersects(one)]
     for rest in rests:
@@ -194,7 +195,7 @@ def _with_things(
 
 
 def _open(areas: list[MapArea], shape: shapely.Polygon, tiles: dict[Index, Int8s]) -> list[MapArea]:
-    """Return the areas without the obstacles in a shape, or with the shape as floor if it has none.
+    """Return the areas without the obstacles in a shape. If the shape holds no obstacle, add it as opened floor.
 
     Closed areas stay.
     """
@@ -212,9 +213,9 @@ def _forget(shape: BaseGeometry, tiles: dict[Index, Int8s]) -> None:
 
 
 def _doubts(atlas: Atlas, new: Sequence[MapArea], areas: Sequence[MapArea], since_s: float) -> list[MapArea]:
-    """Return doubts around the plan's walls in which new floor lies.
+    """Return doubts around those walls of the plan in which new floor has been found.
 
-    They are wide, because each new doubt restarts the feasible set.
+    The doubts are wide, so that few are needed. Each new doubt restarts the feasible set.
     """
     added = shapes_of(new, ADDS_FLOOR)
     if not added:
@@ -226,7 +227,7 @@ def _doubts(atlas: Atlas, new: Sequence[MapArea], areas: Sequence[MapArea], sinc
 
 
 def _draw(areas: Sequence[MapArea]) -> dict[Index, Int8s]:
-    """Return cells from which these areas would be made again. A new leader has no other cells."""
+    """Return cells from which these areas would be made again. A new leader begins with these cells."""
     tiles: dict[Index, Int8s] = {}
     for area in sorted((area for area in areas if not area.since_s), key=lambda area: area.kind != "floor"):
         edges = edges_of(shape_of(area))

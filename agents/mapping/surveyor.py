@@ -4,8 +4,8 @@ Scans stay on the robot. It publishes only the tiles that contradict the revisio
 intervals until a revision agrees. So an observation outlives lost messages and a change of leader. A robot without a
 scanner reports where it was blocked. Any robot reports where its bumper or a cliff sensor has stopped it.
 
-Anything as slim as two legs is mapped only from within 4.5 m. Far rays miss the leg of a chair, so only rays from
-within 2 m remove such a leg, also from the plan.
+An object as slim as two legs is mapped only from within 4.5 m. Far rays miss the leg of a chair. So only rays from
+within 2 m can remove such a leg from the map, even if the floor plan shows the leg.
 """
 
 from __future__ import annotations
@@ -38,19 +38,19 @@ from planning.unfolding import Unfolding
 from protocol.messages import MOST_TILES, MapObservation, Point, State
 
 SCAN_S: Final = 0.15
-"""Least time between two scans that enter the grid, because a passer-by has to have moved on after three scans."""
+"""Least time between two scans that enter the grid. It gives a passer-by the time to move on within three scans."""
 
 STILL_S = 0.95
 """Least time between two scans that enter the grid, for a robot that has settled."""
 
 SETTLED_S = 3.0
-"""Time after which a robot has settled, if it stands and sees only what the map explains."""
+"""A robot has *settled* once it has stood for this time, and has seen only what the map explains."""
 
 TELL_S: Final = 0.35
 """Least time between two observations."""
 
 AGAIN_S: Final = 1.6
-"""Time until a tile is first repeated. It doubles with each repetition."""
+"""Time until a tile is first repeated. This time doubles with each repetition."""
 
 LONGEST_S: Final = 13.0
 """Longest time between two repetitions of a tile."""
@@ -77,7 +77,7 @@ class _Published(NamedTuple):
 class Surveyor:
     """Adds each scan to the robot's grid, and publishes the tiles that contradict the map.
 
-    It has to come before the robot's body, and needs no wake-ups of its own.
+    This component must run before the robot's body. It requests no wake-ups.
 
     Args:
         traits: this robot's traits.
@@ -85,7 +85,7 @@ class Surveyor:
         bodies: recognises the hits that are no part of the building.
         view: gets each scan, and the offset of the pose.
         robot: reports where the scanner sees the person.
-        tell_own: also takes each observation, because this robot may lead and does not receive its own messages.
+        tell_own: also takes each observation. This robot may be the leader, and does not receive its own messages.
         strangers: returns the teammates that count as passers-by.
     """
 
@@ -109,7 +109,7 @@ class Surveyor:
         self._robot = robot
         self._tables = tables()
         """The tables that the grid compares with."""
-        # The headings of real robots are not exact.
+        # Scans are also matched for every robot with a driver, because the headings of real robots are not exact.
         self._matches = traits.steers_by_walls or traits.pose_error_m > MATCHED_M or traits.has_driver
         self._tell_own = tell_own
         self._strangers = strangers
@@ -128,7 +128,7 @@ class Surveyor:
         return EmptyFloor(sweep.time_s, sweep.origin, sweep.hits, self._tables.plan_walls)
 
     def _follow_map(self) -> None:
-        """Switch to the present revision. If it has adopted a tile only in part, the rest is published as new."""
+        """Switch to the present revision. If the revision has adopted only part of a tile, publish the rest as new."""
         earlier = self._tables
         self._tables = self._present()
         if self._grid is not None and self._tables is not earlier:
@@ -188,7 +188,7 @@ class Surveyor:
         self._added_s = now_s
         marks = np.isfinite(scan.ranges_m)
         on_bodies = known | (kinds.on_open_floor & self._bodies.on_unranged(scan.hits, now_s))
-        # A person who stands at a wall makes one long run of hits with it, so look again without the walls.
+        # The hits on a person at a wall form one long run with the wall's hits. So check again without the walls.
         on_bodies[kinds.on_open_floor] |= self._bodies.on_person(scan.hits[kinds.on_open_floor], now_s, around)
         if len(door := self._view.shared_door(now_s)):
             on_bodies |= kinds.on_open_floor & ~find_clear(scan.hits, door, 0.0)
@@ -201,9 +201,10 @@ class Surveyor:
                 yield self._tell(MapObservation(revision=self._tables.corrections.revision, tiles=tiles), now_s)
 
     def _across_gates(self, scan: Scanned, kinds: HitKinds, around: Unfolding) -> tuple[HitKinds, Floats]:
-        """Return the kinds of the hits, also by the walls beyond gates, and the ranges (n,) for this layer's grid.
+        """Return the kinds of the hits, with the walls beyond gates considered, and the ranges (n,) for the grid.
 
-        The map of a layer ends in a wall just behind each gate. A ray that gets that far would refute that wall.
+        The map of a layer ends in an artificial wall just behind each gate. A ray that passes that wall would refute
+        it, so such rays are left out of the grid.
         """
         layers = around.follow_rays(scan.starts, scan.angles_rad, np.minimum(scan.ranges_m, REACH_M))
         is_hit = np.isfinite(scan.ranges_m)
@@ -230,7 +231,7 @@ class Surveyor:
         return scan.carried(composed((x + dx, y + dy, turn_rad), (-x, -y, 0.0)))
 
     def _due(self, grid: ScanGrid, now_s: float) -> list[Index]:
-        """Return the tiles to publish now: those with new cells, and those that the map has long failed to adopt."""
+        """Return the tiles to publish now: tiles with new cells, and tiles that are due for a repetition."""
         found = {
             index: occupied + free
             for index, (occupied, free) in grid.contradictions().items()
@@ -252,7 +253,7 @@ class Surveyor:
         return due
 
     def _tell_blocked(self, position: Point, now_s: float) -> Iterator[Effect]:
-        """Report a blockage at the present position, with the velocity of the last state, whose position is older."""
+        """Report a blockage. It has the present position, and the velocity of the last state, which is older."""
         state = self._robot.state
         if state is not None and state.velocity != (0.0, 0.0) and now_s >= self._blocked_s + TELL_S:
             self._blocked_s = now_s

@@ -1,12 +1,13 @@
 """The component of a voter that holds the team's map, and keeps it equal to the other voters' maps.
 
-Only the leader makes revisions (:mod:`agents.mapping.map_maker`). Each voter reports its revision in its ``state``. A
-peer that hears of an earlier revision sends what is lacking, so lost patches, restarts and partitions need no requests.
-The leader sends it if it can. Otherwise the first voter with the latest revision does, and so a new leader learns that
-revision.
+Only the leader makes revisions (:mod:`agents.mapping.map_maker`). Each voter reports its revision in its ``state``. If
+a voter reports an outdated revision, another peer sends the missing patch. So no requests are needed after lost
+patches, restarts or partitions. The leader sends the patch if it can. Otherwise the first voter with the latest
+revision sends it. That is also how a new leader learns the latest revision.
 
-A voter drives and plans on the last revision plus the areas that only it or its partition knows: the areas that its
-ledger closes, and any areas of :meth:`TeamMap.add`. It publishes neither kind, and reports the number of the revision.
+A voter drives and plans on the last revision plus two kinds of its own areas: the areas that its ledger closes, and the
+areas given to :meth:`TeamMap.add`. Only this voter or its partition knows these areas. The voter does not publish them,
+and reports only the number of the revision.
 """
 
 from __future__ import annotations
@@ -44,7 +45,7 @@ areas."""
 class TeamMap:
     """Holds the revision of the map that is in force, and sends it to voters that lack it.
 
-    It needs no wake-ups of its own, because every peer's role is woken often for its body.
+    The component requests no wake-ups, because every peer's role is woken often anyway, to control its body.
 
     Args:
         atlas: makes the tables of revisions.
@@ -59,8 +60,8 @@ class TeamMap:
     def __init__(self, atlas: Atlas, allegiance: Allegiance, reports: LatestReports, book: OrderBook) -> None:
         self.atlas = atlas
         self.tables = atlas.plan
-        """The tables in force, with this voter's own areas. Its components read them here whenever they need the
-        map."""
+        """The tables in force, with this voter's own areas. The voter's components read this attribute whenever they
+        need the map."""
         self.revised = PLAN
         """The revision in force, as a leader has published it."""
         self._allegiance = allegiance
@@ -84,7 +85,7 @@ class TeamMap:
         return self.revised.revision
 
     def add(self, areas: Sequence[MapArea]) -> None:
-        """Put areas on top of this and later revisions, in place of those of the last call. A job builds the tables."""
+        """Add areas to this and later revisions. They replace the areas of the last call. A job builds the tables."""
         self._added = tuple(areas)
 
     def has_closed_areas(self) -> bool:
@@ -92,7 +93,7 @@ class TeamMap:
         return self.tables.closed == frozenset(closed_areas(self._book.ledger))
 
     def is_behind(self) -> bool:
-        """Whether a later revision than the one in force is known, here or to a voter that is heard."""
+        """Whether this voter, or any voter that it hears, knows a later revision than the revision in force."""
         return any(known > self.revision for known in (self._latest.revision, *self.of_others().values()))
 
     def of_others(self) -> dict[str, MapRevision]:

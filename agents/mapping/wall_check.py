@@ -1,12 +1,13 @@
 """Notices when ranges contradict the walls of the plan.
 
-The check follows the positions that agree with all ranges twice. One set ignores the walls. The other keeps only what
-the walls allow, in sight of the ranging peers if radios need sight. If only the first set is left, time after time, a
-wall is not where the plan has it. This is a test on samples, and gives no bound. It only decides when the feasible set
-stops relying on a wall.
+The check follows two sets of positions that agree with all ranges. The first set ignores the walls. The second set
+keeps only the positions that the walls allow. If the radios need a line of sight, these positions must also be visible
+from the ranging peers. If only the first set has positions, several times in a row, a wall is not where the plan has
+it.
+This is a test on samples, and gives no bound. It only decides when the feasible set stops relying on a wall.
 
-Ranges cannot reveal a false wall if none is measured while the person crosses it, if they fit positions on both sides,
-or if the wall is displaced by less than the errors of ranges and poses.
+Ranges cannot reveal a false wall in three cases: no range is measured while the person crosses the wall, the ranges fit
+positions on both sides, or the wall is displaced by less than the errors of ranges and poses.
 """
 
 from __future__ import annotations
@@ -36,7 +37,7 @@ GATHERS_S: Final = 0.04
 """Time within which the ranges of one batch arrive."""
 
 NEIGHBOURS: Final = 4
-"""Number of the nearest earlier samples from which a walk to a new sample is tried."""
+"""A new sample is tested for a free walk from this number of the nearest earlier samples."""
 
 _AROUND: Final = np.array([(0.0, 0.0), (1.0, 1.0), (1.0, -1.0), (-1.0, 1.0), (-1.0, -1.0)])
 
@@ -68,7 +69,7 @@ class WallCheck:
     ) -> shapely.Polygon | None:
         """Take the latest ranges, and return the area (metres, map frame) whose walls they contradict, or None.
 
-        Radios that were once found to be ``stopped_by_walls`` count as such from then on.
+        If ``stopped_by_walls`` has been true once, the check assumes from then on that walls stop the radios.
         """
         self._needs_sight = self._needs_sight or stopped_by_walls
         batch = [*{one.peer: one for one in ranges if one.time_s > self._taken_s}.values()]
@@ -118,7 +119,7 @@ class WallCheck:
         return samples
 
     def _are_allowed(self, walls: Environment, samples: Floats, starts: Floats, batch: Sequence[ReadRange]) -> Bools:
-        """Which samples (n, 2) can be walked to from one of their starts (n, k, 2), and are in sight if need be."""
+        """Which samples (n, 2) are reachable from one of their starts (n, k, 2), and visible if radios need sight."""
         ends = np.repeat(samples, starts.shape[1], axis=0)
         walkable = np.reshape(walls.line_of_sight(starts.reshape(-1, 2), ends), starts.shape[:2])
         allowed = np.asarray(walkable.any(axis=1))
@@ -132,7 +133,7 @@ class WallCheck:
     def _blame(
         self, walls: Environment, samples: Floats, starts: Floats, batch: Sequence[ReadRange]
     ) -> shapely.Polygon | None:
-        """Return the area around the walls between the best-fitting sample and its start, or the anchors."""
+        """Return the area around the walls that separate the best-fitting sample from its start or from the anchors."""
         row = int(np.square([np.hypot(*(samples - one.anchor).T) - one.range_m for one in batch]).sum(axis=0).argmin())
         origins = [starts[row], *(np.array(one.anchor) for one in batch if self._needs_sight)]
         passed = shapely.MultiLineString([[origin, samples[row]] for origin in origins]).difference(walls.polygon)

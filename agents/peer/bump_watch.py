@@ -1,4 +1,4 @@
-"""Distinguishes the bumps of a moving body from a kick against a standing one, and counts each bump once."""
+"""Distinguishes the bumps of a moving body from a kick against a standing body, and counts each bump once."""
 
 from __future__ import annotations
 
@@ -12,7 +12,8 @@ ROLLS_S: Final = 1.0
 within this time."""
 
 APART_S: Final = 0.5
-"""Time without a touch after which a bump is over: wheels that push against a wall slide and bounce."""
+"""Time without a touch after which a bump is over. A robot that pushes against a wall slides and bounces, and so
+touches it many times."""
 
 
 class BumpWatch:

@@ -1,4 +1,4 @@
-"""Gives each peer its role and its body, the same live and in virtual time.
+"""Gives each peer its role and its body. The same code does this for live runs and for simulations.
 
 This is the only place where the team's knowledge and the ground truth meet. Roles come from
 :mod:`agents.peer.voter_factory`, which knows only the briefing and the team's map. Simulated bodies, persons and radios
@@ -134,7 +134,7 @@ class Casting:
         return other
 
     def equipment(self, name: str, folder: Path) -> Equipment:
-        """Return the sensors of a live peer in the run of this folder. They open their devices at the first poll."""
+        """Return the sensors of a live peer. ``folder`` is the run's folder. The devices open at the first poll."""
         return Equipment(self._mission, name, partial(self.truth.kit, self._mission), folder)
 
     def cast(
@@ -264,7 +264,7 @@ class Casting:
         return driver
 
     def _has_real_barometer(self, name: str) -> bool:
-        """Whether a real person, or the base station for such a person, has a driver or sensor for the pressure."""
+        """Whether this peer has a driver or a sensor for the air pressure, and a real person's storey depends on it."""
         mission = self._mission
         has_one = name in mission.drivers or senses(mission, name, "air_pressure")
         return has_one and needs_pressure(mission, name) and self.environment.building is not None
@@ -280,7 +280,7 @@ class Casting:
         *,
         has_kit: bool,
     ) -> list[Part]:
-        """Compose a person's device, and the person too if simulated. With ``has_kit``, the tag is a stand-in."""
+        """Compose a person's device, and also the person if they are simulated. ``has_kit``: the tag is a stand-in."""
         device = Device(
             briefing.team,
             person,
@@ -314,11 +314,11 @@ class Casting:
         ]
 
     def _with_radios(self, briefing: Briefing, name: str, voter: VoterParts, *, has_kit: bool) -> list[Part]:
-        """Return a voter's components, with a simulated radio inserted before its link meter and each ranger."""
+        """Return a voter's components. Simulated radios are inserted before the link meter and before each ranger."""
         parts, rangers, meter, reports = voter
         persons = briefing.team.persons
         simulated = [persons[person] for person in rangers if persons[person].simulated]
-        if simulated and not briefing.radio.is_relayed:  # else peers know their links by what they hear
+        if simulated and not briefing.radio.is_relayed:  # peers that relay learn their links from received messages
             answers = self.truth.teammate_answers(self._mission, name, meter, reports.state)
             parts.insert(parts.index(rangers[simulated[0].name]), answers)
 
@@ -339,7 +339,9 @@ class Casting:
 
     @property
     def certain_sight(self) -> Environment:
-        """The map in which lines of sight hold wherever bodies are within their margins; for exact bodies, the map.
+        """The map whose lines of sight hold as long as bodies are within their margins.
+
+        For bodies without margins, this is the team's map.
 
         Raises:
             NothingLeft: the margin leaves no room at the base station.
@@ -348,7 +350,7 @@ class Casting:
 
     @property
     def sight(self) -> AgentSight:
-        """The positions that the first person's disc can have, and from which it is visible; for the estimate."""
+        """The geometry for the first person's estimate: where their disc can be, and from where it is visible."""
         return self.voters.atlas.plan.sight_of(self._mission.tracked_agent.name)
 
     def planner(self) -> DeploymentPlanner:
@@ -369,7 +371,7 @@ class Casting:
 
 
 def _tell_heights(parts: Sequence[Part], pressure_pa: float, now_s: float) -> None:
-    """Give a reading of the base station's barometer to its own components, which do not receive its messages."""
+    """Pass a reading of the base station's barometer to its components. A peer does not receive its own messages."""
     for part in parts:
         if isinstance(part, HeightWatch):
             part.note_base(pressure_pa, now_s)

@@ -1,9 +1,9 @@
 """Decides which sensors a live peer opens, and where stand-ins replace its ranging kits.
 
-No real kit can range a simulated person. So if all persons are simulated, a stand-in replaces each kit. Stand-ins need
-the true positions, which only a team on one machine shares, and persons who do not announce their positions. Otherwise
-the kits stay closed, and the built-in radio gives the ranges. The network's sensors stay closed while the team runs on
-one machine.
+No real kit can range a simulated person. So if all persons are simulated, a stand-in replaces each kit. This has two
+conditions. The team must run on one machine, because stand-ins need the true positions. And the persons must be ranged,
+instead of announcing their positions. Otherwise the kits stay closed, and the built-in radio gives the ranges. The
+network's sensors stay closed while the team runs on one machine.
 """
 
 from __future__ import annotations
@@ -40,7 +40,8 @@ class Equipment:
     Args:
         mission: has the scenario's entries for all sensors.
         name: the peer's name.
-        play: returns the component that feeds a sensor's stand-in, given its role; None for a router, which has no kit.
+        play: takes a sensor's name and its stand-in's role, and returns the component that feeds the stand-in. None
+            for a router, which has no kit.
         folder: the folder of the run.
     """
 

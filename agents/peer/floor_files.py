@@ -1,6 +1,6 @@
 """The floors in the folder of a run or a host: the team's map, and the true floor and its scenery if there are any.
 
-The mission does not name the true floor, because all peers know the mission.
+The mission does not name the true floor, because all peers read the mission, and they must not know the truth.
 """
 
 from __future__ import annotations

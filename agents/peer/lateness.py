@@ -11,7 +11,7 @@ GATHERED_S: Final = 1.0
 """Span of mission time whose wake-ups are gathered in one record."""
 
 _DIGITS: Final = 5
-"""Number of decimal places of a recorded delay. Reading the clock takes about as long as the last place."""
+"""Number of decimal places of a recorded delay. The last place is about the time needed to read the clock."""
 
 
 class LatenessGauge:

@@ -1,9 +1,9 @@
-"""Mission time on a host that follows another host's clock, in a file that all peers of the host map into memory.
+"""Mission time on a host that follows another host's clock. All peers of the host share it through a mapped file.
 
-One process writes the file (:mod:`launcher.run.live.guest_team`). It stores the mission time at one moment of this
-host's own clock, and the correction since that moment. A correction slews the clock: it runs a little fast or slow, so
-time never jumps and never runs back. Nothing is written while the other host is out of reach. Time then goes on at the
-rate of this host's clock.
+One process writes the file (:mod:`launcher.run.live.guest_team`). The file holds a reading of this host's own clock,
+the mission time at that moment, and the correction since then. A correction slews the clock, which then runs a little
+fast or slow. So time never jumps and never runs back. Nothing is written while the other host is out of reach. Time
+then goes on at the rate of this host's clock.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ LED_CLOCK: Final = "clock"
 """Name of the file in the folder of a run."""
 
 HASTE: Final = 0.01
-"""Greatest share by which a correction makes time faster or slower. Elections allow for 0.05
+"""Greatest share by which a correction makes time faster or slower. Elections tolerate a share of 0.05
 (docs/design/election.md)."""
 
 SOFTLY_S: Final = 2.0
@@ -54,12 +54,13 @@ class LedClock:
         return float(mission_s + gone_s + pace * min(max(gone_s, 0.0), for_s))
 
     def lead(self, own_s: float, right_s: float) -> float:
-        """Correct the clock from the present time ``own_s`` on. Return how far it was behind ``right_s``, seconds."""
+        """Begin to correct the clock at the present time ``own_s``. Return its lag behind ``right_s``, in seconds."""
         now_s = self.mission_s(own_s)
         behind_s = right_s - now_s
         for_s = max(SOFTLY_S, abs(behind_s) / HASTE)
         other = 1 - self._cells[0]
-        # The first byte tells readers which span to use. They do not see this span until that byte changes.
+        # The file has two slots, and its first byte selects the slot that readers use. So readers see the new
+        # correction only when that byte changes.
         _SPAN.pack_into(self._cells, 1 + other * _SPAN.size, own_s, now_s, behind_s / for_s, for_s)
         self._cells[0] = other
         return behind_s

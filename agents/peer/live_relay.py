@@ -1,4 +1,4 @@
-"""The relay of a live peer. It forwards frames in its own thread, so that other peers never wait for this role."""
+"""The relay of a live peer. It forwards frames in its own thread, so that no frame waits for the peer's role."""
 
 from __future__ import annotations
 
@@ -35,18 +35,18 @@ LOOK_S: Final = 0.2
 """Time between two checks of the sessions, and of the programs' subscriptions."""
 
 SWITCH_S: Final = 0.0005
-"""Time after which a busy role hands over the interpreter lock. The relay releases the lock in each call of a library,
-several times for each frame. It would fall behind if it had to wait Python's usual 5 ms each time."""
+"""Time after which a busy thread hands over the interpreter lock. The relay releases the lock in each call of a
+library, several times for each frame. The relay would fall behind if it had to wait Python's usual 5 ms each time."""
 
 COUNTED_S: Final = 1.0
 """Time between two records of what the peer has sent."""
 
 
 class LiveRelay:
-    """A :class:`~protocol.relaying.relaying_bus.RelayingBus` over datagrams, for several threads.
+    """A thread-safe :class:`~protocol.relaying.relaying_bus.RelayingBus` over datagrams.
 
-    The thread that gives it work also sends whatever is due then. The role's thread does so with :meth:`wake`, after
-    it has published all its messages, so these messages share frames.
+    A thread that gives work to the relay also sends the frames that are due at that time. The role's thread first
+    publishes all its messages and then calls :meth:`wake`, so that these messages share frames.
 
     Args:
         mission: a mission whose peers relay.
@@ -59,7 +59,7 @@ class LiveRelay:
         identity: the peer's credentials; None in a team without keys.
         passes: says whether a datagram of this neighbour gets through the simulated radio and faults.
         wait_s: turns a span of mission time into the real seconds to wait for it.
-        right_of_way: pauses the peer's computations while the thread passes frames on.
+        right_of_way: pauses the peer's computations while the relay's thread forwards frames.
 
     Raises:
         BusUnavailable: the peer's UDP port is not available.
@@ -131,12 +131,12 @@ class LiveRelay:
 
     @property
     def next_s(self) -> float:
-        """The time to call :meth:`wake`: at once if something is due before the thread wakes, and otherwise never."""
+        """The time to call :meth:`wake`: -inf if something is due before the relay's thread wakes, otherwise inf."""
         return -math.inf if self._bus.next_s < self._sleeps_s else math.inf
 
     @property
     def neighbours(self) -> tuple[str, ...]:
-        """The peers that this one hears directly (:attr:`RelayingBus.neighbours`)."""
+        """The peers that this peer hears directly (:attr:`RelayingBus.neighbours`)."""
         with self._lock:
             return self._bus.neighbours
 
@@ -147,7 +147,7 @@ class LiveRelay:
             return self._bus.delivery
 
     def give_data_to(self, arrive: Callable[[bytes, tuple[str, ...]], None]) -> None:
-        """Set the receiver of users' data. It gets a packet and the peers that forwarded it, and must not block."""
+        """Set the callback for users' data. It gets a packet and the packet's forwarders, and must not block."""
 
         def take(data: DataArrived) -> None:
             arrive(*data)
@@ -155,7 +155,7 @@ class LiveRelay:
         self._bus.take_data = take
 
     def publish(self, key: str, payload: bytes) -> None:
-        """Send to the peers that need it, and to programs."""
+        """Send a message to the peers that need it, and to programs."""
         with self._lock:
             self._bus.publish(key, payload)
 
@@ -180,7 +180,7 @@ class LiveRelay:
         self.wake()
 
     def wake(self) -> None:
-        """Send what is due, and leave the rest to the thread."""
+        """Send the frames that are due, and leave the rest to the relay's thread."""
         with self._lock:
             if self._now() >= self._bus.next_s:
                 self._bus.wake()
@@ -211,7 +211,7 @@ class LiveRelay:
             try:
                 with self._right_of_way:
                     self._turn(arrived)
-            except Exception:  # loses these datagrams only
+            except Exception:  # only these datagrams are lost
                 traceback.print_exc()
                 self._sleeps_s = self._now() + LOOK_S
 
@@ -235,7 +235,7 @@ class LiveRelay:
             self._hand_over()
 
     def _hand_over(self) -> None:
-        """Deliver the role's events. This comes last, because the role takes the interpreter lock when it wakes."""
+        """Deliver the role's events. Call this last, because the role takes the interpreter lock when it wakes."""
         while self._events:
             self._deliver(self._events.popleft())
 

@@ -1,6 +1,7 @@
 """Measures the share of the time for which a peer's control loop is busy.
 
-A slow processor, a quota and other programs all raise that share. The rest of the time is the headroom for leading.
+A slow processor, a CPU quota and other programs all raise that share. The idle time shows whether the peer can also do
+the work of a leader.
 """
 
 from __future__ import annotations

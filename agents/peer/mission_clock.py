@@ -1,11 +1,11 @@
-"""The mission time that all processes of a run on one machine share. No step of the wall clock changes it.
+"""The mission time that all processes of a run on one machine share. Setting the wall clock does not change it.
 
-The first process of the run on a machine reads the wall clock once. It writes a note into the run's folder: the reading
-of the machine's boot clock at mission time zero. All other processes read that note. So a peer that starts after the
-wall clock was set, by NTP or by hand, has the same mission time as earlier peers.
+The first process of the run on a machine reads the wall clock once. It then writes a note into the run's folder, with
+the reading of the machine's boot clock at mission time zero. All other processes read that note. So all peers have the
+same mission time, even if NTP or a user has set the wall clock between their starts.
 
 A machine that takes part in another machine's run follows that machine's clock instead (:mod:`agents.peer.led_clock`).
-So all times in messages are comparable, and no peer converts any.
+So all times in messages are comparable, and no peer has to convert them.
 
 The clock goes on while the machine is suspended, as leases require (docs/design/election.md). A simulated team's clock
 may run more slowly than real time, or follow a simulator (:mod:`agents.hardware.simulator_clock`).
@@ -30,7 +30,7 @@ STEP_S: Final = 0.1
 """Least change of the wall clock between two checks that counts as a step. NTP makes smaller changes all the time."""
 
 _LONGEST_READING_S: Final = 0.01
-"""Longest interruption between reading two clocks after which their readings can still be compared."""
+"""Two clocks are compared only if reading both takes less than this time."""
 
 
 class MissionClock:
@@ -65,7 +65,10 @@ class MissionClock:
         return own_s - self._began_s if self._led is None else self._led.mission_s(own_s)
 
     def wait_s(self, span_s: float) -> float:
-        """Return the real seconds to wait for ``span_s`` of mission time. Less may pass, so read the clock again."""
+        """Return the real seconds to wait for ``span_s`` of mission time.
+
+        Less mission time may pass during that wait, so read the clock again afterwards.
+        """
         return span_s / self._factor if self.simulator is None else self.simulator.wait_s(span_s)
 
     async def sleep(self, span_s: float) -> None:
@@ -76,7 +79,7 @@ class MissionClock:
 
     @property
     def began_s(self) -> float:
-        """The boot clock's reading at mission time zero, on a machine that leads its own run."""
+        """The boot clock's reading at mission time zero. It is valid only if this machine follows no other clock."""
         return self._began_s
 
     def unix_s(self) -> float:
@@ -88,7 +91,7 @@ class MissionClock:
         return self._epoch_unix_s + self.real_s()
 
     def find_step_s(self) -> float:
-        """How far the wall clock was set forward since the last call, seconds; negative for back, 0 if it was not."""
+        """Return the seconds by which the wall clock was set forward since the last call; negative if set back."""
         ahead_s = self._wall_ahead_s()
         if ahead_s is None:
             return 0.0
@@ -120,5 +123,5 @@ def _share(note: Path, began_s: float) -> float:
         note.parent.mkdir(exist_ok=True)
         mine = note.with_name(f".{note.name}.{os.getpid()}")
         mine.write_text(repr(began_s), encoding="ascii")
-        mine.replace(note)  # if two processes write at the same time, both values are right
+        mine.replace(note)  # if two processes write at the same time, either value is correct
     return float(note.read_text(encoding="ascii"))

@@ -48,7 +48,7 @@ def pass_on(
         record: puts a record of the peer into the recording.
         seals: authenticate messages and frames; None in a team without keys.
         decode: unpacks a message; in simulation a cached version that all peers share.
-        role: the peer's role, which knows the peers that need all its states; None: all peers need them.
+        role: the peer's role. It knows which peers need every ``state`` message of this peer. None: all peers do.
     """
     if not mission.is_relayed:
         return None

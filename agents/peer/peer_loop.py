@@ -1,7 +1,8 @@
 """The main loop of a live peer: it waits for the next message or wake-up, and does the urgent work first.
 
 Votes, leases and commands to the body never wait for the recording: records are written when nothing is due.
-Plans pause while the loop works, and the estimate takes a few ranges at a time (:mod:`agents.sensing.range_batches`).
+Planning pauses while the loop works. The estimate takes only a few ranges at once
+(:mod:`agents.sensing.range_batches`).
 """
 
 from __future__ import annotations
@@ -26,11 +27,11 @@ if TYPE_CHECKING:
     from protocol.buses.inbox import Inbox
 
 RECORDS_WAIT_S: Final = 0.5
-"""Longest time for which records wait to be written, on a host that is always behind."""
+"""Longest time for which records wait to be written. It applies on a host that is never idle."""
 
 
 class LaterRecords:
-    """Keeps a peer's records until it has time to write them. Log lines go to its log file at once.
+    """Keeps a peer's records until the peer has time to write them. Log lines go to the peer's log file at once.
 
     Args:
         recorder: writes the records.
@@ -105,7 +106,7 @@ class PeerLoop:
         """The due time of a wake-up that the last turn has postponed in order to write records."""
 
     def turn(self, poll: Callable[[], None], longest_s: float, ends: Callable[[], bool]) -> None:
-        """Sleep until something is due, but ``longest_s`` at most; then ``poll`` the bus, and do what is due."""
+        """Run one turn: sleep until work is due or for ``longest_s``, call ``poll``, and do the work that is due."""
         begun_s = self._now()
         events = self._inbox.wait(min(self._wait_s(self._due_s() - begun_s), longest_s))
         with self._right_of_way:
@@ -133,14 +134,14 @@ class PeerLoop:
                 shell.called(event.person)
             else:
                 (relaying if isinstance(relaying, RelayingBus) else shell).take(event)
-        self._relay()  # before the role computes, because other peers wait for its answers
+        self._relay()  # relay before the role computes, because other peers are waiting for answers
 
         if put_off_s is not None:
             asked_s = put_off_s
         elif self._records.are_overdue(now()):
             self._put_off_s = asked_s
             self._records.write()
-            return  # votes wait for either the records or a wake-up, but not for both
+            return  # return to the inbox now, so that a vote never waits for both the records and a wake-up
 
         if (woke_s := now()) >= shell.wake_at_s:
             self._gauge.woke(min(asked_s, shell.wake_at_s), woke_s)

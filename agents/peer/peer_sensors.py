@@ -1,7 +1,7 @@
 """Polls all sensors of one peer, identifies the other end of each reading, and adds the readings to the body's.
 
-Sensors of the same name belong together, whoever carries them. The scenario's entries for that name give each carrier's
-address, and the height of each antenna.
+Sensors with the same name belong together, even on different peers. The scenario's entries for that name give the
+address and the antenna's height of each of these sensors.
 """
 
 from __future__ import annotations
@@ -81,7 +81,7 @@ def counts_by_phone(mission: Mission, person: str) -> bool:
 
 
 def needs_pressure(mission: Mission, peer: str) -> bool:
-    """Whether the team reads this peer's barometer: a real person's, and then also the base station's."""
+    """Whether the team reads this peer's barometer. It reads a real person's, together with the base station's."""
     real = [
         name
         for name, one in mission.person_traits.items()
@@ -109,13 +109,13 @@ class PeerSensors:
             for sensor, line in lines.items()
             if line.address and sensor in choices and peer != name
         }
-        """Each name and address, in lower case, by which a sensor may identify another peer → that peer."""
+        """A lookup from the identifiers that a sensor may report (names and addresses, in lower case) to peers."""
         self._addressed = {
             sensor: [peer for peer in briefing.team.peers if peer != name and sensor in mission.sensors.get(peer, {})]
             for sensor, one in choices.items()
             if offers(load_sensor(one), "addresses")
         }
-        """Each sensor that knows its own addresses → the other peers that carry such a sensor."""
+        """Name of each sensor that knows its own addresses → the other peers that carry a sensor of that name."""
         self.address_book = AddressBook(name, self._addressed)
         """The component that exchanges the sensors' addresses with other peers."""
 
@@ -131,7 +131,8 @@ class PeerSensors:
 
         self._is_tag = name in briefing.team.persons
         self._locates = self._is_tag == briefing.ranging.at_tag
-        """Whether this end of a range between a person and a radio uses that range. Some kits report at both ends."""
+        """Whether this peer is the end that uses the ranges between a person and a radio. Some kits report a range at
+        both ends."""
         self._speed_m_s = 0.0 if self._is_tag else briefing.team.speed_of(name)
         self._bound_m = briefing.team.traits_of(name).range_bound_m
         self._longer_m = briefing.ranging.longer_m
@@ -140,8 +141,8 @@ class PeerSensors:
         self._late: dict[str, int] = {}
         self._polled_s = -LOOKS_EVERY_S
         self._by_driver_s: dict[str, float] = {}
-        """Peer → the time at which the body's driver last ranged it. Driver and sensor together would exceed the team's
-        rate."""
+        """Peer → the time at which the body's driver last ranged that peer. For ``FRESH_S`` afterwards, the sensors'
+        ranges to that peer are dropped, because both sources together would exceed the team's rate."""
         self._pressure: tuple[float, float] | None = None
         """The newest unread pressure, and its time."""
         self._pressure_s: dict[str, float] = {}

@@ -40,8 +40,8 @@ FRESH_S: Final = 1.5
 class PersonSenses:
     """Holds the components with which one voter locates and tracks one person.
 
-    The components receive the positions of a person who announces, and range any other person. Without a ranging kit,
-    only steps give a position.
+    If the person announces, the components receive the announced positions. Otherwise they range the person. Without a
+    ranging kit, only steps give a position.
 
     Args:
         briefing: the mission's briefing.
@@ -80,7 +80,7 @@ class PersonSenses:
         self.source: SharedEstimate | AnnouncedPlace
         self.tracker: AnnouncedTracker | RangedTracker
         self.plugged: PluggedTracker | None = None
-        """Runs the scenario's estimator; None without one, and for a person who is not ranged."""
+        """Runs the scenario's estimator. None if the scenario names no estimator, or if the person is not ranged."""
         self.in_view: AgentInView
         self.parts: list[Part]
         """The components that take events, in their order."""
@@ -170,12 +170,12 @@ class PersonSenses:
         return self.estimate.recorded.rings if self.estimate and self.estimate.recorded else ()
 
     def _is_swayed_by_steps(self) -> bool:
-        """Whether this voter is a robot, and its likeliest position in the feasible set may rest on false steps."""
+        """Whether this voter is a robot whose likeliest position of the person may be based on false steps."""
         is_stepped = isinstance(self.tracker, RangedTracker) and self.tracker.is_stepped
         return is_stepped and self._has_regions and self._name in self._briefing.team.robots
 
     def likely_place(self, now_s: float) -> LikelyPlace | None:
-        """Where a person with steps probably is; None unless this voter follows their steps."""
+        """Return the likely position of a person whose steps are counted; None unless this voter tracks the steps."""
         return self.tracker.likely_place(now_s) if isinstance(self.tracker, RangedTracker) else None
 
     def _build_ranger(self, estimate: SharedEstimate) -> Ranger:
@@ -197,17 +197,17 @@ class PersonSenses:
         target = self.source.recorded
         if target is None or now_s > target.newest_s + FRESH_S or self._is_swayed_by_steps():
             return None
-        # The guard relies on this position, so it rests on particles only where the set's middle is of no use.
+        # The guard relies on this position. So the particles are used only if the set's centre is of no use.
         return self.source.position_in(target) if self._has_regions else target.center
 
     def sight(self) -> AgentSight:
-        """Return the positions that the person's disc can have on the present map, and from which it is visible."""
+        """Return the geometry of the present map: where the person's disc can be, and from where it is visible."""
         return self._tables().sight_of(self.person.name)
 
     def lent_to(self, robot: str, estimate: SharedEstimate | None) -> PersonSenses:
         """Return a copy for another voter of this process, which shares this voter's track of the person.
 
-        If an estimate is given, the other voter adds the ranges of its own radio to it.
+        If ``estimate`` is given, the other voter adds the ranges of its own radio to that estimate.
         """
         other = copy(self)
         other._name = robot
@@ -226,7 +226,7 @@ class PersonSenses:
         return known is None or known[0].is_near(distance_m, position)
 
     def watched(self, is_led: Callable[[float], bool], is_near: Callable[[float], bool]) -> WatchedPerson:
-        """Build the components with which this voter, a robot, keeps clear of the person."""
+        """Build the components with which this voter keeps clear of the person. The voter must be a robot."""
         briefing = self._briefing
         person = self.person
         source = self.source

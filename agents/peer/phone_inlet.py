@@ -1,7 +1,8 @@
-"""Takes the phone's raw readings from the server of the person's page into the person's peer.
+"""Passes the phone's raw readings from the web server of the person's page to the person's peer.
 
-Both run on one host and talk over a Unix socket, so no reading can cross the chain. Each connection carries one batch
-as JSON, and then the peer's answer: empty if it has accepted the batch, and otherwise a sentence for the person.
+Server and peer run on one host and talk over a Unix socket, so no reading can cross the chain. Each connection carries
+one batch as JSON, and then the peer's answer. The answer is empty if the peer has accepted the batch. Otherwise it is a
+sentence for the person.
 """
 
 from __future__ import annotations
@@ -51,7 +52,7 @@ class _Batch(msgspec.Struct, frozen=True):
 
 
 def inlet_address(mission: Mission, person: str) -> str:
-    """The socket of a person's peer. Its name is abstract, as the path of a run may be too long for a socket."""
+    """The address of a person's peer. It is an abstract socket, because a run's path may be too long for a socket."""
     whose = f"{mission.team}/{mission.recording_id}/{person}"
     return f"\0sightline-steps-{hashlib.sha256(whose.encode()).hexdigest()[:32]}"
 
@@ -74,7 +75,7 @@ class PhoneInlet:
     """Counts the steps in the phone's readings, in a thread of its own. Call :meth:`close` at the end.
 
     Args:
-        address: the result of :func:`inlet_address`. While an earlier process of the peer holds it, the inlet retries.
+        address: the result of :func:`inlet_address`. The inlet retries while an earlier process holds this address.
         now_s: returns the mission time.
     """
 

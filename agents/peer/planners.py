@@ -10,7 +10,7 @@ from planning.world.world import World
 
 
 def roadmap_for(briefing: Briefing, world: World, deployments: ChainPlanner | None = None) -> Roadmap:
-    """Return a team's planning tables for a world, with its planner of whole deployments if one exists already."""
+    """Return a team's planning tables for a world. ``deployments`` is an existing planner of whole deployments."""
     return Roadmap(briefing, world, _plan_chains, deployments)
 
 

@@ -1,15 +1,16 @@
 """Pauses a peer's computations while its control loop or its relay is busy.
 
 A thread releases the interpreter lock in each kernel and in many calls of numpy, hundreds of times in a control period.
-Beside a thread that computes, it would have to wait for that lock each time. A lower priority does not help, because
-the lock ignores priorities. A second process would need copies of all tables, and of a policy's whole state.
+If another thread computes meanwhile, the control loop has to wait for that lock each time. A lower priority for the
+computation does not help, because the lock ignores priorities. A second process would need copies of all tables, and of
+a policy's whole state.
 
 Python can interrupt only its main thread, by a signal handler. So computations run in the main thread, and the handler
-waits until the urgent work is done. A compiled function is not interrupted, which does no harm if it has released the
-lock.
+waits until the urgent work is done. A compiled function cannot be interrupted. That does no harm if the function has
+released the interpreter lock.
 
-A computation is not paused in library code that holds a lock which all threads share. If urgent work waits for any
-other lock, the computation goes on until the next urgent work begins.
+A computation is not paused in library code that holds a lock which all threads share. If urgent work is blocked by any
+other lock, the pause ends. The computation then goes on until the next urgent work begins.
 """
 
 from __future__ import annotations
@@ -31,11 +32,12 @@ LONGEST_PAUSE_S: Final = 0.5
 """Longest time for which the computation pauses."""
 
 TURN_S: Final = 0.05
-"""Time for which the computation runs after the longest pause: a peer that is always behind needs plans, too."""
+"""Time for which the computation runs after the longest pause, because an overloaded peer needs plans too."""
 
 BLOCKED_S: Final = 0.02
-"""Time without processor use after which urgent work counts as blocked, and pauses nothing. It may be waiting for a
-lock that the computation holds. The work's duration is no criterion, because a slow computer needs the pause most."""
+"""Time without processor use after which urgent work counts as blocked. Blocked work does not pause the computation,
+because it may be waiting for a lock that the computation holds. The duration of the work is not used as the criterion,
+because work takes longest on a slow computer, which needs the pause most."""
 
 _LOCKING_MODULES: Final = (
     "importlib._bootstrap",
@@ -56,7 +58,7 @@ def _may_hold_lock(frame: FrameType | None) -> bool:
 
 
 class RightOfWay:
-    """A context for urgent work. Several threads may be inside it, each once."""
+    """A context for urgent work. Several threads may be inside it, but a thread must not enter it twice."""
 
     def __init__(self) -> None:
         self._urgent: dict[int, int] = {}

@@ -38,7 +38,8 @@ def build_steered_robot(
 ) -> tuple[SteeredRobot, Surveyor]:
     """Build the component that steers the named robot, and the component that takes its scans.
 
-    ``observe`` takes the scans' additions to the map. ``measure`` adds the measurements at a time to a link model.
+    ``observe`` receives what the scans add to the map. ``measure`` takes a link model and a time, and returns the model
+    with the links that are measured at that time.
     """
     team = briefing.team
     rates = briefing.rates

@@ -14,11 +14,12 @@ PERIOD_S: Final = 0.5
 MOST_POINTS: Final = 120
 
 FARTHEST_M: Final = 100.0
-"""Greatest distance of a recorded echo, along x or y. In a building, a farther one might fall into another storey."""
+"""Greatest distance of a recorded echo, along x or y. In a building, a farther echo might be assigned to another
+storey."""
 
 
 class ScanThinning:
-    """Keeps the first scan of each :data:`PERIOD_S`, and of it at most :data:`MOST_POINTS` echoes."""
+    """Keeps the first scan of each :data:`PERIOD_S`, with at most :data:`MOST_POINTS` of its echoes."""
 
     def __init__(self) -> None:
         self._period = -1

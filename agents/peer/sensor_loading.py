@@ -45,7 +45,7 @@ def offers(made: type[Any], method: str) -> bool:
 
 
 def check_sensor(choice: SensorChoice, peer: str, team: SensorTeam) -> None:
-    """Raise UnfitPlugIn unless a sensor's class takes its options. It is not built, because that opens its device."""
+    """Raise UnfitPlugIn unless a sensor's class takes its options. This builds no sensor, and so opens no device."""
     made = load_sensor(choice)
     check_arguments(made, peer, _arguments(made, choice, team), SOCKET.page)
 

@@ -1,7 +1,7 @@
-"""Connects a role with its surroundings: decodes arriving messages, carries out effects, and survives faults in both.
+"""Connects a role with its surroundings: decodes messages and carries out effects. It survives faults in either step.
 
 The surroundings (:mod:`agents.runtime`, ``launcher.simulate.virtual_team``) own time, threads and the bus. They call
-:meth:`PeerShell.start` once, and then, all from one thread:
+:meth:`PeerShell.start` once. Then they call the following methods, all from one thread:
 
 - :meth:`~PeerShell.take` for every event of the bus,
 - :meth:`~PeerShell.finish` for every computation that has ended,
@@ -89,7 +89,7 @@ from protocol.messages import (
 from protocol.messages.order_fields import find_correlation, find_unknown_fields
 
 MAXIMUM_OPERATORS: Final = 64
-"""Greatest number of operators that are remembered. Their names are not on the roster, so memory must be bounded."""
+"""Greatest number of operators that are remembered. A limit is needed, because the roster does not list operators."""
 
 MAXIMUM_KEYS: Final = 1024
 """Greatest number of zenoh keys that are remembered. Operators can use any number of keys."""
@@ -109,10 +109,10 @@ OPERATORS_HEAR: Final = (
 Placed = TypeVar("Placed", Track, RangeRequest)
 
 Refusal: TypeAlias = str
-"""Why a publication was refused: it is foreign, malformed, impersonated, misplaced or stale, or of a stranger."""
+"""Why a publication was refused: "foreign", "malformed", "impersonated", "misplaced", "stale" or "stranger"."""
 
 _NOTHING: Final = (-1, -1)
-"""An (incarnation, sequence) that precedes all real ones."""
+"""A pair (incarnation, sequence) that precedes the pairs of all real messages."""
 
 
 def read(publication: Received, layers: Sequence[str] | None = None) -> Heard | Refusal:
@@ -148,23 +148,22 @@ class PeerShell:
         bus: open connection to the team.
         name, team: the names of this peer and of its team, which are parts of its zenoh keys.
         incarnation: the incarnation of this process; greater than in all earlier processes of this name.
-        peers: names on the roster. Messages of other senders are refused, unless these are operators.
+        peers: names on the roster. Messages from any other sender are refused, unless the sender is an operator.
         now: returns the mission time, seconds.
         wall_clock: returns the seconds since 1970 (virtual ones in simulation), for the envelopes.
         record: puts a record of this peer into the recording: ``record(time_s, record)``.
-        execute: starts a computation, whose end the caller reports to :meth:`finish`, but not before ``execute``
-            returns.
-        persist: starts to write a promise to disk, whose end the caller reports to :meth:`written`, again not before
-            ``persist`` returns.
-        truth: returns the true position of a simulated body, or the reported position of a real one. That position is
-            recorded as the track, and the simulated radio is there. None: the role's position is recorded.
+        execute: starts a computation. The caller reports its end to :meth:`finish`, after ``execute`` has returned.
+        persist: starts to write a promise to disk. The caller reports the end to :meth:`written`, after ``persist`` has
+            returned.
+        truth: returns the true position of a simulated body, or the reported position of a real body. The recorded
+            track and the simulated radio use that position. None: the role's position is recorded.
         drop: leaves a router in the simulated world.
         hears: returns the peers that were heard directly within the last second; None: radio reaches everybody.
         read: :func:`read`; in simulation a cached version that all peers share.
-        repeat: publishes for programs that watch, and not for the other peers; None: the bus publishes for all.
+        repeat: publishes only for programs that watch, and not for the other peers; None: the bus publishes for all.
         delivery: the share of messages that arrive from each neighbour; None: radio reaches everybody.
         send_data: sends a payload over the chain, in a channel.
-        battery: the battery of a built-in body, which stands while the battery is empty; None: it has none.
+        battery: the battery of a built-in body; None if it has no battery. The body stands while the battery is empty.
         building: the team's building; None on a single floor.
         sensors: the sensors beside the body; None: the peer has none.
     """
@@ -243,7 +242,7 @@ class PeerShell:
         """Each key under which this peer has received messages → its address."""
         self._heard: dict[tuple[str, str], tuple[int, int]] = {}
         self._incarnations: dict[str, int] = {}
-        """Latest incarnation of each peer. Messages of earlier ones are stale, whatever their kind."""
+        """Latest incarnation of each peer. Messages from earlier incarnations are stale, whatever their kind."""
         self._operators: dict[tuple[str, str], tuple[int, int]] = {}
         self._complained: set[tuple[str, str]] = set()
         """Complaints that have been logged once and are only counted from then on."""
@@ -262,7 +261,8 @@ class PeerShell:
             if address is None:
                 return
             message = read(event, self._layers) if address.operator else self._read(event)
-            if message == "malformed" and address.kind == "goal":  # so that the person can refuse a wrong layer
+            # Read a goal again without checking its layer, so that the person's peer can reply with a refusal.
+            if message == "malformed" and address.kind == "goal":
                 message = read(event)
             if isinstance(message, str):
                 self._refuse(event.key, message, event.payload)
@@ -286,7 +286,7 @@ class PeerShell:
         self._tell(done, now_s)
 
     def written(self, written: Written) -> None:
-        """Tell the role that a promise is on disk, or why not."""
+        """Tell the role that a promise is on disk, or why writing it has failed."""
         self._tell(written, self._now())
 
     def called(self, person: str) -> None:
@@ -294,7 +294,7 @@ class PeerShell:
         self._tell(Called(person), self._now())
 
     def wake(self, *, scans: bool = True) -> None:
-        """Bring the body up to date and wake the role. Without ``scans``, a new scan stays with the driver."""
+        """Bring the body up to date and wake the role. If ``scans`` is False, a new scan is left in the driver."""
         now_s = self._now()
         self.wake_at_s = math.inf
         woken = self._look(now_s)
@@ -378,7 +378,7 @@ class PeerShell:
         address = parse(key)
         kind, to = (address.kind, address.to) if address is not None else route(key)
         if kind not in self._role.hears or to not in ("", self._name):
-            return None  # most of the traffic ends here, so check nothing else before
+            return None  # most of the traffic ends here, so this check comes first
         if address is None or address.team != self._team:
             self._refuse(key, "foreign")
         elif address.operator or address.speaker in self._peers - {self._name}:
@@ -391,7 +391,7 @@ class PeerShell:
         return None
 
     def _is_news(self, address: Address, envelope: Envelope) -> bool:
-        """Whether this is the sender's latest message of its kind about its person; remembers it if so."""
+        """Whether this message is the sender's latest for its kind and its person. If so, it is remembered."""
         speaker = address.speaker
         incarnation = envelope.incarnation
         source = (speaker, address.kind + address.about)
@@ -411,7 +411,7 @@ class PeerShell:
         return True
 
     def _tell_dropped(self, address: Address, message: Heard | Refusal, payload: bytes) -> None:
-        """Have the role reply to a refused order: a stale message, or one that ``read`` has refused."""
+        """Make the role reply to an order that is stale, or that ``read`` has refused."""
         if isinstance(message, Heard):
             incarnation, sequence = self._operators[address.speaker, address.kind + address.about]
             why = (
@@ -434,8 +434,8 @@ class PeerShell:
     def _refuse(self, key: str, reason: Refusal, payload: bytes = b"") -> None:
         """Count a refusal.
 
-        The first refusal for each reason and speaker is logged, except foreign and stale ones, which are frequent. For
-        a malformed message the log names the fault, because somebody is writing the program that sent it.
+        The first refusal for each reason and speaker is logged. Foreign and stale messages are frequent, and are never
+        logged. For a malformed message the log names the fault, to help the author of the program that sent it.
         """
         self.refused[reason] += 1
         address = parse(key)
@@ -547,7 +547,7 @@ def _key(team: str, speaker: str, kind: str, to: str, about: str) -> str:
 
 
 def _shortened(state: State) -> State:
-    """Round a steering robot's state to millimetres, to save airtime. Its reserved area does not use these values."""
+    """Round a steering robot's state to millimetres, to save airtime. Reserved areas do not depend on these values."""
     if state.driving is None:
         return state
     position, velocity, *path = [(round(x, 3), round(y, 3)) for x, y in (state.position, state.velocity, *state.path)]

@@ -1,8 +1,8 @@
 """The role of a live peer. It interrupts a long wake-up, so that votes do not wait for the whole wake-up.
 
-On a slow computer, the estimate, the steering, the leading and the reports together take a third of a lease. A vote
-would wait that long at both the sender and the receiver. After an interruption, the next wake-up comes at once, with a
-new time and pose, and goes on with the remaining components.
+On a slow computer, the estimate, the steering, the leading and the reports together take a third of a lease. Without
+interruptions, a vote would wait that long at both the sender and the receiver. After an interruption, the next wake-up
+comes at once. It has a new time and pose, and goes on with the remaining components.
 """
 
 from __future__ import annotations
@@ -21,8 +21,8 @@ SLICE_S: Final = 0.03
 """Duration after which a wake-up is interrupted."""
 
 COSTLY: Final = (SharedEstimate, SteeredRobot, Leadership)
-"""The only components after which a wake-up may be interrupted. Other components pass readings to the next ones, and
-these readings must not grow old."""
+"""The only components after which a wake-up may be interrupted. Other components pass readings to their successors, and
+these readings must stay fresh."""
 
 
 class SlicedMind(Mind):

@@ -1,4 +1,4 @@
-"""A kit's firmware behind a pseudo-terminal, with a cable that garbles some reports and can be pulled."""
+"""Emulates a ranging kit behind a pseudo-terminal. Its simulated cable garbles some reports, and can be unplugged."""
 
 from __future__ import annotations
 
@@ -16,14 +16,14 @@ from typing import Final
 from agents.simulated.kits.firmware import Firmware
 
 GARBLED: Final = 0.02
-"""The share of reports that are cut off. An equal share of reports has noise before them."""
+"""The share of reports that are cut off. An equal share of reports is preceded by random bytes."""
 
 
 class StandIn:
     """Emulates one kit in a thread of its own, at the kit's rate.
 
     Args:
-        port: the path of the symbolic link to the pseudo-terminal. It exists while the kit is plugged in.
+        port: the path of the symbolic link to the pseudo-terminal. The link exists while the kit is plugged in.
         boot: builds the firmware, anew after each loss of power.
         ranges_m: returns the present range to each address that answers.
         is_plugged: says whether the cable is in.

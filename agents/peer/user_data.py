@@ -91,7 +91,7 @@ def carry_data(
 
 
 def _keep(file: Path, content: bytes) -> None:
-    """Replace a file atomically. Texts still travel if that fails."""
+    """Replace a file atomically. If that fails, texts are still delivered."""
     partial = file.with_name(f".{file.name}")
     try:
         file.parent.mkdir(exist_ok=True)

@@ -124,7 +124,7 @@ class VoterFactory:
 
 
 class VoterBuilder:
-    """Builds one voter in steps: first its knowledge, then its body, then the components with which it leads."""
+    """Builds one voter in steps: first the components for its knowledge, then for its body, then for leading."""
 
     def __init__(
         self,
@@ -245,7 +245,7 @@ class VoterBuilder:
         self.knowing += [part for one in senses.values() for part in one.parts]
         self.knowing += [self.attendance, self.meter, self.team_links, routes, self.calls]
         self.knowing += [] if self.probes is None else [self.probes]
-        if self.steers and radio.is_relayed:  # robots that drive in stages all wait for each other
+        if self.steers and radio.is_relayed:  # with stages, every robot needs the states of all other robots
             is_near = {person: one.may_be_within for person, one in senses.items() if one.person.simulated}
             self.knowing.append(ClosePeers(team, name, direction, orders, reports, is_near, space))
         self.knowing += [self.known_radio] if radio.links_by_radio else []
@@ -270,11 +270,11 @@ class VoterBuilder:
         return self.team_map.tables
 
     def nominal_links(self) -> LinkModel:
-        """Return the links that are expected to carry packets, on the present map and by the learned radio model."""
+        """Return the links that are expected to carry packets, given the present map and the learned radio model."""
         return self.known_radio.inform(self.tables().nominal_links)
 
     def planned_links(self) -> LinkModel:
-        """Return the links that plans rely on, by the learned radio model, without routers known to have failed."""
+        """Return the links that plans rely on, given the learned radio model. Known failed routers are left out."""
         links = self.tables().roadmap.links
         known = self.briefing.radio.known_routers(self.orders.latest)
         missed = () if self.routers is None else self.routers.missed()
@@ -307,7 +307,7 @@ class VoterBuilder:
         return position if is_fresh else None, 0.0 if is_ranged else error_m, is_ranged
 
     def signals_of(self, person: str) -> HeardSignals | None:
-        """Return how well the members hear a person's radio; None if nobody hears it, because it may then be off."""
+        """Return how well the members hear a person's radio. None if nobody hears it, since the radio may be off."""
         team = self.briefing.team
         heard_db = self.margins().of(person)
         places = {name: team.base_position if name == team.base else self.position_of(name) for name in heard_db}
@@ -423,7 +423,7 @@ class VoterBuilder:
         self.part_map.observe(observation)
 
     def tree(self) -> TeamTree:
-        """The component that agrees with the others on the team's tree. Call :meth:`moving` first."""
+        """The component that agrees on the team's tree with the other voters. Call :meth:`moving` first."""
         team = self.briefing.team
         allegiance = self.allegiance
         orders = self.orders
@@ -442,7 +442,7 @@ class VoterBuilder:
         return TeamTree(team, allegiance, orders, reports, surroundings)
 
     def leading(self, tree: TeamTree, advised: Collection[str] | None = None) -> list[Part]:
-        """The components that work while this voter leads. They advise the persons in ``advised``, or else all."""
+        """The components that work while this voter leads. ``advised`` lists the persons to advise; None: all."""
         briefing = self.briefing
         allegiance = self.allegiance
         orders = self.orders

@@ -1,8 +1,8 @@
 """Keeps a voter's promises and the operators' orders on disk, safe against power failures.
 
-:mod:`protocol.election.promises` defines the format. A promise counts as on disk after four steps: write a file beside
-the old one, synchronise it, rename it, synchronise the folder. A separate thread does this, so that a slow disk does
-not delay the control loop.
+:mod:`protocol.election.promises` defines the format. A promise counts as on disk after four steps: write a new file
+beside the old file, synchronise the new file, rename it, and synchronise the folder. A separate thread does this, so
+that a slow disk does not delay the control loop.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Runs the computations of a live peer, such as its plans, in the time that its urgent work leaves."""
+"""Runs the computations of a live peer, such as its plans, while the peer has no urgent work."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ process may be suspended."""
 
 
 class PlanOverdue(BaseException):
-    """Interrupts a plan. Like KeyboardInterrupt it is no Exception, so that a policy's retry loop lets it pass."""
+    """Interrupts a plan. Like KeyboardInterrupt, it does not derive from Exception, so retry loops miss it."""
 
 
 class Worker:
     """Runs jobs one after the other in the main thread (:mod:`agents.peer.right_of_way` says why).
 
-    It reports a job that seems to hang. If that job is a plan, it raises PlanOverdue in it. Each report doubles the
-    time limit, so a plan that is only slow succeeds in the end.
+    The worker reports a job that seems to hang. If that job is a plan, the worker raises PlanOverdue in the job. Each
+    report doubles the time limit, so a plan that is only slow succeeds in the end.
 
     Args:
         right_of_way: pauses a job while more urgent threads work.

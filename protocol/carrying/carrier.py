@@ -1,8 +1,8 @@
 """One peer's carrier of users' data: it accepts messages, forwards packets, and delivers the messages for this peer.
 
 The base station sends to the person, or to the persons of a crew. Every other peer sends to the base station. Each
-person has their own streams, so a person out of contact holds up no other. The carrier is a pure state machine, without
-a clock, a socket or a thread. Times are mission time, seconds.
+person has separate streams, so a person out of contact does not delay the other persons. The carrier is a pure state
+machine, without a clock, a socket or a thread. Times are mission time, seconds.
 """
 
 from __future__ import annotations
@@ -48,14 +48,15 @@ PROBE_BYTES: Final = 400
 """Period and padding of the probes between the two ends."""
 
 OVERTAKEN_S: Final = 0.02
-"""Reordering window: a piece counts as lost once a piece has arrived that was sent this much later."""
+"""Reordering window. A piece of a message counts as lost once another piece has arrived that was sent this much
+later."""
 
 TEXT_WINDOW_BYTES: Final = PIECE_BYTES
 """Greatest total length of one channel's texts that may be in flight."""
 
 PAST_TEXTS: Final = 100
-"""Number of texts that a peer keeps for programs that connect later. It counts for each channel and person, so no flood
-of texts hides a mayday."""
+"""Number of texts that a peer keeps for programs that connect later. The limit applies to each channel and person
+separately, so a flood of texts cannot hide a mayday."""
 
 
 class Handover(NamedTuple):
@@ -91,7 +92,7 @@ class MaydayTaken(NamedTuple):
 
 
 class KeepTexts(NamedTuple):
-    """Store ``content`` on disk before the effects that follow, and give it to this peer's next process."""
+    """Store ``content`` on disk before carrying out the later effects. Give it to this peer's next process."""
 
     content: bytes
 
@@ -105,13 +106,14 @@ class _Texts(msgspec.Struct):
     outflows: dict[str, Outflow] = {}
     """Channel → its outflow. For a person of a crew, the key is ``person/channel``."""
     arrived: dict[str, tuple[int, int]] = {}
-    """``origin/channel``, also for bulk → the stream, and the number of the piece that begins the next message."""
+    """``origin/channel`` → the stream's number, and the number of the piece that begins the next message. Bulk channels
+    are included."""
     past: list[PastText] = []
 
 
 @dataclass
 class _FarEnd:
-    """A peer that this one sends to, and the state of what is sent there."""
+    """A peer that this peer sends to, and the state of the sending."""
 
     name: str
     agent: str
@@ -129,7 +131,7 @@ class _FarEnd:
     confirmed_bytes: int = 0
     """Number of bytes that have been confirmed since the last probe."""
     voice_until_s: float = -math.inf
-    """The time at which the voice sent so far would have left, at the greatest rate for voice."""
+    """The time at which all voice so far would have been sent, at the greatest rate for voice."""
     voice_refused_s: float = -math.inf
 
 
@@ -138,10 +140,10 @@ class Carrier:
 
     Args:
         name, incarnation: this peer's name and incarnation.
-        to: the peer that this one sends to, or the peers of a crew's persons; None: the person carries no device.
+        to: the peer that this peer sends to, or the peers of a crew's persons; None: the person carries no device.
         declared: the channels besides the built-in ones.
         links: returns what this peer knows of the links.
-        probes: whether this peer measures the capacity, as the two ends do.
+        probes: whether this peer measures the capacity. The two ends of the chain do.
         kept: the content of the previous process's last :class:`KeepTexts`. If it is empty or damaged, the carrier
             begins anew.
     """
@@ -199,8 +201,8 @@ class Carrier:
     def put(self, sender: str, channel: str, payload: bytes, encoding: str, now_s: float) -> list[CarrierEffect]:
         """Accept a program's message, or refuse it.
 
-        At the base station of a crew the message is for all persons, and gets receipts for each. The channel
-        ``text/anna`` stands for the channel ``text`` to that person alone.
+        At the base station of a crew, the message is for all persons, and each person's copy gets its own receipts. The
+        channel ``text/anna`` means the channel ``text``, for the person anna alone.
         """
         channel, _, agent = channel.partition("/") if self._has_crew else (channel, "", "")
         if reason := self._object_to(sender, channel, agent, len(payload)):
@@ -238,7 +240,7 @@ class Carrier:
         return effects
 
     def hear(self, payload: bytes, now_s: float, over: Sequence[str] = ()) -> list[CarrierEffect]:
-        """Take a neighbour's packet, or a packet that the relays of the peers in ``over`` have forwarded unread."""
+        """Take a packet. ``over`` lists the peers whose relays have forwarded it without reading it, if any."""
         packet = decode_packet(payload)
         if packet is None or self._name in packet.passed:
             return []
@@ -298,7 +300,7 @@ class Carrier:
         if agent and agent not in self._ends:
             return f"no person of this name carries a peer; use one of {', '.join(self._ends)}, or none for all"
         if length > LONGEST_BYTES[kind]:
-            # On a channel of the kind latest, a newer part would replace the one that waits.
+            # On a channel of the kind latest, splitting does not help: each part would replace the part before.
             remedy = "send a smaller one, such as a picture of lower quality" if kind == "latest" else "split it"
             return f"it has {length} bytes, and {kind} allows {LONGEST_BYTES[kind]}; {remedy}"
         return ""
@@ -363,7 +365,10 @@ class Carrier:
                 yield from self._start(end.name, piece, now_s, is_bulk=True)
 
     def _send_latest(self, end: _FarEnd, now_s: float) -> Iterator[Handover]:
-        """Send the ``latest`` channels in turn. Each may always send one piece, so no command waits for a picture."""
+        """Send the ``latest`` channels in turn.
+
+        Each channel may always have one piece in flight, so a drive command never waits for a camera's picture.
+        """
         pacer = end.pacer
         turns = [channel for channel, outflow in end.latest.items() if outflow.is_busy]
         while turns:

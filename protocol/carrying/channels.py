@@ -5,9 +5,9 @@ from __future__ import annotations
 from typing import Final, Literal, TypeAlias
 
 ChannelKind: TypeAlias = Literal["text", "voice", "latest", "bulk"]
-"""``text``: arrives once and in order, also across a break or a restart. ``voice``: what is late is dropped.
-``latest``: a newer message replaces one that waits, and lost pieces are repeated. ``bulk``: arrives once and in order,
-as fast as the capacity that is left allows."""
+"""The kind of a channel. A ``text`` message arrives once and in order, also across a break or a restart. A late
+``voice`` message is dropped. A ``latest`` message replaces an older message that still waits, and its lost pieces are
+repeated. A ``bulk`` message arrives once and in order, as fast as the spare capacity allows."""
 
 Lane: TypeAlias = Literal["mayday", "voice", "text", "latest", "bulk"]
 """How urgently a packet travels, the most urgent first."""
@@ -15,7 +15,7 @@ Lane: TypeAlias = Literal["mayday", "voice", "text", "latest", "bulk"]
 TEXT: Final = "text"
 VOICE: Final = "voice"
 MAYDAY: Final = "mayday"
-"""The channel for calls for help. It is separate, so that a call waits behind no other text."""
+"""The channel for calls for help. It is separate, so that a call never waits behind other texts."""
 
 BUILT_IN: Final[dict[str, ChannelKind]] = {TEXT: "text", MAYDAY: "text", VOICE: "voice"}
 
@@ -24,7 +24,8 @@ LONGEST_BYTES: Final[dict[ChannelKind, int]] = {"text": 2_000, "voice": 4_000, "
 
 WAITING_BYTES: Final[dict[ChannelKind, int]] = {"text": 250_000, "bulk": 32_000_000}
 MOST_WAITING: Final = 1000
-"""Greatest total length and number of one channel's messages that a peer keeps until they have arrived."""
+"""Limits on the messages of one channel that a peer keeps until they have arrived: their total length
+(``WAITING_BYTES``) and their number (``MOST_WAITING``)."""
 
 VOICE_BIT_S: Final = 256_000
 """Greatest rate of all voice that one peer sends, counting :data:`VOICE_HEAD_BYTES` for each message."""

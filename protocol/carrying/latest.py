@@ -1,9 +1,10 @@
 """The two ends of a channel that carries only the newest message, such as a camera's picture or a drive command.
 
-- One message waits, and a newer one replaces it. So no queue grows on a slow chain.
-- A message that has begun is finished first, and its lost pieces are repeated. Otherwise a fast camera would let no
-  picture through. The sender gives a message up when it is stale, or when a newer one has arrived.
-- The receiver delivers a message only if it is whole, not stale, and newer than all that it has delivered.
+- At most one message waits, and a newer message replaces it. So no queue grows on a slow chain.
+- Once the sending of a message has begun, that message is finished first, and its lost pieces are repeated. Otherwise
+  no picture of a fast camera would ever arrive whole. The sender gives a message up when the message is stale, or when
+  a newer message has arrived.
+- The receiver delivers a message only if the message is whole, not stale, and newer than all delivered messages.
 
 Times are mission time, seconds.
 """
@@ -22,7 +23,7 @@ from protocol.carrying.packets import PIECE_BYTES, Datum, LatestAnswer, LatestPi
 from protocol.carrying.streams import HEAD_BYTES, count_pieces
 
 MOST_UNFINISHED: Final = 32
-"""Greatest number of unfinished messages whose pieces a receiver keeps. Beyond that, it drops the oldest."""
+"""Greatest number of unfinished messages whose pieces a receiver keeps. If there are more, the oldest is dropped."""
 
 LEAST_PATIENCE_S: Final = 0.1
 """Least time after which a piece without an answer counts as lost. Each link repeats lost frames within that time."""
@@ -49,7 +50,8 @@ class LatestOutflow:
         self._flying: dict[tuple[int, int], tuple[float, int]] = {}
         """Number and index of a piece in flight → its sending time and its length."""
         self._unconfirmed: Datum | None = None
-        """The oldest message that is not known to have arrived, or to be replaced by one that has."""
+        """The oldest unconfirmed message. A message is confirmed once it, or a newer message, is known to have
+        arrived."""
 
     @property
     def waiting_bytes(self) -> int:
@@ -68,7 +70,7 @@ class LatestOutflow:
 
     @property
     def patience_s(self) -> float:
-        """Time after which a piece without an answer counts as lost. It is shorter than for bulk, which can wait."""
+        """Time after which a piece without an answer counts as lost. It is shorter than for bulk, as bulk can wait."""
         return min(max(2.0 * max(self._round_trips_s), LEAST_PATIENCE_S), STALE_S)
 
     def put(self, datum: Datum) -> None:
@@ -77,7 +79,7 @@ class LatestOutflow:
         self._unconfirmed = self._unconfirmed or datum
 
     def drop_stale(self, now_s: float) -> Datum | None:
-        """Give up stale messages. Return one if neither it nor a newer one has been confirmed in time."""
+        """Give up stale messages. Return a message that has become stale while still unconfirmed, or None."""
         oldest_s = now_s - STALE_S
         failed = None
         self._begun = {number: begun for number, begun in self._begun.items() if begun.datum.taken_s >= oldest_s}
@@ -118,7 +120,7 @@ class LatestOutflow:
             self.answered_s = answer.answers_s
             self._round_trips_s.append(now_s - answer.answers_s)
             if (begun := self._begun.get(answer.number)) is not None:
-                # The answer replaces what was known: a receiver that has restarted lacks pieces that it once had.
+                # The answer replaces the earlier knowledge, because a receiver that has restarted has lost pieces.
                 self._begun[answer.number] = begun._replace(arrived=set(answer.arrived))
         confirmed_bytes = sum(self._flying.pop((answer.number, index), (0.0, 0))[1] for index in answer.arrived)
         if any(number <= answer.delivered for number in self._begun):
@@ -155,7 +157,7 @@ class LatestInflow:
         """Number of an unfinished message → index → payload."""
 
     def take(self, piece: LatestPiece, now_s: float) -> Datum | None:
-        """Take in a piece of this stream, and return the message that it completes, unless that is stale."""
+        """Take in a piece of this stream. Return the message that the piece completes, unless the message is stale."""
         if piece.index >= piece.count or len(piece.datum.payload) > PIECE_BYTES or piece.number <= self._delivered:
             return None
         parts = self._parts.setdefault(piece.number, {})

@@ -1,7 +1,7 @@
-"""The two texts with which an operator answers a mayday: one acknowledges it, and one ends it.
+"""The two texts with which an operator answers a mayday: one acknowledges the call, and the other ends it.
 
-Both travel on the channel ``mayday``. They name the call by the mission time at which the caller's peer accepted it.
-So an answer that a break has delayed never counts for a later call.
+Both texts travel on the channel ``mayday``. They identify the call by the mission time at which the caller's peer
+accepted the call. So an answer that was delayed by a break of contact is never applied to a later call.
 """
 
 from __future__ import annotations
@@ -18,10 +18,10 @@ def acknowledgement_of(mayday_at_s: float) -> str:
 
 
 def ending_of(mayday_at_s: float) -> str:
-    """The text which says that the emergency of the mayday of this mission time is over."""
+    """The text which says that an emergency is over. ``mayday_at_s`` is the mission time of its mayday."""
     return f"{_ENDED}{mayday_at_s:.1f} s"
 
 
 def is_answer(text: str) -> bool:
-    """Whether a text on the channel ``mayday`` answers a call, and so is no call itself."""
+    """Whether a text on the channel ``mayday`` is an answer to a call, and not a call itself."""
     return text.startswith((_ACKNOWLEDGED, _ENDED))

@@ -16,7 +16,8 @@ class Receipt(msgspec.Struct, frozen=True, kw_only=True):
     digest: str
     """Names the message by its payload (:func:`digest_of`)."""
     state: Literal["accepted", "delivered", "refused"]
-    """``delivered``: the peer at the other end has it. ``voice`` and ``latest`` get only refusals."""
+    """``delivered`` means that the peer at the other end has the message. Messages of the kinds ``voice`` and
+    ``latest`` get a receipt only if they are refused."""
     reason: str = ""
     """Why the message was refused, and what to do."""
     agent: str = ""
@@ -30,7 +31,8 @@ class Capacity(msgspec.Struct, frozen=True, kw_only=True):
     """The peers that the last probe has passed; empty: the other end does not answer."""
     round_trip_s: float | None
     at_least_bit_s: int
-    """A rate that the chain has just carried. It is a lower bound, and a low one while nobody sends bulk."""
+    """A rate that the chain has just carried. It is a lower bound on the capacity. While nobody sends bulk, the true
+    capacity may be much higher."""
     waiting_bytes: dict[str, int]
     """Channel → length of the messages that have not arrived yet."""
     agent: str = ""
@@ -48,7 +50,8 @@ class PastText(msgspec.Struct, frozen=True, kw_only=True):
     """Mission time at which the sender's peer accepted the message."""
     state: Literal["waiting", "delivered", "received"]
     agent: str = ""
-    """At the base station of a crew: the person who has sent the text, or whom it is for; empty: it is for all."""
+    """At the base station of a crew: the person who has sent the text, or who is to receive it. Empty if the text is
+    for all persons."""
     waits_for: tuple[str, ...] = ()
     """The persons of a crew who do not have the text yet."""
 

@@ -1,7 +1,7 @@
-"""Limits the bulk in flight, so that it takes only the capacity that votes, orders and voice leave.
+"""Limits the bulk data in flight, so that bulk uses only the capacity that votes, orders and voice do not need.
 
-A queue anywhere on the path shows as a longer round trip. The window grows while the round trip stays near its least,
-and shrinks when it does not (LEDBAT, RFC 6817). Times are seconds.
+A queue anywhere on the path makes the round trip longer. The window grows while the round trip stays near its minimum,
+and shrinks otherwise (LEDBAT, RFC 6817). Times are seconds.
 """
 
 from __future__ import annotations
@@ -22,7 +22,8 @@ REMEMBERED_S: Final = 10.0
 """Time for which the least round trip is remembered. Robots move, so routes change."""
 
 LATEST: Final = 4
-"""Number of recent round trips whose least stands for the present one, because a busy host delays some by itself."""
+"""The present round trip is taken as the minimum of this number of recent round trips. A single sample is not enough,
+because a busy host delays some packets even without a queue."""
 
 PATIENCE_S: Final = (0.25, 2.0)
 """Least and greatest time after which a packet without an answer counts as lost."""
@@ -37,8 +38,8 @@ class Pacer:
         """The time from which the rate allows the next piece."""
         self._latest_s: deque[float] = deque(maxlen=LATEST)
         self._least: deque[tuple[float, float]] = deque()
-        """Pairs of time and round trip, with rising round trips. The first has the least round trip that is
-        remembered."""
+        """Pairs of time and round trip, sorted by rising round trip. The first pair has the least remembered round
+        trip."""
         self._hops = 0
         self._shrunk_s = -math.inf
 
@@ -68,7 +69,7 @@ class Pacer:
         self._latest_s.append(round_trip_s)
         room = max(1.0 - (min(self._latest_s) - self._least[0][1]) / QUEUE_S, -1.0)
         grown = self.window_bytes + room * confirmed_bytes * PIECE_BYTES / self.window_bytes
-        # More than the greatest rate can use would only be a queue when the path becomes slower.
+        # A larger window than the greatest rate can use would only build a queue when the path becomes slower.
         useful = BULK_BIT_S / 8.0 * (max(self._latest_s) + QUEUE_S) + PIECE_BYTES
         self.window_bytes = max(min(grown, useful, MOST_BYTES), PIECE_BYTES)
 

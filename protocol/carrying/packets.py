@@ -1,6 +1,6 @@
-"""The packets that one peer hands to the next: MessagePack behind its CRC-32 (4 bytes, big-endian).
+"""The packets that one peer hands to the next: a CRC-32 (4 bytes, big-endian), followed by MessagePack.
 
-Peers on the route read only the header, and keep nothing. So a relay or a leader that is lost takes no data with it.
+Peers on the route read only the header, and store nothing. So the failure of a relay or a leader loses no stored data.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ MissionTime: TypeAlias = Annotated[float, msgspec.Meta(ge=-1e9, le=1e10)]
 
 
 class Datum(msgspec.Struct, frozen=True, array_like=True):
-    """A message of a user, or a piece of one."""
+    """A user's message, or a piece of such a message."""
 
     sender: Name
     channel: Name
@@ -71,7 +71,7 @@ class Sound(msgspec.Struct, frozen=True, array_like=True, tag=2):
 
 
 class Probe(msgspec.Struct, frozen=True, array_like=True, tag=3):
-    """Asks the other end for an :class:`Echo`. Its padding shows how fast the chain carries."""
+    """Asks the other end for an :class:`Echo`. The round trip of the padding gives a lower bound on the capacity."""
 
     padding: bytes
 
@@ -115,10 +115,10 @@ Cargo: TypeAlias = StreamPiece | Acknowledgement | Sound | Probe | Echo | Latest
 
 
 class Packet(msgspec.Struct, frozen=True, array_like=True):
-    """A cargo with the header that routes it."""
+    """The content of a packet (``cargo``), with the header that routes it."""
 
     passed: Annotated[tuple[Name, ...], msgspec.Meta(min_length=1, max_length=MOST_PASSED)]
-    """The peers that have sent the packet so far, its origin first. It visits none of them again."""
+    """The peers that have sent the packet so far, its origin first. The packet never visits these peers again."""
     to: Name
     sent_s: MissionTime
     is_bulk: bool
@@ -137,7 +137,7 @@ def encode_packet(packet: Packet) -> bytes:
 
 
 def decode_packet(payload: bytes) -> Packet | None:
-    """Return the packet in an untrusted payload; None if there is none, or it was damaged in transit."""
+    """Return the packet in an untrusted payload; None if the payload is not a packet, or was damaged in transit."""
     content = memoryview(payload)[_CHECKSUM_BYTES:]
     if crc32(content) != int.from_bytes(payload[:_CHECKSUM_BYTES], "big"):
         return None

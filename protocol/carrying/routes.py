@@ -1,7 +1,7 @@
 """Chooses a packet's next hop: its destination, unless a fault has cut that link.
 
-Where peers relay, they find the route themselves (:mod:`protocol.relaying`), and every peer that they reach counts as
-linked.
+If peers relay messages, the relays find the route themselves (:mod:`protocol.relaying`). Every peer that the relays
+reach then counts as linked.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
-"""Messages of one channel arrive once and in order: the two ends of a stream of numbered pieces.
+"""The two ends of a stream of numbered pieces, through which the messages of one channel arrive once and in order.
 
-The sender keeps a message until all its pieces are acknowledged. It repeats a piece when one that was sent later has
-arrived (as RFC 8985 does), or when no answer comes. The sender's end is plain data, so that a peer can keep texts on
-its disk. Times are mission time, seconds.
+The sender keeps a message until all its pieces are acknowledged. The sender repeats a piece if a later piece has
+arrived (as in RFC 8985), or if no answer comes. The sender's end is plain data, so that a peer can keep texts on its
+disk. Times are mission time, seconds.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from msgspec import structs
 from protocol.carrying.packets import PIECE_BYTES, Acknowledgement, Datum, StreamPiece
 
 AHEAD: Final = 256
-"""The window: no piece is sent or kept that is more than this many pieces beyond the first missing one."""
+"""The window, in pieces from the first missing piece on. A piece beyond the window is neither sent nor kept."""
 
 HEAD_BYTES: Final = 150
 """Approximate length by which a packet exceeds its payload."""
@@ -69,10 +69,10 @@ class Outflow(msgspec.Struct):
         return None
 
     def acknowledge(self, answer: Acknowledgement) -> tuple[list[Datum], int]:
-        """Take in an answer. Return the messages that have arrived whole by it, and the bytes that it confirms."""
+        """Take in an answer. Return the messages that are now confirmed whole, and the number of confirmed bytes."""
         if answer.stream != self.stream or answer.answers_s < self.answered_s:
             return [], 0
-        # The answer replaces what was known: a receiver that has restarted lacks pieces that it once had.
+        # The answer replaces the earlier knowledge, because a receiver that has restarted has lost pieces.
         self.below = max(answer.below, self.first)
         self.beyond = set(answer.beyond)
         self.answered_s = answer.answers_s
@@ -103,7 +103,7 @@ class Inflow(msgspec.Struct):
     """The beginning of the next message."""
 
     def take(self, piece: StreamPiece, longest_bytes: int) -> Iterator[Datum]:
-        """Take in a piece of this stream, and yield the messages that it completes, unless they are too long."""
+        """Take in a piece of this stream, and yield the messages that it completes. Overlong messages are dropped."""
         if self.below <= piece.number < self.below + AHEAD:
             self.early[piece.number] = piece
         while (following := self.early.pop(self.below, None)) is not None:

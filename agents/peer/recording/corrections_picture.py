@@ -1,6 +1,7 @@
 """Draws the corrections of a map as a transparent picture that lies over the plan.
 
-A peer draws each revision between two control periods. So the areas are painted over each other, and never united.
+A peer has to draw each revision between two control periods. To save time, areas are painted over each other, and their
+union is never computed.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ from planning.environment import Environment
 from protocol.messages import MapArea, Point
 
 SIDE_PIXELS: Final = 1024
-"""Side length of every picture. The viewer plays them as a video, which must not change its size or bit depth."""
+"""Side length of every picture. The viewer plays the pictures as a video, so all need the same size and bit depth."""
 
 _Ring: TypeAlias = Floats | Sequence[Point]
 
@@ -64,7 +65,7 @@ def draw_corrections(plan: Environment, areas: Sequence[MapArea]) -> MapPicture:
             edges = edges_of(area)
             for edge in edges[~np.isin(np.arange(len(edges)), area.walls)]:
                 brush.line(pixels(edge), fill=ink(FRONTIER), width=_FRONTIER_PIXELS)
-        fill(plan.outer, plan.holes, 0)  # the floor covers the lines along its seams
+        fill(plan.outer, plan.holes, 0)  # erases the lines where the added floor joins the plan's floor
     for area in added:
         fill(area.outline, area.holes, GAINED if plan.unwalled is None else int.from_bytes(bytes((*FREE, 0xFF))))
     for kind, opacity in _FILLS.items():

@@ -49,7 +49,7 @@ CIRCLE_SIDES: Final = 36
 
 
 class FlatSpace:
-    """The drawing of a single floor. Drawings of a higher ``order`` cover the others; radii below 0 are in pixels."""
+    """The drawing of a single floor. A higher ``order`` covers a lower one. Negative radii are in pixels."""
 
     building: Building | None = None
 
@@ -114,7 +114,7 @@ class FlatSpace:
 
 
 class BuildingSpace(FlatSpace):
-    """The drawing of a building in its frame, with the elevation as z. What is nearer to the eye covers the rest."""
+    """The 3D drawing of a building in its frame, with the elevation as z. Nearer shapes cover farther shapes."""
 
     building: Building
 
@@ -191,9 +191,9 @@ class BuildingSpace(FlatSpace):
         return columns.partition([len(face) for face in faces])  # type: ignore[no-any-return]
 
     def face(self, rings: Rings, above_m: float = MARK_M) -> Floats:
-        """The corners (3 t, 3) of the triangles of an area at ``above_m`` above its floor; metres."""
+        """Return the triangle corners (3 · triangles, 3) that fill an area, at ``above_m`` above its floor; metres."""
         parts = shapely.MultiPolygon([shapely.Polygon(ring) for ring in rings if len(ring) > 2])
-        try:  # making it valid turns a ring within another into a hole
+        try:  # make_valid turns a ring within another ring into a hole
             triangles = shapely.constrained_delaunay_triangles(shapely.make_valid(parts))
         except shapely.errors.GEOSException:  # a sliver must not stop a peer; its outline is still drawn
             return np.empty((0, 3))
@@ -206,7 +206,7 @@ def space_of(floor: Environment) -> FlatSpace:
 
 
 def hatch(rings: Rings) -> list[tuple[Point, Point]]:
-    """Horizontal lines across the inside of rings that do not cross each other; a ring within another is a hole."""
+    """Return horizontal lines that fill an area. Its rings must not cross, and an inner ring is a hole."""
     if not rings:
         return []
     begins = np.concatenate([np.asarray(ring, dtype=np.float64) for ring in rings])

@@ -1,8 +1,8 @@
-"""Positions the names on a recording's map, so that no name covers another name or a dot, or is cut off.
+"""Positions the names on a recording's map, so that no name is cut off, or covers another name or a dot.
 
-The viewer writes a label below its point, and never moves it aside. So a name gets a point of its own, some lines above
-or below its dot. The positions suit the view with which a recording opens, in a window of 1600 by 900 pixels or more.
-The module does no input or output.
+The viewer always writes a label directly below its point. So each name gets a separate, invisible point, some lines
+above or below its dot. The positions are computed for the initial view of a recording, in a window of 1600 by 900
+pixels or more. The module does no input or output.
 """
 
 from __future__ import annotations
@@ -26,8 +26,8 @@ DOT_PX = 4.0
 """Height of a label, mean width of a letter, and radius of a dot."""
 
 TRIES: Final = 80
-"""Number of positions that are tried for a name. They reach across the view. If all are taken, a name may lie outside
-the view."""
+"""Number of positions that are tried for a name. They span the height of the view. If all these positions are taken,
+the name may lie outside the view."""
 
 Box: TypeAlias = tuple[float, float, float, float]
 """Left, top, right and bottom, pixels."""
@@ -46,7 +46,7 @@ class NameLayout:
         self._pixel_m = size_pixel_m(bounds)
         self._eye = np.reshape(bounds, (2, 2)).mean(axis=0)
         self._axes = np.array([(1.0, 0.0), (0.0, -1.0)])
-        """The axes point right and down on the screen, and in a building ahead."""
+        """The screen's axes in the map frame: right and down. In a building, a third axis points ahead."""
         if elevations_m:
             self._eye, target = np.array(place_eye(bounds, elevations_m))
             ahead = target - self._eye
@@ -84,7 +84,7 @@ def _shift_into_view(x: float, text: str) -> float:
 
 
 def _list_drops_px(before_px: float, y: float) -> Iterable[float]:
-    """Yield the offsets below its dot at which a name may begin, the best first. Offsets in view come first."""
+    """Yield the offsets from a dot down to the top of its name, the best first. Offsets in view come first."""
     edge_px = 0.5 * VIEW_PX[1]
     if abs(y) <= edge_px:
         yield from (

@@ -4,13 +4,14 @@ Every record goes into the file twice: as exact JSON under ``journal/<peer>``, f
 a drawing. ``docs/reference/recording.md`` lists the entities. :mod:`agents.peer.recording.drawn_space` says where
 positions are drawn.
 
-No peer knows which links truly held, or which of several peers' messages counts. So the review draws that afterwards
-(:mod:`launcher.review.judging.account`). A recorder that streams a running mission draws the team's reports instead.
+No peer knows which links truly held. Nor does a peer know which message counts if several peers report. So the review
+draws these facts afterwards (:mod:`launcher.review.judging.account`). A recorder that streams a running mission draws
+the team's reports instead.
 
 Times are on the timeline ``run_time``: seconds of mission time, rounded to nanoseconds. Once the recorder knows the
-mission, they are on ``wall_time`` too. The recorder never waits for a network or a viewer: it writes only to a file, in
-a thread of rerun's. Records of every control period are gathered and sent as columns, which is five times cheaper. The
-journal is sent after half a second of wall time, and drawings after two seconds.
+mission, it also writes the timeline ``wall_time``. The recorder never waits for a network or a viewer. It writes only
+to a file, through a thread of rerun. Records that come in every control period are gathered and sent as columns, which
+is five times cheaper. The journal is sent after half a second of wall time, and drawings after two seconds.
 """
 
 from __future__ import annotations
@@ -114,7 +115,7 @@ if TYPE_CHECKING:
 JOURNAL = "journal"
 
 REFEREE = "referee"
-"""The source of records that the review adds afterwards, on facts that no peer can know. It is not a peer."""
+"""The name under which the review adds records afterwards, on facts that no peer can know. No peer has this name."""
 
 
 class Recorder(Protocol):
@@ -141,15 +142,15 @@ class RerunRecorder:
     """Writes an ``.rrd`` file.
 
     Args:
-        file: path of the new file, or a port for viewers instead. The file replaces an existing one, so each
-            incarnation needs a name of its own. Its folder is created.
+        file: path of the new file, or a port to which viewers connect. An existing file is replaced, so each
+            incarnation needs its own file name. The folder is created.
         team: shown as the recording's name.
         recording_id: id of the run; files with the same id merge into one recording.
         peer: name of this process's peer; the recording's properties list it with its file.
-        indexed: whether the file ends with an index. The index grows in memory until the end, by some 50 MB per peer
-            and hour. Merging adds the index to a file that has none.
-        in_bulk: whether rows may wait for a minute, because nobody needs the file of a killed process. The file and its
-            index are then much smaller.
+        indexed: whether the file ends with an index. The index grows in memory until the file is closed, by about 50 MB
+            per peer and hour. Merging adds a missing index.
+        in_bulk: whether rows may wait for a minute before they are written. The file and its index are then much
+            smaller. Use this if nobody needs the file of a killed process.
 
     Raises:
         OSError: the file cannot be created.
@@ -235,7 +236,7 @@ class RerunRecorder:
 
         Args:
             mission: the team's mission.
-            without: entities that the recording will not have. If ``events`` is among them, no review will finish it.
+            without: entities that the recording will not have. If ``events`` is among them, there will be no review.
         """
         self.know(mission)
         style(self._file, mission, is_reviewed=EVENTS not in without)
@@ -258,7 +259,7 @@ class RerunRecorder:
         self._file.open_with(layout)
 
     def know(self, mission: Mission, plan: Environment | None = None) -> None:
-        """Learn the peers' roles and the floor plan. Any voter may become leader, and then draws tree and revisions."""
+        """Learn the peers' roles and the floor plan. Every voter needs them, because as leader it draws the tree."""
         if plan is not None:
             self._plan = plan
             self._file.space = space_of(plan)
@@ -268,7 +269,7 @@ class RerunRecorder:
         self._crew = tuple(mission.crew)
         self._labels = label_agents(mission)
         self._driving_drawing.naming = mission.naming
-        # A simulation has no epoch, and counts as having begun with its recording.
+        # A simulation has no epoch, so the time at which its recording was opened is used.
         self._file.follow_wall_clock(mission.epoch_unix_s or self._opened_unix_s, mission.real_time_factor)
         self._has_stages = mission.motion == "stages"
         self._silence_s = silence_s(mission.control_hz)
@@ -276,7 +277,7 @@ class RerunRecorder:
         self._gap_drawing.know(mission)
 
     def know_truth(self, mission: Mission, true_floor: Environment | None, *, draws: bool) -> None:
-        """Leave the drawing of links to the review of the mission; draw the true walls if ``draws``."""
+        """Note that the review will draw the links. If ``draws`` is set, also draw the true walls."""
         self.know(mission)
         self._is_reviewed = True
         if draws and true_floor is not None:
@@ -377,7 +378,8 @@ class RerunRecorder:
 
         is_urgent = isinstance(record, Decision | Directed | LogLine | Mishap | TopologyChange | TreeAnswer)
         if is_urgent and not self._file.in_bulk:
-            self._file.write(f"{JOURNAL}/{peer}", journal_columns)  # not the drawings: a host in trouble logs much
+            # Only the journal is written at once, because a host in trouble logs much and drawings are costly.
+            self._file.write(f"{JOURNAL}/{peer}", journal_columns)
         self._file.flush(now=isinstance(record, LogLine) and record.level == "error")
 
     def draw_hops(self, time_s: float, hops: Hops) -> None:
@@ -497,7 +499,8 @@ class RerunRecorder:
                 self._crew_drawing.charge(now_ns, peer, record)
             case Told(body=ReliefReport() as report):
                 self._crew_drawing.duties(peer, report)
-            case Told(body=ChainReport() as chain):  # at each report, because a peer may record a set after a clear
+            # Clear at each report, because a peer may record another feasible set after an earlier clear.
+            case Told(body=ChainReport() as chain):
                 for person in chain.persons:
                     if person.state == "outside":
                         clear_estimates(self._file, person.agent)
@@ -521,7 +524,7 @@ class RerunRecorder:
         )
 
         change = "new tree" if decision.topology_changed else "same tree"
-        took = f", {1e3 * decision.planning_s:.0f} ms" if decision.planning_s else ""  # only its leader knows
+        took = f", {1e3 * decision.planning_s:.0f} ms" if decision.planning_s else ""  # only the leader knows the time
         what = f"decision {deployment.decision} ({change}{took})"
         cost = describe_cost(deployment)
         said = f"{peer}: {what}: {deployment.reason}" + (f"; {cost}" if cost else "")

@@ -41,11 +41,11 @@ CONDITIONS: Final = {"linked": IN_SIGHT, "cut off": CUT_OFF, "down": DOWN}
 NAMES: Final = "world/names"
 
 LINE_LENGTH: Final = 165
-"""Greatest number of characters in a row of events. The viewer shows one line of each row, and cuts it at the edge of
-its view."""
+"""Greatest number of characters in a row of events. The viewer shows only one line per row, and cuts off a longer
+line."""
 
 EVENT_NS: Final = 100_000_000
-"""The step to which the times of events are rounded up, because the viewer cuts longer numbers."""
+"""The times of events are rounded up to multiples of this step, because the viewer cuts off longer numbers."""
 
 
 class MissionEvent(NamedTuple):
@@ -131,7 +131,7 @@ class AccountDrawing:
             self._file.log(f"world/routers/{name}", dot)
 
     def names(self, time_s: float, positions: Mapping[str, Point]) -> None:
-        """Write the names of the open maydays, and of known peers and routers. A line joins each to its dot."""
+        """Write the names of the open maydays, and of known peers and routers. A line joins each name to its dot."""
         names = [name for from_s, until_s, name in self._maydays if from_s <= time_s < until_s]
         names += (_Name(position, *self._looks[peer]) for peer, position in positions.items())
         if names == self._names:
@@ -154,7 +154,7 @@ class AccountDrawing:
         file.gather(now_ns, f"{NAMES}/lines", space.line_columns, list(zip(dots, places, strict=True)))
 
     def condition(self, time_s: float, peer: str, condition: Condition) -> None:
-        """Style a peer's dot and name for its new condition. A peer that is down loses its path, goal and intention."""
+        """Style a peer's dot and name for its condition. If the peer is down, clear its path, goal and intention."""
         file = self._file
         mission = self._mission
         home = f"world/peers/{peer}"

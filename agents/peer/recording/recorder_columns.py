@@ -52,7 +52,7 @@ def links_columns(rows: list[Sequence[tuple[Point, ...]]]) -> Iterable[Any]:
 
 
 def stacked(lines: list[Any]) -> Any:
-    """Stack lines of equal length into one array, which rerun converts at once. It converts a list line by line."""
+    """Stack lines of equal length into one array. Rerun converts an array at once, but a list line by line."""
     return np.array(lines, dtype=np.float32) if len({len(line) for line in lines}) == 1 else lines
 
 

@@ -51,7 +51,7 @@ class CrewDrawing:
                 self._file.log(f"{CHARGE}/{robot.name}", curve, static=True)
 
     def contact(self, crew: tuple[str, ...], inside: Mapping[str, bool | None]) -> None:
-        """Draw the contact of each person of a crew. ``inside`` has the contact of the persons in the building."""
+        """Draw whether each person of a crew is in contact. ``inside`` lists only the persons in the building."""
         for name in crew:
             self._file.enter(f"{CONTACT}/{name}", STATE_OF[inside[name]] if name in inside else "outside")
 

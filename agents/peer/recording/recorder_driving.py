@@ -1,4 +1,4 @@
-"""Draws a steering robot's intention and its costs, its task, the cause that holds it up, and its scans."""
+"""Draws a steering robot's intention, costs, task and scans, and the cause that holds the robot up."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Draws each peer's own feasible set of each person who does not announce.
+"""Draws the feasible set that each peer has of each person who does not announce.
 
 The base station's set is an area, and the other peers' sets are thin outlines. While all peers have the same ranges,
 the outlines coincide with the border of the area. If a peer knows less, its outline stands out. The region that the
@@ -54,7 +54,7 @@ def _style_estimate(file: RecordingFile, mission: Mission, person: str, colour: 
             )
 
     file.log(f"{HOME}/{_path(person, base)}/area", space.filling(colour), static=True)
-    is_real = bool(person) and not mission.crew[person].simulated  # a real person has no drawn body to bear the name
+    is_real = bool(person) and not mission.crew[person].simulated  # a real person has no drawn body to put a label on
     center = space.points(colors=faded(colour, 0xC0), radii=-3.0, order=4.5, labels=person if is_real else None)
     file.log(f"{HOME}/{_path(person, base)}/center", center, static=True)
 

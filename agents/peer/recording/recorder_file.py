@@ -20,32 +20,32 @@ from agents.peer.recording.recorder_layout import TIMELINE, WALL_TIMELINE
 APPLICATION: Final = "sightline"
 
 FLUSH_PERIOD_S: Final = 0.5
-"""Wall time between two writes of the journal. A killed process loses its tracks of about this time. Decisions and log
-lines are written at once."""
+"""Wall time between two writes of the journal. If a process is killed, the tracks of about this time are lost.
+Decisions and log lines are written at once."""
 
 AT_ONCE: Final = 4
-"""Number of drawings that are written in one batch. Writing all together would delay a slow host's votes by a third of
-a lease."""
+"""Number of drawings that are written in one batch. On a slow host, writing all drawings together would delay votes by
+a third of a lease."""
 
 PAUSE_S: Final = 0.02
 """Wall time between two batches of drawings."""
 
 DRAW_PERIOD_S: Final = 2.0
-"""Wall time between two writes of the drawings in a file. A write costs the same for few rows as for many, and a peer
-has a dozen."""
+"""Wall time between two writes of the drawings to a file. A write costs the same for few rows as for many, and a peer
+has a dozen drawings to write."""
 
 BULK_PERIOD_S: Final = 60.0
 """Wall time between two writes in bulk. Each write of an entity takes kilobytes of the file, and of its index."""
 
 MOST_ROWS: Final = 1000
-"""Number of rows of one kind at which they are written without waiting any longer."""
+"""Number of gathered rows of one kind at which they are written at once."""
 
 STALLED_S: Final = 5.0
-"""Wall time without growth after which a file that is being closed is given up."""
+"""While a file is being closed, the writer gives up if the file does not grow for this wall time."""
 
 
 class Served(NamedTuple):
-    """Replaces a file: the recording is streamed to all viewers that connect."""
+    """A destination instead of a file: the recording is streamed to all viewers that connect."""
 
     port: int
     """The port on 127.0.0.1 at which viewers connect."""
@@ -94,7 +94,7 @@ class RecordingFile:
         self.open = True
         """Whether the file is still open for writing."""
         self.is_cut_short = False
-        """Whether the file lacks some of the data, as on a full disk. That is known once the file is closed."""
+        """Whether the file lacks some of the data, as on a full disk. This is known only after the file is closed."""
         self._file = file
         self.space = FlatSpace()
         """Says where positions are drawn, and with which shapes."""
@@ -207,11 +207,11 @@ class RecordingFile:
         if self.open:
             self.open = False
             self.flush(now=True)
-            # Do not wait for a viewer, because a frozen one would block.
+            # Do not wait for a viewer, because a frozen viewer would block this call.
             self.is_cut_short = isinstance(self._file, Path) and not self._write_rest(self._file)
             if self.is_cut_short:
-                # If rerun's writer fails during a flush, a call of disconnect waits for ever. Rerun disconnects at exit
-                # and when the stream is collected, so the stream is kept alive.
+                # After a failed flush, disconnect would wait for ever. Rerun calls disconnect at exit, and when the
+                # stream is garbage-collected. The next two lines prevent both calls.
                 rr.unregister_shutdown()
                 ctypes.pythonapi.Py_IncRef(ctypes.py_object(self._stream))
             else:

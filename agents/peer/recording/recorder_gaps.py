@@ -49,7 +49,7 @@ class GapDrawing:
         self._enter(peer)
 
     def directed(self, peer: str, record: Directed) -> None:
-        """Draw whether a voter acts as leader, the position that its partition must link to, and a closer's post."""
+        """Draw whether a voter is an acting leader, where its partition must link to, and the post of a closer."""
         self._acting = self._acting | {peer} if record.acts else self._acting - {peer}
         self._enter(peer)
         if (gap := record.gap) is None:
@@ -73,7 +73,7 @@ class GapDrawing:
                 self._mark(f"{SILENT}/{robot}", [(position, f"{robot} is silent")], OUT_OF_SIGHT)
 
     def mishap(self, mishap: Mishap) -> None:
-        """Clear the drawings of a process that has been killed, because it cannot do that itself."""
+        """Clear the drawings of a killed process, because that process cannot clear them itself."""
         for peer in mishap.who if mishap.kind in ("kill", "crash") else ():
             self._leading.discard(peer)
             self._acting.discard(peer)

@@ -21,7 +21,7 @@ TRAIL_S: Final = 15.0
 """Length of the trails that the layout shows."""
 
 SCAN_S: Final = 0.75
-"""Time for which the layout shows a scan. So the last scan of a scanner that has failed does not stay."""
+"""Time for which the layout shows a scan. This makes the last scan of a failed scanner disappear."""
 
 VIEW_PX: Final = 900.0, 500.0
 """Width and height of the map in a window of 1600 by 900 pixels."""
@@ -90,7 +90,7 @@ DETAILS: Final = ("estimate", "radio", "map/cells", "map/placements")
 """The entities below ``world`` that only the developer's map shows."""
 
 EYE_RAD = 0.33
-"""Angle by which the eye looks down on a building."""
+"""Angle by which the viewer's camera (the "eye") looks down on a building."""
 
 EYE_TURN_RAD = 0.2
 """Angle by which the eye is turned from the normal of the building's longer side."""
@@ -111,7 +111,7 @@ def lay_out_views(
     Args:
         mission: gives the roster, and whether the person announces a position.
         bounds: the map's bounds, metres: least x and y, greatest x and y.
-        without: entities that this recording does not have. Without :data:`EVENTS`, no review adds the truth to it.
+        without: entities that this recording does not have. If :data:`EVENTS` is among them, no review adds the truth.
         has_storeys: whether the map is a building with storeys.
         elevations_m: the elevations of the building's storeys.
     """
@@ -153,7 +153,7 @@ class _Views:
         )
 
         hidden = [*DETAILS]
-        if self._is_reviewed:  # the true chain and the marks of peers that are down take their place
+        if self._is_reviewed:  # the review draws the true chain and the peers that are down instead
             hidden += ["chain/in_sight", "silent"]
         if self._elevations_m is not None:  # the outlines of several storeys would cover the chain
             hidden.append("map/radio")
@@ -214,7 +214,7 @@ class _Views:
         return rrb.Grid(*views, grid_columns=2, name="Curves")
 
     def robots_tab(self) -> rrb.Container:
-        """Each robot's binding limit and task on the left, and its cost terms on the right."""
+        """Return the tab with each robot's active limit and task on the left, and its cost terms on the right."""
         lanes = rrb.Vertical(
             _lanes("Believed by each robot: the limit that binds", LIMIT),
             _lanes("Believed by each robot: its task", TASK),
@@ -281,7 +281,7 @@ def label_agents(mission: Mission) -> dict[str, str]:
 
 
 def call_agents(mission: Mission, persons: str) -> str:
-    """Return the words for the tracked agents in titles: ``persons`` for persons, and the name for a single robot."""
+    """Return the words for the tracked agents in titles: the text ``persons``, a robot's name, or "each agent"."""
     (name, first), *others = mission.person_traits.items()
     if others:
         return "each agent" if any(one.is_robot for one in mission.person_traits.values()) else persons
@@ -289,7 +289,7 @@ def call_agents(mission: Mission, persons: str) -> str:
 
 
 def has_known_agent(mission: Mission) -> bool:
-    """Whether the recording has the true or reported track of any tracked agent. It has none of a real person."""
+    """Whether the recording has the true or reported track of any tracked agent. A real person has no such track."""
     return any(one.simulated or one.is_robot for one in mission.person_traits.values())
 
 
@@ -322,7 +322,7 @@ def _latest(span_s: float) -> rrb.VisibleTimeRanges:
 
 
 def _lanes(name: str, origin: str, *contents: str) -> rrb.StateTimelineView:
-    """Return a view of lanes over the whole mission: all below ``origin``, or those that ``contents`` selects."""
+    """Return a view of lanes over the whole mission. ``contents`` selects them; by default, all below ``origin``."""
     rules = list(contents) or "$origin/**"
     return rrb.StateTimelineView(origin=f"/{origin}", contents=rules, name=name, time_view=_whole_mission())
 
@@ -343,7 +343,7 @@ def size_pixel_m(bounds: Bounds) -> float:
 
 
 def _seen_from_above(bounds: Bounds) -> rrb.VisualBounds2D:
-    """The initial section: the bounds with a margin, y negated because the view's y axis points down."""
+    """Return the visible part of the map: the bounds with a margin. The view's y points down, so y is negated."""
     x_min, y_min, x_max, y_max = bounds
     x_m, y_m = (margin_px * size_pixel_m(bounds) for margin_px in MARGIN_PX)
     return rrb.VisualBounds2D(x_range=(x_min - x_m, x_max + x_m), y_range=(-y_max - y_m, -y_min + y_m))
@@ -355,7 +355,7 @@ def _seen_from_aside(bounds: Bounds, elevations_m: Sequence[float]) -> rrb.EyeCo
 
 
 def place_eye(bounds: Bounds, elevations_m: Sequence[float]) -> tuple[Sequence[float], Sequence[float]]:
-    """Position and target of the initial eye, metres. It faces the building's longer side, and sees all of it."""
+    """Return the position and target of the initial camera, metres. It faces the building's whole longer side."""
     x_min, y_min, x_max, y_max = bounds
     short_m, long_m = sorted((x_max - x_min, y_max - y_min))
     low_m, high_m = min(elevations_m), max(elevations_m)

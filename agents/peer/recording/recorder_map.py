@@ -72,7 +72,7 @@ def place_walls(file: RecordingFile, floor: Environment, walls: Sequence[Floats]
 
 
 def draw_rooms(file: RecordingFile, plan: Environment) -> None:
-    """Mark each named room. Labels keep their size at any zoom, so they show only on a floor with few rooms."""
+    """Mark each named room. Labels keep their size at any zoom, so they are shown only on a floor with few rooms."""
     if spaces := find_spaces(plan.rooms, plan.polygon):
         is_clear = len(spaces) <= MOST_LABELS and plan.building is None
         marks = file.space.points(

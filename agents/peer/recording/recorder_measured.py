@@ -1,6 +1,6 @@
 """Draws what the team has measured: each link's signal and delivery, and each person's path, margin and breaks.
 
-The review draws this, because only it has the readings of all peers in one place.
+The review draws these measurements, because only the review has the readings of all peers in one place.
 """
 
 from __future__ import annotations
@@ -48,7 +48,7 @@ class MeasuredDrawing:
         self._curve(f"{MARGIN}/{label}", label, self._colours[person], times_s, margins_db)
 
     def path(self, person: str, pieces: Iterable[tuple[MarginGrade, Floats]]) -> None:
-        """Draw the stretches (k ≥ 2, 2) of a person's believed path in the colours of their margins, for all time."""
+        """Draw a person's believed path, without a time. Each piece (k ≥ 2, 2) gets the colour of its margin."""
         space = self._file.space
         graded = list(pieces)
         for grade, colour in GRADES.items():
@@ -57,7 +57,7 @@ class MeasuredDrawing:
                 self._file.log(f"{MEASURED}/{self._labels[person]}/path/{grade}", lines, static=True)
 
     def breaks(self, person: str, marks: Sequence[tuple[float, Point]]) -> None:
-        """Mark the believed position of each break with its time, for all time."""
+        """Mark the believed position of each break, labelled with its time. The marks are always visible."""
         if marks:
             space = self._file.space
             labels = [f"break at {at_s:.1f} s" for at_s, _ in marks]
@@ -73,6 +73,7 @@ class MeasuredDrawing:
         self._file.log(entity, rr.SeriesLines(colors=colour, names=name, interpolation_mode=steps), static=True)
         values = np.where(np.isfinite(values), values, np.nan)
         is_same = np.isclose(values[1:], values[:-1], equal_nan=True)
-        is_kept = np.append(True, ~is_same) | np.append(~is_same & np.isnan(values[1:]), True)  # also a gap's edge
+        # Keep each change, the first and the last value, and the last value before each gap.
+        is_kept = np.append(True, ~is_same) | np.append(~is_same & np.isnan(values[1:]), True)
         for time_s, value in zip(times_s[is_kept].tolist(), values[is_kept].tolist(), strict=True):
             self._file.gather(round(time_s * 1e9), entity, scalar_columns, [value])

@@ -1,8 +1,8 @@
 """Draws what the team has published of each person: where they are, and whether they are in contact.
 
-The recording shows what operators and programs were told. As on the console, contact is unknown while the person's
-advice contradicts it. Each partition of a split team publishes. The message of the higher epoch then counts, and in
-the same epoch the message with the newer range.
+The recording shows what operators and programs were told. As on the console, contact is drawn as unknown if the report
+claims contact and the person's advice denies it. If the team is split, each partition publishes. The message with the
+higher epoch then counts. Within one epoch, the message with the newer range counts.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ RIVALS_S: Final = 0.75
 """Messages that follow each other within this time may come from two partitions of the team."""
 
 LASTS_S: Final = 2.0
-"""Time without a further message after which the last one is marked as old."""
+"""Time without a new message after which the last message is marked as old."""
 
 
 class PublishedDrawing:
@@ -40,7 +40,7 @@ class PublishedDrawing:
     Args:
         file: the recording's file.
         mission: lists the persons.
-        is_reviewed: whether the review draws. The review itself writes the routers' names, at their true positions.
+        is_reviewed: whether the caller is the review, which writes the routers' names at their true positions itself.
     """
 
     def __init__(self, file: RecordingFile, mission: Mission, *, is_reviewed: bool = False) -> None:
@@ -56,7 +56,8 @@ class PublishedDrawing:
         """Person → the latest estimate that is drawn, with its time."""
         self._words = dict.fromkeys(self._labels, "Nothing is known yet.")
         self._chain = -math.inf, (0, False)
-        """The time and the rank of the latest chain that is drawn: its epoch, and whether the base station led."""
+        """The time and the rank of the latest chain that is drawn. The rank is the epoch, and whether the base station
+        led."""
         self._base = mission.base_station.name
         self._advised: dict[str, Advised] = {}
         self._routers: dict[str, tuple[Point, float]] = {}
@@ -73,7 +74,7 @@ class PublishedDrawing:
             home = f"{HOME}/{label}"
             file.log(f"{home}/area", space.filling(colour), static=True)
             file.log(f"{home}/outline", space.lines(colors=colour, radii=-0.6, order=4.0), static=True)
-            name = person if self._is_crew else None  # a real person has no drawn body to bear the name
+            name = person if self._is_crew else None  # a real person has no drawn body to put a label on
             file.log(f"{home}/center", space.points(colors=BEST, radii=-3.0, order=31.0, labels=name), static=True)
             style_lane(file, f"{PUBLISHED}/contact/{label}", STATES)
 
@@ -168,7 +169,7 @@ class PublishedDrawing:
         return time_s < told_s + RIVALS_S and (-report.epoch, older_s) > (-told.epoch, RIVALS_S)
 
     def _age_estimates(self, now_s: float) -> None:
-        """Mark old estimates as old, so that no reader takes them for present ones."""
+        """Mark outdated estimates as old, so that no reader takes them for current estimates."""
         for person, (told_s, report) in self._told.items():
             if now_s > told_s + LASTS_S and self._words[person] == report.text:
                 self._words[person] = f"Nothing was published after {told_s:.1f} s. Then: {report.text}"
@@ -200,7 +201,7 @@ class PublishedDrawing:
             file.log(f"{PUT_DOWN}/errors", space.lines(circles, colors=ROUTER, radii=-0.5, order=6.0))
 
     def _draw_track(self, now_ns: int, label: str, track: TrackReport) -> None:
-        """Draw the circle that holds the person 95 times in 100, and their path unless the track is lost."""
+        """Draw the circle that holds the person with a probability of 95 %, and the path unless the track is lost."""
         file = self._file
         space = self._file.space
         home = f"{HOME}/{label}"

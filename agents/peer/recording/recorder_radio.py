@@ -24,7 +24,7 @@ class Hops(NamedTuple):
     from_base: tuple[Hop, ...]
     """The hops over which the base station's messages reach everybody."""
     from_leader: tuple[Hop, ...]
-    """The hops over which the leader's messages reach everybody, if another peer leads."""
+    """The hops over which the leader's messages reach everybody, if the leader is not the base station."""
 
 
 def style_hops(file: RecordingFile) -> None:

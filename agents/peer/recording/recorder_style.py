@@ -85,7 +85,7 @@ SHORT_LABELS = {
     "linked": "yes",
     "cut off": "no",
 }
-"""Short labels for states. The viewer cuts a label at the end of its state, and most breaks are short."""
+"""Short labels for states. The viewer cuts off a label where its state ends, and most breaks of contact are short."""
 LEVELS = {
     "debug": rr.TextLogLevel.DEBUG,
     "info": rr.TextLogLevel.INFO,
@@ -96,7 +96,7 @@ SERIES = {"cost": ["cost", "lower bound"]}
 
 
 def style(file: RecordingFile, mission: Mission, *, is_reviewed: bool = False) -> None:
-    """Set the style of all entities that have one of their own, and draw the placed routers, once.
+    """Set the style of all entities that need their own style, and draw the placed routers. Call this once.
 
     If the recording ``is_reviewed``, the review writes the routers' names.
     """
@@ -156,7 +156,7 @@ def style_lane(
 
 
 def colours_of(mission: Mission) -> dict[str, int]:
-    """Return each peer's colour, which is its role's. Each person of a crew has a colour of their own."""
+    """Return each peer's colour, which depends on its role. Each person of a crew has a separate colour."""
     return {entry.name: ROLE_COLOURS[entry.role] for entry in mission.roster} | dict(zip(mission.crew, cycle(PERSONS)))
 
 

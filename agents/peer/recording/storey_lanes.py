@@ -48,7 +48,7 @@ class StoreyLanes:
             self._enter(lane, level, STAIRS, "-".join(marks))
 
     def possible(self, lane: str, storeys: Sequence[str]) -> None:
-        """Enter the storeys on one of which the person must be, the likeliest first."""
+        """Enter the possible storeys of the person, the likeliest first."""
         if len(storeys) == 1:
             self._enter(lane, storeys[0], *self._style_of(storeys[0]))
         else:

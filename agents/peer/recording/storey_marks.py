@@ -53,7 +53,7 @@ def mark_storey(building: Building, storey: int) -> Iterator[StoreyMark]:
 
 
 def find_treads(flight: Flight) -> Floats:
-    """The ends (n, 2, 2) of the steps that are drawn of a flight, from its foot on; metres, building's frame."""
+    """Return the ends (n, 2, 2) of a flight's drawn steps, from the foot upwards; metres, building's frame."""
     middle = shapely.LineString(flight.path)
     along_m = np.arange(0.5 * TREAD_M, middle.length - 0.01, TREAD_M)
     at, ahead = (shapely.get_coordinates(shapely.line_interpolate_point(middle, along_m + m)) for m in (0.0, 0.01))
