@@ -212,7 +212,10 @@ class GroundTruth:
         now_s: float,
         reach_m: float,
     ) -> Floats:
-        """The true ranges of a robot's scanner. The base station is no obstacle. People are discs unless ``legs``."""
+        """The true ranges of a robot's scanner.
+
+        The base station is no obstacle. If ``legs`` is None, people are discs.
+        """
         team = briefing.team
         bodies = [(robot, one.radius_m) for robot, one in team.robots.items() if robot != name]
         discs = [(*place, radius_m) for body, radius_m in bodies if (place := self._place_of(team, body)) is not None]

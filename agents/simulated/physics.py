@@ -55,7 +55,7 @@ class Physics:
                 )
 
     def adopt(self, robot: str, body: SimulatorBody) -> SimulatorBody:
-        """Register a robot's body and return it. If an earlier process has registered a body, return the earlier body."""
+        """Register a robot's body and return it. If an earlier process has registered a body, return that body."""
         return self._bodies.setdefault(robot, body)
 
     def tick(self, now_s: float, people: Mapping[str, Point]) -> None:
@@ -110,7 +110,7 @@ class Physics:
         return contacts
 
     def _ask(self, method: str, call: Callable[[], AnswerT]) -> AnswerT:
-        """Return a call's result. A failure is raised again at the next tick, since peers catch their radios' errors."""
+        """Return a call's result. A failure is raised again at the next tick, as peers catch their radios' errors."""
         if self._fault is not None:
             raise self._fault
         try:

@@ -149,7 +149,7 @@ class Allegiance:
         return self.election.leads(now_s)
 
     def obeyed(self, now_s: float) -> Term | None:
-        """Return the term whose orders are in force. If there is no such term, return None: the peer must hold still."""
+        """Return the term whose orders are in force. None means that there is none, and the peer must hold still."""
         return self.election.obedience.obeyed(now_s)
 
     def warrant(self, now_s: float) -> Warrant | None:

@@ -170,7 +170,7 @@ class LinkBelief:
         return np.reshape(found, (-1, len(points)))
 
     def _doubt_model(self, points: Floats, others: Floats, model_db: Floats) -> Floats:
-        """The model's doubt. It grows with the number of walls, estimated from the loss that distance cannot explain."""
+        """The model's doubt. It grows with the number of walls, estimated from the loss not due to distance."""
         if (radio := self.links.radio) is None:
             return np.zeros_like(model_db)
         known = radio.known

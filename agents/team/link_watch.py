@@ -1,8 +1,8 @@
 """Detects dead links: two peers should be linked, and yet one does not hear the other directly.
 
-Other peers may relay the messages of both, so that neither is missing. Ranges and drivers' reports count like received
-messages (:mod:`agents.team.link_meter`). Where nothing is measured, no link is dead. Every voter watches the chain's
-links, so that a new leader knows what was measured.
+Other peers may relay the messages of both, so neither peer need be missing. Ranges and drivers' reports count like
+received messages (:mod:`agents.team.link_meter`). A link that is not measured never counts as dead. Every voter watches
+the chain's links, so that a new leader knows what was measured.
 """
 
 from __future__ import annotations
@@ -20,22 +20,22 @@ from protocol.messages import NamedEdge, Point
 PlacePair: TypeAlias = tuple[Point, Point]
 
 PATIENCE_S: Final = 2.5
-"""A link is dead after both ends have stood in sight and in silence for this time. Once a second, each peer reports
-which peers it has heard in the last second."""
+"""A link is dead when its two ends have stood in sight of each other for this time without hearing each other. Once a
+second, each peer reports which peers it has heard in the last second."""
 
 STOOD_M: Final = 0.5
-"""A peer that has moved less than this counts as standing. Positions are rounded to it, so that one link is measured
-once."""
+"""A peer that has moved less than this distance counts as standing. Positions are rounded to this spacing, so that the
+same link is not measured twice."""
 
 LOOKED_S: Final = 1.0
 """A pair of peers that has not been checked for this time may have been out of sight."""
 
 TRIED_AGAIN_S: Final = 120.0
-"""Time for which plans avoid a dead link, unless two peers hear each other from its ends before. By then an obstacle
-may have been moved away."""
+"""Time for which plans avoid a dead link. After this time, the obstacle may have been moved away. The link is cleared
+earlier if two peers at its ends hear each other."""
 
 MOST: Final = 8
-"""Greatest number of dead links that plans avoid. The latest ones are kept."""
+"""Greatest number of dead links that plans avoid. The links that were found last are kept."""
 
 
 @dataclass(slots=True)
@@ -43,7 +43,7 @@ class _Silence:
     """A silence between two members that see each other."""
 
     places: PlacePair
-    """The positions at which the two have stood."""
+    """The positions at which the two members have stood."""
     since_s: float
     """The time since which they have stood there."""
     looked_s: float
@@ -57,8 +57,8 @@ class LinkWatch:
         peers: names on the roster. Links of routers are watched by :attr:`routers`.
         hears: returns the peers that a peer hears directly; None if it has not reported them.
         measured: returns the measurement of the link between two peers at a time; None if there is none.
-        inform: gives a link model what the team has learned of its radio.
-        missed: returns the routers that run Sightline, should be heard, and are not.
+        inform: returns a link model with what the team has learned about its radio.
+        missed: returns the routers that run Sightline and are unheard, although they should be heard.
     """
 
     def __init__(
@@ -123,7 +123,7 @@ class LinkWatch:
     def measure(self, links: LinkModel, routers: Mapping[str, Point], now_s: float) -> LinkModel:
         """Return a link model with these routers and the present measurements.
 
-        If ``links`` already has all of them, the same object is returned, so that its tables are kept.
+        If ``links`` is up to date, the same object is returned, so that its tables are kept.
         """
         links = self._inform(links)
         silent = self.routers.silent(now_s).union(routers.keys() & self._missed())

@@ -29,16 +29,18 @@ JUMP_DB: Final = 9.0
 """A greater jump of the margin is due to a wall, and is not smoothed."""
 
 PROVEN_S: Final = 1.0
-"""The first packets of a link that returns may all arrive by luck. Its delivery counts after this time."""
+"""When a link returns, its first packets may all arrive by luck. So its delivery rate counts only after this time."""
 
 STEADY_S: Final = 2.0
-"""A route counts as steady once it has been good for this time. A report may be almost as old."""
+"""A route counts as steady once it has been good for this time. The time is a little more than the age that a report
+may have."""
 
 KEPT_S = 40.0
 """Time for which readings are remembered."""
 
 MOST_KEPT = 100
-"""Number of the latest readings of weak or broken links that are kept. At most one is kept for each metre."""
+"""Number of the latest readings of weak or broken links that are kept. Readings whose ends round to the same metre
+replace each other."""
 
 
 class _Snapshot(NamedTuple):
@@ -48,7 +50,7 @@ class _Snapshot(NamedTuple):
 
 
 class MarginWatch:
-    """Keeps the margins for one voter. Every voter does, because any may have to plan.
+    """Keeps the margins for one voter. Every voter keeps them, because any voter may have to plan.
 
     Args:
         team: gives the robots and their starts.
@@ -56,7 +58,7 @@ class MarginWatch:
         links: holds the peers' reports.
         silences: knows which voters are unheard.
         position_of: says where a robot is; None if it is absent or lost.
-        routers: returns the position of each router that stands at a known one.
+        routers: returns the position of each router whose position is known.
         locate: returns a person's position at a time (None if unknown), its error, and whether any member sees them.
         space: measures distances.
         carried: returns the routers that are still carried. Their links do not count.
@@ -79,7 +81,7 @@ class MarginWatch:
     ) -> None:
         self.margins = Margins(team.base)
         self.holds: Callable[[str], bool | None] = lambda _: None
-        """Says whether the chain to a person holds. The answer replaces a margin that is not measured."""
+        """Says whether the chain to a person holds. The answer is used if the person's link has no measured margin."""
         self._locate = locate
         self._space = space
         self._carried = carried
@@ -95,7 +97,7 @@ class MarginWatch:
 
         self._updating = Rhythm(LOOK_S, 0.0)
         self._read: dict[tuple[str, str], tuple[MeasuredLink, float]] = {}
-        """One end and the other → the last report of that link, and the smoothed margin."""
+        """(Reporting end, other end) → the last report of that link, and the smoothed margin."""
         self._down_s: dict[tuple[str, str], float] = {}
         self._snapshots = deque([_Snapshot({team.base: team.base_position}, self.margins)], round(STEADY_S / LOOK_S))
         self._good_updates = dict.fromkeys((*team.robots, *team.persons), 0)
@@ -173,10 +175,10 @@ class MarginWatch:
         return follow_failure(last, link_db, position, radios, self._space, now_s, is_seen=is_seen, error_m=error_m)
 
     def _list_readings(self, unheard: Set[str], now_s: float) -> tuple[Reading, ...]:
-        """Return the present readings, and the remembered ones.
+        """Return the present readings, and the remembered readings.
 
-        A silent member may be dead, so its failed links say nothing. Its last good links show where another member
-        could stand.
+        A silent member may have broken down, so its failed links say nothing about the radio. Its last good links show
+        where another member could stand.
         """
         places, margins = self._snapshots[-1]
         before = self._snapshots[(len(self._snapshots) - 1) // 2].places

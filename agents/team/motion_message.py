@@ -1,7 +1,7 @@
 """Converts schedules into ``motion`` messages and back.
 
-A message holds no times: they follow from stages and speeds, and robots keep to the order of stages, not to a clock. It
-holds no stops either, as stops result from waiting.
+A message holds no times, because the times follow from stages and speeds. Robots keep to the order of the stages, and
+not to a clock. A message holds no stops either, because a stop only results from waiting for other robots.
 """
 
 from __future__ import annotations
@@ -37,7 +37,7 @@ def to_motion(
     released: int,
     connection: Connection,
 ) -> OrderedMotion:
-    """The message of a schedule in stages; ``first_stage`` is the number of its first stage within the plan.
+    """The message of a schedule in stages. ``first_stage`` is the number, within the plan, of the first stage.
 
     Raises:
         InvalidSchedule: the schedule depends on a clock instead of stages.
@@ -49,7 +49,7 @@ def to_motion(
             for stage in range(schedule.stage_count)
         ]
         scheduled = name not in schedule.unscheduled
-        if not scheduled:  # then each piece is the whole path
+        if not scheduled:  # each piece of an unscheduled member is its whole path
             pieces[1:] = [pieces[0][-1:]] * (schedule.stage_count - 1)
 
         waypoints = pieces[0][:1]
@@ -80,7 +80,7 @@ def to_motion(
 
 
 def to_schedule(motion: OrderedMotion) -> Schedule:
-    """The schedule of a message, timed as its earliest execution from 0 s on; unscheduled members come last.
+    """The schedule of a message. It starts at 0 s, and runs as early as possible. Unscheduled members come last.
 
     Raises:
         InvalidMotion: the message holds no valid schedule.
@@ -109,7 +109,7 @@ def _assemble(every: tuple[MemberWay, ...]) -> Schedule:
 
 
 def check(motion: OrderedMotion) -> None:
-    """Raise InvalidMotion unless members are distinct, and have equally many stages that cover their whole paths."""
+    """Raise InvalidMotion if a member occurs twice, or the stages differ in number or do not cover whole paths."""
     _check(motion.ways)
 
 
@@ -133,7 +133,7 @@ def _check(ways: tuple[MemberWay, ...]) -> None:
 
 
 def put_off(motion: OrderedMotion, stages: Mapping[str, int]) -> OrderedMotion:
-    """Return the motion in which some scheduled members first wait for their ``stages``. It needs a new certificate."""
+    """Return the motion in which members first wait for their number of ``stages``. It needs a new certificate."""
     most = max(stages.values(), default=0)
     ways = []
     for way in motion.ways:
@@ -143,12 +143,12 @@ def put_off(motion: OrderedMotion, stages: Mapping[str, int]) -> OrderedMotion:
 
 
 def end_stage(motion: OrderedMotion) -> int:
-    """Number of the stage after the last one that the motion contains."""
+    """The number of the motion's last stage, plus one."""
     return motion.first_stage + len(motion.ways[0].stages) - 1
 
 
 def piece(way: MemberWay, stage: int) -> tuple[Point, ...]:
-    """The waypoints of a stage, a single one for a stop. ``stage`` counts from the first stage contained."""
+    """The waypoints of a stage; a stop has a single waypoint. ``stage`` counts from the message's first stage."""
     return way.waypoints[way.stages[stage] : way.stages[stage + 1] + 1]
 
 

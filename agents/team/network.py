@@ -29,12 +29,12 @@ def judge_network(
 
     Args:
         links: the link model, or a map in which every line of sight is a link.
-        base: name of the base station, which has a position.
-        agent: name of the person, who may have no position.
+        base: name of the base station. It must be in ``places``.
+        agent: name of the person. It may be missing from ``places``.
         places: member → position, metres, map frame.
         edges: links of the deployment.
         complete: whether every member has a position.
-        routers: relays that are no members; those that see nobody of the network do not count.
+        routers: relays that are not members. A router that is not connected to the base station does not count.
 
     Complexity: O(n² w + n³) for n members and routers, and w walls.
     """
@@ -52,7 +52,7 @@ def describe_network(
     complete: bool,
     routers: Collection[str],
 ) -> Connectivity:
-    """Like :func:`judge_network`, given the links ``seen``, (n, n) bool, among ``places``, routers included."""
+    """Like :func:`judge_network`, but with given links: ``seen`` is (n, n) bool. ``places`` includes the routers."""
     if routers:
         label = component_labels(seen)
         useful = [name not in routers or label[row] == label[[*places].index(base)] for row, name in enumerate(places)]

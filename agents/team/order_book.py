@@ -16,14 +16,14 @@ from protocol.orders.receipts import Receipts
 from protocol.orders.subjects import AREAS
 
 LISTED_AREAS: Final = 6
-"""Greatest number of closed areas in a report of the orders in force. The latest ones are listed."""
+"""Greatest number of closed areas in a report of the orders in force. The areas that were closed last are listed."""
 
 
 class OrderBook:
     """Holds the ledger of one voter, and the receipts of the voters that have confirmed its entries.
 
     Args:
-        allegiance: gives the ledger from this voter's disk, and writes each change there.
+        allegiance: gives the ledger from this voter's disk, and writes each change to that disk.
         began_s: when the run began, seconds since 1970.
     """
 
@@ -46,7 +46,7 @@ class OrderBook:
                 self.unsent += (entry for mark, entry in self.ledger.marks.items() if mark not in before.marks)
 
     def give(self, instruction: Instruction, now_s: float) -> None:
-        """Give an instruction without an operator at a mission time, unless it stands already."""
+        """Give an instruction that comes from no operator, at a mission time, unless it is in force already."""
         if instruction not in self.ledger.instructions:
             own = f"{self._allegiance.name} {self._allegiance.incarnation} {self.ledger.digest}"
             correlation = blake2b(own.encode(), digest_size=8).hexdigest()

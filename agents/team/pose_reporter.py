@@ -1,4 +1,4 @@
-"""The component of a real robot agent's peer that publishes the robot's position: message ``intent``."""
+"""Publishes the position of an agent that is a real robot: message ``intent``."""
 
 from __future__ import annotations
 

@@ -1,7 +1,8 @@
 """Shows that messages get from the base station to the far end of the chain, and back.
 
-The base station sends numbered probes. The peer of each person replies, and so do the robots if a person has no peer.
-Each probe tells all voters which peers have replied, so any leader knows that. Probes travel as voice does.
+The base station sends numbered probes. The peer of each person replies. If a person has no peer, the robots reply too.
+Each probe lists the peers that have replied, so that every voter knows them if it becomes the leader. Probes travel in
+the same way as voice.
 """
 
 from __future__ import annotations
@@ -19,7 +20,8 @@ from protocol.messages import ContactProbe, ProbedPeer, ProbeReply
 PERIOD_S: Final = 0.2
 
 COUNTS_S: Final = 1.0
-"""Time for which a reply shows contact. The reply counts only if its probe is no older than this."""
+"""Time for which a reply is evidence of contact. A reply that arrives more than this time after its probe does not
+count."""
 
 
 class Probes:

@@ -1,8 +1,8 @@
 """The role of a router: it reports its links, shows that it is alive, and records where it stands.
 
 The peer's relay forwards the messages (:mod:`protocol.relaying`), also while the router is carried. So a router needs
-no state to do its job after a reboot. The voters decide whether to count on it. A router has no map, and this module
-must not import compiled kernels or geometry.
+no state to do its job after a reboot. The voters decide whether to rely on the router. A router has no map, and this
+module must not import compiled kernels or geometry.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ class RouterReport:
     Args:
         name: the router's name.
         rates: the rates of the heartbeats and the track.
-        locate: returns the router's position in metres; None if only the leader's orders can give it.
+        locate: returns the router's position in metres; None if the position is known only from the leader's orders.
         now_s: the present time.
     """
 
@@ -54,7 +54,7 @@ class RouterReport:
             position = self._locate() or self._ordered
             if self._tracking.due(now_s) and position is not None:
                 yield Record(Track(role="router", position=position, velocity=(0.0, 0.0), radius_m=0.0, mode="arrived"))
-            if self._beating.due(now_s):  # the peers know of a router by its links, so only programs need this
+            if self._beating.due(now_s):  # only users' programs need this; the peers know a router by its links
                 yield Publish(Heartbeat(role="router", mode="waiting" if position is None else "arrived"), repeats=True)
 
 

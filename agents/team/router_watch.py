@@ -1,16 +1,17 @@
-"""Detects routers that relay nothing. Such a router reports nothing, so it is judged by the members that it joins.
+"""Detects routers that relay nothing. Such a router sends no reports, so it is judged by the members on its two sides.
 
 Every voter checks the chain's links over routers, so that a new leader knows what was found. A router is *silent* in
 any of these cases:
 
-- Two members that it joins have not heard each other for :data:`PATIENCE_S`, though it sees both.
-- A robot is gone that the others hear only over this router. Otherwise the next plan would send another robot there.
-- The member before it is heard again after the robot behind it has moved. Otherwise the next plan would send that robot
-  back.
+- The members on its two sides have not heard each other for :data:`PATIENCE_S`, although both are in its sight.
+- The robot beyond the router is gone, and the team could hear that robot only over this router. Without this rule, the
+  next plan would send another robot to the same position.
+- The member on the base station's side was gone, and is heard again after the robot beyond the router has moved.
+  Without this rule, the next plan would send that robot back.
 
-A member that is gone may have failed instead; the others cannot tell.
+The true cause may be that the member itself has failed. The other members cannot tell the difference.
 
-If several routers are in a row, all count as silent, because nobody knows which one has failed.
+If several routers are in a row, all count as silent, because nobody knows which router has failed.
 """
 
 from __future__ import annotations
@@ -23,18 +24,18 @@ from typing import Final, NamedTuple
 from protocol.messages import NamedEdge, Point
 
 PATIENCE_S: Final = 2.5
-"""Time after which a router between two members that do not hear each other is silent. It is the same as for links
-without routers (:mod:`agents.team.link_watch`)."""
+"""A router counts as silent when the members on its two sides have not heard each other for this time. The time is the
+same as for links without routers (:mod:`agents.team.link_watch`)."""
 
 MOVED_M: Final = 0.1
 """A robot that is this far from where it was has moved."""
 
 TRIED_AGAIN_S: Final = 120.0
-"""Time for which plans avoid a silent router, if they can. By then it may have been repaired."""
+"""Time for which plans avoid a silent router, if they can. After this time, the router may have been repaired."""
 
 
 class _Run(NamedTuple):
-    """A section of the chain between two members, with the routers between them."""
+    """A *run*: a section of the chain from one member to the next, with the routers between them."""
 
     near: str
     routers: tuple[str, ...]
@@ -97,7 +98,8 @@ class RouterWatch:
                 has_moved = math.dist(left, places.get(run.far, left)) > MOVED_M
                 self._found_s |= dict.fromkeys(run.routers if has_moved else (), now_s)
 
-        # The person does not report whom they hear. So a run from the base station to them fails if the base is gone.
+        # The person does not report whom they hear. So a run from the base station straight to the person counts as
+        # failed if the base station is gone.
         cut_off = {
             run
             for run in self._over_routers(edges)

@@ -15,27 +15,27 @@ WAY_TOLD_S: Final = 1.0
 """Interval at which a robot reports its past path."""
 
 CALM_S: Final = 0.5
-"""Longest time for which a peer keeps an unchanged report from the other peers."""
+"""Longest time for which a peer does not repeat an unchanged report to the other peers."""
 
 
 def silence_s(control_hz: float) -> float:
-    """Time without a record of its body after which a peer counts as absent."""
+    """Return the time after which a peer counts as absent if its body has no new record."""
     return max(1.0, 3.0 / control_hz)
 
 
 class SelfReport:
-    """Reports the body at ``control_hz``, and that the role is alive at ``heartbeat_hz``.
+    """Reports the body at ``control_hz``, and sends heartbeats at ``heartbeat_hz``.
 
-    A report of the body is a sign of life, too. So a heartbeat is needed only if there was no report for its period.
+    A report of the body is a sign of life, too. So a heartbeat is sent only if no report was sent in the last period.
 
-    While the team is calm, a body that stands sends the other peers only changes, and repeats its report every
-    :data:`CALM_S`. Programs that watch get every report.
+    The team is *calm* while a leader is obeyed and no messages get lost. A body that stands in a calm team sends only
+    changes to the other peers, and repeats its report every :data:`CALM_S`. Users' programs get every report.
 
     Args:
         rates: the rates of the reports and the heartbeats.
         role: role of the peer.
         radius_m: radius of its body.
-        now_s: when both rhythms begin.
+        now_s: the time of the first report and the first heartbeat.
     """
 
     def __init__(self, rates: Rates, role: RoleName, radius_m: float, now_s: float) -> None:
@@ -77,10 +77,10 @@ class SelfReport:
         Args:
             now_s: the present time.
             body: the report.
-            urgent: whether to publish the report now, before it is due. If it is due soon after, it is then only
-                recorded.
-            silent: whether only to record the report.
-            calm: whether a leader is obeyed and no messages get lost, so that the others need no repetitions.
+            urgent: whether to publish the report now, before it is due. If the regular report is due soon after, the
+                regular report is only recorded.
+            silent: whether to record the report without publishing it.
+            calm: whether the team is calm, so that the other peers need no repetitions.
         """
         effects: list[Effect] = []
         due = self._control.due(now_s)
@@ -116,9 +116,10 @@ class SelfReport:
 
 
 def _stands_as_before(body: State | Intent, before: State | Intent | None) -> bool:
-    """Whether a report of a body that stands tells the other peers nothing new.
+    """Whether a body stands, and its report tells the other peers nothing new.
 
-    The leader waits for the answer to an order only from a robot that follows no motion, or refuses one.
+    A change of ``obeying`` is no news if the robot has arrived or yields. The leader waits for the answer to an order
+    only from a robot that follows no motion, or that refuses a motion.
     """
     return (
         isinstance(body, State)

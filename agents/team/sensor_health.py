@@ -25,9 +25,9 @@ LONGEST: Final = 300
 
 
 class SensorHealth:
-    """Publishes the faults of this peer's sensors, and keeps those of the other peers.
+    """Publishes the faults of this peer's sensors, and keeps the faults that the other peers report.
 
-    It needs no wake-ups of its own, because every body wakes its role often.
+    This component needs no wake-ups of its own, because a peer is woken often for its body anyway.
 
     Args:
         name: this peer's name.
@@ -51,7 +51,7 @@ class SensorHealth:
         return {peer: faults for peer, (faults, at_s) in self._reports.items() if faults and now_s <= at_s + VOID_S}
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Note another peer's faults, and publish this peer's when that is due."""
+        """Note another peer's faults, and publish this peer's own faults when they are due."""
         if isinstance(event, Heard) and isinstance(message := event.envelope.body, SensorFaults):
             self._reports[event.envelope.sender] = message.faults, now_s
 

@@ -1,8 +1,8 @@
 """Tracks which voters this voter no longer hears, and which of them it should hear.
 
-An unheard robot is most likely alive at its post, beyond a gap. It is *missed* only when a member of this partition has
-had a link to that post for a while, according to the map, and has still heard nothing. Every voter keeps this account,
-because any voter may have to close the gap.
+An unheard robot is most likely alive at its post, beyond a gap. The robot is *missed* only if it should be heard: by
+the map, a member of this partition has had a link to that post for a while, and yet has heard nothing. Every voter
+keeps this account, because any voter may have to close the gap.
 """
 
 from __future__ import annotations
@@ -37,23 +37,23 @@ MOVED_M: Final = 0.3
 """Distance by which a sighting has to move to count as new."""
 
 PITCH_M: Final = 0.1
-"""An obstacle's position is rounded to this spacing, so that the noise of a pose makes no new obstacle."""
+"""An obstacle's position is rounded to this spacing, so that noise in a pose does not create a new obstacle."""
 
 ESCORTS_S: Final = 20.0
 """Time for which an unheard escort is taken to stay with its person."""
 
 WINDING: Final = 1.5
-"""Factor by which a robot takes longer to its post than it would on a straight line at full speed."""
+"""The time that a robot takes to reach its post, divided by the time for a straight line at full speed."""
 
 APART_M = 1.0
 """Least distance between two of the positions from which a voter is missed."""
 
 MOST_PLACES = 8
-"""Greatest number of positions from which a voter is missed. The latest ones are kept."""
+"""Greatest number of positions from which a voter is missed. The positions that were added last are kept."""
 
 
 class Unheard(NamedTuple):
-    """A voter that another does not hear. Positions are metres in the map frame."""
+    """A voter that this voter does not hear. Positions are metres in the map frame."""
 
     position: Point
     """The voter's position when it was last heard."""
@@ -67,7 +67,7 @@ class Unheard(NamedTuple):
     sighting: Sighting | None = None
     """The last scan result for the voter's reserved area."""
     may_escort: str | None = None
-    """The person with whom the voter probably still is, because it drives on without a leader."""
+    """The person whom the voter probably still escorts, because an escort drives on without a leader."""
 
 
 @dataclass(eq=False)
@@ -78,7 +78,7 @@ class _Voter:
     heard_s: float
     state: State | None = None
     linked_s: float | None = None
-    """The time since which a member has had a link to the voter's post; None while none has."""
+    """The time since which a member has had a link to the voter's post; None while no member has such a link."""
     missed_from: list[Point] = field(default_factory=list)
     sighting: Sighting | None = None
     sightings: dict[str, Sighting] = field(default_factory=dict)
@@ -95,13 +95,13 @@ class _Voter:
 class Silences:
     """Keeps one voter's account of the unheard voters. Positions are metres in the map frame.
 
-    It needs no wake-ups of its own, because every body wakes its role often.
+    This component needs no wake-ups of its own, because a peer is woken often for its body anyway.
 
     Args:
         briefing: gives the voters, their starts, and the rates of their messages.
         name: this voter's name.
         links: returns the links that plans rely on.
-        now_s: the present time. A voter that has never been heard counts as heard then, at its start.
+        now_s: the present time. Until a voter is first heard, it counts as heard at this time, at its start position.
     """
 
     hears = frozenset({"state", "heartbeat", "vote", "vote_request"})
@@ -122,7 +122,7 @@ class Silences:
         self._looking = Rhythm(LOOK_S, now_s)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Note which voters are heard, and check which others should be."""
+        """Note which voters are heard, and check which unheard voters should be heard."""
         if isinstance(event, Heard) and (voter := self._voters.get(event.envelope.sender)) is not None:
             voter.heard_s = now_s
             if isinstance(state := event.envelope.body, State):
@@ -163,7 +163,7 @@ class Silences:
         for name in self.names(now_s):
             one = self._voters[name]
             links = self._links()
-            # A revision of the map may explain the silence, as by a door that has shut.
+            # A revision of the map may explain the silence. For example, a door may have shut.
             post = one.post or one.position
             stands = one.sighting is not None and one.sighting.position is not None
             missed = tuple(at for at in one.missed_from if stands or _nearest_linked(links, [at], post) is not None)
@@ -187,7 +187,7 @@ class Silences:
         return self._team.base in self.names(now_s)
 
     def is_answered(self, keeper: str, now_s: float) -> bool:
-        """Whether a voter that is heard reports that it accepts the grants of the leader ``keeper``."""
+        """Whether some voter is heard, and reports that it accepts the grants of the leader ``keeper``."""
         states = (one.state for one in self._voters.values() if now_s <= one.heard_s + self.silent_s)
         return any(one and one.ground and one.ground.heard and one.ground.heard.leader == keeper for one in states)
 
@@ -225,11 +225,12 @@ class Silences:
                 one.linked_s = one.heard_s if is_first_look else now_s
                 if (
                     post != one.position and _nearest_linked(links, members, one.position) is None
-                ):  # it is still on its way
+                ):  # the voter is still on its way to the post
                     drives_s = WINDING * links.sight.space.from_above_m(one.position, post) / self._team.speed_of(name)
                     one.linked_s = max(one.linked_s, one.heard_s + drives_s)
 
-            # A member that has sent nothing since may be beyond the same gap, and about to count as unheard.
+            # A member is no witness if it has sent nothing since `due_s`. It may be beyond the same gap, and about to
+            # count as unheard.
             due_s = one.linked_s + self.silent_s
             witnesses = [self._position] if now_s >= due_s else []
             witnesses += [each.position for each in heard if each.heard_s >= due_s]
@@ -238,14 +239,15 @@ class Silences:
             near = [] if place is None else [at for at in one.missed_from if math.dist(place, at) <= APART_M]
             if (
                 place is not None and _nearest_linked(links, near, post) is None
-            ):  # a map revision may have hidden the near ones
+            ):  # a map revision may have cut the links from the positions in `near`
                 one.missed_from = [*(at for at in one.missed_from if at not in near), place][-MOST_PLACES:]
 
 
 def list_wrecks(team: Team, sightings: Mapping[str, Sighting | None]) -> tuple[Capsule, ...]:
-    """Return the bodies of the unheard robots that a scanner has found. Leader and robots plan round the same ones.
+    """Return the bodies of the unheard robots that a scanner has found. Leader and robots avoid the same bodies.
 
-    A robot that no longer drives needs no margin of its own, and may leave just enough room in a corridor.
+    A robot that no longer drives gets no safety margin. Without that margin, it may leave just enough room in a
+    corridor.
     """
     return tuple(
         make_disc(one.position, team.robots[name].radius_m)
@@ -261,14 +263,14 @@ def make_disc(position: Point, radius_m: float) -> Capsule:
 
 
 def _is_news(sighting: Sighting, before: Sighting | None) -> bool:
-    """Whether a sighting is new. Noise must not move an obstacle, or all paths round it are computed again."""
+    """Whether a sighting is new. Noise must not move an obstacle, because each move recomputes the paths round it."""
     if before is None or before.position is None or sighting.position is None:
         return sighting != before
     return math.dist(before.position, sighting.position) > MOVED_M
 
 
 def _nearest_linked(links: LinkModel, members: list[Point], post: Point) -> Point | None:
-    """The position of the nearest member that has a link to a post; None if none has."""
+    """The position of the nearest member that has a link to a post; None if no member has such a link."""
     if not members:
         return None
     inside = pulled_inside(links.sight, [post, *members])

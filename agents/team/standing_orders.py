@@ -1,6 +1,7 @@
-"""The standing order: the last deployment that this peer has taken, and whether it is in force.
+"""The standing order: the last deployment that this peer has accepted, and whether that order is in force.
 
-This component checks every deployment once, also the peer's own, so that all components follow the same order.
+This component checks every deployment once, including those that this peer gives. So all components follow the same
+order.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ REMEMBERED: Final = 200
 """Number of orders whose times are remembered."""
 
 UNEASY_S: Final = 5.0
-"""Time after a missed order for which a peer assumes that its own messages get lost, too."""
+"""After a peer has missed an order, it assumes for this time that its own messages get lost, too."""
 
 
 class StandingOrders:
@@ -41,7 +42,7 @@ class StandingOrders:
         self.latest: DeploymentOrder | None = None
         """The last accepted order, in force or not. It is this peer's latest knowledge of the team's plan."""
         self.motions: dict[str, tuple[int, OrderedMotion]] = {}
-        """Robot → the epoch and the latest revision of the last motion in which it takes part. An unheard robot may
+        """Robot → the epoch and the latest revision of the last motion that includes the robot. An unheard robot may
         still follow that motion, and know of no later order."""
         self.book = OrderBook(allegiance, began_s)
         """The ledger of the operators' orders."""
@@ -56,7 +57,7 @@ class StandingOrders:
 
     @property
     def instructions(self) -> tuple[Instruction, ...]:
-        """The operators' instructions that stand, whoever leads or does not lead."""
+        """The operators' instructions in force. They apply under any leader, and also without a leader."""
         return self.book.ledger.instructions
 
     def holds(self, robot: str) -> bool:
@@ -64,18 +65,18 @@ class StandingOrders:
         return any(stops_robots(one) and one.robot in (None, robot) for one in self.instructions)
 
     def in_force(self, now_s: float) -> DeploymentOrder | None:
-        """Return the order to follow; None means hold, because this peer has no leader or no order from it yet."""
+        """Return the order to follow. None means hold still: this peer has no leader, or no order from its leader."""
         term = self._allegiance.obeyed(now_s)
         return self.latest if term is not None and term == self._term else None
 
     def is_calm(self, now_s: float) -> bool:
-        """Whether orders are in force, and have lately all arrived."""
+        """Whether orders are in force, and no order has been missed lately."""
         return now_s > self._missed_s + UNEASY_S and self.in_force(now_s) is not None
 
     def given_after_s(self, authority: Authority | None) -> float:
         """Return a lower bound on the time at which an order was given, by this peer's clock; -inf if none is known.
 
-        An order that this peer has not accepted itself was given after the orders that precede it.
+        If this peer has not accepted that order itself, the bound comes from the last accepted order before it.
         """
         if authority is None:
             return -math.inf
@@ -87,7 +88,7 @@ class StandingOrders:
         return self._judge(orders, self._allegiance.name, self._allegiance.incarnation, now_s)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Accept an order, or log once why it is refused. An order that a later one has overtaken is not logged."""
+        """Accept an order, or log once why it is refused. An order that arrives after a newer order is not logged."""
         if not isinstance(event, Heard) or not isinstance(event.envelope.body, DeploymentOrder):
             return ()
 
@@ -121,9 +122,10 @@ class StandingOrders:
         return refusal
 
     def _learn(self, epoch: int, motion: OrderedMotion) -> None:
-        """Remember where robots are sent, also by an order that does not count here: others may have followed it.
+        """Remember where robots are sent. An order that this peer refuses counts too, as others may have followed it.
 
-        A peer that comes back is sent the last order even if it has expired, as that peer may be the next leader.
+        A peer that comes back receives the last order even if that order has expired, because the peer may become the
+        next leader.
         """
         for way in motion.ways:
             before = self.motions.get(way.member)
@@ -160,14 +162,14 @@ def _describe(orders: DeploymentOrder, sent_at_s: float) -> Taken:
 
 
 def _term(orders: DeploymentOrder, sender: str, incarnation: int) -> Term:
-    """The term in which an order was given, by its own account."""
+    """The term in which an order claims to have been given."""
     return Term(epoch=orders.authority.epoch, leader=sender, incarnation=incarnation)
 
 
 def task_of(orders: DeploymentOrder | None, *, moves: bool) -> tuple[int, ...]:
-    """The part of orders that a robot must react to at once; otherwise a repetition only prolongs them.
+    """Return the part of an order to whose change a robot must react at once. Other repetitions only prolong the order.
 
-    A moving robot need not know of new releases before it reaches the end of its leg.
+    A moving robot need not know of newly released stages before it reaches the end of its leg.
     """
     if orders is None or orders.motion is None:
         return () if orders is None else (orders.authority.epoch,)

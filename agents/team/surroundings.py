@@ -40,7 +40,7 @@ class AgentEstimate(Protocol):
 
     @property
     def deaf(self) -> frozenset[str]:
-        """The peers that may have no radio, so that their silence tells nothing."""
+        """The peers that may have no ranging radio. A missing range from such a peer tells nothing."""
 
 
 class Surroundings:
@@ -115,7 +115,10 @@ class Surroundings:
         )
 
     def may_be(self, now_s: float, person: str) -> Sequence[Point] | None:
-        """Return the positions where a person may be, now or on their path. None: anywhere; empty: not announced."""
+        """Return the positions where a person may be, now or on their path.
+
+        None means that the person may be anywhere. The result is empty if the person has yet to announce a path.
+        """
         if (estimate := self._estimates.get(person)) is not None:
             target = estimate.target(now_s)
             return None if target is None else self._in_sight(target.samples)
@@ -123,7 +126,7 @@ class Surroundings:
         return self._in_sight(places_on(way)) if way else ()
 
     def _in_sight(self, places: Sequence[Point]) -> Sequence[Point]:
-        """Pull the person's positions into the map in which sight is planned, whose walls may be grown."""
+        """Move the person's positions into the free space of the planners' map, whose walls may be grown."""
         if not self._team.envelope.margin_m:
             return places
         return tuple((float(x), float(y)) for x, y in pulled_inside(self._links().sight, places))

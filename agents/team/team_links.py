@@ -40,15 +40,16 @@ class TeamLinks:
         self._name = name
         self._meter = meter
         self._reports: dict[str, tuple[Mapping[str, MeasuredLink], float]] = {}
-        """Peer → its links, and their time of arrival. It is replaced as a whole, so that other threads may read it."""
+        """Peer → its links, and their time of arrival. The mapping is replaced as a whole, so that other threads may
+        read it."""
 
     @property
     def is_routed(self) -> bool:
-        """Whether the network may route by itself, so that its links are not those of the team."""
+        """Whether the network may route by itself. If so, a link of the network need not be a direct radio link."""
         return self._meter.is_routed
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Note a report, and forget those of peers that are gone."""
+        """Note a report, and forget the reports of peers that are gone."""
         if isinstance(event, Heard):
             if isinstance(body := event.envelope.body, LinkReport):
                 self._note(event.envelope.sender, {link.to: link for link in body.links}, now_s)
@@ -72,7 +73,7 @@ class TeamLinks:
         return None if worst is None else LinkFinding(worst.delivery > 0.0, worst.by, worst.delivery)
 
     def reported(self, now_s: float) -> Iterator[tuple[str, MeasuredLink]]:
-        """Each peer with each link that it has lately measured."""
+        """Yield each link that a peer has lately measured, with the name of that peer."""
         for peer, (links, heard_s) in self._reports.items():
             if now_s <= heard_s + VOID_S:
                 yield from ((peer, link) for link in links.values() if link.to != peer)

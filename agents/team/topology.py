@@ -1,11 +1,11 @@
-"""The component of every voter that holds the tree in force and the proposed tree, and gives this peer's answer.
+"""Holds a voter's tree in force and the proposed tree, and gives the voter's answer to a proposal.
 
 The rules of the negotiation are in :mod:`protocol.tree.negotiation` (the leader's side) and
-:mod:`protocol.tree.held_tree` (every peer's side). This component connects them to the role. It drops the messages of
-peers that are not obeyed, and records the outcome. Jobs beside the control loop judge the links by this peer's own
-knowledge (:mod:`agents.team.link_sight`).
+:mod:`protocol.tree.held_tree` (every peer's side). This component connects those rules to the peer. It drops the
+messages of leaders that this peer does not obey, and records the outcome. Background jobs judge the links by this
+peer's own knowledge (:mod:`agents.team.link_sight`).
 
-A leader releases a motion to another tree only when :meth:`TeamTree.is_in_force` says so.
+A motion that leads to another tree is released only when :meth:`TeamTree.is_in_force` is true for that tree.
 """
 
 from __future__ import annotations
@@ -128,17 +128,17 @@ class TeamTree:
 
     @property
     def collecting(self) -> bool:
-        """Whether this leader still asks which tree was in force before its term. It can propose none until then."""
+        """Whether this leader still asks which tree was in force before its term. Meanwhile it proposes no tree."""
         return self._negotiation.phase is Phase.COLLECTING
 
     @property
     def busy(self) -> bool:
-        """Whether this leader prepares a proposal, or has an open one."""
+        """Whether this leader prepares a proposal, or waits for the answers to a proposal."""
         return self._draft is not None or self._negotiation.proposal is not None
 
     @property
     def base_answers(self) -> bool:
-        """Whether the base station is present and can confirm links. For one lease after its start, it cannot."""
+        """Whether the base station is present and can confirm links. It cannot confirm in its first lease period."""
         base = self._voters[0]
         said = self._others.state(base)
         return self._allegiance.presence(base) is Presence.PRESENT and (said is None or said.obeying is not None)
@@ -148,11 +148,11 @@ class TeamTree:
         return self._negotiation.is_in_force(self._members(edges), edges)
 
     def may_propose(self, now_s: float, *, urgent: bool) -> bool:
-        """Whether this leader can propose another tree now; ``urgent``: the one in force does not serve any more."""
+        """Whether this leader can propose another tree now. ``urgent`` says that the tree in force no longer serves."""
         return not self.busy and self._negotiation.may_propose(now_s, urgent)
 
     def serves(self, places: Mapping[str, Point], now_s: float) -> bool:
-        """Whether the tree in force still serves: its members are there, and its relays see where the persons may be.
+        """Whether the tree in force still serves: its members are present, and its relays see where the persons may be.
 
         Args:
             places: position or goal of each robot that takes part, and of base station and routers.
@@ -170,7 +170,7 @@ class TeamTree:
         """Begin to negotiate another tree; only when :meth:`may_propose`.
 
         Args:
-            edges: links of the tree. Its members are all that they name; without links it is the base station alone.
+            edges: links of the tree. The ends of these links are the members. An empty tree is the base station alone.
             motion: the motion that leads to the tree; None if everybody stands.
             method: how the tree was found.
             reason: why the tree should replace the previous one.
@@ -181,7 +181,7 @@ class TeamTree:
         return [Compute(FORESEEING, stages_in_sight, (scene, self._draft.edges))]
 
     def withdraw(self, gone: tuple[str, ...], now_s: float) -> list[Effect]:
-        """Withdraw the proposal because these members are gone, or, if ``gone`` is empty, because its motion ended."""
+        """Withdraw the proposal. ``gone`` names the members that are gone; it is empty if the motion has ended."""
         self._draft = None
         self._negotiate(Withdraw(gone), now_s)
         return self._collect()
@@ -315,7 +315,7 @@ class TeamTree:
         blind = [edge for edge, stage in zip(draft.edges, stages, strict=True) if stage is None]
         why = done.failure or "their ends do not see each other at their final positions"
         fault = f"{in_words(blind)}: {why}" if blind else ""
-        # Robots that steer themselves do not wait for the tree, and their next plan brings another one.
+        # Robots that steer themselves do not wait for the tree, and their next plan brings another tree.
         is_harmless = draft.motion is None and not done.failure
         self._complain("info" if is_harmless else "warning", "cannot propose the links ", fault)
         if fault:
@@ -329,7 +329,7 @@ class TeamTree:
             if motion is not None and stage is not None
         }
 
-        # Everybody knows where routers and base station stand, so the team need not wait for its process.
+        # Everybody knows where the routers and the base station stand, so the team need not wait for their answers.
         absent = frozenset((*self._surroundings.routers, *(() if self.base_answers else self._voters[:1])))
         self._negotiate(Propose(draft.members, draft.edges, since, draft.method, draft.reason, absent), now_s)
 
@@ -375,7 +375,7 @@ class TeamTree:
             self._negotiate(core.PeerSaid(self._name, self._allegiance.incarnation, answer), now_s)
 
     def _complain(self, level: Literal["info", "warning", "error"], what: str, why: str) -> None:
-        """Log a complaint, unless the last one about the same subject was equal."""
+        """Log a complaint, unless it repeats the last complaint about the same subject."""
         if why and why != self._complaints.get(what):
             self._log(level, f"{what}{why}")
         self._complaints[what] = why

@@ -1,15 +1,15 @@
-"""The auction: all voters search together for the next tree, one edge away from the present one.
+"""The auction: all voters search together for the next tree, which differs from the present tree by one edge.
 
 The leader publishes an auction lot (:mod:`agents.thesis.deployments.auction_lot`). Every voter searches for the best
-chain that replaces one of its own links (:meth:`agents.thesis.deployments.bidding.Bidder.offers`), all at the same
-time and beside their control loops. The best offer is the chain that the leader would have found alone with the search
-``"one-edge"`` (thesis §3.6, algorithm 7). The leader's plan uses it instead of that search.
+chain that replaces one of the voter's own links (:meth:`agents.thesis.deployments.bidding.Bidder.offers`). The voters
+search at the same time, in background jobs. The best offer is the chain that the leader would have found alone with the
+search ``"one-edge"`` (thesis §3.6, algorithm 7). The leader's plan uses that offer, and skips the search.
 
-An auction closes when all have bid, and after :data:`OPEN_S` at the latest. Late bids are dropped; the next auction
-follows soon. Lots and bids are repeated, so that lost messages cost only time.
+An auction closes when all voters have bid, or after :data:`OPEN_S` at the latest. Late bids are dropped, since the next
+auction follows soon. Lots and bids are repeated, so that lost messages cost only time.
 
-The team drives on while an auction is open, and the plan after the auction begins where the robots are by then. Holding
-the team until the auction closes would break the chain for several per cent of the time when messages are lost.
+The team drives on while an auction is open. The next plan begins at the positions that the robots have when the auction
+closes. If the team stood still during auctions, lost messages would break the chain for several per cent of the time.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ class LotPlanner(Protocol):
 
 @dataclass(slots=True)
 class _OpenAuction:
-    """An open auction of this peer."""
+    """An open auction that this peer holds as the leader."""
 
     number: int = -1
     auction_lot: AuctionLot | None = None
@@ -111,7 +111,7 @@ class Auctioneer:
         self._closed = False
         """Whether an auction has closed during the present event."""
         self._wanted: tuple[int, int, AuctionLot] | None = None
-        """Epoch, number and lot of the latest auction, until a job searches for offers."""
+        """Epoch, number and lot of the latest auction. They are kept until a job begins to search for offers."""
         self._bidding: tuple[int, int] | None = None
         """Epoch and number of the auction for which a job searches now."""
         self._bid: Bid | None = None
@@ -121,7 +121,7 @@ class Auctioneer:
 
     @property
     def next_s(self) -> float:
-        """The time at which the open auction is repeated or closes; at once after it closes, so the leader plans."""
+        """The time at which the open auction is repeated or closes. After it closes, the leader is woken at once."""
         if self._closed:
             return AT_ONCE_S
         return math.inf if self._held is None else min(self._held.again_s, self._held.closes_s)
@@ -132,7 +132,7 @@ class Auctioneer:
         return self._held is not None or self._bids is not None
 
     def hold(self, request: PlanRequest) -> list[Effect]:
-        """Begin an auction before the leader plans; only when not :attr:`busy`."""
+        """Begin an auction before the leader plans. Call this only while :attr:`busy` is false."""
         self._held = _OpenAuction()
         return [Compute(DESCRIBING, self._planner.auction_lot, (request,))]
 
@@ -199,7 +199,7 @@ class Auctioneer:
             self._effects.append(Publish(to_auction(held.auction_lot, held.number, authority, warrant)))
 
     def _hear(self, auction: Auction, sender: str, incarnation: int, now_s: float) -> None:
-        """Search for offers in a new auction; repeat the bid in a known one."""
+        """Search for offers if the auction is new. If this peer has bid in it already, repeat the bid."""
         if self._allegiance.take("auction", auction.authority, sender, incarnation, auction.warrant, now_s):
             return
         self.latest = auction
@@ -242,7 +242,7 @@ class Auctioneer:
             held.bids[bidder] = bid.offers
 
     def _is_sound(self, offer: Offer, held: _OpenAuction) -> bool:
-        """Whether an offer names an aim of the auction, and robots of the lot, each once."""
+        """Whether an offer names an aim of the auction, and only robots of the lot, with no robot named twice."""
         assert held.auction_lot is not None
         relays = [relay.robot for relay in offer.relays]
         known = len(set(relays)) == len(relays) and all(robot in held.auction_lot.robots for robot in relays)

@@ -1,8 +1,8 @@
 """The policy of the thesis (§4.4.2): a redeployment for each goal of the person, and nothing else.
 
-The tree of lines of sight joins all robots, the base station and the goal. It starts as a line. For each new goal at
-most one of its links changes, at the least cost (algorithm 7); only if no such tree exists, all trees are searched.
-The chain is not maintained while the person and the robots are moving.
+The tree of lines of sight joins all robots, the base station and the goal. The first tree is a line. For each new goal,
+at most one link of the tree changes, at the least cost (algorithm 7). All trees are searched only if no such change
+reaches the goal. The chain is not maintained while the person and the robots are moving.
 """
 
 from __future__ import annotations
@@ -91,7 +91,7 @@ class ThesisPolicy:
         return move, W
 
     def _read(self, names: list[str], tree: Ints, places: Ints) -> Posts:
-        """The posts of a tree. Where robots share a place, the first is the relay, and those after it are spares."""
+        """The posts of a tree. If robots share a place, the first robot is the relay, and the others are spares."""
         positions = self._site.placements.positions
         relays: dict[int, str] = {}
         for node in path_between(tree):

@@ -13,7 +13,7 @@ from planning.trees.tree import Tree, joining_tree
 
 
 def minimum_spanning_approximation(W: Floats, network: DistanceNetwork) -> Tree:
-    """The minimum spanning tree of the distance network, its edges expanded into paths (thesis §3.3.3, alg. 2).
+    """Expand the edges of the distance network's minimum spanning tree into paths (thesis §3.3.3, alg. 2).
 
     L. Kou, G. Markowsky, L. Berman 1981, doi:10.1007/BF00288961.
 
@@ -29,8 +29,9 @@ def minimum_spanning_approximation(W: Floats, network: DistanceNetwork) -> Tree:
 def takahashi_matsuyama(W: Floats, network: DistanceNetwork) -> Tree:
     """Start from one terminal, and repeatedly join the terminal nearest to the tree (thesis §3.3.3, alg. 3).
 
-    H. Takahashi, A. Matsuyama 1980, Mathematica Japonica 24(6). The algorithm does not define its start. So every
-    terminal is tried and the cheapest tree kept, which makes the result independent of the terminals' order.
+    H. Takahashi, A. Matsuyama 1980, Mathematica Japonica 24(6). The algorithm does not say at which terminal to start.
+    So every terminal is tried, and the cheapest tree is kept. This makes the result independent of the terminals'
+    order.
 
     Complexity: O(t² N), besides the distance network.
     """

@@ -1,22 +1,23 @@
 """The cheapest chain for robots with given positions: which robots become relays, where, and in which order.
 
 The cost of a chain is the sum of its links' weights and of the robots' driving. Let c_j(v) be the cost of robot j as
-the relay in place v. Then F[S](v) is the cost of the cheapest chain whose relays are the robots S, the last of them in
-v:
+the relay in place v. Let F[S](v) be the cost of the cheapest chain whose relays are the robots S, and whose last relay
+is in place v:
 
     F[{j}](v) = W(base, v) + c_j(v)
     G[S](w)   = min over v of F[S](v) + W(v, w)
     F[S](w)   = min over j in S of G[S without j](w) + c_j(w)
 
-The answer is the least F[S](v) + W(v, agent) over all S and v. It is exact over all choices and orders of robots and
-all places, in O(2^k N² + 2^k k N). A bound saves most of this work. If robots could serve several times, every place
-would get its cheapest robot. Then the rest of the chain, from a relay in v to the agent through at most r more relays,
-would cost
+The answer is the least F[S](v) + W(v, agent) over all S and v. The answer is exact over all choices and orders of
+robots and all places, and takes O(2^k N² + 2^k k N). A lower bound saves most of this work. For the bound, a robot may
+be used several times, so that every place gets its cheapest robot. The rest of the chain, from a relay in v to the
+agent through at most r more relays, then costs
 
     onward_r(v) = min(onward_{r-1}(v), min over w of W(v, w) + min over j of c_j(w) + onward_{r-1}(w))
 
 with onward_0(v) = W(v, agent). So F[S](v) can be dropped if F[S](v) + onward_{k-|S|}(v) is at least the cost of a known
-chain. One is known from the start: the path of that bound, with its places assigned to different robots.
+chain. The *initial chain* is known before the search: it takes the places that give the bound, and assigns a different
+robot to each place.
 """
 
 from __future__ import annotations
@@ -52,7 +53,7 @@ class Chain:
 def cheapest_chain(W: Floats, move: Floats, from_base: Floats, to_agent: Floats, relay_cost: float) -> Chain | None:
     """The cheapest chain of at least one relay between a base station and an agent, relays from the base outward.
 
-    The caller handles the case that the base sees the agent, so that no relay is needed.
+    The caller has to handle the case in which the base sees the agent, and no relay is needed.
 
     Args:
         W: (N, N) float, weights of the links, symmetric, not negative; inf if there is none.
@@ -62,12 +63,12 @@ def cheapest_chain(W: Floats, move: Floats, from_base: Floats, to_agent: Floats,
         relay_cost: constant cost per relay, not negative; if positive, no two relays share a cell.
 
     Returns:
-        The cheapest chain; None if the robots cannot form one. With more than :data:`MOST_IN_SUBSETS` robots, this
-        holds only if at most this number can be part of a chain cheaper than the one known from the start. Otherwise
-        the result is the better of that chain and the cheapest in the order of rows (None if neither exists); its lower
-        bound limits how much the optimum may be cheaper.
+        The cheapest chain; None if the robots cannot form a chain. The search is exact if at most
+        :data:`MOST_IN_SUBSETS` robots can be part of a chain that is cheaper than the initial chain. Otherwise the
+        result is the better of two chains: the initial chain, and the cheapest chain that keeps the robots in the order
+        of their rows. It is None if neither exists. Its lower bound then limits how much cheaper the optimum can be.
 
-    Complexity: O(2^k N² + 2^k k N) at worst, about O(k N²) if the bound is close. Beyond the thesis.
+    Complexity: O(2^k N² + 2^k k N) at worst, about O(k N²) if the bound is tight. The thesis has no such search.
     """
     if len(move) == 0:
         return None
@@ -143,7 +144,7 @@ def chain_between(move: Floats, W: Floats, ends: tuple[int, int]) -> Chain | Non
 
 
 def _cost_in_sight(move: Floats, W: Floats) -> tuple[Floats, Ints]:
-    """For each cell, the least cost for an end to stand in its sight, (N,), and the end's place, (N,)."""
+    """For each cell, the least cost of placing an end of the chain in sight of it, (N,), and that end's place, (N,)."""
     places = np.flatnonzero(np.isfinite(move))
     if len(places) == 0:
         return np.full(len(W), np.inf), np.zeros(len(W), dtype=np.int64)
@@ -154,7 +155,7 @@ def _cost_in_sight(move: Floats, W: Floats) -> tuple[Floats, Ints]:
 
 @kernel
 def _cost_to_go(W: Floats, to_end: Floats, least: Floats, relays: int) -> Floats:
-    """Row r: least cost from each cell on to an end, through at most r more relays: (rounds, N).
+    """Return a table (rounds, N). Row r has the least cost from each cell to an end, through at most r more relays.
 
     Stops when the rows no longer change, or at row ``relays - 1``.
     """
@@ -183,7 +184,7 @@ def _improve(seen: Floats, weights: Floats, cost: float) -> None:
 
 
 def _follow(W: Floats, least: Floats, onward: Floats, start: int) -> list[int]:
-    """The cells of the path whose cost the last row of ``onward`` holds, from ``start`` on."""
+    """The cells of the path from ``start`` that has the cost given in the last row of ``onward``."""
     cells = [start]
     for r in range(len(onward) - 1, 0, -1):
         if onward[r, cells[-1]] < onward[r - 1, cells[-1]]:
@@ -197,7 +198,7 @@ def _search(
 ) -> tuple[Ints, Ints, float]:
     """Robots, cells and cost of the cheapest chain below ``best``; empty if there is none."""
     robots, number = costs.shape
-    # Sets of robots are bit masks. Rows of F are created when first reached; most never are.
+    # Sets of robots are bit masks. A row of F is filled when its set is first reached. Most sets are never reached.
     sets = 1 << robots
     F = np.empty((sets, number))
     reached = np.zeros(sets, dtype=np.bool_)

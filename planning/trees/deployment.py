@@ -1,9 +1,9 @@
 """Deployments D = (V, E, m): relations between team members, and a mapping of the members to cells.
 
-Thesis §3.3. V are the members, E ⊆ V × V their relations (lines of sight), m maps members to cells, or to placements of
-another kind. A deployment is mutually visible if (V, E) is connected and every edge joins cells that see each other.
-With one agent and one base station, the shortest path between their cells is the best deployment (§3.3.2): the cells in
-between are the relays' positions.
+Thesis §3.3. V are the members, and E ⊆ V × V are their relations (lines of sight). The map m takes members to cells, or
+to placements of another kind. A deployment is mutually visible if (V, E) is connected and every edge joins cells that
+see each other. With one agent and one base station, the shortest path between their cells is the best deployment
+(§3.3.2). The inner cells of that path are the relays' positions.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from planning.trees.tree import Tree
 
 NO_CHAIN = -1
-"""The count of relays that means that no chain is possible."""
+"""The value that stands in for a number of relays if no chain is possible."""
 
 IDLE: Final = -1
 """The cell of a robot that is not needed. Such a robot stays where it is and has no relations."""
@@ -36,7 +36,7 @@ class NoChain(ValueError):
 
 
 class TooFewRobots(ValueError):
-    """There are fewer robots than places, or too few can reach them."""
+    """There are fewer robots than places, or too few robots can reach the places."""
 
 
 class InvalidDeployment(ValueError):
@@ -47,7 +47,7 @@ class InvalidDeployment(ValueError):
 class Deployment:
     """D = (V, E, m) of thesis §3.3: a connected graph of members, each in a cell.
 
-    Robots can exchange their places. All other members, i.e. base stations and agents, are unique.
+    Robots are interchangeable. All other members, i.e. base stations and agents, are not.
 
     Raises:
         InvalidDeployment: a name is repeated or unknown, a cell is missing or invalid, an edge joins a node to itself
@@ -109,8 +109,7 @@ class Deployment:
 
         Args:
             tree: a tree with distinct placements, as `steiner_tree` returns it without ``vertices``.
-            terminals: names and placements of the terminals; terminals in the same placement are joined to the first of
-                them.
+            terminals: names and placements of the terminals. If several share a placement, each is joined to the first.
 
         Returns:
             The terminals under their names, then ``relay1`` …

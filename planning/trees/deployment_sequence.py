@@ -1,7 +1,7 @@
 """Sequences of deployments D_0, D_1, …: the assignment of robots from each to the next, and the total cost.
 
 Thesis §3.4. A step from one deployment to the next moves robots, and robots can exchange their places. The physical
-cost of a step is that of the cheapest assignment of the previous robots to the next places (eq. 38). The cost of a
+cost of a step is the cost of the cheapest assignment of the previous robots to the next places (eq. 38). The cost of a
 sequence is
 
     C = C_p + μ C_v = Σ C_p(D_i, D_{i+1}) + μ Σ C_v(D_i)                                       (eq. 39–41)
@@ -24,7 +24,7 @@ from planning.trees.deployment import IDLE, Deployment, InvalidDeployment, TooFe
 
 @dataclass(frozen=True, slots=True)
 class DeploymentSequence:
-    """Deployments of one team, in which each name always denotes the same robot, and their costs."""
+    """A sequence of deployments of one team, with its costs. Each name denotes the same robot throughout."""
 
     deployments: tuple[Deployment, ...]
     virtual_costs: tuple[float, ...]
@@ -32,7 +32,7 @@ class DeploymentSequence:
     physical_costs: tuple[float, ...]
     """C_p(D_i, D_{i+1}) (eq. 38), one for each step."""
     mu: float
-    """μ ≥ 0: weight of virtual costs relative to physical ones."""
+    """μ ≥ 0: weight of the virtual costs relative to the physical costs."""
 
     @property
     def virtual_cost(self) -> float:
@@ -59,7 +59,7 @@ def physical_cost(before: Deployment, after: Deployment, W_p: Floats) -> float:
         W_p: (N, N) float: [u, v] is the cost for a robot in u to go to v; inf if it cannot.
 
     Returns:
-        The cost; inf if ``before`` has too few robots, or they cannot get there.
+        The cost; inf if ``before`` has too few robots, or its robots cannot reach the new places.
 
     Raises:
         InvalidDeployment: base stations and agents differ, or a robot of ``before`` is in no cell.
@@ -77,12 +77,12 @@ def identify_deployment(after: Deployment, standing: Mapping[str, int], W_p: Flo
     """Assign the team's robots to the next deployment at the least total cost (thesis eq. 38).
 
     Args:
-        after: the next deployment. The names of its robots do not matter, nor how many of them idle.
+        after: the next deployment. The names of its robots do not matter, and neither does the number of idle robots.
         standing: present cell of each robot of the team.
         W_p: as for :func:`physical_cost`.
 
     Returns:
-        ``after`` with the team's names for its robots, in which unneeded robots idle; and the cost of the step.
+        ``after`` with the team's names for its robots, and the cost of the step. Robots that are not needed idle.
 
     Raises:
         TooFewRobots: too few robots can get to the places of ``after``.
@@ -112,16 +112,16 @@ def identify_sequence(deployments: Sequence[Deployment], W: Floats, W_p: Floats,
     If no robot ever idles, no other assignment makes the sequence cheaper. An idle robot stays at its last place.
 
     Args:
-        deployments: deployments of the same base stations and agents. The first defines the names of the robots, all
-            of which have a cell; the names in the others do not matter.
+        deployments: deployments of the same base stations and agents. The first deployment defines the names of the
+            robots, and must give each robot a cell. The robots' names in the other deployments do not matter.
         W: (N, N) float, virtual weights.
         W_p: as for :func:`physical_cost`.
         mu: μ, at least 0.
 
     Raises:
-        InvalidDeployment: there is no deployment, base stations and agents differ, or a robot of the first one has no
-            cell.
-        TooFewRobots: a deployment needs more robots than the first one has, or robots cannot get there.
+        InvalidDeployment: there is no deployment, base stations and agents differ, or a robot of the first deployment
+            has no cell.
+        TooFewRobots: a deployment needs more robots than the first deployment has, or robots cannot reach its places.
         ValueError: μ is negative or not finite.
 
     Complexity: O(n k³) for n deployments.

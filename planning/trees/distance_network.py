@@ -1,9 +1,9 @@
-"""The distance network of terminals: shortest paths from each of them to every placement.
+"""The distance network of terminals: shortest paths from each terminal to every placement.
 
-All Steiner tree algorithms start from it (thesis §3.3.3). For a few sources on a dense matrix, Δ-stepping is fastest
-(U. Meyer, P. Sanders 2003, doi:10.1016/S0196-6774(03)00076-2). All waiting placements whose cost is within one step of
-the least are processed together, row by row, with vector instructions and without a heap. The step affects the time,
-never the result.
+All Steiner tree algorithms start from this network (thesis §3.3.3). For a few sources on a dense matrix, Δ-stepping is
+fastest (U. Meyer, P. Sanders 2003, doi:10.1016/S0196-6774(03)00076-2). It processes together all waiting placements
+whose cost exceeds the least cost by at most the step Δ. The work goes row by row, with vector instructions and without
+a heap. The step affects the running time, but never the result.
 """
 
 from __future__ import annotations
@@ -47,11 +47,11 @@ def distance_network(W: Floats, terminals: Ints) -> DistanceNetwork:
     """Shortest paths from each terminal to every placement.
 
     Args:
-        W: (N, N) float, checked.
+        W: (N, N) float: weights from :func:`~planning.trees.tree.checked_weights`.
         terminals: (t,) int: placements, all different.
 
     Raises:
-        NoTree: a terminal cannot be reached from the first.
+        NoTree: a terminal cannot be reached from the first terminal.
 
     Complexity: O(t N²) if the step is near the weights of the links, at worst O(t N³).
     """
@@ -77,7 +77,7 @@ def distance_network(W: Floats, terminals: Ints) -> DistanceNetwork:
 
 @kernel
 def lower(W: Floats, costs: Floats, predecessors: Nodes, limits: Floats, step: float) -> None:
-    """Propagate known costs along all paths, to the least cost of each placement.
+    """Propagate known costs along all paths, until each placement has its least cost.
 
     Args:
         W: (N, N) float.
@@ -104,7 +104,7 @@ def lower(W: Floats, costs: Floats, predecessors: Nodes, limits: Floats, step: f
 @borrowing
 @callee
 def _pass_on(weights: Floats, cost: float, node: int, costs: Floats, predecessors: Nodes) -> None:
-    """Propagate over the links of one node; a separate function, so that it is vectorised."""
+    """Propagate over the links of one node. This is a separate function so that the compiler vectorises it."""
     for v in range(len(weights)):
         total = cost + weights[v]
         if total < costs[v]:

@@ -1,21 +1,22 @@
 """A lower bound for redeployments: the cost of joining a few nodes that are far apart.
 
-Counting robots together (`planning.trees.redeployment_bound`) gives a poor bound if there are many: a robot that stands
-for all of its kind is everywhere at no cost. This bound names only a few nodes S, and allows any number of the others.
-The part of a redeployment that joins S is a tree whose leaves are in S. Of the other nodes in it,
+Counting robots together (`planning.trees.redeployment_bound`) gives a poor bound if there are many robots. The reason
+is that each placement gets the cost of its nearest robot, which is then almost zero everywhere. The bound of this
+module keeps the names of only a few nodes S, and allows any number of the other nodes. The part of a redeployment that
+joins S is a tree whose leaves are in S. This tree has two sorts of other nodes:
 
-- those with two neighbours are relays on a path between two nodes; they form links of more than one hop,
+- Nodes with two neighbours are relays on a path between two nodes. They form links of more than one hop, with weights
 
       W*(u, v) = min over paths u, w1, …, wn, v of μ W[u, w1] + c(w1) + … + c(wn) + μ W[wn, v]
 
-- those with more neighbours are its branching points, of which there are at most |S| − 2.
+- Nodes with more neighbours are branching points. There are at most |S| − 2 of them.
 
-c(v) is the cost for the cheapest of the others to go to v. So a lower bound is the subset programme over W*, with the
-nodes of S and |S| − 2 others at cost c, of which any number may be left out. Others that may not idle have a least cost
-wherever they go; it is added to the bound, and c counts only the excess.
+c(v) is the least cost for any node outside S to go to v. So the subset programme over W* gives a lower bound. It uses
+the nodes of S, and up to |S| − 2 other nodes at cost c. A node that must not idle costs at least some minimum, wherever
+it goes. That minimum is added to the bound, and c counts only the excess over it.
 
-S consists of nodes that are expensive to join: first the root, then repeatedly the node farthest from those chosen (T.
-F. Gonzalez 1985, doi:10.1016/0304-3975(85)90224-5).
+S consists of nodes that are expensive to join. The root is chosen first. Each further node is the one farthest from the
+nodes chosen so far (T. F. Gonzalez 1985, doi:10.1016/0304-3975(85)90224-5).
 """
 
 from __future__ import annotations
@@ -30,16 +31,16 @@ from planning.trees.subset_programme import solve_subsets
 
 UNREACHABLE_FACTOR = 10.0
 """Cost of the placements that none of the other nodes can reach, as a multiple of the greatest finite cost. Any finite
-number gives a valid bound; a small one keeps rounding errors low."""
+factor gives a valid bound, and a small factor keeps rounding errors low."""
 
 
 def bound_by_distant(links: SparseLinks, move: Floats, ends: list[int], number: int) -> float:
-    """A lower bound for all trees; inf if it proves that there is none.
+    """A lower bound on the cost of all trees; inf if the bound proves that no tree exists.
 
     Args:
         links: the links among N placements.
         move: (k, N) float, not negative: cost for node i to go to placement v; inf if it cannot.
-        ends: needed nodes, the first of them the root; all nodes if none may idle.
+        ends: the nodes that are needed; the first is the root. Give all nodes if no node is allowed to idle.
         number: |S| − 1: the number of needed nodes to choose besides the root, if there are enough.
 
     Complexity: O(N³ + k N² + k² N), and O(3^|S| |S|² N + 2^|S| |S| N²) for the programme.
@@ -69,7 +70,7 @@ def bound_by_distant(links: SparseLinks, move: Floats, ends: list[int], number: 
 
 
 def _choose(links: SparseLinks, move: Floats, ends: list[int], number: int) -> list[int]:
-    """The root, and then the needed nodes farthest from those chosen before."""
+    """Choose the root, and then repeatedly the needed node that is farthest from the nodes chosen so far."""
     candidates = np.array(ends)
     hung = min_plus(links, np.ascontiguousarray(move[candidates]))
     chosen = [0]

@@ -5,13 +5,16 @@ s[X, v] is the least cost of a tree on the terminals X and placement v:
     s_v[X] = min over ∅ ≠ Y ⊂ X of s[Y, v] + s[X∖Y, v]              two subtrees joined in v          (eq. 28)
     s[X, v] = min over w of p(w, v) + s_w[X]                        extended from w by a shortest path (eq. 29)
 
-The first terminal is the root and in no X; the optimum is s[all others, root]. Two things differ from the thesis.
-First, paths are extended from all w at once (R. E. Erickson, C. L. Monma, A. F. Veinott 1987,
-doi:10.1287/moor.12.4.634), so that no matrix of all shortest paths is needed. Second, a label s[X, v] is dropped if it
-cannot lead to a tree cheaper than a known one, that of Takahashi and Matsuyama. This test adds a lower bound for
-joining v to the terminals outside X: half of the shortest tour through v and these terminals, because a walk around a
-tree is a tour (S. Hougardy, J. Silvanus, J. Vygen 2017, doi:10.1007/s12532-016-0110-1). No label of an optimal tree is
-dropped, so the result stays exact.
+The first terminal is the root, and is in no X. The optimum is s[all other terminals, root].
+
+Two things differ from the thesis. First, paths are extended from all w at once, so that no matrix of all shortest paths
+is needed (R. E. Erickson, C. L. Monma, A. F. Veinott 1987, doi:10.1287/moor.12.4.634).
+
+Second, an entry s[X, v], called a *label*, is dropped if it cannot lead to a tree cheaper than the tree of Takahashi
+and Matsuyama. This test adds a lower bound on the cost of joining v to the terminals outside X. The bound is half of
+the shortest tour through v and these terminals. It holds because a walk around a tree is a tour (S. Hougardy, J.
+Silvanus, J. Vygen 2017, doi:10.1007/s12532-016-0110-1). No label of an optimal tree is dropped, so the result stays
+exact.
 """
 
 from __future__ import annotations
@@ -36,7 +39,7 @@ def exact_tree(W: Floats, network: DistanceNetwork) -> Tree:
     """A cheapest tree that joins the terminals of a distance network.
 
     Args:
-        W: (N, N) float, checked.
+        W: (N, N) float: weights from :func:`~planning.trees.tree.checked_weights`.
         network: the distance network of these weights.
 
     Raises:
@@ -93,7 +96,7 @@ def _solve(
     costs: Floats,
     predecessors: Nodes,
 ) -> None:
-    """Compute the labels of all sets; those of single terminals are given."""
+    """Compute the labels of all sets. The labels of single terminals must be filled in already."""
     sets, number = costs.shape
     limits = np.empty(number)
     some = np.zeros(sets, dtype=np.bool_)
@@ -123,7 +126,7 @@ def _join(one: Floats, other: Floats, both: Floats) -> None:
 
 @callee
 def _limit(distances: Floats, walks: Floats, most: float, limits: Floats) -> None:
-    """Greatest useful cost of a subtree in each placement: ``most`` less half a tour through the other terminals."""
+    """Greatest useful cost of a subtree in each placement: ``most`` minus half a tour through the other terminals."""
     limits[:] = np.inf
     for a in range(len(walks)):
         for b in range(a + 1):
@@ -139,8 +142,9 @@ def _limit(distances: Floats, walks: Floats, most: float, limits: Floats) -> Non
 def _walks(between: Floats) -> Floats:
     """The shortest walk from a to b ≤ a through the root (terminal 0) and all terminals of a set X.
 
-    (2^(t−1), t, t) float, symmetric in a and b, inf if a or b is not among them, or if a = b and there are others. Bit
-    i of X is terminal i + 1. The recurrence removes the last terminal of a walk, other than the root, from either end.
+    The result is (2^(t−1), t, t) float, and symmetric in a and b. An entry is inf if a or b is neither the root nor in
+    X. It is also inf if a = b and the walk has further terminals. Bit i of X is terminal i + 1. The recurrence removes
+    a terminal other than the root from either end of a walk.
     """
     terminals = len(between)
     walks = np.full((2 ** (terminals - 1), terminals, terminals), np.inf)

@@ -1,20 +1,22 @@
 """The cheapest tree that differs from a given one in one edge: thesis §3.6, algorithm 7, corrected, in O(k² N²).
 
 An edge is removed, and another edge joins the two remaining trees. Algorithm 7 solves the tree programme for each of
-the O(k³) resulting trees, in O(k⁴ N²). Correction: (m, n) in its line 3 must run over nodes on *different* sides of the
-cut, or the result is no tree. Most of this work is repeated. Let
+the O(k³) resulting trees, in O(k⁴ N²). Its line 3 needs a correction: (m, n) must run over nodes on *different* sides
+of the cut, because otherwise the result is not a tree. Algorithm 7 repeats most of its work, which this module avoids.
+Let
 
-    M_ij(v) = min over u of move_i(u) + sum over neighbours l of i but j of M_li(u) + μ W[u, v]
+    M_ij(v) = min over u of move_i(u) + sum over neighbours l ≠ j of i of M_li(u) + μ W[u, v]
 
-be the *message* from i to j: the cost of i's side of the edge (i, j), attached to j in v. The cost of a tree rooted in
-any of its nodes is the sum of the messages that arrive there. Cutting (i, j) changes only the messages that lead away
-from the cut. So each of the k − 1 cuts needs k − 2 new messages, and one more product for each node of the smaller
-side. Each new edge then costs only the minimum of a sum of two vectors.
+be the *message* from i to j. It is the cost of i's side of the edge (i, j), if that side is attached to j in placement
+v. The cost of a tree rooted in any node is the sum of the messages that arrive at that node. Cutting (i, j) changes
+only the messages that lead away from the cut. So each of the k − 1 cuts needs k − 2 new messages, and one more min-plus
+product for each node of the smaller side. Each new edge then costs only the minimum of a sum of two vectors.
 
-All cuts are processed together, one step away from the cut at a time, so that many products can be computed at once
-(`planning.trees.min_plus`).
+All cuts are processed together, and each round goes one edge farther from the cut. So many products can be computed at
+once (`planning.trees.min_plus`).
 
-If nodes may idle, a branch without an end sends no message, as it would be dropped (`planning.trees.known_topology`).
+If nodes may idle, a branch without a needed node (an *end*) sends no message, because that branch would be dropped
+(`planning.trees.known_topology`).
 """
 
 from __future__ import annotations
@@ -52,16 +54,16 @@ class Exchange:
 
 
 def best_modification(links: SparseLinks, move: Floats, tree: Ints, ends: list[int]) -> tuple[float, Ints]:
-    """The cheapest tree among the given one and all that differ from it in one edge.
+    """The cheapest among the given tree and all trees that differ from it in one edge.
 
     Args:
         links: the links among N placements.
         move: (k, N) float, not negative: cost for node i to go to placement v; inf if it cannot.
         tree: (k − 1, 2) int: pairs of nodes.
-        ends: needed nodes; all nodes if none may idle.
+        ends: the nodes that are needed. Give all nodes if no node is allowed to idle.
 
     Returns:
-        Cost and edges of the tree: the given one unless another is cheaper. The cost is inf if none can be placed.
+        Cost and edges of the cheapest tree. The given tree wins a tie. The cost is inf if no tree can be placed.
 
     Complexity: O(k² N²) for the products and O(k³ N) for the sums.
     """
@@ -72,12 +74,12 @@ def best_modification(links: SparseLinks, move: Floats, tree: Ints, ends: list[i
 def find_exchanges(
     links: SparseLinks, move: Floats, tree: Ints, ends: list[int], cuts: Collection[Edge] | None = None
 ) -> tuple[float, list[Exchange]]:
-    """For each edge of a tree, the best replacement that makes the tree cheaper, if there is one.
+    """For each edge of a tree, find the best replacement, if any replacement makes the tree cheaper.
 
     Arguments and complexity as for :func:`best_modification`; if ``cuts`` is given, only these edges are exchanged.
 
     Returns:
-        The cost of the given tree, inf if it cannot be placed, and the exchanges, cheapest tree first.
+        The cost of the given tree (inf if it cannot be placed), and the exchanges with the cheapest result first.
     """
     messages = _Messages(links, move, tree, ends)
     cost = float(messages.rooted(ends[0]).min())
@@ -132,7 +134,7 @@ class _Messages:
             waiting = [edge for edge in waiting if edge not in self._messages]
 
     def rooted(self, i: int, without: int = -1, side: _Side | None = None) -> Floats:
-        """(N,) float: cost of the tree, or of one side, with i in v, without the branch of one neighbour."""
+        """The cost (N,) of the tree or of ``side`` for each placement of i. The branch of ``without`` is left out."""
         total: Floats = self._move[i].copy()
         for n in self._neighbours[i]:
             if n == without:
@@ -145,7 +147,7 @@ class _Messages:
         return total
 
     def cuts(self, among: Collection[Edge] | None) -> list[tuple[_Side, _Side]]:
-        """Both sides of each given edge (default: all) that has ends on either side."""
+        """Both sides of each edge in ``among`` (default: all edges), if each of its two sides has a needed node."""
         cuts = [
             (_Side((i, j)), _Side((j, i)))
             for i, j in self._edges

@@ -1,12 +1,13 @@
 """The fixed-size Steiner tree: the cheapest tree with a given number of nodes, solved exactly.
 
-The thesis poses the problem (§1.2.3, §3.6) and searches only one edge away from a given tree. This module solves it by
-counting robots instead of naming them. In the programme of :mod:`planning.trees.subset_programme`, each terminal is a
-node with a single possible placement, and all robots are one kind, so that a subtree only has a number of them.
+The thesis poses the problem (§1.2.3, §3.6), but searches only trees that differ from a given tree in one edge. This
+module solves the problem by counting robots instead of naming them. It uses the programme of
+:mod:`planning.trees.subset_programme`. Each terminal is a node with a single possible placement. All robots are of one
+kind, so a subtree only records how many robots it has.
 
-Several nodes may share a placement, and links between them cost nothing. So more nodes never make a tree more
-expensive, as long as a robot may share the placement of another node. From the number of nodes of the free-size Steiner
-tree on, the cost equals that tree's, as the remaining robots share placements.
+Several nodes may share a placement, and links between such nodes cost nothing. So more nodes never make a tree more
+expensive, as long as a robot may share the placement of another node. With at least as many nodes as the Steiner tree
+of free size has, the cost equals the cost of that tree. The extra robots then share placements.
 """
 
 from __future__ import annotations
@@ -28,8 +29,8 @@ def fixed_size_tree(W: Floats, terminals: Ints, vertices: int, standing: Bools) 
     """A cheapest tree of exactly this number of nodes.
 
     Args:
-        W: (N, N) float, checked.
-        terminals: (t,) int, checked; terminals in the same placement are separate nodes.
+        W: (N, N) float: weights from :func:`~planning.trees.tree.checked_weights`.
+        terminals: (t,) int: valid placements. Terminals in the same placement are separate nodes.
         vertices: number of nodes, terminals included.
         standing: (N,) bool: where robots can stand.
 

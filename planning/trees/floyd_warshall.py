@@ -1,11 +1,11 @@
 """All shortest distances of an undirected graph, by the blocked algorithm of Floyd and Warshall.
 
-Floyd (DOI 10.1145/367766.368168) lets paths pass through one more node at a time. Here it is a set K of ``BLOCK`` nodes
-at a time, so that the data stays in the processor's cache (Venkataraman, Sahni and Mukhopadhyaya, DOI
-10.1145/996546.996553):
+Floyd (DOI 10.1145/367766.368168) lets paths pass through one more node at a time. This module adds a set K of ``BLOCK``
+nodes at a time, so that the data stays in the processor's cache (Venkataraman, Sahni and Mukhopadhyaya, DOI
+10.1145/996546.996553). For each K, it computes:
 
 1. d[k, j] for k and j in K, with paths through K;
-2. d[k, j] for k in K and all j, with paths through K, from 1 and the old d[k, j];
+2. d[k, j] for k in K and all j, with paths through K, from the result of step 1 and the old d[k, j];
 3. d[i, j] = min over k in K of d[i, k] + d[k, j] for all i, j.
 
 As d is symmetric, only d[i, j] with j ≤ i are kept up to date, and step 3 needs no columns: d[i, k] is d[k, i]. The
@@ -14,8 +14,12 @@ inner loop over j has no branches, only additions, comparisons and selections, s
 *Paths.* ``via[i, j]`` is the last k that shortened d[i, j]; the path from i to j consists of the paths from i to k and
 from k to j. If all edges are longer than the rounding of d, distances fall along a path, so the recursion ends.
 
-On 681 cells, alternatives take these multiples of this algorithm's time: Dijkstra's algorithm from every source 5.3;
-the same blocks without using symmetry 3; blocks of 64 nodes 1.2; computing the minima first and their k afterwards 1.2.
+On 681 cells, the alternatives are slower by these factors:
+
+- Dijkstra's algorithm from every source: 5.3
+- The same blocks, without using symmetry: 3
+- Blocks of 64 nodes: 1.2
+- Computing the minima first, and their k afterwards: 1.2
 """
 
 from __future__ import annotations
@@ -31,7 +35,7 @@ BLOCK: Final = 32
 """Nodes per block: 32 rows of some hundred floats stay in the second-level cache."""
 
 NONE: Final = -1
-"""The value for no intermediate node: the path is the edge itself, or there is no path."""
+"""The value of ``via`` if there is no intermediate node: the path is a single edge, or there is no path."""
 
 
 @kernel
@@ -83,7 +87,7 @@ def find_predecessors(distances: Floats, via: Int32s) -> Int32s:
 
 @callee
 def _read_rows(distances: Floats, via: Int32s, start: int, end: int) -> tuple[Floats, Int32s]:
-    """Complete rows ``start`` to ``end`` of both tables, whose entries are up to date only for j ≤ i."""
+    """Return the full rows ``start`` to ``end`` of both tables. The tables are up to date only for j ≤ i."""
     n = len(distances)
     rows = distances[start:end].copy()
     rows_via = via[start:end].copy()
@@ -109,7 +113,7 @@ def _close_rows(rows: Floats, rows_via: Int32s, start: int) -> None:
 @borrowing
 @callee
 def _relax(distances: Floats, via: Int32s, low: int, high: int, offsets: Floats, rows: Floats, first: int) -> None:
-    """distances[j] = min over k of offsets[k] + rows[k, j], for j from low to high; row k is that of node first + k.
+    """distances[j] = min over k of offsets[k] + rows[k, j], for j from low to high. Row k belongs to node first + k.
 
     Processes four rows at a time, so that a distance is loaded and stored once for four candidates. With more rows, the
     compiler no longer checks whether the arrays overlap, and does not vectorise.

@@ -1,14 +1,15 @@
-"""Redeployment for too many robots for an exact search: a local optimum by exchanging edges, and a lower bound.
+"""Redeployment if there are too many robots for an exact search: a local optimum, and a lower bound.
 
 A tree is a local optimum if no exchange of a single edge makes it cheaper, and its robots are assigned to its
 placements at the least cost (thesis §3.4, optimal identification). Thesis §3.6 makes one exchange and no reassignment.
 
-The start of a search matters more than its steps. Good starts are the trees of the relaxation in
-`planning.trees.redeployment_bound`. They have the right shape but use some robots twice, so their nodes are assigned to
-robots anew. Each step of the prices gives such a start; the present tree is another. Everything is deterministic.
+The starting tree of a search matters more than its steps. The trees of the Lagrangian relaxation in
+`planning.trees.redeployment_bound` are good starts. They have the right shape but use some robots twice, so their nodes
+are assigned to robots anew. Each update of the relaxation's prices gives such a start. The present tree is a further
+start. Everything is deterministic.
 
-The work is bounded by the number of links visited, not by seconds (:data:`EFFORT`), so that the result is the same on
-every machine. With more than about 20 nodes, not every search finishes within this bound.
+The work is limited by the number of links visited (:data:`EFFORT`), and not by seconds. So the result is the same on
+every machine. With more than about 20 nodes, not every search finishes within this limit.
 """
 
 from __future__ import annotations
@@ -28,15 +29,16 @@ from planning.trees.redeployment_bound import Counted, PriceAscent, count_nodes,
 from planning.trees.subset_programme import ROOT, PlacedTree
 
 STEPS: Final = 6
-"""Number of subgradient steps of the prices. The first few gain most. After that, more states in the relaxation help
-more than more steps."""
+"""Number of subgradient steps of the prices. The first few steps gain most. After those, a relaxation with more states
+helps more than further steps do."""
 
 DISTANT: Final = 8
 """Number of nodes, besides the root, in the bound by distant nodes."""
 
 EFFORT: Final = 2_000_000_000
-"""Number of link visits that all local searches together may make. The relaxations may make as many again. Each takes a
-second or two. A round of a search visits all links 3 k² times, and a relaxation once for each of its states."""
+"""Number of link visits that all local searches together may make. The relaxations have a second budget of the same
+size. Each budget takes a second or two. A round of a search visits every link 3 k² times. A relaxation visits every
+link once for each of its states."""
 
 OVERHEAD: Final = 50
 """The remaining work for one placement, expressed as a number of link visits."""
@@ -58,18 +60,18 @@ class FoundRedeployment:
 def search_with_bound(
     links: SparseLinks, move: Floats, ends: list[int], tree: Ints | None, most_states: int
 ) -> FoundRedeployment:
-    """A locally optimal redeployment, and a lower bound for all.
+    """A locally optimal redeployment, and a lower bound on the cost of all redeployments.
 
     Args:
         links: the links among N placements.
         move: (k, N) float, not negative: cost for node i to go to placement v; inf if it cannot.
-        ends: needed nodes; all nodes if none may idle.
+        ends: the nodes that are needed. Give all nodes if no node is allowed to idle.
         tree: (k − 1, 2) int: pairs of nodes, as an additional start; or None.
         most_states: greatest number of states of the relaxed subset programme. More states give a better bound and
             take proportionally longer.
 
-    Complexity: O(N³) and 2 :data:`EFFORT` operations, but at least two rounds of a search, O(k² N²) each, and one
-        relaxed programme, about O(most_states N²).
+    Complexity: O(N³) plus twice :data:`EFFORT` operations. Even if that exceeds the budget, there are at least two
+        rounds of a search, O(k² N²) each, and one relaxed programme, about O(most_states N²).
     """
     counted = count_nodes(move, ends, most_states)
     ascent = PriceAscent(counted)
@@ -100,7 +102,8 @@ def improve(
 ) -> tuple[FoundRedeployment, int]:
     """Alternately exchange edges and reassign robots, until that no longer helps or the rounds are used up.
 
-    A round finds the best exchange for every edge, and applies each one that still helps after the previous ones.
+    A round finds the best exchange for every edge. It applies these exchanges in turn, and skips any that no longer
+    helps.
 
     Returns:
         The result, with a bound of 0, and the number of unused rounds.
@@ -120,7 +123,7 @@ def improve(
 
 
 def _exchange_edges(links: SparseLinks, move: Floats, ends: list[int], tree: Ints) -> tuple[float, Ints]:
-    """Apply the best exchange, and further ones of other edges that make the tree cheaper still."""
+    """Apply the best exchange, and then each exchange of another edge that makes the tree still cheaper."""
     cost, exchanges = find_exchanges(links, move, tree, ends)
     for place, exchange in enumerate(exchanges):
         modified = exchange.applied(tree)
@@ -136,7 +139,7 @@ def _exchange_edges(links: SparseLinks, move: Floats, ends: list[int], tree: Int
 
 
 def _joins(edges: Ints, added: tuple[int, int], nodes: int) -> bool:
-    """Whether (nodes − 1, 2) edges form a tree, given that they did before ``added`` replaced one."""
+    """Whether the edges (nodes − 1, 2) still form a tree, after ``added`` has replaced an edge of a tree."""
     neighbours = neighbours_of(edges, nodes)
     reached = {added[0]}
     waiting = [added[0]]
@@ -161,7 +164,7 @@ def _identified(move: Floats, ends: list[int], cells: Ints) -> Ints:
 
 
 def _named_tree(move: Floats, counted: Counted, tree: PlacedTree) -> Ints | None:
-    """The edges of a counted tree between named nodes, with missing nodes as leaves at the root: (k − 1, 2) int."""
+    """Name the nodes of a counted tree, and return its edges (k − 1, 2). Unused nodes become leaves at the root."""
     try:
         names = name_nodes(move, counted, tree)
     except TooFewRobots:

@@ -6,15 +6,15 @@ tree below node i, with i in placement v, is
 
     C_i(v) = move_i(v) + sum over children j of min over u of C_j(u) + μ W[u, v]
 
-computed from the leaves to the root. The placements then follow from the root to the leaves. Corrections: algorithm 4
-must use the *physical* costs (line 7 says W_v), and algorithm 5, line 4, must minimise over the placement of the child
-j.
+C is computed from the leaves to the root. The placements then follow from the root to the leaves. The thesis needs two
+corrections. Algorithm 4 must use the *physical* costs, although its line 7 says W_v. Algorithm 5, line 4, must minimise
+over the placement of the child j.
 
-Without costs of moving this is the deployment with known topology of §3.3.4: every row of ``move`` is 0 or, for a
-target, finite in one place only.
+Without costs of moving, this is the deployment with known topology of §3.3.4. Every row of ``move`` is then 0, except
+that the row of a target is finite in one place only.
 
-If nodes may idle, the tree keeps only what joins its ends: branches without an end are dropped, as their nodes and
-edges only add cost.
+If nodes may idle, the tree keeps only the part that joins its *ends*, the nodes that are needed. Branches without an
+end are dropped, because their nodes and edges only add cost.
 """
 
 from __future__ import annotations
@@ -41,10 +41,10 @@ def place_nodes(links: SparseLinks, move: Floats, tree: Ints, ends: list[int]) -
         links: the links among N placements.
         move: (k, N) float, not negative: cost for node i to go to placement v; inf if it cannot.
         tree: (m, 2) int: pairs of nodes. The tree is the component that contains the first end.
-        ends: nodes that must stay; branches without any of them are dropped. Give all nodes to drop none.
+        ends: nodes that must stay. Branches without such a node are dropped. Give all nodes to drop no branch.
 
     Returns:
-        The remaining edges of ``tree``, and the placement of each node, (k,) int, -1 for dropped ones. None if no
+        The remaining edges of ``tree``, and the placement of each node, (k,) int, with -1 for dropped nodes. None if no
         placements are possible.
 
     Complexity: O(k m) for m links, at most O(k N²).

@@ -5,8 +5,8 @@ The cost of attaching this tree to a node in placement v is
 
     (W ⊗ c)(v) = min over u of c(u) + μ W[u, v]
 
-Most placements do not see each other, so only the finite weights are stored, row by row. They are read once for many c
-at a time, because memory access, not the additions, limits a single product.
+Most placements do not see each other, so only the finite weights are stored, row by row. Each weight is read once for
+many vectors c, because the speed of a single product is limited by memory access and not by the additions.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ LANES: Final = 32
 """Number of products that are computed at once. More would not fit into the cache."""
 
 FEW: Final = 6
-"""Fewer products than this are faster one by one."""
+"""With fewer products than this, it is faster to compute them one by one."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -117,7 +117,7 @@ def _compress(W: Floats, mu: float) -> tuple[Ints, PlaceIndices, Floats]:
 @borrowing
 @kernel
 def _one_by_one(starts: Ints, neighbours: PlaceIndices, weights: Floats, costs: Floats, products: Floats) -> None:
-    """Compute the products one by one, with four independent minima so that none waits for the previous one."""
+    """Compute the products one by one. Four independent running minima let the processor overlap their updates."""
     for n in range(len(costs)):
         cost = costs[n]
         for v in range(len(starts) - 1):

@@ -1,13 +1,14 @@
 """The cheapest chain of robots in a fixed order: a shortest path through robots and places at once.
 
-If the robots keep their order, and any of them may be left out as spares, the chain is a shortest path in the layered
-graph of (robot, place):
+Suppose that the robots keep their order, and that any robot may be left out as a spare. The chain is then a shortest
+path in a layered graph whose nodes are pairs (robot, place). Let G_i(v) be the cost of the cheapest chain from the base
+whose last relay is robot i in place v:
 
     G_i(v) = c_i(v) + min(W(base, v), min over j < i and u of G_j(u) + W(u, v))
 
-is the cost of the cheapest chain from the base whose last relay is robot i in place v. This takes O(k N²) instead of
-the exponential search of `planning.trees.chain` over all orders, so it suits many robots. Keeping the order of the
-present chain loses little, as a moving chain mainly stretches and shrinks.
+This search takes O(k N²), so it suits many robots. The search of `planning.trees.chain` over all orders takes
+exponential time. Keeping the order of the present chain loses little, because a moving chain mainly stretches and
+shrinks.
 """
 
 from __future__ import annotations
@@ -56,7 +57,8 @@ def _search(W: Floats, costs: Floats, from_base: Floats, to_agent: Floats) -> tu
     robots_before = np.empty((robots, number), dtype=np.int32)
     places_before = np.empty((robots, number), dtype=np.int32)
 
-    # For each place, the least cost of a chain of the robots so far that sees it, and how that chain ends.
+    # For each place: the least cost of a chain that sees the place and uses only the robots so far, and that chain's
+    # last robot and place.
     seen = from_base.copy()
     seen_robot = np.full(number, _BASE, dtype=np.int32)
     seen_place = np.full(number, _BASE, dtype=np.int32)
@@ -78,7 +80,7 @@ def _search(W: Floats, costs: Floats, from_base: Floats, to_agent: Floats) -> tu
             break
 
         for u in range(number):
-            # Weights are not negative, so a chain that costs as much as a complete one cannot improve on it.
+            # Weights are not negative. So a partial chain is useless if it costs as much as the best complete chain.
             if reached[u] >= best:
                 continue
             for v in range(number):

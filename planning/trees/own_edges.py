@@ -1,9 +1,9 @@
 """One member's contribution to the next tree: the best tree in which one of its own edges is exchanged.
 
-Algorithm 7 of the thesis (§3.6) tries all trees that differ from the present one in one edge. With one end as the root,
-each edge belongs to one member: its *own* edge is the one towards the root. If every member tries all replacements for
-its own edge, the team tries all trees of algorithm 7, each once. The cheapest result equals that of
-:func:`planning.trees.redeployment.redeploy` with ``search="one-edge"``.
+Algorithm 7 of the thesis (§3.6) tries all trees that differ from the present tree in one edge. Take one needed node as
+the root. Each edge then belongs to one member: a member's *own* edge is its edge towards the root. If every member
+tries all replacements for its own edge, the team tries each tree of algorithm 7 exactly once. The cheapest result
+equals the result of :func:`planning.trees.redeployment.redeploy` with ``search="one-edge"``.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ class OwnExchange:
     removed: Edge | None
     """The own edge that is removed; None if the present tree is the cheapest."""
     added: Edge | None
-    """The edge that replaces the removed one."""
+    """The edge that replaces the removed edge."""
 
 
 def exchange_own(move: Floats, W: Floats, tree: Ints, ends: list[int], own: Collection[Edge]) -> OwnExchange:
@@ -62,7 +62,7 @@ def exchange_own(move: Floats, W: Floats, tree: Ints, ends: list[int], own: Coll
 
 
 def own_edges(tree: Ints, root: int) -> dict[int, Edge]:
-    """The own edge of each node except the root of a tree (m, 2): the one towards the root. O(m²)."""
+    """Each node of a tree (m, 2), except the root → its own edge, which leads towards the root. O(m²)."""
     edges = [(int(i), int(j)) for i, j in tree]
     own: dict[int, Edge] = {}
     reached = [root]

@@ -1,8 +1,8 @@
-"""The chain that some robots can make soonest between two sets of stops.
+"""The chain that some robots can form soonest. A *stop* is a position at which a robot may stand.
 
-Each robot may take one stop, and the cost of the chain is the sum of the robots' costs. With squared driving times as
-the costs, the chain shifts by one post where that is quicker than the long drive of one spare. The search is exact for
-a given order of the robots along the chain, so the caller tries some likely orders.
+Each robot may take one stop, and the cost of the chain is the sum of the robots' costs. Suppose that the costs are
+squared driving times. Then every relay moves on by one post if that is quicker than the long drive of a single spare.
+The search is exact for a given order of the robots along the chain, so the caller tries some likely orders.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ def quickest_chain(
 
     Args:
         linked: (n, n), symmetric: which stops are linked.
-        begins: (n,): the stops that are linked with the beginning.
+        begins: (n,): the stops at which a chain may begin.
         ends: (n,): the cost of ending the chain at each stop; inf where it must not end.
         costs: (k, n): each robot's cost for each stop; inf where it cannot go.
         orders: the orders of the robots along the chain that are tried. Any robot may be left out.

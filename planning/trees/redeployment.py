@@ -9,12 +9,12 @@ over the placements m and, depending on the search, over the tree. There are fou
 
 - ``fixed``: the given topology (thesis algorithms 4–6). Without costs of moving, this is the deployment with known
   topology of §3.3.4.
-- ``one-edge``: the given topology, and all that differ from it in one edge (algorithm 7).
-- ``exact``: all k^(k−2) topologies, which the thesis leaves open. For up to 14 nodes the result is the optimum; for
-  more, a local optimum with a bound on its distance from the optimum.
-- ``chain``: a chain between two ends, with any number of the others.
+- ``one-edge``: the given topology, and all topologies that differ from it in one edge (algorithm 7).
+- ``exact``: all k^(k−2) topologies; the thesis leaves this problem open. For up to 14 nodes the result is the optimum.
+  For more nodes, it is a local optimum with a bound on its distance from the optimum.
+- ``chain``: a chain between two ends, with any number of the other nodes as relays.
 
-Unneeded robots stay in the tree at the least cost, or may idle.
+Robots that are not needed either stay in the tree at the least cost, or idle if that is allowed.
 """
 
 from __future__ import annotations
@@ -40,26 +40,26 @@ from planning.trees.tree import checked_weights
 Search: TypeAlias = Literal["exact", "one-edge", "fixed", "chain"]
 
 EXACT_STATES: Final = 2**13
-"""Greatest number of states of the subset programme for an exact search: 14 nodes, or more if some have the same
-costs."""
+"""Greatest number of states of the subset programme for an exact search. That is enough for 14 nodes, or for more if
+some nodes have the same costs."""
 
 RELAXED_STATES: Final = 2**11
 """Greatest number of states of the relaxed subset programme, which is used when an exact search is too large."""
 
 BOUND_STATES: Final = 2**5
-"""Greatest number of states for the lower bound of the other searches. It distinguishes 6 nodes; with more nodes, it
-counts some together."""
+"""Greatest number of states for the lower bound of the other searches. That is enough to distinguish 6 nodes. With more
+nodes, some are counted together."""
 
 DISTANT_BOUND_FROM: Final = 9
-"""Number of nodes from which the lower bound also uses distant nodes, because counting many nodes together gives a weak
-bound."""
+"""With at least this many nodes, the lower bound also uses distant nodes, because counting many nodes together gives a
+weak bound."""
 
 BOUND_DISTANT: Final = 4
 """Number of nodes, besides the root, in the bound by distant nodes."""
 
 MOST_JOINED: Final = 1000
-"""Greatest number of placements for the bound by distant nodes. With more, its O(N³) would take longer than the
-search."""
+"""Greatest number of placements for the bound by distant nodes. With more placements, that bound's O(N³) would take
+longer than the search."""
 
 
 FIRST_TWO: Final = (0, 1)
@@ -67,7 +67,7 @@ FIRST_TWO: Final = (0, 1)
 
 
 class InvalidRedeployment(ValueError):
-    """An argument is invalid; the text names it, the place in it, and the remedy."""
+    """An argument is invalid. The text names the argument, the faulty entry, and the remedy."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -77,12 +77,12 @@ class Redeployment:
     cost: float
     """Costs of moving plus μ times the weights of the edges; inf if no redeployment was found."""
     lower_bound: float
-    """No tree of any topology costs less, with the same nodes free to idle. Equals ``cost`` if the search itself proves
-    that optimal; inf if there is provably no redeployment."""
+    """A lower bound on the cost of a tree of any topology, with the same nodes allowed to idle. It equals ``cost`` if
+    the search proves that the result is optimal. It is inf if there is provably no redeployment."""
     tree: Ints | None
     """(m, 2) int: edges between the m + 1 nodes that do not idle; None if no tree was found."""
     cells: Ints
-    """(k,) int: the placement of each node; -1 for nodes that idle, and for all if none was found."""
+    """(k,) int: the placement of each node; -1 for nodes that idle. All are -1 if no redeployment was found."""
 
 
 def redeploy(
@@ -105,14 +105,14 @@ def redeploy(
         mu: μ, not negative: cost of a unit of W, in the unit of ``move``.
         search: ``fixed`` keeps the given topology, ``one-edge`` changes at most one link, ``exact`` tries all
             topologies, and ``chain`` builds a chain between two ends.
-        tree: (k − 1, 2) int: pairs of nodes, the present topology. ``fixed`` and ``one-edge`` need it; ``exact`` uses
-            it as a start if it cannot search everything; ``chain`` ignores it. With ``idle``, nodes that are not ends
-            may be missing.
-        ends: the nodes that must stay connected, such as the base station and the person. ``chain`` takes exactly two;
-            the other searches ignore them without ``idle``.
-        idle: whether nodes that are not ends may be left out, at no cost. ``fixed`` then keeps only the part of the
-            tree that joins the ends, and ``one-edge`` that part of each modified tree; nodes that are missing in
-            ``tree`` count as leaves at the first end. ``chain`` always leaves nodes out.
+        tree: (k − 1, 2) int: pairs of nodes, the present topology. ``fixed`` and ``one-edge`` need this tree. ``exact``
+            starts from it if a full search is too large, and ``chain`` ignores it. With ``idle``, the tree may lack
+            nodes that are not ends.
+        ends: the nodes that must stay connected, such as the base station and the person. ``chain`` takes exactly two
+            ends. The other searches use the ends only with ``idle``.
+        idle: whether nodes that are not ends may be left out, at no cost. ``fixed`` and ``one-edge`` then keep only the
+            part of each tree that joins the ends. Nodes that ``tree`` lacks count as leaves at the first end. ``chain``
+            may always leave nodes out.
 
     Returns:
         The best result of the search. If there is no redeployment: cost inf, no tree, all cells -1.
@@ -121,15 +121,23 @@ def redeploy(
         InvalidRedeployment: an argument has a wrong shape or value; the text is one sentence.
         InvalidWeights: W is not a symmetric matrix of weights.
 
-    Complexity: ``fixed`` O(k N²); ``one-edge`` O(k² N²); both also compute a lower bound in O(32 N²), which is the
-    optimum for at most 6 nodes; from 9 nodes on, a better one in O(N³) if there are at most 1000 placements. ``exact``
-    O(3^(k−1) N + 2^(k−1) N²) time and O(2^k N) memory for up to 14 different nodes; for more, bounded
-    work (`planning.trees.iterated_modification`). ``chain`` as `planning.trees.chain.chain_between`.
+    Complexity: ``fixed`` takes O(k N²), and ``one-edge`` takes O(k² N²). Both also compute a lower bound in O(32 N²).
+    For at most 6 nodes, that bound equals the optimum. With 9 or more nodes and at most 1000 placements, they compute a
+    better bound in O(N³). ``exact`` takes O(3^(k−1) N + 2^(k−1) N²) time and O(2^k N) memory for up to 14 different
+    nodes. For more nodes, its work is limited (`planning.trees.iterated_modification`). For ``chain``, see
+    `planning.trees.chain.chain_between`.
 
-    Time of ``exact`` on 236 points of the thesis' room3, and the ratio of cost to lower bound (all nodes needed, no two
-    starting together, median of six random starts on one core): 12 nodes 0.05 s, 14 nodes 0.4 s, both optimal; 16 nodes
-    0.9 s, ratio 1.2; 20 nodes 1.1 s, 1.4; 30 nodes 2.1 s, 1.9; 42 nodes 1.0 s, 2.6. If nodes may idle, bounds are close
-    for any k, as unneeded nodes do not count.
+    These are the times of ``exact`` on 236 points of the thesis' room3. All nodes were needed, and no two started at
+    the same point. Each figure is the median of six random starts on one core.
+
+    - 12 nodes: 0.05 s, optimal.
+    - 14 nodes: 0.4 s, optimal.
+    - 16 nodes: 0.9 s, at 1.2 times the lower bound.
+    - 20 nodes: 1.1 s, at 1.4 times the lower bound.
+    - 30 nodes: 2.1 s, at 1.9 times the lower bound.
+    - 42 nodes: 1.0 s, at 2.6 times the lower bound.
+
+    If nodes may idle, the bounds are tight for any k, because unneeded nodes do not count.
     """
     costs = _checked_costs(move)
     weights = checked_weights(W)
@@ -246,7 +254,7 @@ def _checked_ends(ends: ArrayLike, number: int, search: Search) -> list[int]:
 
 
 def _checked_tree(tree: ArrayLike, number: int, staying: list[int]) -> Ints:
-    """The tree as (k − 1, 2) int; missing nodes that may idle become leaves at the first node that stays."""
+    """The tree as (k − 1, 2) int. If it lacks nodes that may idle, they become leaves at the first staying node."""
     edges = _whole_numbers(tree)
     if edges is not None and edges.size == 0:
         edges = edges.reshape(0, 2)
@@ -277,7 +285,7 @@ def _checked_tree(tree: ArrayLike, number: int, staying: list[int]) -> Ints:
 
 
 def _check_edges(edges: Ints) -> None:
-    """Refuse loops and repeated edges, which would falsify the check by the number of edges."""
+    """Refuse loops and repeated edges. With such edges, counting the edges would not prove that they form a tree."""
     met = set()
     for i, j in edges.tolist():
         if i == j:

@@ -1,19 +1,21 @@
 """A lower bound for redeployments: counts robots instead of naming them, with a price for each.
 
 The subset programme is exact if each robot is a kind of its own, but its work doubles with each robot. If that is too
-much, several robots count as one *kind*. Its cost in placement v is that of its cheapest member,
+much, several robots count as one *kind*. The cost of a kind in placement v is the cost of its cheapest member, minus
+that member's price λ_i:
 
     C(v) = min over members i of move_i(v) − λ_i
 
-Every tree of named robots is also a tree of counted ones, whose cost plus Σ λ_i is no greater. So
+Every tree of named robots is also a tree of counted robots. The counted tree's cost plus Σ λ_i is at most the named
+tree's cost. So
 
     least cost of the counted trees + Σ λ_i
 
-is a lower bound for any prices λ: the Lagrangian relaxation of "each robot stands in one place". The price of a robot
-that is counted twice must fall, that of a robot that is not counted must rise. This is a subgradient of the bound; a
-few dozen steps along it, with Polyak's step length, come close to the best prices. If each robot is counted exactly
-once at some prices, the tree is optimal. Robots that may idle are counted *at most* once, so their prices are not
-positive.
+is a lower bound for any prices λ. This is the Lagrangian relaxation of "each robot stands in one place". If a robot is
+counted twice, its price must fall. If a robot is not counted, its price must rise. These changes form a subgradient of
+the bound. A few dozen subgradient steps, with Polyak's step length, come close to the best prices. If each robot is
+counted exactly once at some prices, the tree is optimal. Robots that may idle are counted *at most* once, so their
+prices are not positive.
 
 Robots whose costs differ least are counted together, until there are few enough states. Robots with equal costs are
 always counted together, as this loses nothing.
@@ -38,7 +40,8 @@ ROUNDING: Final = 1e-12
 """Bounds are lowered by this relative amount, so that they hold despite rounding."""
 
 AGREEMENT: Final = 1e-9
-"""Greatest relative difference between a bound and an equal cost that are summed in different orders."""
+"""Greatest relative difference that rounding can cause between a bound and an equal cost. The two are summed in
+different orders."""
 
 PATIENCE: Final = 3
 """Number of steps without a better bound after which the step length is halved."""
@@ -65,9 +68,9 @@ class CountedTree:
     bound: float
     """A lower bound on the cost of any tree of the named nodes; inf if there is no tree."""
     tree: PlacedTree
-    """The tree, whose nodes are those of a `Counted`; empty if there is no tree."""
+    """The tree. Its nodes refer to the kinds of a `Counted`. It is empty if there is no tree."""
     used: list[int]
-    """For each node of the tree, the cheapest named node there."""
+    """For each node of the tree, the named node of its kind that is cheapest in its placement."""
 
 
 def count_nodes(move: Floats, ends: list[int], most_states: int) -> Counted:
@@ -75,7 +78,7 @@ def count_nodes(move: Floats, ends: list[int], most_states: int) -> Counted:
 
     Args:
         move: (k, N) float: cost for node i to go to placement v.
-        ends: needed nodes, the first of them the root; they never share a kind with the others.
+        ends: the nodes that are needed; the first is the root. They never share a kind with nodes that may idle.
         most_states: greatest number of states of the subset programme.
 
     Complexity: O(k² N + k³).
@@ -97,7 +100,7 @@ def count_nodes(move: Floats, ends: list[int], most_states: int) -> Counted:
         if np.isinf(apart[first, second]) or (enough and apart[first, second] > 0):
             break
         exact &= bool(apart[first, second] == 0)
-        # The distance between two kinds is the greatest between their members.
+        # The distance between two kinds is the greatest distance between their members.
         apart[first] = apart[:, first] = np.maximum(apart[first], apart[second])
         apart = np.delete(np.delete(apart, second, axis=0), second, axis=1)
         kinds[first] += kinds.pop(second)
@@ -155,9 +158,9 @@ def _lowered(cost: float, prices: Floats) -> float:
 
 
 def without_rounding(bound: float, cost: float) -> float:
-    """Return the bound, or the cost of a tree if that is lower only because of rounding.
+    """Return the bound. If it exceeds the cost of a tree only because of rounding, return that cost instead.
 
-    A greater difference contradicts the bound.
+    A greater excess means that the bound is wrong, and is not hidden.
     """
     return cost if cost < bound <= cost * (1.0 + AGREEMENT) else bound
 
@@ -171,7 +174,7 @@ def name_nodes(move: Floats, counted: Counted, tree: PlacedTree) -> list[int]:
         tree: a tree of these nodes.
 
     Returns:
-        The names of the tree's nodes. Needed nodes get needed ones, but the kinds do not matter.
+        The names of the tree's nodes. A needed node gets the name of a needed node, of any kind.
 
     Raises:
         TooFewRobots: there is no assignment of finite cost.
@@ -209,8 +212,8 @@ class PriceAscent:
             known: cost of the best known tree; inf if there is none.
 
         Returns:
-            Whether further steps can help: not if the bound is infinite or reaches ``known``, nor if each robot is
-            counted once.
+            Whether further steps can help. They cannot help if the bound is infinite or reaches ``known``, or if each
+            robot is counted once.
         """
         if relaxation.bound > self.bound:
             self.bound = relaxation.bound

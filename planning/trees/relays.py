@@ -1,13 +1,13 @@
 """The fewest relays for a line-of-sight connection: between any two positions on a map, and between given terminals.
 
-Robots between the ends of a chain are *relays*. A chain of h links has h − 1 relays. So the number that suffices for
-any two placements of a graph is its diameter less one. What this means for *all* positions on the map depends on the
-placements:
+Robots between the ends of a chain are *relays*. A chain of h links has h − 1 relays. So the number of relays that
+suffices for any two placements of a graph is the graph's diameter minus one. Whether this number suffices for *all*
+positions on the map depends on the kind of placements:
 
-- Cells: every position lies in a cell and sees what the cell sees. So the number holds for any two positions that
+- Cells: every position lies in a cell, and sees what the cell sees. So the number suffices for any two positions that
   robots can reach, if links must join mutually visible cells. With exact lines of sight, fewer relays may suffice.
-- Points: the number holds for any two placements. Two other positions need at most two more relays, one at a placement
-  that each of them sees; often one or none.
+- Points: the number suffices for any two placements. Two other positions need at most two more relays, one in sight of
+  each position. Often they need only one more relay, or none.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ class MostRelays:
 
     Attributes:
         relays: greatest number of relays over all pairs that a chain can join.
-        ends: such a pair.
+        ends: a pair of placements that needs this number of relays.
         parts: number of components of the graph; no chain joins placements of different components.
     """
 
@@ -53,11 +53,11 @@ class RelayTree:
 
 
 def most_relays(visible: Bools) -> MostRelays:
-    """The number of relays that any two placements need: the diameter of the graph, less one.
+    """The number of relays that suffices for any two placements: the diameter of the graph, minus one.
 
-    Bounds on the eccentricities save most searches: after a search from v, the eccentricity of w is at least max(d(v,
-    w), ecc(v) − d(v, w)) and at most d(v, w) + ecc(v) (F. W. Takes, W. A. Kosters 2011, doi:10.1145/2063576.2063748).
-    Searches start alternately where the upper bound is greatest and where the lower bound is least.
+    Bounds on the eccentricities save most searches (F. W. Takes, W. A. Kosters 2011, doi:10.1145/2063576.2063748).
+    After a search from v, the eccentricity of w is at least max(d(v, w), ecc(v) − d(v, w)) and at most
+    d(v, w) + ecc(v). Searches start alternately where the upper bound is greatest and where the lower bound is least.
 
     Args:
         visible: (N, N) bool, symmetric, True on the diagonal, N ≥ 1.

@@ -23,8 +23,8 @@ BLOCK = 64
 """Number of edges that are tested at once."""
 
 SHORTEST_EDGE: Final = 1e-9
-"""Shortest edge, as a share of the longest distance, that is safe from rounding. With shorter ones, predecessors could
-form a cycle."""
+"""Shortest edge that is safe from rounding errors, as a share of the longest distance. With shorter edges, predecessors
+could form a cycle."""
 
 
 class NoPath(ValueError):
@@ -34,18 +34,19 @@ class NoPath(ValueError):
 def all_pairs(W: Floats) -> tuple[Floats, Int32s]:
     """Distances and predecessors between all pairs of nodes.
 
-    O(N³), 16 bytes per pair. With more than about 2000 nodes, prefer :func:`from_source` on demand. Uses the blocked
-    algorithm of Floyd and Warshall for undirected graphs without very short edges (:data:`SHORTEST_EDGE`), else
-    Dijkstra's from every source.
+    O(N³), 16 bytes per pair. With more than about 2000 nodes, prefer :func:`from_source` on demand. An undirected graph
+    without very short edges (:data:`SHORTEST_EDGE`) gets the blocked algorithm of Floyd and Warshall. Any other graph
+    gets Dijkstra's algorithm from every source.
 
     Args:
         W: (N, N) float, not negative; W[u, v] is the weight of the edge u → v, inf if there is none. The diagonal is
             ignored.
 
     Returns:
-        distances: (N, N) float, inf if there is no path, 0 on the diagonal; the sum of the path's weights up to
-        rounding. predecessors: (N, N) int32; [s, v] is the node before v on the path from s, :data:`NO_PREDECESSOR` for
-        v = s and if there is no path.
+        distances: (N, N) float: the sum of the path's weights, up to rounding. It is inf if there is no path, and 0 on
+            the diagonal.
+        predecessors: (N, N) int32: [s, v] is the node before v on the path from s. It is :data:`NO_PREDECESSOR` if
+            v = s, or if there is no path.
 
     Raises:
         ValueError: W is not square, or holds a negative weight or a NaN.
@@ -128,7 +129,7 @@ def _settle_all(W: Floats, distances: Floats, predecessors: Int32s) -> None:
 def _settle(W: Floats, source: int, relays: Bools, distances: Floats, predecessors: Int32s) -> None:
     """Dijkstra from one source into one row of distances and one of predecessors.
 
-    The heap holds the reached nodes that are not settled; ``places`` holds their indices in it.
+    The heap holds the nodes that are reached but not settled. ``places`` holds each node's index in the heap.
     """
     number = len(W)
     distances[:] = np.inf

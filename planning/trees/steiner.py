@@ -51,10 +51,10 @@ def steiner_tree(
         W: (N, N) float, symmetric, not negative: weights of the direct links, inf if there is none, 0 on the diagonal.
         terminals: (t,) int, t ≥ 1: placements, which may repeat.
         method: ``"exact"``, ``"mst"`` or ``"takahashi-matsuyama"``.
-        vertices: exact number of nodes, one for each terminal and each robot; links within one placement cost nothing
-            (:mod:`planning.trees.fixed_size_steiner`). Only for ``"exact"``. None: the cheapest number.
-        placements: (N,) bool: where robots can stand. Terminals need not stand there, and links may lead on from them.
-            None: everywhere.
+        vertices: exact number of nodes, one for each terminal and each robot. Links within one placement cost nothing
+            (:mod:`planning.trees.fixed_size_steiner`). It needs ``"exact"``. If None, the cheapest number is chosen.
+        placements: (N,) bool: where robots can stand. A terminal may be at any other placement, and may still have
+            several links. If None, robots can stand everywhere.
 
     Raises:
         InvalidWeights: W is not a symmetric matrix of weights.

@@ -1,26 +1,29 @@
 """The cheapest tree over all topologies and all placements: the subset programme, exact.
 
-There are k^(k−2) trees on k nodes, each with N^k placements; yet 2^(k−1) min-plus products give the optimum. Let
-F[B](v) be the least cost of attaching the nodes B, in any shape, below a node in v. These nodes form branches. Let A be
-the set of nodes in the branch that contains the lowest node of B. A branch is a rooted tree, attached by one edge:
+There are k^(k−2) trees on k nodes, each with N^k placements. Yet 2^(k−1) min-plus products give the optimum. Let
+F[B](v) be the least cost of attaching the nodes B, in any shape, below a node in placement v. The nodes B form
+branches. A branch is a rooted tree that is attached by one edge. Let A be the nodes of the branch that contains the
+lowest-numbered node of B, and let h[A](v) be the least cost of that branch:
 
     h[A](v) = min over u of μ W[u, v] + min over i in A of C_i(u) + F[A without i](u)
-    F[B](v) = min over A ⊆ B with the lowest of B of h[A](v) + F[B without A](v),      F[∅] = 0
+    F[B](v) = min over A ⊆ B with the lowest node of B of h[A](v) + F[B without A](v),      F[∅] = 0
 
 C_i(u) is the cost for node i to go to u. Every tree can be decomposed in this way, and every composition is a tree. So
 the optimum over all topologies is min over v of C_r(v) + F[all but r](v), with any node r as the root of the whole. F
 does not record which node is in v, which saves a factor k compared with a table for each root.
 
-Nodes with the same costs need no names. A *kind* is a group of nodes with the same C. Sets become counts of each kind:
-Π(n_i + 1) counts replace 2^(k−1) sets. Robots that start from the same place are one kind. If robots of *different*
-costs count as one kind, with the cost of the cheapest in each placement, the programme gives a lower bound
-(`planning.trees.redeployment_bound`). With all robots as one kind at no cost, it gives the Steiner tree of fixed size.
+Nodes with the same costs need no names. A *kind* is a group of nodes with the same C. A set of nodes is then replaced
+by its number of nodes of each kind. With n_i nodes of kind i, Π(n_i + 1) such counts replace 2^(k−1) sets. Robots that
+start from the same place are one kind. Robots with *different* costs can also count as one kind, which has the cost of
+its cheapest robot in each placement. The programme then gives a lower bound (`planning.trees.redeployment_bound`). With
+all robots as one kind at no cost, the programme gives the Steiner tree of fixed size.
 
-Some nodes may be optional: then the optimum is the least over all counts that contain the needed nodes. As costs are
-not negative, no leaf of an optimum is optional, so only branches with a needed node are considered.
+Some nodes may be optional. The optimum is then the least cost over all counts that contain the needed nodes. Costs are
+not negative, so an optimal tree needs no optional node as a leaf. Only branches with a needed node are therefore
+considered.
 
-A Steiner tree may branch anywhere at no cost but that of its edges. Here a branching point is a member of the team: it
-is in the tree once, and has its own cost of moving.
+A Steiner tree may branch anywhere, and only its edges have a cost. In this programme, a branching point is a member of
+the team. That member is in the tree only once, and has its own cost of moving.
 """
 
 from __future__ import annotations
@@ -65,7 +68,7 @@ class SubsetProgramme:
     counts: Ints
     """(s, c) int: number of nodes of each kind in each state."""
     strides: Ints
-    """(c,) int: distance to the state with one more node of a kind."""
+    """(c,) int: the difference between the index of a state and the index of the state with one more node of a kind."""
     hanging: Floats
     """(s, N) float: F."""
     branches: Floats
@@ -193,7 +196,7 @@ def _hang(
     branches: Floats,
     finite_branches: Bools,
 ) -> None:
-    """Compute F of some states from h of these and smaller ones: the minimum over the branch with the lowest kind."""
+    """Compute F for some states, from h of the same and smaller states. This is the second line of the recurrence."""
     kinds = len(strides)
     taken = np.empty(kinds, dtype=np.int64)
     for state in states:
@@ -203,7 +206,7 @@ def _hang(
         while held[lowest] == 0:
             lowest += 1
 
-        # Enumerate all parts of the state that hold the lowest kind, like the digits of a number.
+        # Enumerate all subsets of the state that contain a node of the lowest kind, by counting as with digits.
         taken[:] = 0
         taken[lowest] = 1
         part = strides[lowest]

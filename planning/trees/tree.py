@@ -18,8 +18,8 @@ from planning.arrays import Floats, Ints
 from planning.kernel import borrowing, kernel
 
 ROUNDING: Final = 1e-12
-"""Greatest relative difference between the weights of a link's two directions. It comes from summing in different
-orders."""
+"""Greatest relative difference between the weights of a link's two directions. Such differences come from summing in
+different orders."""
 
 TILE = 16
 """Size of the blocks that are compared with their mirror image, so that both stay in the cache."""
@@ -60,8 +60,8 @@ def checked_weights(W: ArrayLike) -> Floats:
         W: (N, N), symmetric up to rounding, not negative; inf if there is no link. The diagonal is ignored.
 
     Returns:
-        W itself if it already is such an array, else a copy. Exactly symmetric: of two different weights it has the
-        smaller.
+        W itself if it already is such an array, and otherwise a copy. The result is exactly symmetric: if the two
+        directions of a link differ by rounding, both get the smaller weight.
 
     Raises:
         InvalidWeights: W is not such a matrix.
@@ -69,7 +69,7 @@ def checked_weights(W: ArrayLike) -> Floats:
     Complexity: O(N²).
     """
     try:
-        # Writable too, as kernels would be compiled again for read-only arrays.
+        # The array must also be writable, because kernels would be compiled again for read-only arrays.
         weights = np.require(W, np.float64, ["C_CONTIGUOUS", "WRITEABLE"])
     except (TypeError, ValueError):
         raise InvalidWeights(f"edge weights form a matrix of numbers; this is {type(W).__name__}") from None
@@ -149,7 +149,7 @@ def joining_tree(W: Floats, edges: Iterable[tuple[int, int]], terminals: Ints) -
     while True:
         joined = np.array(kept, dtype=np.int64).reshape(-1, 2)
         degrees = np.bincount(joined.ravel(), minlength=len(W))
-        degrees[terminals] = 2  # so that they are never pruned
+        degrees[terminals] = 2  # so that terminals are never pruned
         kept = [(u, v) for u, v in kept if degrees[u] > 1 and degrees[v] > 1]
         if len(kept) == len(joined):
             break

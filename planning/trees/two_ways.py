@@ -1,9 +1,9 @@
 """The cheapest pair of node-disjoint paths between two nodes: a chain that survives the loss of any one relay.
 
 This is J. W. Suurballe's algorithm (Disjoint paths in a network, 1974, doi:10.1002/net.3230040204), for nodes instead
-of edges. A first search finds the cheapest path. A second search may go backwards along that path, which takes nodes
-away from it. The links that both have in common cancel out, and two paths are left. The distances from the first search
-make all costs of the second search non-negative.
+of edges. A first search finds the cheapest path. A second search may go backwards along links of that first path. Links
+that the two searches use in opposite directions cancel out, and two disjoint paths are left. The distances from the
+first search serve as potentials, which make all costs of the second search non-negative.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from planning.trees.shortest_paths import from_source
 
 
 def two_ways(W: Floats, start: int, end: int) -> tuple[tuple[int, ...], tuple[int, ...]] | None:
-    """Return the cheapest two paths from start to end that share no other node; None if there are no two.
+    """Return the cheapest two paths from start to end that share no other node; None if no such pair exists.
 
     Args:
         W: (N, N) float, symmetric, not negative: weights of the links, inf if there is none. The diagonal is ignored.
@@ -60,11 +60,11 @@ def two_ways(W: Floats, start: int, end: int) -> tuple[tuple[int, ...], tuple[in
 
 
 def _search_again(W: Floats, distances: Floats, first: list[int]) -> list[tuple[int, int]] | None:
-    """The links of the cheapest second path, some of them backwards along the first; None if there is none.
+    """The links of the cheapest second path; None if there is none. Links may run backwards along the first path.
 
     This is Dijkstra's algorithm on split nodes. Each node has an entrance, with the node's own number, and an exit,
-    numbered N higher. An entrance leads to its exit. A node of the first path is taken: its entrance leads back to the
-    exit of the previous node, and its exit leads back to its entrance.
+    numbered N higher. An entrance leads to the same node's exit. For a node of the first path, these steps are
+    reversed: its entrance leads back to the exit of the previous node, and its exit leads back to its entrance.
     """
     number = len(W)
     start = first[0]
@@ -87,7 +87,8 @@ def _search_again(W: Floats, distances: Floats, first: list[int]) -> list[tuple[
             break
         if at >= number:
             node = at - number
-            # Reduced by the distances, no link has a negative cost, and the links of the first path cost nothing.
+            # With the distances as potentials, no link has a negative cost, and the links of the first path cost
+            # nothing.
             potentials = np.where(done[:number], 0.0, distances)
             onward = costs[at] + np.maximum(W[node] + distances[node] - potentials, 0.0)
             onward[taken.get(node, node)] = onward[node] = np.inf

@@ -16,7 +16,7 @@ LAST_MS: Final = 2**53 - 1
 
 
 class Arrival(NamedTuple):
-    """A voter's notes from when it first receives an order. The voter may judge the order seconds later."""
+    """What a voter notes when it first receives an order. The voter may judge the order seconds later."""
 
     known: frozenset[str]
     """The ids of the orders that the voter had received before."""
@@ -24,7 +24,7 @@ class Arrival(NamedTuple):
     """The time at which the operator claims to have sent the order, milliseconds since 1970; None if unknown."""
 
     def may_precede(self, entry: LedgerEntry) -> bool:
-        """Whether this order arrived before an entry's order, or was sent before it."""
+        """Whether this order arrived before an entry's order, or was sent before that order."""
         return entry.order.correlation not in self.known or (self.sent_ms is not None and self.sent_ms < entry.given_ms)
 
 
@@ -35,7 +35,7 @@ def enter(ledger: Ledger, order: OperatorOrder, given_ms: int, reopened: Iterabl
         ledger: the ledger of the voter that takes the order.
         order: a well-formed order.
         given_ms: the time at which the order was given, milliseconds since 1970.
-        reopened: for ``open``: the ids of the ``close`` orders whose areas it touches.
+        reopened: for an ``open`` order, the ids of the ``close`` orders whose areas the opened area touches.
     """
     subjects = subjects_of(order)
     if subjects == (AREAS,):
@@ -54,8 +54,9 @@ def enter(ledger: Ledger, order: OperatorOrder, given_ms: int, reopened: Iterabl
 def admit(ledger: Ledger, entries: Sequence[LedgerEntry], arrival: Arrival) -> list[LedgerEntry] | str:
     """Return the entries of an operator's order as the ledger may take them, or the reason for a refusal.
 
-    An order must not end a later one. It is refused if the operators' clocks, or the sequence of arrival, say that it
-    would. An urgent order is never refused: it leaves the later orders standing.
+    An order must not end a later order. So an order is refused if it would end an order that is later by the operators'
+    clocks, or by the sequence of arrival. An urgent order is never refused. Instead, it leaves standing the later
+    orders that stop robots.
 
     Args:
         ledger: the ledger of the voter that takes the order.
@@ -86,7 +87,7 @@ def admit(ledger: Ledger, entries: Sequence[LedgerEntry], arrival: Arrival) -> l
 
 
 def with_instruction(ledger: Ledger, instruction: Instruction, correlation: str, given_ms: int = 0) -> Ledger:
-    """The ledger with an instruction that no operator has sent. It counts as later than all known orders."""
+    """Return the ledger with an instruction that no operator has sent. That instruction counts as the latest order."""
     order = OperatorOrder(**structs.asdict(instruction), correlation=correlation)
     return ledger.merge(enter(ledger, order, max(given_ms, ledger.latest_ms + 1)))
 
@@ -97,6 +98,6 @@ def _ended(ledger: Ledger, order: OperatorOrder) -> list[tuple[str, list[LedgerE
     if order.what == "go_on" and order.agent is not None:
         found["meet"] = [one for one in found["meet"] if one.order.agent == order.agent]
     ended = [(subject, live) for subject, live in found.items() if live]
-    if ended and order.what == "go_on" and order.agent is None:  # of a hold and a meeting, only the later one ends
+    if ended and order.what == "go_on" and order.agent is None:  # if a hold and a meeting stand, only the later ends
         return [max(ended, key=lambda pair: pair[1][-1].given_ms)]
     return ended

@@ -2,12 +2,13 @@
 
 1. A voter publishes the digest of its ledger after each change, and then every two seconds. It is silent while it has
    no entries, so a mission without orders costs no bandwidth.
-2. A voter that receives another digest publishes the marks of its entries.
-3. A voter that receives marks publishes the entries that are missing in them, the latest first. So an entry that ends
-   another one never arrives after it. The voters take turns, and leave out what another voter has just sent.
+2. A voter that receives a different digest publishes the *marks* of its own entries. A mark is a short checksum of one
+   entry.
+3. A voter that receives marks publishes the entries that the sender lacks, the latest first. So an entry never arrives
+   before the entry that ends it. The voters take turns, and leave out what another voter has just sent.
 
-Lost messages cost only time. While a voter that is present has not confirmed the same digest, a voter repeats its own
-sooner, and asks that voter for a reply.
+Lost messages cost only time. If some voter is present but has not confirmed this voter's digest, this voter repeats its
+digest sooner, and asks that voter for a reply.
 """
 
 from __future__ import annotations
@@ -27,10 +28,11 @@ UNSETTLED_S: Final = 0.5
 """Time between two digests while a present voter has not confirmed the same digest."""
 
 GAP_S: Final = 0.05
-"""Least time between two reports of a voter, and the time that it waits before it answers another digest."""
+"""Least time between two reports of a voter. A voter also waits this time before it answers a different digest."""
 
 TURN_S: Final = 0.02
-"""Each voter waits this much longer than the voter before it on the roster before it sends entries."""
+"""Delay between the turns of two voters that follow each other on the roster. The voters send entries in these
+turns."""
 
 
 class Exchange:
@@ -50,14 +52,15 @@ class Exchange:
         self._said_s = -math.inf
         self._answers_s = math.inf
         self._digests: dict[str, str] = {}
-        """Voter → its latest digest, if it had that ledger on disk and in force."""
+        """Voter → its latest digest. The digest is empty unless the voter had that ledger on disk and in force."""
         self._answered: dict[str, tuple[object, float]] = {}
         """Voter → the last disagreement that was answered, and the time of the answer. A lasting disagreement is
         answered only now and then."""
         self._unknown: set[str] = set()
-        """The digests, received since the last report, of ledgers that may have entries which this voter lacks."""
+        """The digests that were received since the last report, if their ledgers may have entries that this voter
+        lacks."""
         self._wanted: set[str] = set()
-        """The names of the entries to send."""
+        """The names of the entries to send. An entry's name is the first ``NAME_DIGITS`` digits of its mark."""
 
     def offer(self, entries: Iterable[LedgerEntry]) -> None:
         """Send entries with the next report, because no other voter has them."""
@@ -101,7 +104,7 @@ class Exchange:
 
         awaits = tuple(voter for voter in present if self._digests.get(voter) != ledger.digest)
         repeats = bool(ledger.entries) and now_s >= self._said_s + (UNSETTLED_S if awaits else CALM_S)
-        is_news = stored and (ledger.digest, stored, mapped) != self._said  # a report after the write also confirms
+        is_news = stored and (ledger.digest, stored, mapped) != self._said  # wait for the write, to confirm it too
         if not (repeats or is_news or self._is_awaited or now_s >= self._answers_s):
             return None
 

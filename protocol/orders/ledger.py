@@ -3,18 +3,19 @@
 An order has one entry for each subject that it touches (:mod:`protocol.orders.subjects`). The rules are:
 
 1. Merging takes the union of the entries. Two versions of one entry become one, with all ``ends`` and flags of both.
-2. An entry has ended if a later entry of its subject names it in ``ends``.
-3. A full ledger forgets its oldest entries, but not an order that stops robots, or a mayday, while that stands. If such
-   an order returns after the entry that ended it is forgotten, it stands again: it looks like an order that nobody has
-   ended. Forgetting brings no other order back, because the entry that ends it is kept for longer.
-4. Partitions of a team can leave several entries of one subject standing. Then an order that stops a robot takes
-   precedence, and otherwise the latest one does. A person who calls for help has not left.
-5. A ``go_on`` that names nothing takes back one order. If one partition has ended a hold with it, and another a
-   meeting, only the later of the two has ended. The other entry of the ``go_on`` is marked ``done`` for good, and ends
-   nothing.
+2. An entry has ended if a later entry of the same subject names it in ``ends``. Until then, the entry *stands*.
+3. A full ledger forgets its oldest entries. It does not forget a standing mayday, or a standing order that stops
+   robots. Such an order may be received again after the entry that ended it is forgotten. The order then stands again,
+   because it looks like an order that nobody has ended. No other order can come back in this way, because an ending
+   entry is kept for longer than the order that it ends.
+4. Partitions of a team can leave several entries of one subject standing. An order that stops a robot then takes
+   precedence. Without such an order, the latest entry counts. A person's mayday overrides that person's ``leave``.
+5. A ``go_on`` that names nothing takes back exactly one order. One partition may have ended a hold with a ``go_on``,
+   while another partition has ended a meeting with the same ``go_on``. After merging, only the later of those two
+   orders has ended. The other entry of the ``go_on`` is marked ``done`` permanently, and ends nothing.
 
 Merging is commutative and idempotent. It is associative except for the orders that stand again. Voters that keep
-merging each other's entries come to equal ledgers. This is a multi-value register for each subject, with observed
+merging each other's entries reach equal ledgers. The ledger is a multi-value register for each subject, with observed
 removal: M. Shapiro, N. Preguiça, C. Baquero and M. Zawirski, "A comprehensive study of convergent and commutative
 replicated data types", INRIA RR-7506 (2011).
 """
@@ -43,12 +44,12 @@ KEPT_RECENT: Final = 256
 """Number of the latest entries that are kept whatever their subjects are. Entries about areas do not count."""
 
 KEPT_STANDING: Final = 32
-"""Greatest number of stops or maydays of one subject that are kept because they stand. Several stand only if each was
-given without knowledge of the others, and one is enough to hold a robot. With this bound, the marks of the fullest
-ledger fit one message."""
+"""Greatest number of standing stops or maydays of one subject that are never forgotten. Several of them stand only if
+each was given without knowledge of the others. A single stop is enough to hold a robot. With this limit, the marks of
+the fullest ledger fit into one message."""
 
 NAME_DIGITS: Final = 10
-"""Number of digits at the beginning of a mark that are the same in all versions of an entry."""
+"""Number of leading digits of a mark (:func:`mark_of`) that are the same in all versions of an entry."""
 
 
 class Standing(NamedTuple):
@@ -78,7 +79,7 @@ class Ledger:
         return hash(self.digest)
 
     def merge(self, entries: Iterable[LedgerEntry]) -> Ledger:
-        """The ledger with further entries; this very ledger if they change nothing."""
+        """Return the ledger with further entries. If they change nothing, the same object is returned."""
         merged = Ledger((*self.entries, *entries))
         return self if merged.digest == self.digest else merged
 
@@ -89,7 +90,7 @@ class Ledger:
 
     @cached_property
     def digest(self) -> str:
-        """A checksum of all entries, without their proofs."""
+        """A checksum of all entries. The operators' signatures do not count."""
         return blake2b("".join(self.marks).encode(), digest_size=8).hexdigest()
 
     @property
@@ -115,7 +116,7 @@ class Ledger:
         return _live(self.about(subject))
 
     def forgotten_ms(self, subject: str) -> int:
-        """Return the time after which an entry of this subject is certain to be kept."""
+        """Return a time such that no entry of this subject that was given later has been forgotten."""
         kept = self.about(subject)
         room = _room(subject)
         return kept[-room].given_ms if len(kept) >= room else -1
@@ -135,7 +136,7 @@ class Ledger:
 
     @cached_property
     def _chosen(self) -> list[LedgerEntry]:
-        """The entry that counts for each subject but the areas."""
+        """The entry that counts for each subject, except for the subject of areas."""
         live = [found for subject in self._subjects if subject != AREAS and (found := self.live(subject))]
         return [max(found, key=lambda one: (stops_robots(one.order), _key(one))) for found in live]
 
@@ -147,7 +148,7 @@ class Ledger:
 
 @lru_cache(maxsize=4096)
 def mark_of(entry: LedgerEntry) -> str:
-    """Sixteen hexadecimal digits that tell one version of an entry from all others. Its proof does not count."""
+    """An entry's mark: sixteen hexadecimal digits that identify this version of it. The signature does not count."""
     name = blake2b(msgspec.json.encode(_key(entry)), digest_size=NAME_DIGITS // 2)
     version = blake2b(msgspec.json.encode((entry.ends, entry.done, entry.blocked)), digest_size=8 - NAME_DIGITS // 2)
     return name.hexdigest() + version.hexdigest()
@@ -159,7 +160,7 @@ def _key(entry: LedgerEntry) -> tuple[int, str, bytes]:
 
 
 def _join(one: LedgerEntry, other: LedgerEntry) -> LedgerEntry:
-    """Join two versions of an entry. Any proof will do, but all voters have to choose the same one."""
+    """Join two versions of an entry. Either signature would do, but all voters have to choose the same signature."""
     proofs = [proof for proof in (one.proof, other.proof) if proof is not None]
     return structs.replace(
         one,

@@ -1,7 +1,8 @@
 """Checks that an order is for this run and, in a team with keys, that an operator has signed it.
 
-An entry carries the operator's message with its seal, so each voter checks the signature itself, whoever has passed the
-entry on. The time of the entry is the signed one, so a member cannot turn an old order against a later one.
+An entry carries the operator's message with its seal. So each voter checks the signature itself, no matter who has
+passed the entry on. The time of the entry comes from the signed message. So a member cannot replay an old order to end
+a later order.
 """
 
 from __future__ import annotations
@@ -33,7 +34,8 @@ class Notary:
         began_s: the time at which the run began, seconds since 1970.
         witness: checks signatures; None if the team has no keys.
         layers: the names by which an order may give the layers of a building.
-        ahead_s: how far an operator's clock may be ahead in a team without keys. A later order is dated back.
+        ahead_s: how far an operator's clock may be ahead in a team without keys. An order that is dated farther ahead
+            is dated back to this limit.
     """
 
     def __init__(
@@ -84,8 +86,8 @@ class Notary:
     def sent_ms(self, order: OperatorOrder, sent_at_s: float) -> int | None:
         """Return the time at which the operator claims to have sent an order, in milliseconds since 1970.
 
-        Without ``given_s``, that is ``sent_at_s`` of the envelope. The result is None if that time lies well before the
-        run: the sending program then has no clock, or does not fill in the field.
+        If the order has no ``given_s``, the envelope's ``sent_at_s`` is used. The result is None if ``sent_at_s`` lies
+        well before the run. The sending program then has no clock, or does not fill in the field.
         """
         if order.given_s is not None:
             return _milliseconds(order.given_s)
@@ -106,8 +108,7 @@ class Notary:
 
 
 NO_RUN: Final = Notary("", "", 0.0)
-"""The notary of a voter that is composed outside any mission. It has no keys, and accepts the orders that name no
-run."""
+"""The notary of a voter that is built outside any mission. It has no keys, and accepts the orders that name no run."""
 
 
 def _order_in(proof: OrderProof, layers: Sequence[str] | None) -> object:

@@ -10,7 +10,7 @@ from protocol.orders.subjects import AREAS
 
 
 class Receipts:
-    """The entries that each voter has reported to be on disk and in force. They stay while the voter is silent."""
+    """The entries that each voter has reported to be on disk and in force. A silent voter keeps its receipts."""
 
     def __init__(self) -> None:
         self._stored: dict[str, frozenset[str]] = {}
@@ -19,7 +19,7 @@ class Receipts:
         """Voter → the names of the entries that are on its disk and also applied to its map."""
 
     def note(self, voter: str, marks: Iterable[str], *, stored: bool, mapped: bool) -> None:
-        """Note the marks of all entries of a voter. The voter confirms nothing new until it has them on disk."""
+        """Note the marks of all entries of a voter. A new entry counts as confirmed only once it is on that disk."""
         names = frozenset(mark[:NAME_DIGITS] for mark in marks)
         for known, confirms in ((self._stored, stored), (self._mapped, stored and mapped)):
             known[voter] = names if confirms else names & known.get(voter, frozenset())

@@ -14,7 +14,7 @@ _ENDS_OF_PERSON: Final = {"leave": ("mayday", "prefer"), "mayday": ("leave",), "
 
 
 def subject_of(order: Instruction) -> str | None:
-    """The subject under which an order stands; None for ``go_on``, which only ends others."""
+    """The subject under which an order stands; None for ``go_on``, which only ends other orders."""
     if order.what == "go_on":
         return None
     if order.what in ("close", "open"):
@@ -25,7 +25,7 @@ def subject_of(order: Instruction) -> str | None:
 
 
 def subjects_of(order: Instruction) -> tuple[str, ...]:
-    """The subjects in which an order can end others, its own first."""
+    """The subjects in which an order can end other orders. The order's own subject comes first."""
     own = subject_of(order)
     others = [f"{what}/{order.agent}" for what in _ENDS_OF_PERSON.get(order.what, ()) if order.agent is not None]
     if own is not None:
@@ -41,5 +41,5 @@ def stops_robots(order: Instruction) -> bool:
 
 
 def is_urgent(order: Instruction) -> bool:
-    """Whether an order stops robots, and its form alone decides whether it can be followed."""
+    """Whether an order stops robots, and can be accepted without any check beyond its form."""
     return order.what in ("hold", "leave") and order.agent is None

@@ -192,7 +192,10 @@ class Passing:
         return way
 
     def _step_back(self, position: Point, others: Sequence[Point]) -> list[Point]:
-        """A position to step back to if a robot is within the personal distance; else, or without room, no position."""
+        """Return a position to step back to if a robot is within the personal distance.
+
+        The list is empty if no robot is that near, or if there is no room.
+        """
         lacks_m = max(self._apart_m(other) - math.dist(position, other) for other in others)
         if lacks_m <= 0.0 or not self._manners.personal_distance_m:
             return []

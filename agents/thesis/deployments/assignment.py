@@ -1,4 +1,4 @@
-"""Assigns robots to positions. The robots are alike, so an assignment exists in which no robot overtakes another."""
+"""Assigns robots to positions. The robots are interchangeable, so no robot has to overtake another."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ def assign(
 ) -> list[str]:
     """Return the robot for each position, so that the sum of squared distances is least.
 
-    The plain sum of distances would not do: for robots on one path, it is the same whichever robot overtakes. The sum
-    of squares is least if no robot overtakes.
+    The plain sum of distances would not do: for robots on one path, that sum is the same whether or not a robot
+    overtakes. The sum of squares is least if no robot overtakes.
 
     Args:
         geodesics: shortest paths of the robots.

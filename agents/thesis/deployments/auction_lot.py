@@ -1,4 +1,4 @@
-"""The auction lot, which holds all that a bidder needs to search as the leader would, and its message."""
+"""The auction lot and its message. The lot holds all that a bidder needs to search as the leader would."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from protocol import messages
 from protocol.messages import Auction, Authority, ChainReason, Placement, Point, Warrant
 
 ROUNDING: Final = 1e-6
-"""Tolerance of the sum of an aim's shares, which is 1."""
+"""Tolerance by which the sum of an aim's shares may differ from 1."""
 
 
 @dataclass(frozen=True, eq=False)
 class AuctionLot:
-    """A team, its chain, and the aims that another chain could serve."""
+    """A team, its chain, and the aims: the sets of the person's positions that another chain could reach."""
 
     center: Point
     """The centre of the positions where the person may be."""

@@ -36,11 +36,11 @@ class Bidder(Proposer):
     """A proposer that can also bid, and choose among bids."""
 
     def offers(self, auction_lot: AuctionLot, base: str, agent: str, bidder: str) -> tuple[Offer, ...]:
-        """The best chain for each aim that replaces at most one of the bidder's own links.
+        """For each aim, the best chain that replaces at most one link. That link must be one of the bidder's own.
 
         A robot owns its link towards the base station. The link to the person belongs to the last relay, or to the base
-        station if there is no relay. So each link has one owner, and the best of all offers is what ``"one-edge"``
-        finds.
+        station if there is no relay. So each link has one owner, and the best of all offers is the chain that
+        ``"one-edge"`` finds.
 
         Args:
             auction_lot: the team, its chain and the aims.
@@ -82,9 +82,10 @@ class Bidder(Proposer):
         return tuple(offers)
 
     def award(self, bids: Bids, robots: Collection[str]) -> list[Proposal]:
-        """Return the best offer for each aim. No bidder offers a chain without relays, so these are added here.
+        """Return the best offer for each aim. Chains without relays are added here, because no bidder offers them.
 
-        An offer counts only if its relays stand at placements that this peer also knows, and see what the offer claims.
+        An offer counts only if its relays stand at placements that this peer also knows. The relays must also see as
+        much as the offer claims.
 
         Args:
             bids: the outcome of an auction.

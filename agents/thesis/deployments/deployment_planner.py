@@ -1,18 +1,18 @@
 """The deployment planner: which robots are relays, where they stand, and where the others wait.
 
 Relays stand at placements that see each other (thesis §3.3; :mod:`planning.placements.placement_graph`). The thesis
-plans a chain for where the person is. But by the time the robots stand there the person is elsewhere, and the chain is
-broken while they drive. So this planner compares several proposals:
+plans a chain for the person's present position. But by the time the robots have arrived, the person is elsewhere, and
+the chain is broken while the robots drive. So this planner compares several proposals:
 
-- the relays stay where they were sent before,
-- the cheapest chain (:mod:`agents.thesis.deployments.proposals`) for where the person may be now, and for where they
-  may be some metres on.
+- The relays stay where they were sent before.
+- The relays form the cheapest chain (:mod:`agents.thesis.deployments.proposals`) to where the person may be now.
+- The relays form the cheapest chain to where the person may be after walking some metres.
 
 A rollout (:mod:`agents.thesis.deployments.rollout`) follows each proposal along the paths that the person may take. The
 planner chooses the proposal under which the chain holds longest.
 
-The other robots are spares. One of them accompanies the person, so that at the next corner the chain grows by a robot
-that is there already; the others stay where they are (:mod:`agents.thesis.deployments.spares`).
+The other robots are spares. One spare accompanies the person, so that a new relay is at hand at the next corner. The
+other spares stay where they are (:mod:`agents.thesis.deployments.spares`).
 """
 
 from __future__ import annotations
@@ -76,10 +76,10 @@ class DeploymentPlanner:
         base: position of the base station, metres, map frame.
         robot_radius_m: radius of the robots' discs, metres.
         decomposition: kind of cells; ignored if placements are points.
-        placements: ``"cells"``: relays stand in cells that see each other wholly. ``"points"``: they stand at corners
-            and on a grid, with exact lines of sight, and fewer relays suffice.
+        placements: with ``"cells"``, relays stand in cells that see each other wholly. With ``"points"``, relays stand
+            at corners and on a grid. Lines of sight are then exact, and fewer relays suffice.
         search: how to find chains (:mod:`agents.thesis.deployments.proposals`).
-        spacing_m: spacing of the grid of points, metres; None chooses one that suits the map.
+        spacing_m: spacing of the grid of points, metres. If None, a spacing is chosen that suits the map.
         base_name: name of the base station.
         agent_name: name of the person.
         robot_speed_m_s: speed of the robots in rollouts.
@@ -87,13 +87,13 @@ class DeploymentPlanner:
         range_bound_m: range bound: the greatest error of a range to the person.
         margin_m: greatest distance of a robot from its planned position. ``environment`` must be the map in which sight
             holds despite this margin (:mod:`planning.environment.certain_sight`).
-        radio: the model by which links are weighed; needs points. With None, links have their usual cost.
+        radio: the radio model that gives the links' costs; needs ``"points"``. With None, links have their usual cost.
         routers: the name of each router → its position, metres.
-        may_end_at_router: whether a chain may end at a router, which ranges nobody.
+        may_end_at_router: whether a chain may end at a router, although a router cannot range the person.
         redundancy: with 2, spares make a second route to the person, which shares no relay with the chain.
         spares_joined: whether spares wait in sight of the chain, because radio ends at walls.
         max_link_m: greatest length of a link.
-        radio_links: decides on links instead of sight; needs points.
+        radio_links: the radio model that decides which links exist, instead of sight; needs ``"points"``.
         lanes: where robots can be in narrow doors (:mod:`planning.world.door_lanes`).
 
     Raises:
@@ -199,7 +199,7 @@ class DeploymentPlanner:
         self._waiting = self._wait(ranging_places=ranging_places, most_relays=self.most_relays_needed())
 
     def among(self, routers: Mapping[str, Point] | None, dead_links: LinkEnds | None = None) -> DeploymentPlanner:
-        """Return this team's planner for other routers or dead links (None keeps them). It shares everything else."""
+        """Return a planner that differs only in its routers or dead links. An argument of None changes nothing."""
         routers = self._routers if routers is None else routers
         dead_links = self._dead_links if dead_links is None else dead_links
         if (routers, dead_links) == (self._routers, self._dead_links):
@@ -292,7 +292,7 @@ class DeploymentPlanner:
         previous: Plan | None,
         obstacles: Sequence[Point],
     ) -> tuple[Placement, ...]:
-        """Return placements of spares for a second chain that shares no relay with the chosen one; none if too few."""
+        """Place spares as a second chain that shares no relay with the chosen chain. Too few spares give no chain."""
         if self._redundancy < 2 or not chosen.complete or not (chosen.relays or used):
             return ()
 
@@ -332,7 +332,7 @@ class DeploymentPlanner:
     def _standing(
         self, agent: Whereabouts, robots: Mapping[str, Point], relays: tuple[Placement, ...], previous: Plan | None
     ) -> Proposal | None:
-        """The standing chain, if its relays all take part and its end still sees where the person may be or go."""
+        """The present chain, if all its relays take part and the last relay sees where the person may be or go."""
         if previous is None or not previous.serves or any(relay.robot not in robots for relay in relays):
             return None
         places = np.array([self._base, *(relay.position for relay in relays)])
@@ -353,7 +353,7 @@ class DeploymentPlanner:
     def _best(
         self, standing: Proposal | None, new: list[Proposal], agent: Whereabouts, robots: Mapping[str, Point]
     ) -> Proposal:
-        """The proposal with the best rollout; the standing chain unless another is clearly better."""
+        """The proposal with the best rollout. The present chain is kept unless another chain is clearly better."""
         rollout = Rollout(
             self.links.unmeasured,
             self._geodesics,
@@ -390,7 +390,10 @@ class DeploymentPlanner:
         return constants.DEPLOYMENTS.chain.transmission_s * float(transmissions(self._radio, lengths_m).sum())
 
     def _left_behind(self, standing: Proposal, kept: tuple[Placement, ...], agent: Whereabouts) -> bool:
-        """Whether ``kept`` is part of the standing chain, whose other relays are replaced or far from the person."""
+        """Whether ``kept`` is part of the present chain, and the other relays are no longer needed.
+
+        A relay is no longer needed if a router replaces it, or if it is far from the person.
+        """
         others = set(standing.relays) - set(kept)
         if not others or not set(kept) < set(standing.relays):
             return False
@@ -453,7 +456,7 @@ def _stops(relays: Sequence[Placement]) -> list[Stop]:
 
 
 def _check_number(compiled: CompiledMap) -> None:
-    """Raise TooManyCells if the map has too many cells, before their slow mutual visibility is computed."""
+    """Raise TooManyCells if the map has too many cells. Call this before the slow computation of visibility."""
     name = compiled.environment.name
     kind = compiled.kind
     number = len(compiled.cells)

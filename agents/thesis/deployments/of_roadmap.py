@@ -40,7 +40,7 @@ def build_deployments(roadmap: Roadmap) -> DeploymentPlanner:
 
 
 def deployments_of(roadmap: Roadmap) -> DeploymentPlanner:
-    """Return the roadmap's deployment planner with its full type, for callers that need more than a site offers."""
+    """Return the roadmap's deployment planner with its full type, for callers that need more than ``Site`` offers."""
     planner = roadmap.deployments
     assert isinstance(planner, DeploymentPlanner)
     return planner

@@ -15,9 +15,10 @@ class WholeDeployments:
         self._planner = deployments_of(site.roadmap)
 
     def plan(self, situation: Situation) -> PlannedPosts:
-        """Plan a deployment without dead links and silent routers, or with them if no other chain reaches the person.
+        """Plan a deployment that avoids dead links and silent routers.
 
-        While nobody ranges the person, the relays stay and the other robots search.
+        They are used only if no other chain reaches the person. While nobody ranges the person, the relays stay and the
+        other robots search.
         """
         request = situation.plan_request
         previous = situation.previous

@@ -1,24 +1,26 @@
-"""The chains that a leader compares: for where the person may be now, and for where they may be some metres on.
+"""The chains that a leader compares. They reach where the person may be now, or may be after walking some metres.
 
 Every search minimises the cost of a chain, in metres:
 
-    Σ over relays of (driven + 3 · driven while the person is already there + 1.5)  +  3 · Σ over links of W
+    Σ over relays of (distance driven + 3 · distance driven after the person has arrived + 1.5) + 3 · Σ over links of W
 
 W is the virtual weight of a link between placements (thesis eq. 25–26). The factors are defined in
 :class:`agents.policies.constants.ChainConstants`. The searches are those of
 :func:`planning.trees.redeployment.redeploy`:
 
 - ``"chain"`` and ``"exact"`` find the least cost over all choices and orders of robots.
-- ``"one-edge"`` and ``"fixed"`` (thesis §3.5–3.6) change at most one edge of the team's tree, or none. That tree is the
-  standing chain, with the spares as neighbours of the person, whom they follow. So an exchange of one edge makes a
-  spare the last relay, or a relay a spare.
+- ``"one-edge"`` changes at most one edge of the team's tree, and ``"fixed"`` changes no edge (thesis §3.5–3.6). That
+  tree is the present chain, plus an edge from each spare to the person, whom the spares follow. So an exchange of one
+  edge turns a spare into the last relay, or turns a relay into a spare.
 
-There is one proposal for each *aim* (:mod:`agents.policies.whereabouts`). Its last relay should see all positions of
-the aim: a whole piece of an announced path, or every position where an independent person may be now or some metres on.
-If the robots make no such chain, a chain that sees a part is accepted. That part is the end of the announced path, or
-as much of the set as possible; ``unseen_m`` is charged for the share that is out of sight. The proposal's ``why`` says
-which kind of chain it is. Its lower bound holds for chains of that kind, by any robots in any order. A chain that loses
-sight of the person along their path may cost less.
+There is one proposal for each *aim* (:mod:`agents.policies.whereabouts`). An aim is a set of positions: a piece of an
+announced path, or the positions where a person who does not announce may be, now or some metres on. The last relay
+should see all positions of the aim.
+
+If the robots cannot form such a chain, a chain that sees a part of the aim is accepted. That part is the end of the
+announced path, or as much of the set as possible. ``unseen_m`` is charged for the share that is out of sight. The
+proposal's ``why`` says whether the chain sees all of the aim. The proposal's lower bound holds only for chains that see
+as much, with any robots in any order. A chain that loses sight of the person along their path may cost less.
 """
 
 from __future__ import annotations
@@ -47,7 +49,8 @@ from protocol.messages import ChainReason, Placement, Point
 EdgeExchange: TypeAlias = tuple[tuple[int, int] | None, tuple[int, int] | None]
 
 KEPT_POINTS: Final = 1024
-"""Number of points whose links and distances to all placements are cached. Relays and spares stand still for long."""
+"""Number of points whose links and distances to all placements are cached. The cache pays because robots often stand
+still for a long time."""
 
 ROUNDING: Final = 1e-9
 """Relative difference below which two costs are the same."""
@@ -67,7 +70,7 @@ class Proposal:
     complete: bool
     """Whether the chain reaches the person."""
     why: ChainReason | None
-    """The reason for the chain; None for a standing chain whose leader gave none."""
+    """The reason for the chain; None for a present chain whose leader gave no reason."""
     cost: float = 0.0
     """Sum of the links' virtual weights (thesis eq. 25–26); 0 without a chain."""
     total_cost_m: float | None = None
@@ -87,7 +90,7 @@ class FoundChain:
     """The index of each relay's placement."""
     lower_bound_m: float
     exchange: EdgeExchange = (None, None)
-    """The edge of the team's tree that the search removed, and the one that it added."""
+    """The edge of the team's tree that the search removed, and the edge that it added."""
 
 
 class Proposer:
@@ -142,7 +145,7 @@ class Proposer:
         drive = self._drives(order, robots, obstacles)
         found = [self._chain(aim, order, drive, self._search, tree) for aim in agent.aims]
         if self._search in ("one-edge", "fixed") and not any(found):
-            # No tree near the present one reaches the person.
+            # The search has found no tree close to the present tree that reaches the person.
             found = [self._chain(aim, order, drive, "chain", tree) for aim in agent.aims]
         return [proposal for proposal in found if proposal is not None]
 
@@ -165,7 +168,7 @@ class Proposer:
         """The cheapest chain for an aim; None if the robots cannot make one."""
         direct = self._direct(aim)
         chosen = self._constants
-        # Two links together cost at least 2. A direct link costs more than that only if it is weighed by radio.
+        # Two links together cost at least 2. A direct link can cost more only if links are weighed by radio.
         if direct is not None and direct.cost <= 2.0 + chosen.relay_m / chosen.metres_per_weight:
             return direct
         found = self._serve(aim, order, drive, partial(self._find, search=search, tree=tree))
@@ -178,7 +181,7 @@ class Proposer:
     ) -> tuple[Proposal, bool, EdgeExchange] | None:
         """The cheapest chain with relays for an aim, whether it sees the whole aim, and which edges it exchanges."""
         chosen = self._constants
-        # Driving is late only beyond the time at which the person arrives.
+        # Only the distance that a robot drives after the person has arrived counts as late.
         move = drive + chosen.lateness * np.maximum(0.0, drive - aim.ahead_m * self._speed_ratio)
         weights, share, all_seen = self._view(aim)
 
@@ -215,8 +218,9 @@ class Proposer:
         """Describe each placement's view of an aim.
 
         Returns:
-            Three arrays (N,): the mean weight of the placement's links to the positions that it sees, the share of
-                those positions, and whether it sees all positions, also those without a share.
+            Three arrays (N,), with one value for each placement. The first is the mean weight of the links to the
+                positions in sight. The second is the share of the aim that is in sight. The third says whether all
+                positions are in sight, including those whose share is 0.
         """
         counting = aim.shares > 0.0
         rows = np.array([self._link_weights(x, y) for x, y in aim.places[counting].tolist()])
@@ -252,17 +256,17 @@ class Proposer:
         return costs, W
 
     def relays_needed(self, points: ArrayLike) -> Ints:
-        """Return the least number of relays (m,) for a person at each point (m, 2), metres; NO_CHAIN if none do."""
+        """The least number of relays (m,) for a person at each point (m, 2), metres; NO_CHAIN if out of reach."""
         return self._graph.relays_to(self._base, points)
 
     def relays_for(self, aim: Aim) -> int:
-        """Least number of relays that sees all of an aim, or as much as a chain can; NO_CHAIN if none sees anything."""
+        """Least number of relays for a chain that sees as much of an aim as possible; NO_CHAIN if nothing is seen."""
         if np.isfinite(self._graph.direct_weights(self._base, aim.places)).all():
             return 0
         return int(min(self._relays[self._best_views(aim)], default=NO_CHAIN))
 
     def _best_views(self, aim: Aim) -> Bools:
-        """A mask (N,) of the placements that see most of an aim, among those that a chain reaches and that see any."""
+        """A mask (N,) of the placements in a chain's reach that see the greatest share of an aim, if above 0."""
         share = np.where(self._relays == NO_CHAIN, 0.0, self._view(aim)[1])
         best: Bools = (share > 0.0) & (share >= share.max() * (1.0 - ROUNDING))
         return best
@@ -273,7 +277,7 @@ class Proposer:
         return np.any(np.hypot(gaps[..., 0], gaps[..., 1]) < self._apart_m, axis=1)  # type: ignore[no-any-return]
 
     def _crowded(self, places: Sequence[int]) -> bool:
-        """Whether two placements are too near to each other. Neighbours in a chain never are."""
+        """Whether any two of these placements are too near to each other. Neighbours in a chain are never too near."""
         points = self._graph.positions[list(places)].tolist()
         return any(math.dist(one, other) < self._apart_m for one, other in combinations(points, 2))
 
@@ -304,7 +308,7 @@ class Proposer:
 
 def read_chain(costs: Floats, tree: Ints, cells: Ints, bound_m: float) -> FoundChain:
     """The chain between base station and person in a tree whose nodes have places."""
-    # If a search puts several nodes in one place, the one that drives least is enough.
+    # If a search puts several nodes in one place, only the node with the shortest drive is kept.
     kept = [
         (min(nodes, key=lambda node: float(costs[node, cells[node]])), int(place))
         for place, nodes in groupby(path_between(tree), key=lambda node: cells[node])

@@ -1,13 +1,14 @@
 """Ranging places: the positions at which a spare learns most about the person.
 
 The control law comes from :mod:`estimation.control.look_ahead`. A robot goes to the position from which a range is
-expected to leave least of the feasible set. The prediction takes the set as it will be in a moment, grown by the
-distance that the person can walk. It cuts that set with ranges from the last relays and from the candidate position. So
-the robots do not all measure along one line, from which the person cannot be told from their mirror image.
+expected to shrink the feasible set most. The prediction first grows the set by the distance that the person can walk in
+a moment. It then cuts the set with ranges from the last relays and from the candidate position. So the robots do not
+all measure along one line. From a single line, the person's position cannot be told from its mirror image.
 
-This costs the chain nothing. Relays stand where the chain needs them, and only a spare goes to a ranging place. That
-place is near the person, so the spare is at hand when the chain has to grow. Nothing needs to be learned about a person
-who announces their path. All positions that see them are then equally good, and the nearest is chosen.
+The chain loses nothing by this choice. Relays stand where the chain needs them, and only a spare goes to a ranging
+place. That place is near the person, so the spare is at hand when the chain has to grow. Nothing needs to be learned
+about a person who announces their path. All positions that see such a person are equally good, and the nearest position
+is chosen.
 """
 
 from __future__ import annotations
@@ -80,7 +81,7 @@ class RangingPlaces:
             agent: whereabouts of the person.
             relays: positions of the base station and the relays, from the base station outward.
             robot: position of the robot, in free space.
-            stays: the position that the robot keeps unless another is clearly better; None if it has none.
+            stays: the position that the robot keeps unless another is clearly better; None if there is none to keep.
             taken: the positions of other robots.
 
         Complexity: O(c m²) for c places and m points of the set, and a geodesic for each place.
@@ -113,16 +114,16 @@ class RangingPlaces:
         return x, y
 
     def _way_on(self, agent: Whereabouts, places: Floats) -> Floats:
-        """The expected path length (c,) from each position (c, 2) to where the person walks on, in metres.
+        """The expected path length (c,) from each position (c, 2) to the person's next position, in metres.
 
-        A robot that goes back for a better range loses that distance twice. It never makes it up if the person is as
-        fast.
+        A robot that goes back for a better range has to drive that distance twice. If the person is as fast as the
+        robot, the robot never catches up.
         """
         ends = [self._geodesics.nearest(walk(way, np.array([self._constants.onward_m]))[0]) for way in agent.ways]
         return np.asarray(agent.chances @ np.array([self._geodesics.lengths(end, places) for end in ends]))
 
     def are_joined(self, places: Sequence[Point] | Floats, relays: Sequence[Point]) -> Bools:
-        """Return which positions (c, 2), metres, hear the team: those in sight of base station, relay or router."""
+        """Return which positions (c, 2), metres, are in sight of the base station, a relay or a router."""
         if not self._joined:
             return np.ones(len(places), dtype=np.bool_)
         return self._sight(places, np.reshape([*relays, *self._routers], (-1, 2))) > 0.0

@@ -1,4 +1,4 @@
-"""The rollout of a proposed deployment: everybody moves on for some seconds, to see for how long the chain holds."""
+"""The rollout of a proposed deployment: it simulates the next seconds, to see for how long the chain holds."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ class Prospect:
         """Return whether the chain holds, (p, t), on each path at each moment.
 
         Args:
-            team: positions in metres, base station first, (t, k, 2) float; the same whatever the person does.
+            team: positions in metres, base station first, (t, k, 2) float. They are the same on all the person's paths.
         """
         return self._holds(team, self._agent)
 
@@ -82,7 +82,7 @@ class Prospect:
 
 
 class Rollout:
-    """Compares the relays that could be sent from one moment on.
+    """Compares different choices of relays, all from the same start state.
 
     Args:
         environment: the map as drawn, or the link model on it.
@@ -94,7 +94,7 @@ class Rollout:
         robot_speed_m_s: speed of the robots on shortest paths.
         routers: (R, 2) float, metres: the positions of the routers.
         routers_see: whether a chain may end at a router.
-        alone: whether only the relays count for the chain, and no other robot that happens to stand well.
+        alone: whether only the relays count for the chain. Otherwise any robot in a useful position counts too.
     """
 
     def __init__(
@@ -158,7 +158,7 @@ class Rollout:
 
 
 class Haste:
-    """Replaces a rollout when the goals are near: the sooner all members approach them, the better.
+    """Replaces a rollout when the goals are near. The sooner all members approach their goals, the higher the value.
 
     Args:
         goals: the goals of the k members, metres.

@@ -1,13 +1,13 @@
-"""Chooses where spares wait. A spare stays where it is, as long as it would be in time for the chain.
+"""Chooses where spares wait. A spare stays where it is, as long as it could join the chain in time from there.
 
-The chain grows by one robot at a time. The *first* spare, the one nearest to the person, may have to join at once, so
-it keeps near. Each further spare joins later, by the time in which the person walks ``growth_m``. So it may fall behind
-by the distance that it makes up in that time.
+The chain grows by one robot at a time. The *first* spare is the spare nearest to the person. It may have to join at
+once, so it stays near the person. Each further spare joins later than the one before, by the time in which the person
+walks ``growth_m``. So a further spare may fall behind by the distance that it can catch up in that time.
 
-Spares that fall back farther are called into a queue behind the person, but only as many as the chain can still need on
-this map. The first spare always goes along with a person who announces nothing: if the relays have to stand elsewhere,
-it is there already. All other spares only make way. Where radio ends at walls, a spare that would not hear the team is
-also called.
+Spares that fall farther behind are called into a queue behind the person. No more spares are called than the chain can
+still need on this map. The first spare always accompanies a person who announces nothing, so that it is at hand if the
+chain has to change. All other spares move only to make way. If radio ends at walls, a spare that would not hear the
+team is also called.
 
 The first spare goes to where it learns most about the person (:mod:`agents.thesis.deployments.ranging_places`).
 """
@@ -82,7 +82,7 @@ class Waiting:
             agent: whereabouts of the person.
             relays: positions of the base station and the relays, from the base station outward.
             spares: positions of the spares, in free space.
-            before: the last goals of the spares. A spare without one has been a relay, or is new.
+            before: the last goals of the spares. A spare without a last goal was a relay until now, or is new.
             obstacles: positions of lost robots, where no other robot can stand.
 
         Complexity: a geodesic for each spare, and
@@ -120,7 +120,8 @@ class Waiting:
         queue = self._queue(here, relays, [*taken, wanted[first]], len(late))
         names = assign(self._geodesics, {name: spares[name] for name in late}, queue, before)
         for name, place in zip(names, queue, strict=True):
-            # A robot that is already as near to the person would turn round for nothing, and again when they walk on.
+            # A robot that is already as near to the person as its place in the queue stays. Otherwise it would turn
+            # round for nothing, and turn again when the person walks on.
             own_m, queued_m = (self._geodesics.length(start, here) for start in (spares[name], place))
             wanted[name] = spares[name] if own_m <= queued_m else place
 
@@ -130,7 +131,7 @@ class Waiting:
         return {name: waiting[name] for name in spares}
 
     def _clear(self, preferred: Point, here: Point, taken: Sequence[Point]) -> Point:
-        """Return the wanted position if it is clear of all taken ones; else ``here``, or the nearest clear refuge."""
+        """Return the first position that is clear of ``taken``: ``preferred``, ``here``, or the nearest refuge."""
         for place in chain([preferred, here], self._nearest_refuges(here)):
             if all(math.dist(place, other) > self.apart_m - ROUNDING_M for other in taken):
                 return place
@@ -141,7 +142,7 @@ class Waiting:
             yield _point(self._refuges[index])
 
     def _queue(self, agent: Point, relays: Sequence[Point], taken: Sequence[Point], number: int) -> list[Point]:
-        """Return up to ``number`` positions on the path back to the relays, ``pitch_m`` apart; fewer if it is short."""
+        """Return up to ``number`` positions, ``pitch_m`` apart, on the path from the person back along the relays."""
         queue: list[Point] = []
         start = agent
         offset = self.pitch_m

@@ -1,11 +1,11 @@
 """Decides whether a robot can rely on a motion that it receives: checks it against the mission, then certifies it.
 
-A robot checks everything in the message that it knows itself: the size and speed of the robots, the members of the
-team, and the position of the base station. Only the other robots know whether they are where the message puts them.
-Each checks that before it moves.
+A robot checks every fact in the message that it knows itself: the size and speed of the robots, the members of the
+team, and the position of the base station. It cannot know whether the other robots are where the message puts them. So
+each robot checks its own position before it moves.
 
-Stored runs may have motions of robots with scanners or door margins, and on revised maps. A review certifies these
-again, so the judge allows for them.
+A stored run may contain motions on revised maps, or of robots with scanners or door margins. A review certifies those
+motions again, so the judge supports these cases.
 """
 
 from __future__ import annotations
@@ -30,9 +30,9 @@ Judge: TypeAlias = Callable[[OrderedMotion], str]
 """Returns the fault of a motion; empty if the motion is certified."""
 
 SCANNED_SLACK_M = 0.1
-"""Greatest distance by which scanned outlines move from one revision to the next. Robots with scanners may use this
-much of their margin towards walls, because each stops for what it measures. Otherwise every revision would void the
-stages under way."""
+"""Greatest distance by which scanned outlines move from one map revision to the next. Robots with scanners may use up
+this much of their margin towards walls, because each robot stops for what its scanner sees. Without this slack, every
+revision would void the stages under way."""
 
 REMEMBERED = 64
 """Number of cached verdicts. All robots of a simulation ask about the same motions."""
@@ -80,9 +80,9 @@ def certificate_judge(mission: Mission | Briefing, environment: Environment | Wo
         except (InvalidMotion, InvalidSchedule) as problem:
             return str(problem)
 
-        # A lost robot is where it is, whatever a revision has put there.
+        # A lost robot cannot be moved, so it is no fault if a map revision has put an obstacle on its position.
         lost = {way.member for way in motion.ways if world.is_revised and not way.scheduled and way.radius_m > 0.0}
-        # A person may walk where only wheels must not go.
+        # A person may walk in areas that are closed only to robots.
         exempt = lost | {person for person in team.persons if world.drivable is not None}
         faults = (one.text for one in certificate.violations if not (one.kind == "wall" and exempt >= {*one.members}))
         return next(faults, "")
@@ -110,7 +110,7 @@ def certified_precedences(mission: Mission | Briefing, environment: Environment 
 
 
 def _door_radii_m(team: Team, world: World) -> dict[str, float]:
-    """The least distance from walls of each robot's path, where it crawls; empty without door margins."""
+    """The least distance between each robot's path and the walls when it crawls; empty without door margins."""
     radii = (world.found and team.door_radii.scanned) or team.door_radii
     return {name: radii.least_m(one.clear_radius_m) for name, one in team.robots.items() if radii.sizes}
 
@@ -130,7 +130,7 @@ def _find_fault(team: Team, radio: Radio, way: MemberWay) -> str:
         return f"{way.member} is not on the roster" if way.scheduled else ""
     if way.member in team.persons:
         return f"{way.member} is the person, who takes no orders and cannot be scheduled" if way.scheduled else ""
-    if way.member == team.base:  # it takes no room, whatever radius the motion gives it
+    if way.member == team.base:  # the base station is no obstacle, whatever radius the motion gives it
         if any(place != team.base_position for place in way.waypoints):
             return f"{way.member} stands at {describe_place(team.base_position)}, but the motion puts it elsewhere"
         return ""

@@ -1,8 +1,8 @@
-"""Moves robots that stand too near to each other or to a wall apart, before their planned motion begins.
+"""Moves robots away from each other and from walls if they stand too near, before their planned motion begins.
 
-Somebody has pushed or carried them there, or their localisation has corrected itself. The moves that clear them become
-the first stages of the motion (:mod:`planning.motion.coming_clear`). A robot without room for such a move takes no
-part, and all others drive around it.
+Somebody may have pushed or carried a robot to such a position, or its localisation may have corrected itself. The moves
+that clear the robots become the first stages of the motion (:mod:`planning.motion.coming_clear`). A robot without room
+for such a move takes no part, and all other robots drive around it.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ def clear_onset(
     Args:
         team: names the base station, and gives the robots' size and speed.
         geodesics: gives the free space of the robots' centres.
-        judge: certifies the moves. If it refuses them, the robots that should move count as having no room.
+        judge: certifies the moves. If it refuses the moves, the robots that should move count as having no room.
         onset: the start state, with every member's position.
         lost: lost robot → positions where it may be, (m, 2) float, metres.
     """

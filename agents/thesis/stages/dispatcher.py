@@ -1,13 +1,14 @@
 """The dispatcher: begins motions at a standstill, releases their stages, and starts afresh when it must.
 
-All motions that follow each other without a standstill are one *plan*, and each changed motion is a *revision* of it. A
-plan goes on while all robots that take part accept its revisions. It ends when a robot is lost, refuses a revision, or
-has forgotten the plan. Then the leader orders everybody to hold. When all robots report that they stand, the next plan
-begins from there. A lost robot that is heard again stops nobody: it stands, and the next revision includes it.
+A *plan* is a sequence of motions that follow each other without a standstill. Each changed motion is a *revision* of
+the plan. A plan goes on while all robots that take part accept its revisions. The plan ends when a robot is lost,
+refuses a revision, or has forgotten the plan. The leader then orders everybody to hold. When all robots report that
+they stand, the next plan begins from their positions. A lost robot that is heard again does not end the plan: the robot
+stands still, and the next revision includes it.
 
 The other robots keep clear of wherever a lost robot may be (:mod:`agents.thesis.stages.lost_robots`). They also keep
-clear of a robot that takes no part in a plan, because it makes no progress (:mod:`agents.thesis.stages.stragglers`) or
-the planner has left it out.
+clear of a robot that is *aside*, which means that it takes no part in the plan. Such a robot makes no progress
+(:mod:`agents.thesis.stages.stragglers`), or the planner has left it out.
 """
 
 from __future__ import annotations
@@ -37,16 +38,17 @@ FIRST: Final = Authority(epoch=0, leader="", sequence=0)
 """An authority that precedes all orders."""
 
 LATE_S: Final = 0.2
-"""Time after which more stages may be due although no robot has made progress. The later a robot is, the less it holds
-up the others."""
+"""Time after which more stages may be due although no robot has made progress. As a robot's delay grows, the other
+robots are allowed farther ahead of it."""
 
 LEAST_HORIZON_S: Final = 0.41
-"""Least horizon of the releases: a little more than a stage. With less, robots stand after each stage until the leader
-has heard of it and answered, and a person who is as fast gets away."""
+"""Least horizon of the releases: a little more than a stage. With a shorter horizon, robots stand after each stage
+until the leader has heard their progress and answered. A person who walks as fast as the robots drive then gets
+away."""
 
 PATIENCE_S: Final = 2.0
-"""A robot that reports but accepts no revision for this time has forgotten the plan. A robot that does not answer an
-order to hold for this time does not hear the leader."""
+"""If a robot sends reports but accepts no revision for this time, it has forgotten the plan. If a robot does not answer
+an order to hold within this time, it does not hear the leader."""
 
 
 class Dispatcher:
@@ -55,7 +57,7 @@ class Dispatcher:
     Args:
         base: name of the base station.
         position: the base station's position, metres, map frame.
-        lost: the lost robots. At first these are all robots of the roster, until they are heard.
+        lost: the lost robots. Every robot of the roster counts as lost until it is first heard.
         epoch: epoch of the leader's term.
         braking_s: longest time that a robot needs to stand.
     """
@@ -72,7 +74,7 @@ class Dispatcher:
         """The account of the previous plan, until the next plan begins."""
         self._heading: Mapping[str, Point] = {}
         self._plan = 0
-        """Number of the present plan, or of the next."""
+        """Number of the present plan, or of the next plan while all robots hold."""
         self._asked = False
         """Whether the leader has asked for a motion of that plan."""
         self._held: Authority | None = None
@@ -88,15 +90,15 @@ class Dispatcher:
         self._reported_s: dict[str, float] = {}
         """The time of each robot's last report."""
         self._willing_s: dict[str, float] = {}
-        """The last time at which each robot drove, or refused nothing. A robot that cannot get back to its path does
-        neither."""
+        """The last time at which each robot was driving, or was not refusing its order. A robot that cannot get back to
+        its path stands and refuses."""
 
         self._stragglers = Stragglers(braking_s)
         self.aside: dict[str, Point] = {}
         """The positions of the robots that are heard, but take no part in the plan. Read only."""
         self._returning: dict[str, Authority] = {}
-        """Lost robots that are heard again while a plan is under way, each with the last order given before. The plan
-        goes on, and keeps clear of where they may be until they stand."""
+        """Lost robots that are heard again during a plan → the last order given before their return. The plan goes on,
+        and keeps clear of where these robots may be until they stand."""
         self._joining = set[str]()
         """The returned robots that stand. The next revision includes them."""
         self._offered: dict[str, Point] = {}
@@ -108,20 +110,21 @@ class Dispatcher:
         self._halted = False
         """Whether an operator has halted the whole team."""
         self.cut_off: set[str] = set()
-        """The robots that are aside and get no further try. A program may add some."""
+        """The robots that are aside and are not tried again. A user's program may add robots."""
 
         self.reports: list[str] = []
         """Sentences that say why plans ended. The reader empties the list."""
         self.forgotten = False
-        """Whether a plan ended because a robot forgot it or makes no progress. The leader then plans at once. After a
-        refusal it waits until planning is due, because the robot may refuse again. The reader resets this flag."""
+        """Whether a plan ended because a robot forgot the plan or makes no progress. The leader then plans at once.
+        After a refusal, the leader waits until planning is due, because the robot may refuse again. The reader resets
+        this flag."""
         self.awaited = False
         """Whether a robot waits for a revision that includes it in the plan. The reader resets this flag."""
         self.news = False
         """Whether there is something new to order."""
 
         self._due = False
-        """Whether robots have progressed since the last release, so that more may be due."""
+        """Whether robots have progressed since the last release, so that more stages may be due."""
         self._release_checked_s = self._began_s = -math.inf
         """The time of the last check for stages to release, and the time at which the slowest robot began its stage."""
         self._permitted = True
@@ -193,7 +196,7 @@ class Dispatcher:
             return
         elif robot in self._returning:
             if not self._lost.may_be_at(robot, state.position):
-                self._begin_afresh("")  # it may have gone on, or back, until it heard this leader
+                self._begin_afresh("")  # the robot may have driven on, or back, before it heard this leader
             elif state.progress is None and has_heard(state, self._returning[robot]) and state.velocity == (0.0, 0.0):
                 del self._returning[robot]
                 self._lost.find(robot)
@@ -225,7 +228,7 @@ class Dispatcher:
     def deaf(self, now_s: float) -> tuple[str, ...]:
         """Robots that are heard but have not answered the order to hold within :data:`PATIENCE_S`.
 
-        A robot that is first heard while that order stands has the same time to answer, from then on.
+        If a robot is first heard after the order to hold was given, its time to answer counts from then.
         """
         held = self._held
         if self._authority is not None or held is None:
@@ -237,7 +240,7 @@ class Dispatcher:
         )
 
     def excuse(self, robots: Iterable[str], *, everybody: bool) -> None:
-        """Plan without these robots from now on, or without any robot. If that is a change, all robots hold first."""
+        """Plan without these robots from now on, or without ``everybody``. After a change, all robots hold first."""
         before = self._excused
         self._excused = frozenset(robots)
         halted = self._halted
@@ -256,7 +259,7 @@ class Dispatcher:
         return frozenset(self._joining | self._returning.keys())
 
     def permit(self, permitted: bool) -> None:
-        """Allow or stop the release of further stages: a motion to another tree waits until that is in force."""
+        """Allow or stop the release of further stages. A motion to another tree waits until that tree is in force."""
         self._due = self._due or permitted
         self._permitted = permitted
 
@@ -278,7 +281,10 @@ class Dispatcher:
         return 0.0 if self._authority is None else self._authority.lead_s()
 
     def onset(self, now_s: float) -> Onset | None:
-        """Return the next motion's start state if no further stage is released; None until everybody stands."""
+        """Return the start state of the next motion, assuming that no further stage is released.
+
+        Between two plans, the result is None until all robots stand.
+        """
         if self._authority is not None:
             self._authority.prune()
             onset = self._authority.onset()
@@ -345,7 +351,7 @@ class Dispatcher:
             self._begin_afresh(f"{robot} has not accepted a revision for {PATIENCE_S:g} s")
 
     def _reconsider_aside(self, robot: str, before: State, state: State, now_s: float) -> None:
-        """Include a robot that was set aside again, when it stands elsewhere or has rested."""
+        """Include a robot that is aside in the plans again, once it stands at another position or has rested."""
         if state.position == before.position and math.dist(state.position, self.aside[robot]) > ASTRAY_M:
             self._stragglers.forget(robot)
             self._begin_afresh(f"{robot} has moved")
@@ -382,7 +388,7 @@ class Dispatcher:
     def _stands(self, robot: str) -> bool:
         """Whether a robot has heard the order to hold, and reports that it stands and follows no motion.
 
-        A stuck robot need not stand still: it may try for long to settle at the position that it reports.
+        A stuck robot need not stand still. It may try for a long time to settle at the position that it reports.
         """
         state = self._states[robot]
         held = self._held

@@ -1,9 +1,10 @@
-"""Finds where the robots may be that a new leader does not hear: on the paths from an earlier leader, or back.
+"""Finds where the robots may be that a new leader does not hear. They are on an earlier leader's paths, or retreat.
 
-When a peer leads, the previous leader's lease has ended (docs/design/election.md). So a robot that still followed that
-leader has stopped by then. It drove on along its path from where it was last heard. It drove at most from the time of
-the order that it last reported until this term began. All peers receive all orders. So the new leader knows the latest
-revision of that path, even if the robot had not yet reported that it accepts it.
+When a peer leads, the previous leader's lease has ended (docs/design/election.md). So a robot that still followed the
+previous leader has stopped by then. Before it stopped, the robot drove on along its path from where it was last heard.
+It cannot have driven for longer than from its last reported order to the beginning of this term. All peers receive all
+orders. So the new leader knows the latest revision of that path, even if the robot had not yet reported accepting that
+revision.
 """
 
 from __future__ import annotations
@@ -24,7 +25,8 @@ from protocol.election.ballot import CLOCK_DRIFT
 from protocol.messages import Point, State
 
 FASTER: Final = 1.0 / (1.0 - CLOCK_DRIFT)
-"""Greatest factor by which a robot gets farther than its speed times the time on this peer's clock."""
+"""Greatest ratio of the distance that a robot drives to the distance computed with this peer's clock, which may
+drift."""
 
 
 class EarlierPlans:
@@ -57,9 +59,9 @@ class EarlierPlans:
         if progress is None or progress.retreat is None:
             return LostWay(np.array(self._ahead(robot, state)), self.behind(robot))
         epoch, motion = self._motions.get(robot, (-1, None))
-        if motion is None or (epoch, motion.plan) <= (progress.epoch, progress.plan):  # it needs no leader to go back
+        if motion is None or (epoch, motion.plan) <= (progress.epoch, progress.plan):  # a retreat needs no leader
             return LostWay(np.array([state.position, *state.path]), NOBODY)
-        # The robot may have met that leader on its path back, and have followed this motion from there.
+        # On its path back, the robot may have heard the leader of this motion, and followed the motion from there.
         return LostWay(np.array(self._ahead(robot, state)), np.array(state.path).reshape(-1, 2))
 
     def behind(self, robot: str) -> Floats:

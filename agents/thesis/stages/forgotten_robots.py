@@ -1,8 +1,8 @@
 """Lets a robot object to a motion whose path is blocked by a robot that the leader has forgotten.
 
-A leader that has restarted assumes that an absent robot stands at its start, unless it is told otherwise. A robot that
-joins later may know the absent robot's last report. The absent robot is then at the reported position, or farther along
-its path by the distance that a body drives without commands.
+A leader that has restarted assumes that an absent robot stands at its start, unless the leader is told otherwise. A
+robot that joins later may know the absent robot's last report. The absent robot is then at the reported position, or
+farther along its path. It can have gone no farther than a body drives without new commands.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ def object_to_forgotten(
     apart_m: float,
     drives_m: float,
 ) -> str:
-    """Return a sentence on why another robot blocks a robot's path; empty if none does.
+    """Return a sentence on why another robot blocks a robot's path; empty if no robot blocks it.
 
     Args:
         motion: the ordered motion.
@@ -50,5 +50,5 @@ def object_to_forgotten(
 
 
 def _line(points: Sequence[Point]) -> shapely.LineString:
-    """A polyline, also of a single point."""
+    """A polyline through the points. A single point is allowed."""
     return shapely.LineString(points if len(points) > 1 else [points[0]] * 2)

@@ -1,8 +1,8 @@
 """Commands a robot whose body cannot stop at once.
 
-The body is given its path as far as the robot may go, so that it can stop at the end. If it has to stop earlier, it
-brakes along that path. Meanwhile the robot keeps its motion and reports its progress. It forgets a motion only when its
-body surely stands.
+The body receives its path up to the farthest point that the robot may reach, so that the body can stop at that point.
+If the body has to stop earlier, it brakes along the path. While braking, the robot keeps its ordered motion and reports
+its progress. The robot forgets a motion only when its body surely stands.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ class Inertia:
     """Turns legs into commands, and knows when the body stands.
 
     Args:
-        braking_s: longest time that the body needs to stand; 0 for one without inertia.
+        braking_s: longest time that the body needs to stand; 0 for a body without inertia.
         tolerance: the body's accuracy.
     """
 
@@ -45,7 +45,7 @@ class Inertia:
             position: the body's pose.
             drives_s: the longest time that the body may drive without a further command.
             now_s: the present time.
-            upcoming: the next waypoint. A body that stands turns towards it meanwhile.
+            upcoming: the next waypoint. While the body stands, it turns towards that waypoint.
         """
         if not self._braking_s:
             drives_s = min(leg.lasts_s, drives_s)
@@ -65,7 +65,7 @@ class Inertia:
         return Drive(leg.velocity, drives_s, way), max(SOON_S, min(drives_s, leg.lasts_s))
 
     def stands(self, now_s: float) -> bool:
-        """Whether the body surely stands if it has been told to."""
+        """Whether a body that was told to stop surely stands by now."""
         return now_s >= self._stands_s
 
     def slows_down(self, position: Point) -> bool:

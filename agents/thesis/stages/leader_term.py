@@ -1,8 +1,8 @@
 """One leader's term in a team that drives in stages: order all to hold, plan from the standstill, release stages.
 
 Each repetition of the order has the latest positions of the spares, and all stages of the motion that are due
-(:mod:`agents.thesis.stages.dispatcher`). While the peers negotiate another tree, the robots judge the motion to it. The
-leader releases nothing of that motion before the tree is in force, and plans nothing else until then.
+(:mod:`agents.thesis.stages.dispatcher`). While the peers negotiate another tree, the robots judge the motion that leads
+to that tree. Until the tree is in force, the leader releases no stage of that motion, and plans nothing else.
 """
 
 from __future__ import annotations
@@ -148,9 +148,9 @@ class LeaderTerm(TermOfOffice):
     def _is_known(self) -> bool:
         """Whether every majority that could elect another leader knows the motion.
 
-        That holds if every majority contains one of the motion's robots, all of which have accepted the released
-        stages. It also holds if a majority has voted since the motion was ordered. So a leader that is cut off, and
-        does not know it yet, begins nothing new.
+        This is true if every majority contains one of the motion's robots, because all those robots have accepted the
+        released stages. It is also true if a majority has voted since the motion was ordered. So a leader that is cut
+        off begins nothing new, even before it notices that it is cut off.
         """
         roster = self._team.voters
         others = {*roster.voters} - ({self.term.leader, *self._roll.states} - self._dispatcher.newcomers)
@@ -254,7 +254,7 @@ class LeaderTerm(TermOfOffice):
         return self._setbacks.may_try(result.plan.edges, now_s) and self._tree.may_propose(now_s, urgent=urgent)
 
     def _settle(self, now_s: float) -> None:
-        """Decide on the pending plan if its tree is in force. Withdraw the tree if it can no longer come into force."""
+        """Adopt the pending plan if its tree is in force. Withdraw the tree if it can no longer come into force."""
         pending = self._pending
         if pending is None:
             return
@@ -273,7 +273,7 @@ class LeaderTerm(TermOfOffice):
         self._pending = None
 
     def _order_soon(self, plan: Plan, planning_s: float) -> None:
-        """Decide on a plan, and order it soon unless it says the same as the one before."""
+        """Adopt a plan, and order it soon unless it equals the previous plan."""
         before = self._plan
         self._decide(plan, planning_s)
         if before is None or is_decision(plan, before) or plan.placements != before.placements:

@@ -1,13 +1,13 @@
 """Tracks where the robots may be that the leader does not hear. No other robot is sent there.
 
-A lost robot may still drive to the end of the released stages, until its lease has ended. Until then, its path is not
-shortened. After that the robot stands, and it cannot be where other robots stand. So those positions are cut out, and
-pieces of the path remain. If no piece remains, the robot touches another one, and is assumed to be where it has most
-room.
+Until its lease has ended, a lost robot may still drive to the end of the released stages. During that time, it may be
+anywhere on its path. After that time the robot stands, and it cannot be where other robots stand. So the positions of
+the other robots are cut out of its path, and pieces of the path remain. If no piece remains, the lost robot touches
+another robot. It is then assumed to be at the point of its path with the most room.
 
-A robot that has had no leader for long goes back along its past path (:mod:`agents.thesis.stages.retreat`), but never
-to where it may meet a robot that it does not hear. So its path back is kept clear too, up to the first robot that
-stands on it.
+A robot that has had no leader for a long time goes back along its past path (:mod:`agents.thesis.stages.retreat`). It
+never goes to a position where it may meet a robot that it does not hear. So its path back is kept clear too, up to the
+first robot that stands on that path.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ from protocol.election import LEASE_S
 from protocol.messages import Point, State
 
 PASSABLE: Final = 0.99
-"""A certified path does not pass nearer to a standing robot than this share of a disc diameter."""
+"""Least distance between a certified path and a standing robot's centre, as a share of a disc's diameter."""
 
 TOUCHING: Final = 0.5
 """Two bodies cannot be nearer than this share of :data:`APART`, even if one has been pushed against the other."""
@@ -39,7 +39,7 @@ NOBODY: Final[Floats] = np.empty((0, 2))
 """An empty array of positions."""
 
 _QUARTER: Final = 64
-"""Number of sides for a quarter of a circle. The polygon then lies within the circle by less than 0.01 % of its
+"""Number of sides for a quarter of a circle. The polygon then deviates from the circle by less than 0.01 % of the
 radius."""
 
 
@@ -48,12 +48,13 @@ class LostWay:
     """The paths on which a lost robot may be, according to its reports."""
 
     ahead: Floats
-    """The path from the robot's last position to the farthest that it may have reached, (m, 2) float, metres."""
+    """The path from the robot's last position to the farthest position that it may have reached, (m, 2) float,
+    metres."""
     behind: Floats
     """The robot's past path, the latest position first, (n, 2)."""
 
     def among(self, others: Floats, diameter_m: float) -> Floats:
-        """Return the whole path from its rear end on. The path back ends at the first robot that stands on it.
+        """Return the whole path, rear end first. The past path is cut off at the first robot that stands on it.
 
         Args:
             others: the positions of the other robots, (k, 2).
@@ -69,7 +70,7 @@ class Earlier(Protocol):
     """The known paths of robots, as :class:`agents.thesis.stages.earlier_plans.EarlierPlans` gives them."""
 
     def way(self, robot: str) -> LostWay:
-        """Return where a robot may be that has followed no plan of this leader."""
+        """Return where a robot may be, if it has followed no plan of this leader."""
 
     def behind(self, robot: str) -> Floats:
         """Return a robot's past path, the latest position first, (n, 2) float, metres."""
@@ -83,7 +84,7 @@ class LostRobots:
         earlier: gives the paths of robots that have followed no plan of this leader, and the past path of any robot.
         robot_radius_m: radius of the robots' discs.
         braking_s: longest time that a robot needs to stand after its lease.
-        now_s: the time at which the leader's term begins, and the previous leader's leases have ended.
+        now_s: the time at which the leader's term begins. The previous leader's leases have ended by then.
     """
 
     def __init__(
@@ -98,7 +99,7 @@ class LostRobots:
         self._earlier = earlier
         self._diameter_m = 2.0 * robot_radius_m
         self._ways = {robot: earlier.way(robot) for robot in robots}
-        """Robots that were lost since the last plan began, or before the first."""
+        """The paths of the robots that were lost since the last plan began, or before the first plan."""
         self._pieces = {robot: [way.among(NOBODY, 0.0)] for robot, way in self._ways.items()}
         """Lost robot → the pieces of its path on which it may be."""
         self._names = frozenset(self._pieces)
@@ -109,7 +110,7 @@ class LostRobots:
 
     @property
     def places(self) -> dict[str, Floats]:
-        """Lost robot → positions where it may be, (m, 2) float, metres. Each further piece has its own name."""
+        """Lost robot → positions where it may be, (m, 2) float, metres. Each extra piece of path gets its own name."""
         places: dict[str, Floats] = {}
         for robot, pieces in self._pieces.items():
             for number, piece in enumerate(pieces):
@@ -128,7 +129,7 @@ class LostRobots:
         self._stands_s.pop(robot, None)
 
     def may_be_at(self, robot: str, place: Point) -> bool:
-        """Whether a lost robot may be at a position, so that the other robots keep clear of it there."""
+        """Whether a position is among those where a lost robot may be, and of which the other robots keep clear."""
         return any(distance(piece, place) <= ASTRAY_M for piece in self._pieces[robot])
 
     def lose(self, robot: str, state: State, plan: MovementAuthority | None, now_s: float) -> None:
@@ -138,7 +139,7 @@ class LostRobots:
             robot: the robot's name.
             state: the robot's last report.
             plan: the plan of this leader that the robot followed; None if it followed none.
-            now_s: the present time. From then on the leader hears nothing from the robot, or orders it nothing more.
+            now_s: the present time. From now on the leader does not hear the robot, or gives it no more orders.
         """
         if plan is None:
             self._open.add(robot)
@@ -161,7 +162,7 @@ class LostRobots:
             now_s: the present time.
 
         Returns:
-            Whether that is done. Otherwise a robot stands where a lost robot may still drive: call again soon.
+            True if it is done. False if a robot stands where a lost robot may still drive; call again soon.
         """
         self._ways |= {robot: self._earlier.way(robot) for robot in self._open}
         others = np.array([*standing]).reshape(-1, 2)
@@ -201,7 +202,7 @@ def _before(way: Floats, others: Floats, apart_m: float) -> Floats:
 
 
 def _touching(places: Floats, others: Floats, least_m: float) -> list[Floats]:
-    """The position among (m, 2) that is farthest from all others (n, 2), unless it is nearer than ``least_m``."""
+    """The position among (m, 2) that is farthest from the others (n, 2); none if its distance is below ``least_m``."""
     gaps_m = np.hypot(*(places[:, None] - others).transpose(2, 0, 1)).min(axis=1)
     return [places[np.argmax(gaps_m)][None]] if gaps_m.max() >= least_m else []
 

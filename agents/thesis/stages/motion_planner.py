@@ -1,19 +1,21 @@
 """The motion planner: how the team gets from where it is to its deployment.
 
-The person waits for nobody. The planner uses only the next moments of an announced path (``foresight_s``), and lets the
-person be anywhere on that piece at any time. No line of sight is promised to an independent person. The person has no
-disc here: robots keep clear of them by themselves (:mod:`agents.thesis.stages.right_of_way`). A lost robot stands
-somewhere on the path that was last released to it, and all others keep clear of that path.
+The person waits for nobody. The planner uses only the next moments of an announced path (``foresight_s``). It assumes
+that the person may be anywhere on that piece at any time. No line of sight is promised to a person who does not
+announce. The person is no obstacle for this planner, because each robot keeps clear of the person by itself
+(:mod:`agents.thesis.stages.right_of_way`). A lost robot stands somewhere on the path that was last released to it, and
+all other robots keep clear of that path.
 
-A motion can keep lines of sight, also over routers. The demands, from strict to lax:
+A motion can keep lines of sight, also over routers. It meets one of these demands, from strict to lax:
 
-1. the whole team and the next moments of an announced path are one network,
-2. base station and robots are one network,
-3. base station and the last relays, of this deployment and of the one before, are connected, over any other robots,
-4. none: the discs only keep apart.
+1. The whole team and the next moments of an announced path are one network.
+2. The base station and the robots are one network.
+3. The base station is connected to the last relay of this deployment, and to the last relay of the previous deployment.
+   The connection may go over any other robots.
+4. No line of sight is kept. The robots only avoid collisions.
 
-Where radio ends at walls, the last two demands are a last resort for a team that is one network. A robot that hears
-nobody stands still, and comes back late.
+If radio ends at walls and the team is one network, demands 3 and 4 are a last resort. The reason is that a robot that
+hears nobody stands still, and comes back late.
 
 A stricter demand may take longer, and the person does not wait. So each motion gets a rollout, like the proposals of
 :mod:`agents.thesis.deployments.deployment_planner`. The planner takes the first motion on which the chain to the
@@ -68,7 +70,7 @@ class Candidate(NamedTuple):
     worth_s: float
     """Expected seconds of contact, less the cost of dropped demands and of goals that are not reached."""
     laxity: int
-    """Number of stricter demands."""
+    """Number of demands that are stricter than this motion's demand."""
     option: Option
     found: TeamMotion
 
@@ -82,7 +84,7 @@ class MotionPlanner:
         placements: positions where robots can stop to let others pass, with shortest paths.
         judge: the certificate by which the robots will judge the motion.
         map_revision: the revision of the map, which each motion names.
-        fleet: the kinds of the robots, kept for callers. Each robot is planned as the largest and the slowest.
+        fleet: the kinds of the robots, kept for callers. Every robot is planned with the largest size and least speed.
     """
 
     def __init__(
@@ -138,20 +140,20 @@ class MotionPlanner:
         Args:
             onset: the start state of the motion.
             options: goals to choose from; the first is preferred.
-            agent: the person's whereabouts at the start. With ``hasty``, None suffices unless they announce their path.
+            agent: the person's whereabouts at the start. It may be None with ``hasty``, unless the person announces.
             lost: lost robot → positions where it may be, (m, 2) float, metres.
             routers: the positions of the routers; None uses the link model's.
             links: the link model; None uses the mission's.
-            searches: whether the robots look for the person. Then they need not see each other, where radio passes
-                walls.
-            hasty: whether the goals are near, and all that counts is to be there soon. It takes one option.
+            searches: whether the robots look for the person. If so, and if radio passes walls, the robots need not see
+                each other.
+            hasty: whether the goals are near, so that only an early arrival counts. Only one option is allowed then.
             must_arrive: has no effect, since robots with batteries steer themselves.
 
         Returns:
             The best motion found; at worst every member stays at its start.
 
         Raises:
-            ValueError: not even staying is certified, because a member is where it cannot be.
+            ValueError: a member is in an impossible position, so that even standing still cannot be certified.
 
         Complexity: one schedule for each demand tried.
         """
@@ -187,7 +189,7 @@ class MotionPlanner:
         members = len(onset.places)  # lost robots and the person come last in a schedule
         candidates: list[Candidate] = []
         strictest = 3 if apart else 0 if agent is not None and agent.announced else 1
-        # The laxest demand comes second, because it bounds what can be gained by dropping demands.
+        # The laxest demand is tried second, because its value bounds what can be gained by dropping demands.
         for laxity in (3,) if apart else dict.fromkeys((strictest, 3, 1, 2)):
             for option in options:
                 joined = self._demand(onset, option, laxity)
@@ -293,7 +295,8 @@ class MotionPlanner:
         kept = frozenset[str]() if onset.kept is None else joined_members(onset.kept)
         demands = dict.fromkeys((joined, joined - {self.agent}, joined & kept, frozenset[str]()))
         motions = [_with_connection(continued, demand) for demand in demands]
-        # A late robot skips stages, and so catches up. Otherwise all would stay as slow as the slowest.
+        # A late robot stands still in the first new stages, and so catches up. Otherwise all robots would stay as slow
+        # as the slowest.
         if late := {name: skips for name, skips in self.find_late(onset).items() if name in option.goals}:
             motions.insert(0, _with_connection(onset.continued(put_off(new, late)), joined))
 
@@ -305,7 +308,7 @@ class MotionPlanner:
 
 
 def _standing_alone(lost: Mapping[str, Floats], apart_m: float) -> dict[str, Point]:
-    """The lost robots with one possible position, clear of each other. They are plain discs, without clearance."""
+    """The lost robots that have a single possible position, and do not overlap. They get no extra clearance."""
     places = {name: _point(where[0]) for name, where in lost.items() if len(where) == 1}
     return {
         name: place
@@ -337,7 +340,7 @@ def _with_connection(motion: OrderedMotion, joined: frozenset[str]) -> OrderedMo
 
 
 def _goal(option: Option, name: str, place: Point) -> Point:
-    """The goal of a member at a position; that position itself if the member has no goal or has arrived."""
+    """The goal of a member that is at ``place``. It is ``place`` if the member has no goal, or has arrived."""
     x, y = option.goals.get(name, place)
     return place if math.hypot(x - place[0], y - place[1]) < ARRIVED_M else (x, y)
 

@@ -4,13 +4,13 @@ As with a railway's movement authority, robots stop at the end of the released s
 
 - A motion is in stages; no robot begins stage n + 2 before all have finished stage n (:mod:`planning.motion_plan`).
   Stages keep their numbers for as long as the plan lasts.
-- Released stages never change. A *revision* keeps them and replaces the later stages. It is planned from the positions
-  where the released stages end. So robots that have not heard of it are merely late.
-- The leader releases the stages that begin soon after the slowest robot's stage, and a few more for a robot that would
-  have to stand meanwhile. So a robot that turns holds up nobody at once, and a new plan can still begin soon. A robot
-  that waits long for the person does not hold up the robots that can leave it behind.
-- The leader releases new stages of a revision only after every robot has accepted it. So a refusal does no harm: all
-  follow the revision that they accepted before, and stand where its released stages end.
+- Released stages never change. A *revision* keeps the released stages and replaces the later stages. It is planned from
+  the positions where the released stages end. So robots that have not heard of a revision are merely late.
+- The leader releases the stages that begin soon after the slowest robot's stage. It releases a few more if a robot
+  would otherwise have to stand. So a robot that turns does not delay the others at once, and a new plan can still begin
+  soon. If a robot waits a long time for the person, the robots that can leave it behind drive on.
+- The leader releases new stages of a revision only after every robot has accepted the revision. So a refusal does no
+  harm: all robots follow the revision that they accepted before, and stop at the end of its released stages.
 
 *Finished* counts stages from 0 on, as in :class:`protocol.messages.Progress`.
 """
@@ -33,18 +33,20 @@ from protocol.messages import MemberWay, OrderedMotion, Point, Progress
 
 HORIZON_S: Final = 0.3
 """A release covers the stages that begin up to this time after the slowest robot's stage. The braking time is added to
-it, because a robot slows down unless it knows early how far it may go."""
+this horizon, because a robot slows down unless it knows early how far it may go."""
 
 LEEWAY_S: Final = 1.5
-"""Time by which a stage is released earlier if a robot needs it: about the time that a two-wheeled body loses when it
-turns round. With more, new plans come late."""
+"""Time by which a stage may be released earlier if a robot needs that stage. A two-wheeled body loses about this time
+when it turns round. A longer time would delay new plans."""
 
 PATIENCE_S: Final = 4.0
-"""Lateness of the slowest robot from which the others are released as far as they can leave it behind. A new plan then
-begins that much later, and usually a new plan helps sooner. Measured on office and maze, with two-wheeled bodies."""
+"""If the slowest robot is later than this, the other robots are released as far as they can go without it. Such a
+release delays the next plan, and a new plan usually helps sooner. The value was measured on the maps ``office`` and
+``maze``, with two-wheeled bodies."""
 
 READY: Final = 0.8
-"""Share of the horizon that each robot should be able to drive. At moments it has less, because reports take time."""
+"""Share of the horizon for which each robot should have released stages to drive. A robot briefly has less, because
+reports take time."""
 
 
 class MovementAuthority:
@@ -60,7 +62,8 @@ class MovementAuthority:
         self.epoch = epoch
         self.robots = tuple(sorted(robots))
         self._settled = -1
-        """The last stage that the revision not yet accepted by all leaves unchanged."""
+        """The last stage that the present revision leaves unchanged. No later stage is released until all robots accept
+        that revision."""
         self._finished = dict.fromkeys(self.robots, 0)
         self._accepted = dict.fromkeys(self.robots, -1)
         self.stays: Mapping[str, Point] = {}
@@ -92,7 +95,7 @@ class MovementAuthority:
         return tuple(robot for robot, revision in self._accepted.items() if revision < self.motion.revision)
 
     def hear(self, robot: str, progress: Progress) -> bool:
-        """Note a robot's report, and return whether it is news. Late, duplicated and foreign reports are ignored."""
+        """Note a robot's report, and return whether it is news. Old reports, and those of other plans, are ignored."""
         if robot not in self._finished or (progress.epoch, progress.plan) != (self.epoch, self.motion.plan):
             return False
         before = self._accepted[robot], self._finished[robot]
@@ -103,9 +106,9 @@ class MovementAuthority:
     def release(self, horizon_s: float, gone_s: float = 0.0) -> bool:
         """Release the stages that begin within ``horizon_s`` after the slowest robot's stage, at full speed.
 
-        If a robot then has too little to drive, the further stages that it needs are released too. They must begin
-        within :data:`LEEWAY_S` more, or within the slowest robot's lateness beyond :data:`PATIENCE_S` if that is
-        longer.
+        If a robot then has too little to drive, the further stages that it needs are released too. For these stages,
+        the horizon is extended by the longer of two times: :data:`LEEWAY_S`, and the slowest robot's lateness minus
+        :data:`PATIENCE_S`.
 
         Args:
             horizon_s: the horizon of the release.
@@ -172,11 +175,12 @@ class MovementAuthority:
         return Onset(self.motion.plan, self.motion.revision + 1, first, places, kept, backlog_s)
 
     def revise(self, motion: OrderedMotion, robots: Collection[str] = ()) -> None:
-        """Replace the stages after the released ones.
+        """Replace the stages that are not released yet.
 
         Args:
             motion: comes from :meth:`Onset.continued`, with nothing released since.
-            robots: the scheduled members that report progress, if some join the plan. They stand in all stages before.
+            robots: the scheduled members that report progress. Give them if robots join the plan. A robot that joins
+                stands still in all earlier stages.
         """
         for robot in set(robots) - set(self.robots):
             self._finished[robot] = motion.first_stage
@@ -203,7 +207,7 @@ class MovementAuthority:
         )
 
     def way(self, robot: str) -> tuple[Point, ...]:
-        """Return the path on which a silent robot may be: its present stage and all later released ones."""
+        """Return the path on which a silent robot may be: its present stage and all later stages that are released."""
         way = next(way for way in self.motion.ways if way.member == robot)
         end = self.released + 1 - self.motion.first_stage
         first = min(max(self._finished[robot] - self.motion.first_stage, 0), end)
@@ -247,7 +251,7 @@ def way_from(
 ) -> tuple[Point, ...]:
     """Return the path ahead of a robot, from its last report and a motion that it may have accepted since.
 
-    Released stages never change. So the robot's path in an earlier revision leads into its path in a later one.
+    Released stages never change. So the robot's path in an earlier revision leads into its path in a later revision.
 
     Args:
         epoch: epoch of the motion.
@@ -262,8 +266,8 @@ def way_from(
         return tuple(ahead)
 
     if progress is None or known[:2] != (epoch, motion.plan):
-        # The robot may have been told to hold, there or farther on, and then have begun this motion. A robot that
-        # follows no motion stands, and begins none from another position.
+        # The robot may have stopped on its reported path after an order to hold, and then have begun this motion. A
+        # robot without a motion stands still, and accepts only a motion that starts at its position.
         for number, (a, b) in enumerate(pairwise((ahead[0], *ahead))):
             if distance_off(a, b, way.waypoints[0]) <= ASTRAY_M:
                 return (*ahead[:number], *way.waypoints)
@@ -271,7 +275,7 @@ def way_from(
 
     stage = min(max(progress.finished - motion.first_stage, 0), len(way.stages) - 1)
     later = way.waypoints[way.stages[stage] :]
-    if progress.finished < motion.first_stage and later[0] in ahead:  # the first shared waypoint may be on the return
+    if progress.finished < motion.first_stage and later[0] in ahead:  # a path may pass a shared waypoint twice
         return (*ahead[: ahead.index(later[0])], *later)
     shared = next((number for number, place in enumerate(ahead) if place in later), len(ahead))
     return (*ahead[:shared], *later[later.index(ahead[shared]) if shared < len(ahead) else 0 :])

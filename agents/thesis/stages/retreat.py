@@ -9,18 +9,19 @@ The robot that has come farthest goes first, and no relay leaves before the robo
 
 Two things must be certain, and both need messages from the other robots:
 
-- No robot still goes forward, relying on progress that another robot is about to undo. So each robot *turns* first: it
-  announces its retreat, and from then on goes forward no more in this plan. No robot moves back before all robots that
-  it hears have announced their retreat.
-- Every robot is where the rule supposes. A robot that is silent, or follows another plan, may be elsewhere. The others
-  go back past such a robot only where they keep clear of every position that it may have
+- No robot may still drive forward and rely on progress that another robot is about to undo. So each robot first
+  *turns*: it announces its retreat, and never drives forward again in this plan. A robot moves back only after all
+  robots that it hears have announced their retreat.
+- Every robot must be where the rule assumes. A robot that is silent, or follows another plan, may be elsewhere. The
+  other robots go back past such a robot only if they keep clear of every position that it may have
   (:mod:`agents.thesis.stages.unheard_members`). So robots that are cut off from the team come back, alone or together.
 
-A lost message only makes robots stand. A late message is safe too: its sender has gone back farther since.
+A lost message only makes robots stand. A late message is safe too, because its sender can only have gone farther back
+in the meantime.
 
-Robots need not notice at the same time that nobody leads, and no clocks are compared: only stages count. The path back
-is not certified again for the link to the person, nor against robots that were lost before the plan began and have
-moved since.
+Robots need not notice at the same time that nobody leads. No clocks are compared, because only stages count. The path
+back is not certified again for the link to the person. Nor is it checked against robots that were lost before the plan
+began and have moved since.
 """
 
 from __future__ import annotations
@@ -58,9 +59,9 @@ class Retreat:
         others: all members of the motion except this robot and those that never move.
         unheard: tells where the unheard members may be.
         stage: the robot is at the beginning of this stage, or in the stage before.
-        joined: the first stage in which the robot took part. Before that, it stood where that stage begins.
-        pieces: the robot's paths through the stages before ``stage``, the latest first. Each leads from the robot's
-            position, or from the stage's end, to the stage's beginning.
+        joined: the first stage in which the robot took part. Earlier, the robot stood at the beginning of that stage.
+        pieces: the robot's paths through the stages before ``stage``, the latest first. Each path ends at the beginning
+            of its stage. The first path starts at the robot's position, and the others at the end of their stage.
         position: the robot's present position.
         speed_m_s: speed of the retreat.
         silence_s: time of silence after which a robot counts as unheard.
@@ -85,7 +86,8 @@ class Retreat:
     ) -> None:
         self._joined = joined
         self._stage = stage if stage > joined else 0
-        """The robot is not beyond the beginning of this stage; below 0 it goes back through earlier plans."""
+        """The robot is not beyond the beginning of this stage. A negative number means that the robot goes back through
+        earlier plans."""
         self._plan = plan
         self._unheard = unheard
         self._pieces = deque(deque(piece) for piece in pieces)
@@ -172,7 +174,7 @@ class Retreat:
         return now_s - self._heard_s[member] <= self._silence_s
 
     def _lets_pass(self, member: str, now_s: float) -> bool:
-        """Whether the robot may be in the stage before, as far as one member is concerned."""
+        """Whether one member allows the robot to go back into the previous stage."""
         turned = self._turned.get(member)
         if self._stage > 0 and self._hears(member, now_s):
             return turned is not None and turned <= self._stage + 1

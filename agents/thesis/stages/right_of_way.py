@@ -1,8 +1,8 @@
-"""The person has the right of way before a robot that drives in stages.
+"""The person has the right of way over a robot that drives in stages.
 
-The rule is the same as for robots that steer themselves: a robot always stands before the person can touch its front
-(:mod:`agents.scene.hazards`). But this robot has to keep to its certified path. So it only slows down or waits, and
-never makes way.
+The rule is the same as for robots that steer themselves: a robot always stops before the person can touch its front
+(:mod:`agents.scene.hazards`). But a robot that drives in stages has to keep to its certified path. So it only slows
+down or waits, and never makes way.
 """
 
 from __future__ import annotations
@@ -39,9 +39,10 @@ class RightOfWay:
         self._hazards = hazards
         self._body = body
         self._unhindered = replace(self._body, lasts_s=patience_s(rates.control_hz))
-        """The body while the person is far away: it then obeys each command for longer."""
+        """The body as it behaves while the person is far away. Each command then lasts longer."""
         self._commanded: list[tuple[float, float]] = []
-        """The commanded speeds that the body may not have lost yet, each with the time until which it was commanded."""
+        """The earlier commanded speeds from which the body may still be braking, each with the time at which its
+        command ended."""
         self._speed_m_s = 0.0
         self.waits = False
         """Whether the person has just kept the robot from moving."""
@@ -76,7 +77,7 @@ class RightOfWay:
         return granted
 
     def _fastest_m_s(self, now_s: float) -> float:
-        """The greatest speed that the body can have now. It obeys late, and then loses speed at a steady rate."""
+        """The greatest speed that the body can have now. The body obeys with a delay, and then brakes steadily."""
         late_s = self._body.late_s
         brake_m_s2 = self._body.dynamics.brake_m_s2
         if brake_m_s2 == math.inf:

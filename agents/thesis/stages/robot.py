@@ -4,16 +4,16 @@ The robot has these modes:
 
 ==========  ====================================================================
 waiting     has received no order yet
-moving      drives along its path, in a stage that it may be in
-yielding    stands on its path until others are farther, or more is released
+moving      drives along its path, in a stage that it is allowed to enter
+yielding    waits on its path for other robots, or for the release of more stages
 arrived     stands where its path ends
 holding     stands as ordered, or has no leader any more, or cannot follow its orders
 retreating  drives back along its past path
 ==========  ====================================================================
 
 Standing is safe everywhere. So after any fault a robot stands, or finishes the motion that it has accepted before.
-Robots go back (:mod:`agents.thesis.stages.retreat`) only when nobody has led for long, towards positions where they may
-hear more of the team.
+Robots retreat (:mod:`agents.thesis.stages.retreat`) only when nobody has led for a long time. They then drive back
+towards positions where they may hear more of the team.
 """
 
 from __future__ import annotations
@@ -58,7 +58,7 @@ SILENCE_S: Final = 1.0
 """A robot that has been silent for longer than this counts as missing for a retreat."""
 
 SILENT_STATES: Final = 5
-"""Number of periods of the ``state`` message that replace ``SILENCE_S``, if they last longer."""
+"""A robot may also be silent for this many periods of the ``state`` message, if that is longer than ``SILENCE_S``."""
 
 
 class Others(Protocol):
@@ -74,9 +74,9 @@ class Others(Protocol):
 class Robot:
     """The component of a robot's role that obeys the leader's deployments while the orders are in force.
 
-    The robot accepts a motion after judging it. Until then, or if it refuses the motion, it goes on with the one
-    accepted before. Without a leader it stands at once and keeps the accepted motion, which the same leader may
-    continue. Another leader's motion begins afresh.
+    The robot accepts a motion after judging it. While it judges, or if it refuses the motion, the robot goes on with
+    the motion that it accepted before. Without a leader the robot stops at once. It keeps the accepted motion, because
+    the same leader may continue that motion. A motion from another leader begins afresh.
 
     Args:
         mission: gives the rates and speeds.
@@ -89,7 +89,7 @@ class Robot:
         right_of_way: slows the robot down for the person.
         now_s: the present time.
         scan_guard: has to be None, because robots with scanners steer themselves.
-        door_pace: has to be None, for the same reason.
+        door_pace: has to be None too, because it is meant for robots with scanners.
         pass_on: returns the last reports of silent peers.
     """
 
@@ -167,7 +167,7 @@ class Robot:
         """Epoch, plan and revision of the last refusal in the log."""
         self._yields_since_s = now_s
         self._urgent_fields: object = None
-        """The part of the last report whose change is reported at once."""
+        """The fields of the last report that are urgent. If one of them changes, the robot reports at once."""
         self._leg: Leg = STANDING
         self._effects: list[Effect] = []
 
@@ -235,7 +235,7 @@ class Robot:
         if obeys:
             back = self._way_back
             self._leg = (back if back.leads(self._follower.progress) else self._follower).steer(position)
-            # The body stands when the orders end, even if this role hangs after sending this command.
+            # The body stops when the orders expire, even if this process freezes after sending this command.
             drives_s = min(self._patience_s, max(0.0, obeyed_s))
         else:
             lost = -obeyed_s >= self._retreat_after_s and self._inertia.stands(now_s)
@@ -329,7 +329,7 @@ class Robot:
             return self._halt(f"decision {orders.decision}: ordered to hold", now_s)
         if not self._follower.takes_part(orders.motion):
             return self._halt(f"decision {orders.decision} has no path for {self._name}: holding", now_s)
-        if self._standing.holds(self._name):  # and the leader does not know that yet
+        if self._standing.holds(self._name):  # an operator has stopped this robot, but the leader does not know yet
             return False
         self._consider(orders.authority.epoch, orders.motion, place)
         if self._follower.is_astray(position) and self._follower.is_in(orders.authority.epoch, orders.motion):
@@ -383,20 +383,21 @@ class Robot:
             self._refuse(epoch, motion, objection)
         elif self._judging is None:
             self._judging = (epoch, motion)
-            # The judge ignores releases and caches its verdicts: without them, repetitions are equal.
+            # The judge ignores releases, and caches its verdicts. Clearing the releases makes all repetitions of a
+            # motion equal.
             asked = structs.replace(motion, released=motion.first_stage - 1)
             self._effects.append(Compute(CERTIFICATE, self._judge, (asked,)))
 
     def _object_to_forgotten(self, motion: OrderedMotion) -> str:
-        """Return why another robot blocks the path, by reports that nobody had passed on when the leader planned.
+        """Return why another robot blocks the path, according to reports that the leader lacked when it planned.
 
-        This robot then stands until another peer leads or the lost one comes back.
+        After such an objection, this robot stands until another peer leads or the lost robot comes back.
         """
         last = {robot: state for robot in self._starts if (state := self._others.last_state(robot)) is not None}
         return object_to_forgotten(motion, self._name, self._starts, last, self._apart_m, self._unheard_m)
 
     def _accept_judged(self, epoch: int, motion: OrderedMotion, place: Point) -> None:
-        """Follow a certified motion that still belongs to the ordered plan, even before a later revision."""
+        """Follow a certified motion if it belongs to the ordered plan, even if a later revision has been ordered."""
         if self._judged is None:
             return
         judged_epoch, judged, fault = self._judged

@@ -36,7 +36,7 @@ class StagedRobots:
         hazards: HazardFinder,
         now_s: float,
     ) -> Robot:
-        """Build the robot of this allegiance. It gives way to the person of these hazards on this floor."""
+        """Build the robot that ``allegiance`` names. The robot gives way to the person that ``hazards`` describes."""
         name = allegiance.name
         team = briefing.team
         rates = briefing.rates

@@ -23,7 +23,7 @@ class RollCall:
         name: name of the leader.
         reports: the latest reports of the others.
         body: the leader's own body, if it is a robot.
-        dispatcher: is told of every change.
+        dispatcher: the dispatcher that is told of every change.
     """
 
     def __init__(
@@ -37,8 +37,8 @@ class RollCall:
         self._body = body
         self._dispatcher = dispatcher
         self._deaf: dict[str, Authority] = {}
-        """The robots that are left out because they do not answer, each with the authority of the order at that
-        time."""
+        """The robots that are left out because they do not answer → the authority of the last order before they were
+        left out."""
 
     @property
     def missing(self) -> tuple[str, ...]:

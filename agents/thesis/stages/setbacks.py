@@ -1,7 +1,7 @@
-"""Exponential backoff for trees: a tree that was given up rests for a while, longer each time.
+"""Exponential backoff for trees. A tree that was given up *rests*: it is not proposed for a time that grows.
 
-A peer that refuses a tree mostly refuses it again a moment later. But the planner does not know why, and wants the same
-tree again. A leader that proposed it at once would do nothing else.
+A peer that refuses a tree usually refuses it again a moment later. But the planner does not know the reason, and wants
+the same tree again. Without the rest, the leader would do nothing but propose that tree.
 """
 
 from __future__ import annotations
@@ -18,10 +18,10 @@ REST_S: Final = 0.1
 """Rest after the first time that a tree is given up. It doubles each further time."""
 
 LONGEST_S: Final = 2.0
-"""Longest rest of a tree. It is limited because the obstacle may be gone."""
+"""Longest rest of a tree. The rest is limited because the reason for the refusal may have gone."""
 
 FORGOTTEN_S: Final = 10.0
-"""Time after the end of its rest after which a tree starts again with the first rest."""
+"""If a tree is not given up again for this time after its rest, its next rest is the shortest again."""
 
 
 @dataclass(slots=True)
@@ -38,7 +38,7 @@ class _Setback:
 class Setbacks:
     """Keeps the leader from proposing a tree again soon after it has failed.
 
-    Two trees are the same if their links are, in any order and direction.
+    Two trees are the same if they have the same links, in any order and direction.
     """
 
     def __init__(self) -> None:
@@ -52,7 +52,7 @@ class Setbacks:
         return min((setback.until_s for setback in self._setbacks.values() if not setback.over), default=float("inf"))
 
     def note(self, edges: Collection[NamedEdge], now_s: float) -> None:
-        """Let a tree rest that was given up now."""
+        """Begin the rest of a tree that has just been given up."""
         self._setbacks = {
             tree: setback for tree, setback in self._setbacks.items() if now_s < setback.until_s + FORGOTTEN_S
         }
@@ -61,7 +61,7 @@ class Setbacks:
         self._setbacks[tree] = _Setback(times, now_s + min(REST_S * 2.0 ** min(times - 1, 16), LONGEST_S))
 
     def may_try(self, edges: Collection[NamedEdge], now_s: float) -> bool:
-        """Whether a tree does not rest now."""
+        """Whether a tree may be proposed now, because it is not resting."""
         setback = self._setbacks.get(links_of(edges))
         return setback is None or setback.ends(now_s)
 

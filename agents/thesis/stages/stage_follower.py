@@ -23,17 +23,17 @@ from protocol.messages import MemberWay, OrderedMotion, Point, Progress
 
 
 class StageFollower:
-    """Follows one plan at a time, at full speed, as far as stages are released and others are far enough.
+    """Follows one plan at a time, at full speed, as far as the releases and the other robots' progress allow.
 
-    It uses neither time nor orders: :class:`agents.thesis.stages.robot.Robot` decides which motions to accept, and when
-    to stand.
+    This class uses neither time nor orders. :class:`agents.thesis.stages.robot.Robot` decides which motions to accept,
+    and when to stand.
 
     Args:
         name: this robot's name.
         speed_m_s: the robot's greatest speed; a motion may demand less.
         tolerance: the accuracy of the robot's body.
-        start: the robot's position before its first plan; None uses its pose at that time.
-        precedences: allow the robot to leave others behind; with None it waits for all.
+        start: the robot's position before its first plan. If None, the robot's pose at that time is used.
+        precedences: says when the robot may leave others behind. If None, the robot waits for all others.
     """
 
     def __init__(
@@ -48,8 +48,8 @@ class StageFollower:
         self._speed_m_s = speed_m_s
         self._tolerance = tolerance
         self._place = self._settling = start
-        """The position that the robot claimed last, and the position at which it has to settle before it drives on. The
-        second is None once it has settled."""
+        """``_place`` is the position that the robot claimed last. ``_settling`` is the position that the robot has to
+        reach before it drives on; None once it has been there."""
 
         self._plan = (-1, -1)
         """Epoch and number of the latest plan accepted."""
@@ -60,19 +60,20 @@ class StageFollower:
 
         self._finished = 0
         self._passed = 0
-        """Waypoints passed in the present stage, without the one at which it begins."""
+        """Number of waypoints passed in the present stage, not counting the stage's first waypoint."""
         self._released = -1
         self._allowed = -1
         """The last stage of this plan that a body with inertia has been allowed to begin."""
 
         self._travelled = TravelledWay()
         self._joined = 0
-        """The first stage of this plan in which the robot took part. In all earlier stages it stood where that one
-        begins."""
+        """The first stage of this plan in which the robot took part. Earlier, the robot stood at the beginning of that
+        stage."""
         self._left: tuple[OrderedMotion | None, Retreat | None] = (None, None)
         """The motion and the retreat that the robot was last told to forget."""
         self.retreat: Retreat | None = None
-        """The robot's retreat, from when it turns until it forgets the plan."""
+        """The robot's retreat. It exists from the moment at which the robot turns back until the robot forgets the
+        plan."""
 
     @property
     def progress(self) -> Progress | None:
@@ -124,13 +125,13 @@ class StageFollower:
         self._settling = self._place
 
     def hand_back(self, position: Point) -> None:
-        """Do nothing: no leader takes released stages back, so the robot drives them when it can."""
+        """Do nothing. No leader takes released stages back, so the robot drives those stages when it can."""
 
     def locate(self, position: Point) -> Point:
-        """Return the position that the robot claims: the nearest to its pose on the present piece of its path.
+        """Return the position that the robot claims: the point of the present path segment nearest to its pose.
 
-        A robot without a plan keeps the position at which it stopped. A robot that has left its path claims its pose,
-        and so does an exact robot.
+        A robot without a plan keeps the position at which it stopped. A robot that has left its path claims its pose. A
+        robot without pose error and tracking error also claims its pose.
         """
         if self._tolerance.exact:
             return position
@@ -144,10 +145,10 @@ class StageFollower:
         return place
 
     def settle(self, position: Point) -> Leg:
-        """Return the leg to the position that the robot claims, until it has been there once.
+        """Return the leg to the position that the robot claims; ``STANDING`` once the robot has been there.
 
-        The robot stopped in its tube, so this leg stays within the tube. Afterwards the body is within the margin of
-        that position, and the next plan can begin there.
+        The robot stopped in the tube around its path (:mod:`agents.thesis.stages.tolerance`), so this leg stays within
+        the tube. Afterwards the body is within the margin of the claimed position, and the next plan can begin there.
         """
         if self._tolerance.exact or self._settling is None:
             return STANDING
@@ -164,13 +165,13 @@ class StageFollower:
         return () if motion is None else waypoints(self._travelled.pieces(position, self._begun(motion)))
 
     def _begun(self, motion: OrderedMotion) -> tuple[Point, ...]:
-        """The waypoints that the robot has passed in the present stage, including the stage's first."""
+        """The waypoints that the robot has passed in the present stage, including the stage's first waypoint."""
         way = self._ways[self._name]
         stage = self._finished - motion.first_stage
         return piece(way, stage)[: self._passed + 1] if stage < len(way.stages) - 1 else ()
 
     def turn_back(self, position: Point, now_s: float, terms: Terms) -> None:
-        """Go forward no more in this plan, or the last; :attr:`retreat` leads back.
+        """Stop going forward in the present or last plan. From now on, :attr:`retreat` leads the robot back.
 
         This has no effect if the robot has had no plan, or is off its path.
 
@@ -206,7 +207,9 @@ class StageFollower:
         return any(way.member == self._name and way.scheduled for way in motion.ways)
 
     def object_to(self, epoch: int, motion: OrderedMotion, position: Point) -> str:
-        """Return why the robot, at the position that it claims, cannot accept a motion that schedules it; or empty.
+        """Return why the robot cannot accept a motion that schedules it; empty if it can.
+
+        ``position`` is the position that the robot claims.
 
         Complexity: O(k m) for k paths of m waypoints.
         """
@@ -354,7 +357,7 @@ class StageFollower:
         return self.astray_m(position) > self._tolerance.astray_m
 
     def ask_back(self, way_back: WayBack, position: Point, now_s: float) -> Iterable[Compute]:
-        """Request a verdict on the path back, from a position beside the robot's path to the nearest position on it."""
+        """Request a verdict on the straight move from ``position`` back to the nearest point of the robot's path."""
         progress = self.progress
         if self._motion is None or progress is None or self.retreat is not None:
             return ()
@@ -362,7 +365,7 @@ class StageFollower:
         return way_back.ask(self._motion, progress, position, place, self._team.finished(), now_s)
 
     def _present(self) -> tuple[Point, Point]:
-        """The ends of the straight piece that the robot is on; the same position twice if it may not go on."""
+        """The ends of the robot's present path segment. Both are the same position if the robot must not go on."""
         assert self._motion is not None
         if self.retreat is not None:
             return self.retreat.present
@@ -382,8 +385,8 @@ class StageFollower:
     def _may_begin(self, stage: int) -> bool:
         if stage > self._released:
             return False
-        # A body with inertia may be too fast to stop before a stage that it was allowed to begin. That stage stays
-        # safe, as it is for a robot that has not heard the later revision.
+        # A body with inertia may be too fast to stop before a stage that it was once allowed to begin. So that stage
+        # stays allowed. This is as safe as for a robot that has not heard the later revision.
         if self._tolerance.look_m and stage == self._allowed + 1 and self._team.may_begin(stage):
             self._allowed = stage
         return stage <= self._allowed or self._team.may_begin(stage)
@@ -420,7 +423,7 @@ class StageFollower:
 
 
 def _distance_off(way: MemberWay, stage: int, passed: int, position: Point) -> float:
-    """The distance of a position from the segment to the next waypoint. ``stage`` counts from the motion's first."""
+    """Distance from a position to the segment that ends at the next waypoint. ``stage`` counts within the motion."""
     if stage == len(way.stages) - 1:
         return math.dist(position, way.waypoints[-1])
     place, *ahead = piece(way, stage)[passed:]

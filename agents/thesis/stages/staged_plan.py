@@ -33,7 +33,7 @@ def plan_motion(planner: TeamPlanner, draft: Draft) -> Draft:
 class StagedPlanner(TeamPlanner):
     """A team planner whose result has a certified motion in place of tasks.
 
-    It also leaves out robots that touch something and have no room to come clear.
+    The planner leaves out robots that touch something and have no room to move away.
     """
 
     steps = (*(one for one in STEPS if one.is_planner), Step("motion", plan_motion))
@@ -56,7 +56,7 @@ class StagedPlanner(TeamPlanner):
 def _plan_stages(
     motions: MotionPlanner, base: Point, situation: Situation, plan: Plan, sent: Mapping[str, Point], short_moves: bool
 ) -> PlanResult:
-    """The plan with the motion to it. Robots may exchange their goals for the sake of that motion."""
+    """Return the plan with the motion to its goals. Robots may exchange their goals if that improves the motion."""
     request = situation.plan_request
     robots = situation.robots
     held_up = short_moves and motions.find_late(request.onset)
@@ -84,7 +84,8 @@ def _plan_stages(
     try:
         result = attempt(dict.fromkeys(plans))
         barred = None if result.motion is None else result.motion.barred
-        # A robot that stays and blocks another's only path would do so in every plan. So the two exchange their goals.
+        # If a robot stays and blocks another robot's only path, it would do so in every plan. So the two exchange their
+        # goals.
         if short_moves and barred and robots.keys() >= set(barred):
             instead = attempt([rename_robots(plan, dict([barred, barred[::-1]]))])
             return instead if instead.motion is not None and instead.motion.arrives else result

@@ -2,15 +2,16 @@
 
 A robot reports its position and its speed. A robot that waits for others reports speed zero, so it is never taken for
 stuck. If a robot reports that it drives but hardly advances, its body does not follow its commands. By the rule of
-stages, all others would wait for it for ever. So the leader sets it aside: it holds, and the others are planned around
-it. It is tried again after a rest, which gets longer each time that it fails.
+stages, all other robots would wait for that robot for ever. So the leader sets the robot aside: the robot holds, and
+the others drive around it. The robot is tried again after a rest. The rest gets longer with each failure.
 
-Only the time between two reports of driving counts against a robot, but all its progress counts for it. There are two
-reasons. A robot reports the end of a stage as soon as it is within its tracking error of that end, so a slow robot
-reports most of its advance as it stops. And a robot that obeys late drives after it has reported a stop.
+Time counts against a robot only between two reports that both say that it drives. Its progress always counts in its
+favour, for two reasons. First, a robot reports the end of a stage as soon as it is within its tracking error of that
+end. So a slow robot reports most of its advance when it stops. Second, a robot that obeys with a delay still drives
+after it has reported a stop.
 
-A robot on wheels turns before it drives, and a late one overshoots and turns back. So a robot whose heading changes is
-judged only in the long run.
+A robot on wheels turns before it drives. If it obeys with a delay, it also overshoots and turns back. So a robot whose
+heading changes is judged only over a longer time, the *long run*.
 """
 
 from __future__ import annotations
@@ -30,18 +31,20 @@ LEAST_SHARE: Final = 0.2
 
 LONG_RUN_SHARE: Final = 0.3
 """Least share of the commanded distance that a robot must advance in the long run. A slower robot holds up the team
-more than it helps. Sound robots on wheels achieve a half."""
+more than it helps. Working robots on wheels reach about 0.5."""
 
 BRAKINGS: Final = 8.0
-"""Number of braking times by which the long run exceeds ``WINDOW_S``, so that stopping and going even out."""
+"""The long run lasts ``WINDOW_S`` plus this many braking times, so that stops and starts average out."""
 
 TURNS_S: Final = 0.5
-"""Time for each radian that a body may need to turn to a new direction before it drives. This time is forgiven only
-once until the robot advances, because the direction to a nearby position changes with every error of the pose."""
+"""Time per radian that a body may need to turn to a new direction before it drives. This time does not count against
+the robot. It is granted only once until the robot advances, because the direction to a nearby position changes with
+every error of the pose."""
 
 TURNED_S: Final = 1.0
-"""Time of driving that is credited for each radian by which a robot's heading has turned towards its path. A robot that
-turns more slowly than :data:`LONG_RUN_SHARE` of that rate is too slow. Swinging and spinning add up to nothing."""
+"""Time of driving that is credited for each radian by which a robot's heading has turned towards its path. This sets a
+nominal rate of turning, and a robot is too slow below :data:`LONG_RUN_SHARE` of that rate. Swinging to and fro, or
+spinning, earns no credit in total."""
 
 BENDS_RAD: Final = 0.5
 """Greatest change of direction that is driven as a bend, without turning first."""
@@ -59,7 +62,7 @@ REST_S: Final = 5.0
 """Rest after the first time that a robot is set aside. It doubles each further time."""
 
 LONGEST_REST_S: Final = 60.0
-"""Longest rest of a robot. It is long because all robots have to stand before one can be tried again."""
+"""Longest rest of a robot. The rest is long because all robots have to stop before a robot can be tried again."""
 
 
 class _Piece(NamedTuple):
@@ -91,7 +94,8 @@ class _Driving:
     def credit(self, before: State, state: State, forgiven_s: float) -> None:
         """Credit the robot's progress between two reports, in the direction of ``velocity``.
 
-        Time that is forgiven for turning does not count against the robot, so an advance counts only beyond that time.
+        ``forgiven_s`` is time that was granted for turning, and does not count against the robot. So only the advance
+        in excess of that time is credited.
         """
         u, v = self.velocity
         speed_m_s = math.hypot(*self.velocity)
@@ -103,12 +107,12 @@ class _Driving:
             self.turned_s += TURNED_S * (was - now)
 
     def end_piece(self, took_s: float, heading_rad: float | None) -> None:
-        """Close a piece: count a time of driving against the credits."""
+        """End a piece: store a time of driving with the credits that the robot has earned since the last piece."""
         self.pieces.append(_Piece(took_s, self.advanced_s, self.turned_s, heading_rad))
         self.advanced_s = self.turned_s = 0.0
 
     def latest(self, least_s: float) -> tuple[float, float, float]:
-        """The sums of the three times over the fewest latest pieces that took ``least_s``, or over all."""
+        """Sum the driving, advancing and turning times of the latest pieces, until the driving reaches ``least_s``."""
         took_s = advanced_s = turned_s = 0.0
         for piece in reversed(self.pieces):
             took_s = took_s + piece.took_s
@@ -119,7 +123,7 @@ class _Driving:
         return took_s, advanced_s, turned_s
 
     def has_turned(self, within_s: float) -> bool:
-        """Whether the robot's heading has changed by more than a bend in its last driving of this duration."""
+        """Whether the robot's heading has changed by more than ``BENDS_RAD`` in its last ``within_s`` of driving."""
         now_rad = self.pieces[-1].heading_rad
         for took_s, _, _, heading_rad in reversed(self.pieces):
             if within_s <= 0.0 or now_rad is None or heading_rad is None:
@@ -134,7 +138,8 @@ class Stragglers:
     """Finds the robots that are stuck or very slow, and says how long they rest.
 
     Args:
-        braking_s: longest time that a robot needs to stand. Such bodies turn first, and stop and go between stages.
+        braking_s: longest time that a robot needs to stand. If it is positive, robots are expected to turn before they
+            drive, and to stop between stages.
     """
 
     def __init__(self, braking_s: float = 0.0) -> None:
@@ -144,8 +149,8 @@ class Stragglers:
         self._braking_s = braking_s
         self._driven: dict[str, _Driving] = {}
         self._turns: dict[str, tuple[float, float]] = {}
-        """The direction in which each robot drives, and the time for which it may still be turning there. That time is
-        negative if no turn is forgiven until the robot advances."""
+        """The direction in which each robot drives, and the remaining time that it is granted to turn to that
+        direction. The time is negative if no further turn is granted until the robot advances."""
         self._rests: dict[str, tuple[int, float]] = {}
         """The number of consecutive times that each robot has been set aside, and the end of its rest."""
 

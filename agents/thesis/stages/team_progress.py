@@ -5,8 +5,8 @@ the rule by itself, from the progress that the others report. A lost message onl
 
 There are two exceptions, so that no robot waits in vain:
 
-- A member that does not move in a stage has finished it: it already is where the stage ends.
-- A robot may leave others behind if it surely keeps clear of them, and the network holds meanwhile
+- A member that does not move in a stage counts as having finished the stage, because it already is at the stage's end.
+- A robot may leave others behind if it surely keeps clear of them, and if the network stays connected meanwhile
   (:mod:`planning.certificate.precedence`).
 """
 
@@ -29,15 +29,15 @@ class TeamProgress:
 
     Args:
         name: this robot's name.
-        precedences: allow the robot to leave others behind; with None it waits for all.
+        precedences: says when the robot may leave others behind. If None, the robot waits for all others.
     """
 
     def __init__(self, name: str, precedences: Precedences | None = None) -> None:
         self._name = name
         self._precedences = precedences
         self._precedence: Precedence | None = None
-        """The precedence of the present motion; None until it is needed. A robot that waits for nobody never needs
-        it."""
+        """The precedence of the present motion. It is computed only when this robot may have to wait, and is None until
+        then."""
         self._motion: OrderedMotion | None = None
         self._plan = (-1, -1)
         """Epoch and number of the present plan."""
@@ -49,7 +49,7 @@ class TeamProgress:
         self._heard: dict[str, Progress] = {}
         """The last reported progress of each other robot, in any plan."""
         self._finished: dict[str, int] = {}
-        """Number of stages of this plan that each robot has finished. It stays valid when that robot leaves the
+        """Number of stages of this plan that each robot has finished. The number stays valid when that robot leaves the
         plan."""
         self._may_begin: dict[int, bool] = {}
         """Cached answers since the last news. A robot asks many times a second, and for several stages ahead."""
@@ -79,7 +79,7 @@ class TeamProgress:
     def hear(self, member: str, progress: Progress) -> bool:
         """Note another robot's progress. Returns whether it is news."""
         known = self._heard.get(member)
-        news = known is None or (progress != known and _order(progress) > _order(known))  # most repeat the last one
+        news = known is None or (progress != known and _order(progress) > _order(known))  # most reports are repetitions
         if news:
             self._heard[member] = progress
             self._note(member, progress)
@@ -95,7 +95,10 @@ class TeamProgress:
         return {name: max(self._all_finished, self._finished.get(name, 0)) for name in self._ways}
 
     def waits_for(self, stage: int) -> tuple[str, ...]:
-        """Return the members that must advance before this robot begins a stage. O(k) if none of k is far behind."""
+        """Return the members that must advance before this robot begins a stage.
+
+        Complexity: O(k) for k members, if no member is far behind.
+        """
         return tuple(name for name in self._ways if self._keeps_back(name, stage))
 
     def may_begin(self, stage: int) -> bool:
@@ -129,7 +132,7 @@ class TeamProgress:
         begins = stage - first
         if not self._precedence.keeps_clear(self._name, begins, name, since, begins - 2):
             return True
-        # The stage before counts for all: robots that go back are in two stages at once.
+        # Each member may also be in the previous stage, because retreating robots are spread over two stages.
         known = self.finished() | {self._name: stage}
         firsts = {member: max(min(own - first, begins - 1), 0) for member, own in known.items()}
         return not self._precedence.stays_joined(firsts, begins)

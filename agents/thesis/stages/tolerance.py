@@ -1,15 +1,16 @@
 """The accuracy with which a robot knows its position and keeps to its path, and the distances that follow from it.
 
-A robot knows its *pose*, which may be wrong by the pose error. It claims the nearest position on its path, and steers
-by its pose. Its body is then within the margin of its path: the sum of pose error and tracking error. So all others
-plan for a *tube* of this radius about every path, and nobody needs to know where in its tube a body is.
+A robot knows its *pose*, which may be wrong by the pose error. The robot reports, or *claims*, the position on its path
+that is nearest to the pose. It steers by its pose. The body is then within a margin of the path, and this margin is the
+sum of pose error and tracking error. So all other robots plan for a *tube* of this radius around every path. Nobody
+needs to know where in its tube a body is.
 
-The steering keeps a body in its tube. The tube of a straight piece is convex. A body in it that drives straight to a
-point of the piece ends within the pose error of that point. A waypoint counts as reached within the tracking error. So
-the body is then in the tube of the next piece, too.
+The steering keeps a body in its tube. The tube of a straight segment is convex. If a body in this tube drives straight
+to a point of the segment, the body ends within the pose error of that point. A waypoint counts as reached within the
+tracking error. So, at a waypoint, the body is also in the tube of the next segment.
 
 A pose may jump by twice the pose error while the body stands. So a pose proves that the body has left its tube only if
-it is farther from the path than twice the pose error plus the tracking error.
+the pose is farther from the path than twice the pose error plus the tracking error.
 """
 
 from __future__ import annotations
@@ -27,7 +28,7 @@ class BodyTolerance:
     pose_error_m: float = 0.0
     """Greatest distance between a body and its pose."""
     tracking_error_m: float = 0.0
-    """Greatest distance between a path and a body that knows its position."""
+    """Greatest distance between a body and its path, if the body's pose has no error."""
     braking_m: float = 0.0
     """Greatest distance that a body needs to stop."""
 

@@ -1,7 +1,7 @@
 """A robot's past path, also from earlier plans, along which it may retreat (:mod:`agents.thesis.stages.retreat`).
 
-The path is in pieces, one for each finished stage of the present plan, the latest first. After those, each waypoint of
-earlier plans is a piece of its own.
+The path is stored in pieces. There is one piece for each finished stage of the present plan, the latest first. These
+pieces are followed by one piece for each waypoint of earlier plans.
 """
 
 from __future__ import annotations
@@ -18,7 +18,8 @@ MEMORY: Final = 200
 """Number of finished stages whose paths a robot remembers."""
 
 FARTHEST_M: Final = 30.0
-"""Greatest length of a retreat. It is limited because the other robots keep all of that path clear. Chosen."""
+"""Greatest length of a retreat. The length is limited because the other robots have to keep clear of that whole path.
+The value is chosen, and not measured."""
 
 Pieces: TypeAlias = list[tuple[Point, ...]]
 
@@ -39,7 +40,7 @@ class TravelledWay:
         self._stages.appendleft(tuple(piece[::-1]))
 
     def begin(self, back: tuple[Point, ...]) -> None:
-        """Note that a plan begins, with this path back from its start."""
+        """Note that a plan begins. ``back`` is the path that leads back from the plan's start."""
         self._stages.clear()
         self._before = back
 

@@ -1,11 +1,13 @@
 """Finds where the members may be that a retreating robot does not hear (:mod:`agents.thesis.stages.retreat`).
 
-An unheard member may be anywhere between its last known position and the end of the motion, because a leader releases
-more stages the longer a robot holds up the others. A member that has turned may be anywhere on its path back. A member
-that was not heard to turn may have turned since, and may not hear this robot either. A fixed rule keeps the two from
-meeting: the robot whose name sorts later keeps clear of the other's whole path back.
+An unheard member may be anywhere between its last known position and the end of the motion. The reason is that a leader
+releases more and more stages while a robot holds up the others. A member that has announced its retreat may be anywhere
+on its path back. Any other unheard member may have begun to retreat since it was last heard, and may not hear this
+robot either. A fixed rule keeps two such robots from meeting: the robot whose name sorts later keeps clear of the other
+robot's whole path back.
 
-Once a leader leads those members again, it keeps them clear of this robot (:mod:`agents.thesis.stages.lost_robots`).
+Once those members have a leader again, the leader keeps them clear of this robot
+(:mod:`agents.thesis.stages.lost_robots`).
 """
 
 from __future__ import annotations
@@ -19,8 +21,8 @@ from agents.team.motion_message import end_stage
 from protocol.messages import MemberWay, OrderedMotion, Point
 
 APART: Final = 1.01
-"""Least distance between robots that do not hear each other, in disc diameters. Without the excess over 1 the other
-robot could not leave, because planners approximate circles by polygons."""
+"""Least distance between robots that do not hear each other, in disc diameters. The value exceeds 1 because planners
+approximate circles by polygons. At exactly 1, no path could be planned for the other robot."""
 
 
 class UnheardMembers:
@@ -28,9 +30,9 @@ class UnheardMembers:
 
     Args:
         name: the name of the retreating robot.
-        motion: the motion that it follows. The leader releases no later motion that this robot has not accepted.
-        finished: member → the number of stages that it is known to have finished.
-        behind: member → its past path from its last report, the latest position first.
+        motion: the motion that the robot follows. The leader releases no later motion without this robot's acceptance.
+        finished: member → the number of stages that the member is known to have finished.
+        behind: member → the past path in the member's last report, the latest position first.
     """
 
     def __init__(
@@ -48,13 +50,13 @@ class UnheardMembers:
         self._answers: dict[tuple[str, int, int | None], bool] = {}
 
     def leave_room(self, member: str, stage: int, piece: Sequence[Point], turned: int | None) -> bool:
-        """Whether the robot can drive back through a stage wherever a member is that it does not hear.
+        """Whether the robot can drive back through a stage, wherever an unheard member may be.
 
         Args:
             member: the unheard member.
             stage: number of the stage, below 0 in earlier plans.
             piece: the robot's path through that stage, from its position on.
-            turned: the stage that the member has announced if it was heard to turn back.
+            turned: the stage that the member announced when it began to retreat; None if no announcement was heard.
 
         Complexity: O(m n) for paths of m and n waypoints at the first call for a stage, then O(1).
         """
@@ -64,7 +66,7 @@ class UnheardMembers:
         return self._answers[key]
 
     def others_leave_room(self, stage: int, piece: Sequence[Point]) -> bool:
-        """Like :meth:`leave_room`, for all unscheduled members. The motion's own stages already keep clear of them."""
+        """Like :meth:`leave_room`, for all unscheduled members. Only the paths of earlier plans need this check."""
         key = "", stage, None
         if key not in self._answers:
             others = (way for way in self._motion.ways if not way.scheduled)

@@ -1,9 +1,10 @@
-"""Leads a robot that has left its path back to it, if that move is certified.
+"""Leads a robot back to its path after it has left the path, provided that the move is certified.
 
-Somebody may push a robot aside, or carry it off. Its plan's certificate then says nothing about where it is. So the
-robot leaves its progress as it was, asks its judge about the straight line back to its path, and drives along that
-line. Meanwhile the others go on as far as its progress allows. The judge lets each of them be anywhere between the
-stage that it is known to have reached and the position where it has to wait for this robot.
+Somebody may push a robot aside, or carry it off. The plan's certificate does not cover the robot's new position. So the
+robot leaves its reported progress unchanged, and asks its judge about the straight line back to its path. If the line
+is certified, the robot drives along it. Meanwhile the other robots go on as far as this robot's progress allows. The
+judge assumes that each other robot may be anywhere on a stretch of its path. The stretch begins at the stage that the
+other robot is known to have reached, and ends where it has to wait for this robot.
 
 Without a certificate the robot holds, and asks again a moment later.
 """
@@ -29,7 +30,7 @@ AGAIN_S: Final = 0.5
 """Time after a refusal until the judge is asked again: by then others may have made room."""
 
 TOUCH_M: Final = 1e-3
-"""Discs that overlap by more than this surely touch, however the certificate rounds."""
+"""Discs that overlap by more than this surely touch, whatever the rounding errors of the certificate are."""
 
 
 class WayBack:
@@ -56,11 +57,11 @@ class WayBack:
         self._asked_s = -math.inf
 
     def leads(self, progress: Progress | None) -> bool:
-        """Whether the robot is on a certified path back to the piece of its path that belongs to its progress."""
+        """Whether the robot is on a certified path back, and its progress is unchanged since that path was judged."""
         return self._motion is not None and self.objection == "" and progress == self._progress
 
     def steer(self, position: Point) -> Leg:
-        """Return the leg back. The robot stands once it has arrived, or if it has also left the path back."""
+        """Return the leg back. The robot stands once it has arrived, or if it has strayed from the path back too."""
         assert self._motion is not None
         start, place = next(way for way in self._motion.ways if way.member == self._name).waypoints
         is_back = math.dist(position, place) <= self._tolerance.arrival_m
@@ -95,7 +96,9 @@ class WayBack:
 def straight_back(
     motion: OrderedMotion, finished: Mapping[str, int], name: str, position: Point, place: Point
 ) -> OrderedMotion:
-    """Return a robot's motion back to its path, in one stage. The others may be anywhere that its progress allows.
+    """Return a robot's motion back to its path, in one stage.
+
+    The other members may be anywhere that the robot's progress allows them to be.
 
     Args:
         motion: the robot's plan.
@@ -134,7 +137,7 @@ def straight_back(
 def _reach(way: MemberWay, first: int, stage: int, place: Point, radius_m: float) -> tuple[Point, ...]:
     """Return the path on which a member can be from stage ``first`` on, while a robot is in ``stage`` at ``place``.
 
-    The member may leave that robot behind, but begins no later stage in which it would touch the robot.
+    The member may leave that robot behind. But the member does not begin a stage in which it would touch the robot.
     """
     end = len(way.stages) - 1
     apart_m = way.radius_m + radius_m - TOUCH_M
