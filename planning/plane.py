@@ -1,8 +1,8 @@
 """The plane in which the layers of a building lie side by side, so that a position needs no third coordinate.
 
-A *layer* is a storey or a flight of stairs. Layer k is drawn in the building's frame, and then moved along x by k times
-:data:`PITCH_M`. So a step from one layer to another is a *jump* by a multiple of that distance. A jump adds nothing to
-the length of a path. A single floor is layer 0, and is not moved.
+Layer k is drawn in the building's frame, and then moved along x by k times :data:`PITCH_M`. So a step from one layer to
+another is a *jump* by a multiple of that distance. A jump adds nothing to the length of a path. A single floor is layer
+0, and is not moved.
 """
 
 from __future__ import annotations

@@ -10,7 +10,7 @@ blocked    the robot has made no progress for :data:`BLOCKED_S`
 stuck      the robot has made little of the commanded motion, or an obstacle blocks it. Others take over
 =========  ===========================================================================================
 
-A blocked robot is also *stalled* if it has long had no reason to wait. It keeps its task, and the operator is told.
+A blocked robot is also stalled if it has long had no reason to wait. It keeps its task, and the operator is told.
 """
 
 from __future__ import annotations

@@ -4,8 +4,7 @@ The grid is filled from the scans alone. It corresponds to Nav2's local costmap,
 leg_tracker (A. Leigh et al., "Person tracking and following with 2D laser scanners", ICRA 2015). Positions are metres
 in the map frame, and times are those at which rays were measured.
 
-A hit that the map lacks is remembered for 0.35 s, or for 2 s while no ray passes it. A hit counts as fixed once it has
-stayed for 0.75 s, or for 1.5 s on floor that was empty.
+A hit counts as fixed once it has stayed for 0.75 s, or for 1.5 s on floor that was empty.
 """
 
 from __future__ import annotations

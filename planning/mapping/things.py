@@ -1,4 +1,4 @@
-"""Covers the occupied cells on a floor with a few convex obstacles, called *things*.
+"""Covers the occupied cells on a floor with a few convex obstacles (``things``).
 
 A scanner sees one or two faces of a box, so a thing is guessed to be as deep as its faces suggest, unless rays have
 passed there. A thing keeps its shape until cells contradict it, because each change makes the team compute new tables.

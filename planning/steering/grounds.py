@@ -1,6 +1,6 @@
 """The geometry of reserved areas: how much of a claim is free, and which capsules a robot still needs.
 
-A reserved area, or *ground*, is an array of capsules (:mod:`planning.segments`), in metres in the map frame.
+A reserved area is an array of capsules (:mod:`planning.segments`), in metres in the map frame.
 """
 
 from __future__ import annotations

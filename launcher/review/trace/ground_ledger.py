@@ -1,7 +1,7 @@
 """An independent check of the rules that prevent collisions. It uses the published messages and the true positions.
 
-The check shares no code with the robots or the leader. It keeps its own ledger of reserved areas (*ground*), and finds
-three kinds of breach:
+The check shares no code with the robots or the leader. It keeps its own ledger of reserved areas, and finds three kinds
+of breach:
 
 - A robot's true disc is outside the ground that the robot was granted and still holds. A robot may, however, stay where
   it last was on such ground.
