@@ -25,7 +25,7 @@ FURTHER_SEEDS = 5000
 MISSION_S = 240.0
 """Duration of the walks of the README's rows. In a short one, dropped radios hardly run out, and few goals are met."""
 
-TRACED_DBM = 9.0
+TRACED_DBM = 8.0
 """At this power, the base station alone has as much contact in the traced tours as the formula would give it.
 
 Traced signals pass round corners, so the usual 15 dBm would leave the robots little to do. The team is told this power.
@@ -120,7 +120,7 @@ ROWS = {
     ),
     "jackals-sight": Row(
         f"5 Jackals, line-of-sight links{_HEEDS}",
-        75.0,
+        MISSION_S,
         _find("jackals_by_sight_floor11", "jackals_by_sight_floor12"),
         [],
     ),
@@ -178,7 +178,7 @@ ROWS = {
     ),
 }
 
-HEADLINE_ROWS = ["jackals", "large", "office", "steps-alone", "steps-carried", "driven"]
+HEADLINE_ROWS = ["jackals", "jackals-sight", "large", "steps-alone", "steps-carried", "driven"]
 """The README shows these."""
 
 STEP_ROWS = [name for name, row in ROWS.items() if row.has_steps]
