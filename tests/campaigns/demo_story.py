@@ -5,7 +5,8 @@
 
 A relay of the route that the team shows dies, and a gap opens. The other robot closes it. The person then puts a router
 down, and reaches the last room in contact over that robot and that router. The last estimate names the room that the
-person is truly in. The command ends with status 1 if fewer than nine seeds in ten tell the story, or name that room.
+person is truly in, and the verdict has no incident. The command ends with status 1 if fewer than nine seeds in ten
+tell the story, name that room, or have no incident.
 """
 
 from __future__ import annotations
@@ -35,6 +36,7 @@ class Story(NamedTuple):
     lacks: list[str]
     """The parts that the mission has not told."""
     names_room: bool
+    incidents: list[str]
     figures: str
 
 
@@ -54,8 +56,10 @@ def follow_story(seed: int) -> Story:
     last = metrics.track.last
     located = describe_tracks([metrics.track])
     names_room = last.is_right and not last.is_lost
+    incidents = [one.text for one in metrics.incidents]
     if not metrics.role_faults:
-        return Story(["a relay dies"], names_room, located)
+        return Story(["a relay dies"], names_room, incidents, located)
+
     (death,) = metrics.role_faults
     (other,) = {robot.name for robot in preparation.mission.robots} - {death.robot}
     shown = [route for time_s, route in routes if time_s < death.at_s][-1]
@@ -71,7 +75,8 @@ def follow_story(seed: int) -> Story:
     }
     breaks = ", ".join(f"{one.lasted_s:.1f} s from {one.at_s:.1f} s" for one in metrics.chain_breaks)
     figures = f"breaks: {breaks or 'none'}; put down at {down_s}; last route: {' '.join(routes[-1][1]) or 'none'}"
-    return Story([part for part, is_told in parts.items() if not is_told], names_room, f"{figures}; {located}")
+    lacks = [part for part, is_told in parts.items() if not is_told]
+    return Story(lacks, names_room, incidents, f"{figures}; {located}")
 
 
 def main() -> int:
@@ -79,15 +84,19 @@ def main() -> int:
     parser.add_argument("--first", type=int, default=11, help="the first seed")
     parser.add_argument("--seeds", type=int, default=10, help="how many seeds")
     options = parser.parse_args()
-    told = 0
-    named = 0
+
+    stories = []
     for seed in range(options.first, options.first + options.seeds):
-        lacks, names_room, figures = follow_story(seed)
-        told = told + (not lacks)
-        named = named + names_room
-        print(f"seed {seed}: {f'lacks {lacks}' if lacks else 'whole'}; {figures}", flush=True)
-    print(f"{told} of {options.seeds} seeds tell the whole story, and {named} end by naming the person's room.")
-    return int(min(told, named) < AIM * options.seeds)
+        story = follow_story(seed)
+        stories.append(story)
+        state = f"lacks {story.lacks}" if story.lacks else "whole"
+        print(f"seed {seed}: {state}; incidents: {story.incidents or 'none'}; {story.figures}", flush=True)
+
+    told = sum(not story.lacks for story in stories)
+    named = sum(story.names_room for story in stories)
+    calm = sum(not story.incidents for story in stories)
+    print(f"Of {options.seeds} seeds, {told} tell the story, {named} name the last room, and {calm} have no incident.")
+    return int(min(told, named, calm) < AIM * options.seeds)
 
 
 if __name__ == "__main__":

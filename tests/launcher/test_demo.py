@@ -9,6 +9,7 @@ from tests.campaigns.demo_story import follow_story
 
 @pytest.mark.long
 def test_the_demo_tells_its_whole_story() -> None:
-    lacks, names_room, figures = follow_story(read_scenario(find_scenario(DEMO)).seed)
-    assert not lacks, figures
-    assert names_room, figures
+    story = follow_story(read_scenario(find_scenario(DEMO)).seed)
+    assert not story.lacks, story.figures
+    assert story.names_room, story.figures
+    assert not story.incidents

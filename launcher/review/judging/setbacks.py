@@ -21,7 +21,9 @@ from launcher.review.judging.report_crew import PersonFigures
 from launcher.review.judging.sending_back import describe_sent_back, find_sent_back
 from launcher.review.trace.hold_ups import find_hold_ups
 from launcher.review.trace.mission_trace import MissionTrace
+from launcher.review.trace.published_tracks import tracks_of
 from launcher.wording import counted, in_prose
+from protocol.messages import TrackReport
 
 GONE_S: Final = 3.0
 """A peer that has recorded nothing for this long before the mission's end counts as gone."""
@@ -37,6 +39,9 @@ STUCK_S: Final = 15.0
 
 UNRANGED_S: Final = 10.0
 """A person without a range for this long may be several rooms away."""
+
+LOCATED_M: Final = 5.0
+"""A track from steps with a smaller radius than this, about the size of a room, locates a person without any range."""
 
 MISSED_S: Final = 1.0
 """Longest time for which a person may be outside the feasible set. One wrong range explains such a miss."""
@@ -257,23 +262,38 @@ def _trouble_of(track: Track) -> str:
 def _unranged(trace: MissionTrace, name: str) -> Iterator[Setback]:
     """Yield a setback if the base station never had a range to the person, or had no range for a long time.
 
-    The time after the last range counts too.
+    The time after the last range counts too. A time in which the person's steps located them does not count.
     """
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     ranged_s = sorted({at_s - one.age_s for at_s, peer, one in trace.estimates if (peer, one.agent) == (base, name)})
-    until_s = min(trace.persons[name].inside_s[1], trace.duration_s)
-    lacked = f"{'pose of' if trace.persons[name].is_robot else 'range to'} {trace.naming.call(name)}"
-    if not ranged_s and trace.persons[name].is_ranged and until_s - trace.persons[name].inside_s[0] >= UNRANGED_S:
+    person = trace.persons[name]
+    until_s = min(person.inside_s[1], trace.duration_s)
+    tracks = tracks_of(trace, name)
+    lacked = f"{'pose of' if person.is_robot else 'range to'} {trace.naming.call(name)}"
+
+    def is_unlocated(from_s: float, to_s: float) -> bool:
+        return to_s - from_s >= UNRANGED_S and not _is_located_by_steps(tracks, from_s, to_s)
+
+    if not ranged_s and person.is_ranged and is_unlocated(person.inside_s[0], until_s):
         yield Setback(kind="no_range", who=name, text=f"the base station never knew a {lacked}")
-    gaps = ((after_s - at_s, at_s) for at_s, after_s in pairwise([*ranged_s, until_s]))
-    lasted_s, at_s = max(gaps, default=(0.0, 0.0))
-    if lasted_s >= UNRANGED_S:
+
+    gaps = [(to_s - at_s, at_s) for at_s, to_s in pairwise([*ranged_s, until_s]) if is_unlocated(at_s, to_s)]
+    if gaps:
+        lasted_s, at_s = max(gaps)
         text = f"the base station knew no {lacked} for {lasted_s:.0f} s, from {at_s:.1f} s on"
         if router := _find_serving_router(trace, name, at_s, at_s + lasted_s):
-            has_track = any(one.track for _, one in trace.told_estimates if one.agent == name)
-            remedy = "measures none, so their steps alone located them" if has_track else _NEEDS_ROBOT
-            text += f": their link was to {router}, which {remedy}"
+            text += f": their link was to {router}, which {'measures none' if tracks else _NEEDS_ROBOT}"
+        if tracks:
+            text += f", and their steps did not always locate them to within {LOCATED_M:g} m"
         yield Setback(kind="no_range", who=name, at_s=at_s, text=text)
+
+
+def _is_located_by_steps(tracks: Sequence[tuple[float, TrackReport]], from_s: float, until_s: float) -> bool:
+    """Whether the team published a track of a small radius throughout an interval of mission time."""
+    during = [(at_s, track) for at_s, track in tracks if from_s <= at_s <= until_s]
+    times_s = [from_s, *(at_s for at_s, _ in during), until_s]
+    has_pause = any(after_s - at_s > GONE_S for at_s, after_s in pairwise(times_s))
+    return not has_pause and all(track.radius_m < LOCATED_M and not track.is_lost for _, track in during)
 
 
 def _find_serving_router(trace: MissionTrace, name: str, from_s: float, until_s: float) -> str:

@@ -12,7 +12,7 @@ from launcher.review.judging.report import measure
 from launcher.review.judging.verdict import tell_verdict
 from launcher.review.trace.intervals import TermInterval
 from launcher.review.trace.mission_trace import MissionTrace
-from protocol.messages import ChainReport, DrivingReport
+from protocol.messages import ChainReport, DrivingReport, EstimateReport, TrackReport
 from tests.agents.conftest import make_mission
 from tests.launcher.review.judging.test_report import CORNER, judge, tracks
 
@@ -82,16 +82,23 @@ def test_a_robot_has_given_up_only_if_it_is_stuck_until_the_end():
     assert not setbacks(stuck(5.0, 35.0), motion="steering")
 
 
+def estimate(at_s, gaps_s=((4.0, 34.0),)):
+    """The base station's estimate, which has no range in some intervals."""
+    counts = dict.fromkeys(("made", "heard", "held", "folded", "late", "refused"), 0)
+    ring = (8.0, 1.0), (9.9, 1.0), (9.9, 3.0), (8.0, 3.0)
+    age_s = next((at_s - from_s for from_s, until_s in gaps_s if from_s < at_s < until_s), 0.0)
+    return Estimate(
+        center=(9.0, 2.0), area_m2=4.0, age_s=age_s, rings=(ring,), compared_s=0.0, fingerprint=None, **counts
+    )
+
+
+def published(at_s, radius_m=4.9, is_lost=False):
+    track = TrackReport(position=(9.0, 2.0), radius_m=radius_m, is_lost=is_lost)
+    return float(at_s), "base", Told(body=EstimateReport(epoch=1, agent="agent", track=track))
+
+
 @pytest.mark.parametrize("last_hop", ["robot1", "router1"])
 def test_the_longest_time_without_any_range_is_told(last_hop):
-    def estimate(at_s):
-        counts = dict.fromkeys(("made", "heard", "held", "folded", "late", "refused"), 0)
-        ring = (8.0, 1.0), (9.9, 1.0), (9.9, 3.0), (8.0, 3.0)
-        age_s = at_s - 4.0 if 4.0 < at_s < 34.0 else 0.0
-        return Estimate(
-            center=(9.0, 2.0), area_m2=4.0, age_s=age_s, rings=(ring,), compared_s=0.0, fingerprint=None, **counts
-        )
-
     chain = ChainReport(
         epoch=1, leader="base", holds=True, since_s=0, links=(), text="", route=("base", last_hop, "agent")
     )
@@ -103,8 +110,33 @@ def test_the_longest_time_without_any_range_is_told(last_hop):
     ]
 
 
-def test_a_person_who_was_never_ranged_is_told():
+@pytest.mark.parametrize(
+    ("at_20_s", "is_told"),
+    [
+        ([published(at_s) for at_s in range(18, 23)], False),
+        ([published(at_s, radius_m=5.0 if at_s == 20 else 4.9) for at_s in range(18, 23)], True),
+        ([published(at_s, is_lost=at_s == 20) for at_s in range(18, 23)], True),
+        ([], True),
+    ],
+    ids=["small radius", "large radius", "lost", "no track"],
+)
+def test_missing_ranges_are_no_setback_while_the_steps_locate_the_person(at_20_s, is_told):
+    estimates = [(float(at_s), "base", estimate(at_s)) for at_s in range(40)]
+    otherwise = [published(at_s) for at_s in (*range(18), *range(23, 40))]
+    found = setbacks([*team(), *estimates, *otherwise, *at_20_s])
+    assert [kind for kind, _ in found] == (["no_range"] if is_told else [])
+
+
+def test_a_time_that_the_steps_cover_does_not_hide_a_shorter_one_that_they_do_not():
+    estimates = [(float(at_s), "base", estimate(at_s, ((1.0, 22.0), (25.0, 37.0)))) for at_s in range(40)]
+    steps = [published(at_s, radius_m=9.0 if at_s == 30 else 2.0) for at_s in range(40)]
+    ((_, text),) = setbacks([*team(), *estimates, *steps])
+    assert text.endswith("for 12 s, from 25.0 s on, and their steps did not always locate them to within 5 m")
+
+
+def test_a_person_who_was_never_ranged_is_told_unless_their_steps_locate_them():
     assert setbacks(team(), announces=False) == [("no_range", "the base station never knew a range to the person")]
+    assert not setbacks([*team(), *map(published, range(40))], announces=False)
 
 
 def test_a_low_tag_and_a_full_channel_are_told():
