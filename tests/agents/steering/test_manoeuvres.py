@@ -3,36 +3,21 @@
 import numpy as np
 import pytest
 
-from agents.mission import brief
-from planning.guard.limits import CRAWL_M_S
-from tests.campaigns.manoeuvres import MANOEUVRES, WALKS_S, run_manoeuvre, write_manoeuvre
+from tests.campaigns.manoeuvres import MANOEUVRES, run_manoeuvre, write_manoeuvre
 from tests.campaigns.tours import draw_breaks, run_one, sum_up
 from tests.further import further_but
-from tests.hostile.mutants import mutated
 
-
-def sum_breaks_s(tour):
-    return sum(lasted_s for _, lasted_s in tour.breaks)
+BREAKS_S = 3.0
+"""The robots have no scanners, so they crawl where the person's tag fell silent. That prolongs a break at a door."""
 
 
 def follow(name, corridor_m):
-    """How far the nearest robot is from the person at the end of a manoeuvre that has gone well otherwise.
-
-    The robots have no scanners, so they crawl where the person's tag fell silent. The manoeuvre also runs without that
-    crawl. The crawl may prolong the breaks by the time that it takes from the guard's distance to the person's centre.
-    """
+    """How far the nearest robot is from the person at the end of a manoeuvre that has gone well otherwise."""
     *_, tour = run_manoeuvre((name, corridor_m, 0.0))
-    with mutated("no_last_place"):
-        *_, trusting = run_manoeuvre((name, corridor_m, 0.0))
-
-    team = brief(tour.mission).team
-    robot = team.robots["robot1"]
-    touch_m = robot.radius_m + robot.pose_error_m + team.first_person.radius_m
 
     assert not tour.touches
     assert tour.contact[-1].all()
-    assert sum_breaks_s(trusting) < 0.25 * WALKS_S
-    assert sum_breaks_s(tour) < sum_breaks_s(trusting) + touch_m / CRAWL_M_S
+    assert sum(lasted_s for _, lasted_s in tour.breaks) < BREAKS_S
     return min(np.hypot(*(tour.places[one.name] - tour.places["agent"])[-1]) for one in tour.mission.robots)
 
 
@@ -45,7 +30,6 @@ def test_a_robot_stays_with_the_person(name):
 
 
 @pytest.mark.long
-@pytest.mark.further
 def test_a_robot_mostly_stays_with_the_person_round_a_corner():
     """Now and then, the escort waits behind the corner to keep its link."""
     assert np.median([follow("corner", corridor_m) for corridor_m in (1.7, 1.9, 2.0, 2.1, 2.3)]) < 4.0

@@ -86,7 +86,6 @@ def test_scanners_put_a_box_on_the_map_that_the_plan_lacks(tour):
 
 
 @pytest.mark.long
-@pytest.mark.further
 def test_each_person_of_a_crew_is_kept_in_contact(tour):
     second = '[agents.ben]\nstart = [1.5, 8.0]\nbehaviour = "script"\ngoals = [[1.5, 5.0]]\n[robots]'
     _, figures = tour(("[agent]", "[agents.ann]"), ("[robots]", second), ("count = 2", "count = 3"))
