@@ -1,10 +1,10 @@
-"""Runs a live team in which each peer has a fifth of a core, and a robot leads.
+"""Runs a live team in which each peer has a share of a core, and a robot leads.
 
     python -m tests.campaigns.slow_hosts [SCENARIO] [--share 0.2]
 
-This stands in for a Raspberry Pi on each robot. It needs the right to create control groups, which root has. The base
-station is paused once, so that a robot takes over. The campaign fails if any other lease is lost, or if a command to
-drive expires before the next one comes.
+The default share stands in for a Raspberry Pi 4 on each robot. The campaign needs the right to create control groups,
+which root has. The base station is paused once, so that a robot takes over. The campaign fails if any other lease is
+lost, or if a command to drive expires before the next one comes.
 """
 
 from __future__ import annotations
@@ -20,12 +20,15 @@ from pathlib import Path
 from agents.peer.shell import PeerShell
 from agents.role import Drive
 from launcher import cli
-from launcher.run.hosts.kit.processor import CGROUPS, survey_processor
+from launcher.run.hosts.kit.processor import CGROUPS, measure_speed, survey_processor
 from protocol.election import LEASE_S
 from tests.figures.live_runs import LiveRun, started
 from tests.figures.table import MissingInput, Table, conclude, judged
 from tests.figures.trees import environment_of
 from tests.places import ROOT
+
+PI_SPEED = 0.2 * 3.7 / 2.0
+"""A Raspberry Pi 4 is taken for a fifth of a core of a 3.7 GHz Xeon. `measure_speed` counts in cores of a 2 GHz one."""
 
 PERIOD_US = 10_000
 """Of the quota. With the usual 100 ms, a peer would do the work of a control period at full speed."""
@@ -79,6 +82,11 @@ def control_group(name: str, share: float) -> Iterator[Path]:
         yield group / "cgroup.procs"
     finally:
         group.rmdir()
+
+
+def find_pi_share() -> float:
+    """The share of one of this machine's cores that stands in for a Raspberry Pi 4."""
+    return round(PI_SPEED / measure_speed(), 2)
 
 
 def await_peers(run: LiveRun) -> dict[str, int]:
@@ -150,12 +158,12 @@ def measure_team(scenario: str, share: float, folder: Path) -> Table:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("scenario", nargs="?", default="lab", help="a packaged scenario, or a file's absolute path")
-    parser.add_argument("--share", type=float, default=0.2, help="of a core for each peer; at least 0.1")
+    parser.add_argument("--share", type=float, help="of a core for each peer, at least 0.1; default: a Raspberry Pi 4")
     options = parser.parse_args()
     folder = Path(tempfile.mkdtemp(prefix="sightline-slow-"))
     print(f"The run goes into {folder}.", flush=True)
     try:
-        return conclude(measure_team(options.scenario, options.share, folder))
+        return conclude(measure_team(options.scenario, options.share or find_pi_share(), folder))
     except MissingInput as problem:
         parser.error(str(problem))
 

@@ -96,7 +96,7 @@ def gazebo(size: Size, folder: Path) -> Table:
 
 
 def slow_host(_size: Size, folder: Path) -> Table:
-    return slow_hosts.measure_team("lab", 0.2, folder)
+    return slow_hosts.measure_team("lab", slow_hosts.find_pi_share(), folder)
 
 
 def router_host(_size: Size, folder: Path) -> Table:
