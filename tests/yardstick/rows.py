@@ -23,7 +23,7 @@ SCENARIOS = Path(__file__).resolve().with_name("scenarios")
 FURTHER_SEEDS = 5000
 
 MISSION_S = 240.0
-"""Duration of the walks of the README's rows. In a short one, dropped radios hardly run out, and few goals are met."""
+"""Duration of the walks of the main rows. In a short one, dropped radios hardly run out, and few goals are met."""
 
 TRACED_DBM = 8.0
 """At this power, the base station alone has as much contact in the traced tours as the formula would give it.
@@ -119,7 +119,7 @@ ROWS = {
         _find("jackals_narrow31"),
     ),
     "jackals-sight": Row(
-        f"5 Jackals, line-of-sight links{_HEEDS}",
+        f"5 Jackals, line-of-sight links, no furniture{_HEEDS}",
         MISSION_S,
         _find("jackals_by_sight_floor11", "jackals_by_sight_floor12"),
         [],

@@ -20,6 +20,13 @@ Column = Callable[[Results], str]
 BLOCKS = {"yardstick": PLAIN_ROWS, "steps": STEP_ROWS, "driven": DRIVEN_ROWS}
 """A block of the page of measurements → its rows."""
 
+DYING_TEAMS = {
+    "large": "4 Jackals by radio",
+    "large-doors": "4 Jackals by radio",
+    "office": "6 or 7 small, fictitious robots by sight",
+}
+"""A row in which relays fail → its team, as the README names it."""
+
 WRITTEN_SEEDS = 1
 """Number of further seeds in the documents. It gives the README's rows four walks, and the others at least four."""
 
@@ -91,6 +98,7 @@ DRIVEN = {
     "in the worst drive, %": column("contact", min, ".1%"),
     "longest loss of contact, s": column("longest_break_s", max),
     "with the base station alone, %": column("no_relays", form=".1%"),
+    "with dropped radios instead, %": column("breadcrumbs", form=".1%"),
     "progress towards goals, m/min": column("progress_m_min", form=".0f"),
     **PACE,
 }
@@ -110,6 +118,7 @@ LOCATED = {
     "median radius, m": column("radius_median_m"),
     "track lost, %": column("lost", form=".1%"),
     "time in contact, %": column("contact", form=".1%"),
+    "with dropped radios instead, %": column("breadcrumbs", form=".1%"),
     "progress, m/min": column("progress_m_min", form=".0f"),
     **PACE,
     "processor time of a walk, s": column("simulation_s", form=".0f"),
@@ -137,13 +146,28 @@ def show_headline(root: Path, folder: Path) -> str:
     failures = [f"{failed} of the {len(shown)} walks; the full tables say why."] if failed else []
     table = _tabulate(HEADLINE, shown, notes=_note_refusals(shown), failures=failures)
 
-    walks = " or ".join(dict.fromkeys(map(_count_walks, _by_line(shown).values())))
+    shown_rows = list(_by_line(shown).values())
+    walks = " or ".join(dict.fromkeys(map(_count_walks, shown_rows)))
     rows = list(_by_line(results).values())
-    lead = (
-        f"Walks in each row: {walks}. Over all {len(rows)} measured rows, some with slower robots and narrower doors:"
+    lead = f"Over all {len(rows)} measured rows, some with slower robots and narrower doors:"
+    below = " ".join(filter(None, (f"Walks in each row: {walks}.", _tell_goals(shown_rows), lead)))
+    sentences = filter(None, (_tell_advice(rows), _tell_deaths(results), _tell_dropped_radios(rows)))
+    return "\n".join((table, "", below, "", *(f"- {text}" for text in sentences)))
+
+
+def _tell_goals(rows: Sequence[Results]) -> str:
+    """How many goals the advice made the person give up, in all rows of a table and in the worst one."""
+    given_up = [sum((one.goals_given_up or 0) + (one.goals_at_limit or 0) for one in row.values()) for row in rows]
+    reached = [sum(one.goals_reached or 0 for one in row.values()) for row in rows]
+    if not any(given_up):
+        return ""
+
+    goals = [lost + won for lost, won in zip(given_up, reached, strict=True)]
+    worst = max(range(len(goals)), key=lambda row: given_up[row] / max(goals[row], 1))
+    return (
+        f"**Of {sum(goals)} goals, {sum(given_up)} lay beyond the reach that the team expected, and were given up**: "
+        f"at worst {given_up[worst]} of {goals[worst]}, in row {worst + 1}."
     )
-    sentences = filter(None, (_tell_advice(rows), _tell_deaths(rows), _tell_dropped_radios(rows)))
-    return "\n".join((table, "", lead, "", *(f"- {text}" for text in sentences)))
 
 
 def _span(rows: Sequence[Results], field: str) -> str:
@@ -162,18 +186,17 @@ def _tell_advice(rows: Sequence[Results]) -> str:
     )
 
 
-def _tell_deaths(rows: Sequence[Results]) -> str:
-    """What a dead relay costs with each kind of link. Only walks by radio have a figure for the base station alone."""
-    walks = [one for row in rows for one in row.values() if one.deaths]
-    if not walks:
+def _tell_deaths(results: Results) -> str:
+    """What a dead relay costs each team with which that was measured."""
+    lost_s: dict[str, list[float]] = {}
+    for name, one in results.items():
+        if one.deaths:
+            lost_s.setdefault(DYING_TEAMS[name.partition("/")[0]], []).append(one.lost_s)
+    if not lost_s:
         return ""
 
-    kinds = {
-        "with radio links": [one.lost_s for one in walks if one.no_relays is not None],
-        "with line-of-sight links": [one.lost_s for one in walks if one.no_relays is None],
-    }
-    costs = " and ".join(f"{mean(lost_s):.0f} s {kind}" for kind, lost_s in kinds.items() if lost_s)
-    deaths = [death for one in walks for death in one.deaths]
+    costs = ", and ".join(f"{mean(lost_s[team]):.0f} s for {team}" for team in sorted(lost_s))
+    deaths = _deaths(results)
     unhealed = sum(not death.is_healed for death in deaths)
     healing = f"all {len(deaths)} failures healed within {DEATH_S:.0f} s"
     if unhealed:

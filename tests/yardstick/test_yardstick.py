@@ -35,7 +35,7 @@ from tests.yardstick.deaths import BranchingTour
 from tests.yardstick.decisions import count_coverable, count_goal_jumps
 from tests.yardstick.kept import RESULTS, Death, Result, read_results
 from tests.yardstick.rows import FETCHED, HEADLINE_ROWS, PLAIN_ROWS, ROWS, STEP_ROWS, Tour, list_tours
-from tests.yardstick.tables import BLOCKS, WRITTEN_SEEDS, find_commit, of_rows, show_headline, show_in_full
+from tests.yardstick.tables import BLOCKS, DYING_TEAMS, WRITTEN_SEEDS, find_commit, of_rows, show_headline, show_in_full
 from tests.yardstick.touring import judge_advice, run_tour
 from tests.yardstick.without_robots import contact_without_robots, walk_alone
 
@@ -72,11 +72,12 @@ def test_half_of_the_radios_are_traced_and_half_of_the_jackals_with_radios_meet_
 
 
 @pytest.mark.parametrize("row", HEADLINE_ROWS)
-def test_a_row_of_the_readme_has_four_walks_of_four_minutes_and_half_of_them_are_hard(row):
+def test_a_row_of_the_readme_has_four_walks_of_four_minutes_and_half_of_them_are_hard_or_it_says_so(row):
     tours = list_tours([row], WRITTEN_SEEDS)
     assert len({tour.name for tour in tours}) == 4
     assert {tour.file for tour in tours} == {*ROWS[row].files, *ROWS[row].traced}
-    assert sum(tour.is_traced if ROWS[row].traced else "as_it_is" in tour.name for tour in tours) == 2
+    hard = sum(tour.is_traced if ROWS[row].traced else "as_it_is" in tour.name for tour in tours)
+    assert hard == (0 if "no furniture" in ROWS[row].title else 2)
     assert tours[-1].read()[0].duration_s == 240.0
 
 
@@ -260,9 +261,8 @@ def test_an_interrupted_run_goes_on_and_its_tables_are_written_from_what_is_kept
     assert run("abc", [result()] * (len(WRITTEN) - len(list_tours())), "--seeds", "1") == 0
     assert run("def", [], "--stored", "abc", "--write") == 0
     manual, readme = read_documents()
-    assert re.search(r"sight links \| 70.0 \|", readme)
-    assert "on average 3 s with line-of-sight links" in readme
-    assert "refuses the team in 1 of the 4 walks of row 3" in readme
+    assert re.search(r"sight links \| 4 × 240 s \| 70.0 \|", manual)
+    assert "on average 3 s for 6 or 7 small, fictitious robots by sight" in readme
     assert "refuses the team in 1 of the 4 walks of row 9" in manual
     assert manual.count("at commit abc") == len(BLOCKS)
 
@@ -287,6 +287,9 @@ def test_the_readme_says_what_advice_and_dead_relays_cost_and_where_dropped_radi
     deaths = (Death(at_s=9.0, lost_s=4.0, is_healed=True), Death(at_s=99.0, lost_s=60.0, is_healed=False))
     by_row = {
         "jackals": result(0.9, 30.0, free_m_min=60.0, held=0.4, no_relays=0.2, breadcrumbs=0.95),
+        "jackals-sight": result(goals_reached=1, goals_given_up=2, goals_at_limit=1),
+        "steps-alone": result(goals_reached=8, goals_given_up=1, goals_at_limit=0),
+        "office": result(goals_reached=1, goals_given_up=9, goals_at_limit=0),
         "driven": result(0.9, 45.0, free_m_min=50.0, held=0.1, no_relays=0.2, breadcrumbs=0.8),
         "large": structs.replace(result(0.9, 70.0, free_m_min=70.0, no_relays=0.2), deaths=deaths),
     }
@@ -294,8 +297,21 @@ def test_the_readme_says_what_advice_and_dead_relays_cost_and_where_dropped_radi
     _, readme = read_documents()
 
     assert "for 10 to 40 % of the time, and leaves 50 to 90 % of the pace" in readme
-    assert "on average 32 s with radio links; 4 of 8 failures had not healed after 60 s" in readme
+    assert "on average 32 s for 4 Jackals by radio; 4 of 8 failures had not healed after 60 s" in readme
     assert "more contact than the team in 1 of the 2 rows" in readme
+    assert re.search(r"Of 52 goals, 16 lay beyond .*: at worst 12 of 16, in row 2\.", readme)
+
+
+def test_the_readme_says_where_the_team_was_refused(run, read_documents):
+    refused = list_tours(["large"], WRITTEN_SEEDS)[0]
+    run("abc", [REFUSED if tour == refused else result() for tour in WRITTEN], "--seeds", "1", "--write")
+    _, readme = read_documents()
+
+    assert "refuses the team in 1 of the 4 walks of row 3" in readme
+
+
+def test_the_readme_has_a_name_for_each_team_whose_relays_fail():
+    assert set(DYING_TEAMS) == {name for name, row in ROWS.items() if row.deaths_at}
 
 
 def test_one_line_names_a_missing_picture_and_its_source_before_anything_runs(run, maps):
@@ -330,15 +346,11 @@ def test_fresh_seeds_are_pooled_with_the_tours_that_missed(run):
     assert run("new", [], "jackals", "--against", "old") == 0
 
 
-NOT_IN_THE_TABLES = {"jackals_corridors", "jackals_by_sight_floor11", "jackals_by_sight_floor12"}
-"""The scenarios that the yardstick has gained since its tables were measured. The manual says so."""
-
-
 def test_the_readme_and_the_manual_show_all_kept_tours_of_the_commit_that_they_name():
     manual, readme = (blocks((ROOT / name).read_text(encoding="utf-8")) for name in DOCUMENTS)
     results = read_results(RESULTS, find_commit(ROOT))
     missing = {tour.file.stem for tour in WRITTEN if tour.name not in results}
-    assert missing == NOT_IN_THE_TABLES, "run `make figures ONLY=yardstick`"
+    assert not missing, "run `make figures ONLY=yardstick`"
     assert all(one.duration_s for one in results.values())
     assert all(show_in_full(of_rows(results, own)) in manual[block] for block, own in BLOCKS.items())
     assert show_headline(ROOT, RESULTS) == readme["yardstick"].strip()
