@@ -41,7 +41,7 @@ from planning.map_files.progress import DISPLAY
 app = typer.Typer(
     name="sightline",
     cls=PlainGroup,
-    help="A team of robots keeps an unbroken chain of links between a base station and a walking person.",
+    help="Robots and routers keep a walking person in contact with a base station, over a chain of links.",
     no_args_is_help=True,
     add_completion=False,
     pretty_exceptions_enable=False,
