@@ -33,6 +33,9 @@ PI_SPEED = 0.2 * 3.7 / 2.0
 PERIOD_US = 10_000
 """Of the quota. With the usual 100 ms, a peer would do the work of a control period at full speed."""
 
+LEAST_SHARE = 0.1
+"""Linux takes no quota below 1 ms."""
+
 WEIGHT = 3
 """Beside other programs of this host, which a robot's computer would not have to run."""
 
@@ -85,8 +88,8 @@ def control_group(name: str, share: float) -> Iterator[Path]:
 
 
 def find_pi_share() -> float:
-    """The share of one of this machine's cores that stands in for a Raspberry Pi 4."""
-    return round(PI_SPEED / measure_speed(), 2)
+    """The share of a core here that stands in for a Raspberry Pi 4, or else the least that Linux gives."""
+    return max(round(PI_SPEED / measure_speed(), 2), LEAST_SHARE)
 
 
 def await_peers(run: LiveRun) -> dict[str, int]:

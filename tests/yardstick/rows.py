@@ -119,7 +119,7 @@ ROWS = {
         _find("jackals_narrow31"),
     ),
     "jackals-sight": Row(
-        f"5 Jackals, line-of-sight links, no furniture{_HEEDS}",
+        f"5 Jackals, line-of-sight links, wide doors, no furniture{_HEEDS}",
         MISSION_S,
         _find("jackals_by_sight_floor11", "jackals_by_sight_floor12"),
         [],

@@ -156,17 +156,17 @@ def show_headline(root: Path, folder: Path) -> str:
 
 
 def _tell_goals(rows: Sequence[Results]) -> str:
-    """How many goals the advice made the person give up, in all rows of a table and in the worst one."""
-    given_up = [sum((one.goals_given_up or 0) + (one.goals_at_limit or 0) for one in row.values()) for row in rows]
-    reached = [sum(one.goals_reached or 0 for one in row.values()) for row in rows]
+    """How many goals were given up in the walks that follow advice: in all rows, and in the row with the most."""
+    heeding = [[one for one in row.values() if one.held is not None] for row in rows]
+    given_up = [sum((one.goals_given_up or 0) + (one.goals_at_limit or 0) for one in walks) for walks in heeding]
     if not any(given_up):
         return ""
 
-    goals = [lost + won for lost, won in zip(given_up, reached, strict=True)]
-    worst = max(range(len(goals)), key=lambda row: given_up[row] / max(goals[row], 1))
+    goals = [lost + sum(one.goals_reached or 0 for one in walks) for lost, walks in zip(given_up, heeding, strict=True)]
+    worst = given_up.index(max(given_up))
     return (
-        f"**Of {sum(goals)} goals, {sum(given_up)} lay beyond the reach that the team expected, and were given up**: "
-        f"at worst {given_up[worst]} of {goals[worst]}, in row {worst + 1}."
+        f"**Those who follow advice gave up {sum(given_up)} of {sum(goals)} goals**, beyond the team's reach or for "
+        f"lack of progress: {given_up[worst]} of {goals[worst]} in row {worst + 1}."
     )
 
 

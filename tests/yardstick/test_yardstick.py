@@ -287,9 +287,10 @@ def test_the_readme_says_what_advice_and_dead_relays_cost_and_where_dropped_radi
     deaths = (Death(at_s=9.0, lost_s=4.0, is_healed=True), Death(at_s=99.0, lost_s=60.0, is_healed=False))
     by_row = {
         "jackals": result(0.9, 30.0, free_m_min=60.0, held=0.4, no_relays=0.2, breadcrumbs=0.95),
-        "jackals-sight": result(goals_reached=1, goals_given_up=2, goals_at_limit=1),
-        "steps-alone": result(goals_reached=8, goals_given_up=1, goals_at_limit=0),
-        "office": result(goals_reached=1, goals_given_up=9, goals_at_limit=0),
+        "jackals-sight": result(held=0.2, goals_reached=1, goals_given_up=2, goals_at_limit=1),
+        "steps-carried": result(goals_reached=5),
+        "steps-alone": result(held=0.2, goals_reached=8, goals_given_up=1, goals_at_limit=0),
+        "office": result(held=0.2, goals_reached=1, goals_given_up=9, goals_at_limit=0),
         "driven": result(0.9, 45.0, free_m_min=50.0, held=0.1, no_relays=0.2, breadcrumbs=0.8),
         "large": structs.replace(result(0.9, 70.0, free_m_min=70.0, no_relays=0.2), deaths=deaths),
     }
@@ -299,7 +300,7 @@ def test_the_readme_says_what_advice_and_dead_relays_cost_and_where_dropped_radi
     assert "for 10 to 40 % of the time, and leaves 50 to 90 % of the pace" in readme
     assert "on average 32 s for 4 Jackals by radio; 4 of 8 failures had not healed after 60 s" in readme
     assert "more contact than the team in 1 of the 2 rows" in readme
-    assert re.search(r"Of 52 goals, 16 lay beyond .*: at worst 12 of 16, in row 2\.", readme)
+    assert re.search(r"gave up 16 of 52 goals.*: 12 of 16 in row 2\.", readme)
 
 
 def test_the_readme_says_where_the_team_was_refused(run, read_documents):

@@ -284,7 +284,7 @@ def _unranged(trace: MissionTrace, name: str) -> Iterator[Setback]:
         if router := _find_serving_router(trace, name, at_s, at_s + lasted_s):
             text += f": their link was to {router}, which {'measures none' if tracks else _NEEDS_ROBOT}"
         if tracks:
-            text += f", and their steps did not always locate them to within {LOCATED_M:g} m"
+            text += f", and the track from their steps did not keep a radius below {LOCATED_M:g} m"
         yield Setback(kind="no_range", who=name, at_s=at_s, text=text)
 
 

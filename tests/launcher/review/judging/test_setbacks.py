@@ -131,7 +131,7 @@ def test_a_time_that_the_steps_cover_does_not_hide_a_shorter_one_that_they_do_no
     estimates = [(float(at_s), "base", estimate(at_s, ((1.0, 22.0), (25.0, 37.0)))) for at_s in range(40)]
     steps = [published(at_s, radius_m=9.0 if at_s == 30 else 2.0) for at_s in range(40)]
     ((_, text),) = setbacks([*team(), *estimates, *steps])
-    assert text.endswith("for 12 s, from 25.0 s on, and their steps did not always locate them to within 5 m")
+    assert text.endswith("for 12 s, from 25.0 s on, and the track from their steps did not keep a radius below 5 m")
 
 
 def test_a_person_who_was_never_ranged_is_told_unless_their_steps_locate_them():
