@@ -33,7 +33,8 @@ RETURNS_M: Final = 4.0
 
 BEYOND_M: Final = 1.0
 """Going back may lengthen a robot's path to the base station by at most this distance. If the path would grow more, the
-robot does not go back. The limit does not apply if the robot has a link to a person who has lost contact."""
+robot does not go back. The limit does not apply if the robot has a link to a person who has lost contact, until mending
+has failed."""
 
 FADES_M: Final = 1.0
 """A robot may lose its radio route within this distance of its last good position. Returning there would change little.
@@ -56,8 +57,11 @@ def find_good_place(roadmap: Roadmap, request: PlanRequest, robot: str) -> Point
     is_cut_off = request.links.radio is not None and roadmap.team.base in request.unheard
 
     # If this robot has a link to a person who has lost contact, the relays go back too, so its old position is good.
+    # Once mending has failed as well, no relay has come back, and the one that served that position may be dead.
     has_person = any(request.margins.of(robot).get(name, -math.inf) >= FAILING_DB for name in _list_lost(request))
-    if not has_person and drive_m(kind, goal, base, ()) > drive_m(kind, position, base, ()) + BEYOND_M:
+    has_mended = is_cut_off and request.memory.rung is not None
+    trusts_relays = has_person and not has_mended
+    if not trusts_relays and drive_m(kind, goal, base, ()) > drive_m(kind, position, base, ()) + BEYOND_M:
         goal = position
 
     if is_cut_off and math.dist(goal, position) < FADES_M and paths.joins(goal, base):

@@ -14,7 +14,7 @@ from agents.leading.planner.mender import close_gap
 from agents.peer.composition import Casting
 from agents.policies.assignment import assign, rebuild
 from agents.policies.covering.covering import Covering, is_left_behind
-from agents.policies.request import PlanMemory
+from agents.policies.request import PlanMemory, Rung
 from agents.policies.robot_modes import STAYS_S, Mode, Transition
 from agents.sensing.target_set import describe
 from agents.team.link_margins import FAILING_DB
@@ -144,13 +144,17 @@ def test_nobody_goes_back_for_a_link_that_driving_has_not_broken(team, position,
     assert {one.margin_db for one in margins.readings} == {40.0, 26.0}, "the silent robot may be dead at a good place"
 
 
-@pytest.mark.parametrize(("person_db", "goal"), [(30.0, (15.0, 1.5)), (GONE_DB, (10.0, 1.5))])
-def test_a_robot_that_is_cut_off_returns_away_from_the_base_station_only_if_its_relay_does(team, person_db, goal):
+@pytest.mark.parametrize(
+    ("person_db", "rung", "goal"),
+    [(30.0, None, (15.0, 1.5)), (GONE_DB, None, (10.0, 1.5)), (30.0, Rung("mending"), (10.0, 1.5))],
+    ids=["its relay goes back for the person", "no person", "mending has failed, so the relay may be dead"],
+)
+def test_a_robot_that_is_cut_off_returns_away_from_the_base_station_only_if_its_relay_does(team, person_db, rung, goal):
     watch = MeasuredTeam(team.roadmap.team)
     unheard = {"base": Unheard(BASE, 3.0, BASE)}
     watch.measure(3.0, {"base robot1": 30.0, "robot1 robot2": 30.0}, robot1=(5.0, 1.5), robot2=(15.0, 1.5))
     margins = watch.measure(1.0, {"robot2 agent": person_db}, ["base", "robot1"], robot2=(11.0, 1.5))
-    request = ask(team, watch, margins, unheard=unheard)
+    request = replace(ask(team, watch, margins, unheard=unheard), memory=PlanMemory(rung=rung))
     assert find_good_place(team.roadmap, request, "robot2") == pytest.approx(goal)
 
 
