@@ -35,8 +35,10 @@ EXAMPLE = ROOT / "examples" / "watch_and_send_goal.py"
 PATIENCE_S = 45.0
 """How long a test waits for what has to come; generous, since nothing is measured by it."""
 
-LAUNCH, KILL, REVIEW, REPORT = read_commands("README.md")
+LAUNCH, KILL = read_commands("README.md", "Launch a team")
 """The run follows the README, but with a small scenario in place of ``office``."""
+
+REVIEW, REPORT = read_commands("README.md", "Review it in rerun")
 
 ROOMS = """{"name": "two rooms", "units": "metres", "holes": [], "outer": [
     [0, 0], [8, 0], [8, 2.5], [9, 2.5], [9, 0], [17, 0], [17, 6], [9, 6], [9, 3.5], [8, 3.5], [8, 6], [0, 6]]}"""
