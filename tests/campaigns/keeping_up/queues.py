@@ -104,7 +104,8 @@ def draw_meeting(profile: str, seed: int, reach_m: float | None = None) -> DoorS
     duration_s = round(walks_s + 4.0)
     robots = f"starts = [[{x}, {y}], [{x - 0.5}, {y - 1.3}]]"
     if seed % 4 == 2:
-        walk = (x, max(4.6, y + 0.6)), (x, chance.uniform(7.3, 9.3)), inside
+        apart_m = max(0.6, PROFILES[profile].radius_m + 0.41)  # the robot's margin, and the person's radius
+        walk = (x, max(4.6, y + apart_m)), (x, chance.uniform(7.3, 9.3)), inside
         return DoorScene(f"{profile}_{seed}", seed, profile, door_m, walk, 0.2, 13.0, robots, 6.0, 1.5, reach_m)
     return DoorScene(f"{profile}_{seed}", seed, profile, door_m, walk, 1.0, duration_s, robots, reach_m=reach_m)
 
