@@ -272,7 +272,7 @@ def _unranged(trace: MissionTrace, name: str) -> Iterator[Setback]:
     lacked = f"{'pose of' if person.is_robot else 'range to'} {trace.naming.call(name)}"
 
     def is_unlocated(from_s: float, to_s: float) -> bool:
-        return to_s - from_s >= UNRANGED_S and not _is_located_by_steps(tracks, from_s, to_s)
+        return to_s - from_s >= UNRANGED_S and _count_unlocated_s(tracks, from_s, to_s) >= UNRANGED_S
 
     if not ranged_s and person.is_ranged and is_unlocated(person.inside_s[0], until_s):
         yield Setback(kind="no_range", who=name, text=f"the base station never knew a {lacked}")
@@ -284,16 +284,22 @@ def _unranged(trace: MissionTrace, name: str) -> Iterator[Setback]:
         if router := _find_serving_router(trace, name, at_s, at_s + lasted_s):
             text += f": their link was to {router}, which {'measures none' if tracks else _NEEDS_ROBOT}"
         if tracks:
-            text += f", and the track from their steps did not keep a radius below {LOCATED_M:g} m"
+            unlocated_s = _count_unlocated_s(tracks, at_s, at_s + lasted_s)
+            text += f", and for {unlocated_s:.0f} s of these, their steps did not locate them within {LOCATED_M:g} m"
         yield Setback(kind="no_range", who=name, at_s=at_s, text=text)
 
 
-def _is_located_by_steps(tracks: Sequence[tuple[float, TrackReport]], from_s: float, until_s: float) -> bool:
-    """Whether the team published a track of a small radius throughout an interval of mission time."""
-    during = [(at_s, track) for at_s, track in tracks if from_s <= at_s <= until_s]
-    times_s = [from_s, *(at_s for at_s, _ in during), until_s]
-    has_pause = any(after_s - at_s > GONE_S for at_s, after_s in pairwise(times_s))
-    return not has_pause and all(track.radius_m < LOCATED_M and not track.is_lost for _, track in during)
+def _count_unlocated_s(tracks: Sequence[tuple[float, TrackReport]], from_s: float, until_s: float) -> float:
+    """For how much of an interval of mission time the team had no track of a small radius.
+
+    A published track stands until the next one, and for ``GONE_S`` at most.
+    """
+    unlocated_s = until_s - from_s
+    next_times_s = [at_s for at_s, _ in tracks[1:]]
+    for (at_s, track), next_s in zip(tracks, [*next_times_s, until_s], strict=False):
+        if track.radius_m < LOCATED_M and not track.is_lost:
+            unlocated_s -= max(min(next_s, at_s + GONE_S, until_s) - max(at_s, from_s), 0.0)
+    return unlocated_s
 
 
 def _find_serving_router(trace: MissionTrace, name: str, from_s: float, until_s: float) -> str:

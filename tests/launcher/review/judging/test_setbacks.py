@@ -111,27 +111,30 @@ def test_the_longest_time_without_any_range_is_told(last_hop):
 
 
 @pytest.mark.parametrize(
-    ("at_20_s", "is_told"),
+    ("from_15_s", "is_told"),
     [
-        ([published(at_s) for at_s in range(18, 23)], False),
-        ([published(at_s, radius_m=5.0 if at_s == 20 else 4.9) for at_s in range(18, 23)], True),
-        ([published(at_s, is_lost=at_s == 20) for at_s in range(18, 23)], True),
+        ([published(at_s) for at_s in range(15, 27)], False),
+        ([published(at_s, radius_m=5.0 if at_s < 24 else 4.9) for at_s in range(15, 27)], False),
+        ([published(at_s, radius_m=5.0 if at_s < 25 else 4.9) for at_s in range(15, 27)], True),
+        ([published(at_s, radius_m=4.9 if at_s in (19, 22) else 5.0) for at_s in range(15, 27)], True),
+        ([published(at_s, is_lost=True) for at_s in range(15, 27)], True),
         ([], True),
     ],
-    ids=["small radius", "large radius", "lost", "no track"],
+    ids=["small radius", "large for 9 s", "large for 10 s", "large for 10 s in three parts", "lost", "no track"],
 )
-def test_missing_ranges_are_no_setback_while_the_steps_locate_the_person(at_20_s, is_told):
+def test_only_the_time_in_which_no_steps_locate_the_person_counts_as_missing_ranges(from_15_s, is_told):
     estimates = [(float(at_s), "base", estimate(at_s)) for at_s in range(40)]
-    otherwise = [published(at_s) for at_s in (*range(18), *range(23, 40))]
-    found = setbacks([*team(), *estimates, *otherwise, *at_20_s])
+    before = map(published, range(15))
+    after = map(published, range(27, 40))
+    found = setbacks([*team(), *estimates, *before, *from_15_s, *after])
     assert [kind for kind, _ in found] == (["no_range"] if is_told else [])
 
 
 def test_a_time_that_the_steps_cover_does_not_hide_a_shorter_one_that_they_do_not():
     estimates = [(float(at_s), "base", estimate(at_s, ((1.0, 22.0), (25.0, 37.0)))) for at_s in range(40)]
-    steps = [published(at_s, radius_m=9.0 if at_s == 30 else 2.0) for at_s in range(40)]
+    steps = [published(at_s, radius_m=9.0 if at_s > 25 else 2.0) for at_s in range(40)]
     ((_, text),) = setbacks([*team(), *estimates, *steps])
-    assert text.endswith("for 12 s, from 25.0 s on, and the track from their steps did not keep a radius below 5 m")
+    assert text.endswith("for 12 s, from 25.0 s on, and for 11 s of these, their steps did not locate them within 5 m")
 
 
 def test_a_person_who_was_never_ranged_is_told_unless_their_steps_locate_them():
