@@ -119,9 +119,9 @@ ROWS = {
         _find("jackals_narrow31"),
     ),
     "jackals-sight": Row(
-        f"5 Jackals, line-of-sight links, wide doors, no furniture{_HEEDS}",
+        f"5 Jackals, line-of-sight links, wide doors{_HEEDS}",
         MISSION_S,
-        _find("jackals_by_sight_floor11", "jackals_by_sight_floor12"),
+        _find("jackals_by_sight_floor11", "jackals_by_sight_floor12_as_it_is"),
         [],
     ),
     "large": Row(

@@ -72,12 +72,12 @@ def test_half_of_the_radios_are_traced_and_half_of_the_jackals_with_radios_meet_
 
 
 @pytest.mark.parametrize("row", HEADLINE_ROWS)
-def test_a_row_of_the_readme_has_four_walks_of_four_minutes_and_half_of_them_are_hard_or_it_says_so(row):
+def test_a_row_of_the_readme_has_four_walks_of_four_minutes_and_half_of_them_are_hard(row):
     tours = list_tours([row], WRITTEN_SEEDS)
     assert len({tour.name for tour in tours}) == 4
     assert {tour.file for tour in tours} == {*ROWS[row].files, *ROWS[row].traced}
     hard = sum(tour.is_traced if ROWS[row].traced else "as_it_is" in tour.name for tour in tours)
-    assert hard == (0 if "no furniture" in ROWS[row].title else 2)
+    assert hard == 2
     assert tours[-1].read()[0].duration_s == 240.0
 
 
