@@ -169,7 +169,8 @@ KILLS = Kill(at_s=8.0, for_s=3.0, who="base"), Kill(at_s=18.0, for_s=4.0, who="r
         (ALONE, KILLS, 1),
         pytest.param(
             ALONE,
-            (Partition(at_s=7.0, for_s=7.0, group=("agent",)), Partition(at_s=19.0, for_s=4.0, group=("base",))),
+            # The person is heard again before the door, because robots wait 30 s for a tag that fell silent in sight.
+            (Partition(at_s=1.0, for_s=7.0, group=("agent",)), Partition(at_s=19.0, for_s=4.0, group=("base",))),
             2,
             marks=FURTHER,
         ),
