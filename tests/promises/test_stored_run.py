@@ -9,6 +9,7 @@ The person of e8502518 also has steps. In that commit's rover run, the agent is 
 In its survey run, a person with steps walks round two walls, and the team has a router but no robot.
 
 The team of 389ad7c7 plans by the estimator in ``range_ekf.py``, and loses contact for the last seconds.
+That of a9964226 follows the policy in ``shadow.py``, which has options.
 """
 
 from __future__ import annotations
@@ -40,6 +41,7 @@ RECORDS = {
     "e8502518-rover": {"track", "decision", "office", "measured", "told"},
     "e8502518-survey": {"track", "office", "measured", "told", "stepped"},
     "389ad7c7": {"track", "decision", "office", "estimate", "measured", "told"},
+    "a9964226": {"track", "decision", "office", "estimate", "measured", "told"},
 }
 """Some kinds of records that each run has."""
 
@@ -65,6 +67,7 @@ REPORTED = {
     "e8502518-rover": "by the poses that the agent reported",
     "e8502518-survey": "By the survey of this run",
     "389ad7c7": "robot2 came too late",
+    "a9964226": "the planned links do not reach the person yet",
 }
 """Words in the report of each run that has no takeover."""
 

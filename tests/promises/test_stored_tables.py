@@ -18,7 +18,7 @@ def read_table(file: Path) -> list[dict[str, str]]:
         return list(csv.DictReader(lines))
 
 
-@pytest.mark.parametrize("name", ["e8502518", "e8502518-rover", "389ad7c7"])
+@pytest.mark.parametrize("name", ["e8502518", "e8502518-rover", "389ad7c7", "a9964226"])
 def test_each_table_has_its_stored_rows_columns_and_values(name: str, tmp_path: Path) -> None:
     done = CliRunner().invoke(app, ["review", str(RUNS[name]), "--csv", str(tmp_path)])
     assert done.exit_code == 0, done.output
