@@ -13,7 +13,7 @@ from launcher.review.judging.contact_breaks import Break
 from launcher.review.judging.measured_breaks import MeasuredBreak
 from launcher.review.pages.found_map import FoundMap
 from launcher.review.pages.moment_picture import STOREY_KEY, draw_moment, explain_moment
-from launcher.review.pages.page_text import as_sentence
+from launcher.review.pages.page_text import as_html, as_sentence
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -87,8 +87,8 @@ class BreakCards:
         return (
             f'<article id="break{number}">{self._picture(contact_break.shown)}'
             f"<h3>{number} · {escape(cause.removesuffix('.'))} <small>{escape(when)}</small></h3>"
-            f"<p><b>Remedy:</b> {escape(words.remedy)}.</p>"
-            f"<details><summary>Details</summary><p>{escape(' '.join(words.details))}</p></details></article>"
+            f"<p><b>Remedy:</b> {as_html(words.remedy)}.</p>"
+            f"<details><summary>Details</summary><p>{as_html(' '.join(words.details))}</p></details></article>"
         )
 
     def _picture(self, one: MeasuredBreak | ChainBreak) -> str:

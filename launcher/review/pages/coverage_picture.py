@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from html import escape
 from typing import TYPE_CHECKING
@@ -16,6 +15,7 @@ from agents.team.known_radio import map_of
 from agents.wording import describe_position
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.moment_picture import draw_peer
+from launcher.review.pages.page_text import as_html
 from launcher.review.pages.storey_sheet import sheets_of
 from launcher.review.pages.ways_picture import LONG_SIDE
 from launcher.review.survey.building_survey import survey_building
@@ -36,8 +36,7 @@ def write_survey(mission: Mission, floor: Environment, trace: MissionTrace) -> I
     said = [*describe_survey(survey)]
     if survey.known is not None:
         said.append("`sightline review --learned building.toml` saves the survey of a live run for `sightline place`.")
-    marked = re.sub("`(.+?)`", r"<code>\1</code>", escape(" ".join(said)))
-    yield f"<section><h2>Survey</h2><p>{marked}</p></section>"
+    yield f"<section><h2>Survey</h2><p>{as_html(' '.join(said))}</p></section>"
 
 
 def draw_coverage(trace: MissionTrace, floor: Environment, colours: Mapping[str, str]) -> Iterator[str]:
@@ -72,15 +71,19 @@ def draw_coverage(trace: MissionTrace, floor: Environment, colours: Mapping[str,
 
     positions = {trail.peer: trail.position_at(at_s) for trail in trace.trails if len(trail.times_s)}
     for sheet in sheets:
-        yield f'<figure>{sheet.heading()}<svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" '
-        yield f'role="img" aria-label="The map, with the floor that the team covers">{sheet.floor(floor)}'
-        yield f'<path class="covered" fill-rule="evenodd" d="{sheet.outline(covered)}"/>{sheet.stairs()}'
-        yield f'<path class="lossy" d="{sheet.outline(lossy)}{sheet.hatch(lossy, 6.0)}"/>{sheet.names(floor)}'
+        parts = [
+            sheet.floor(floor),
+            f'<path class="covered" fill-rule="evenodd" d="{sheet.outline(covered)}"/>',
+            sheet.stairs(),
+            f'<path class="lossy" d="{sheet.outline(lossy)}{sheet.hatch(lossy, 6.0)}"/>',
+            sheet.names(floor),
+        ]
         for peer, position in positions.items():
             if sheet.has(position):
                 kind = "agent" if peer in trace.persons else ""
-                yield draw_peer(peer, sheet.point(position), kind, colours[peer], trace.naming)
-        yield "</svg></figure>"
+                parts.append(draw_peer(peer, sheet.point(position), kind, colours[peer], trace.naming))
+        picture = sheet.frame(parts, "ways", "The map, with the floor that the team covers")
+        yield f"<figure>{sheet.heading()}{picture}</figure>"
 
     yield f"<p class='note'>Green: where the team expected {trace.naming.a} to be in contact, with its margin."
     yield "Hatched: places that the team suspects of a loss. It can locate one only where its links have crossed.</p>"

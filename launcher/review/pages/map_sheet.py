@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import base64
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from html import escape
 from typing import Final
 
@@ -28,6 +28,9 @@ LONG_SIDE: Final = 320
 
 FINEST: Final = 0.25
 """Tolerance with which lines are simplified, in units of a picture. An error of this size is not visible."""
+
+LEAST_LETTER_PX: Final = 9.0
+"""Least height of a room's name on a screen."""
 
 
 class MapSheet:
@@ -76,6 +79,24 @@ class MapSheet:
     def heading(self) -> str:
         """Return the heading above the picture: the name of its storey, if it has one."""
         return f"<h4>Storey <bdi>{escape(self.title)}</bdi></h4>" if self.title else ""
+
+    def frame(self, parts: Iterable[str], kind: str, label: str, letter: float = 12.0, below: float = 0.0) -> str:
+        """Return the HTML of a whole picture. It scrolls on a screen that is too small for the names of its rooms.
+
+        Args:
+            parts: the picture's SVG elements.
+            kind: the picture's CSS classes.
+            label: the picture's text for screen readers.
+            letter: height of the names, in units of the picture.
+            below: height of a further strip below the map, in units of the picture.
+        """
+        height = self.height + below
+        least_scale = LEAST_LETTER_PX / letter
+        size = f"min-width:{least_scale * self.width:.0f}px;min-height:{least_scale * height:.0f}px"
+        return (
+            f'<div class="wide"><svg class="{kind}" viewBox="0 0 {self.width:.0f} {height:.0f}" style="{size}" '
+            f'role="img" aria-label="{escape(label)}">{"".join(parts)}</svg></div>'
+        )
 
     def stairs(self, _letter: float = 12.0, /) -> str:
         """Return the SVG of a storey's flights and lifts, to be drawn after the floor. A single floor has none."""

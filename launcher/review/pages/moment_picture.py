@@ -22,6 +22,9 @@ from protocol.messages import Point
 RADIUS: Final = 7.5
 """Radius of a member's disc, in units of a picture."""
 
+LETTER: Final = 10.0
+"""Height of the names of rooms and stairs, in units of a picture."""
+
 ASIDE: Final = "Numbers: robots. A disc that would hide another is moved aside."
 
 PEERS: Final = f"B: base station. A: the person. {ASIDE}"
@@ -89,17 +92,16 @@ def _draw_sheet(
     links += [("broken", link)] if link and set(link) <= places.keys() else []
     links = [(kind, ends) for kind, ends in links if own.keys() & ends]
     parts = [
-        f'<svg viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" aria-label="When the chain broke">',
         found.draw(sheet) if found else sheet.floor(environment),
-        sheet.stairs(8.0),
-        sheet.names(environment, 9.0),
+        sheet.stairs(LETTER),
+        sheet.names(environment, LETTER),
         *(f'<path class="{kind}" d="{sheet.line([places[name] for name in ends])}"/>' for kind, ends in links),
     ]
     parts.append(f'<path class="way" d="{sheet.way(np.array(moment.way))}"/>')
     beyond = {name for _, ends in links for name in ends} - own.keys()
     parts += [draw_peer(name, sheet.point(places[name]), "beyond", naming=naming) for name in sorted(beyond)]
     parts += draw_peers(environment, sheet, own, moment.gone, colours, moment.persons, naming)
-    return "".join(parts) + "</svg>"
+    return sheet.frame(parts, "moment", "When the chain broke", LETTER)
 
 
 def _sights(environment: Environment, moment: BrokenMoment, link: Sequence[str]) -> Iterator[tuple[str, str]]:

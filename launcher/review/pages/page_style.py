@@ -34,7 +34,7 @@ small, .note, figcaption { color: var(--soft); font-size: 13px; font-weight: nor
 section { background: var(--sheet); border: 1px solid var(--line); border-radius: 10px; padding: 22px;
   margin-top: 24px }
 .wide { overflow-x: auto; margin-bottom: 18px }
-figure .wide { margin-bottom: 4px }
+figure .wide, article .wide { margin-bottom: 4px }
 figure svg { min-width: 560px }
 table { border-collapse: collapse; font-size: 14px; font-variant-numeric: tabular-nums; min-width: 100% }
 th, td { padding: 6px 10px; text-align: right; border-bottom: 1px solid var(--line); white-space: nowrap }
@@ -60,10 +60,10 @@ svg text { font: 13px system-ui, sans-serif; fill: var(--ink) }
   vertical-align: middle }
 .key.faint::before { border-top-style: dashed }
 .alarm { border-left: 4px solid var(--red); background: var(--sheet); padding: 12px 18px; margin: 18px 0 }
-.cards { display: grid; grid-template-columns: repeat(auto-fill, minmax(280px, 1fr)); gap: 22px }
+.cards { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(290px, 100%), 1fr)); gap: 22px }
 .cards.large { grid-template-columns: repeat(auto-fill, minmax(min(400px, 100%), 1fr)) }
 .large article svg { height: auto; max-height: 440px }
-article { min-width: 0 }
+.cards > * { min-width: 0 }
 article pre { font-size: 12px; user-select: all }
 article p { font-size: 14px }
 article svg { height: 230px; background: var(--solid); border: 1px solid var(--line); border-radius: 6px }
@@ -93,6 +93,25 @@ h4 { font-size: 14px; margin: 10px 0 4px }
 .base { fill: var(--base) }
 .robot { fill: var(--robot) }
 .agent { fill: var(--agent) }
-@media print { * { print-color-adjust: exact } article, figure, tr { break-inside: avoid } }
 @media (max-width: 600px) { main { padding: 20px 12px 40px } section { padding: 16px 12px } h1 { font-size: 25px } }
+@media print {
+  * { print-color-adjust: exact }
+  body { background: none; font-size: 14px }
+  main { max-width: none; padding: 0 }
+  section { border-width: 1px 0 0; border-radius: 0; padding: 12px 0 0; margin-top: 16px }
+  h2, h3, h4, summary { break-after: avoid }
+  article, figure, tr, svg { break-inside: avoid }
+  details::details-content { content-visibility: visible }
+  summary { display: block; font-weight: 600 }
+  .wide { overflow: visible }
+  .wide > svg { min-width: 0 !important; min-height: 0 !important; max-height: 200mm !important }
+  .cards, .cards.large { display: block }
+  article svg, .large article svg { height: 75mm }
+  article p { max-width: none }
+  table { font-size: 11px }
+  th, td { padding: 3px 4px; white-space: normal }
+  thead th { min-width: 0 }
+  tbody th { min-width: 64px; overflow-wrap: anywhere }
+  td i { font-size: 10px }
+}
 """

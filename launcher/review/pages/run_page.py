@@ -33,7 +33,7 @@ from launcher.review.pages.coverage_picture import draw_coverage, write_survey
 from launcher.review.pages.found_map import FoundMap
 from launcher.review.pages.link_curves import LinkCurves
 from launcher.review.pages.page_style import STYLE
-from launcher.review.pages.page_text import as_sentence, draw_table
+from launcher.review.pages.page_text import as_html, as_sentence, draw_table
 from launcher.review.pages.run_style import RUN_STYLE
 from launcher.review.pages.timeline import Timeline, name_evidence
 from launcher.review.pages.ways_picture import WaysPicture, colours_of
@@ -122,11 +122,11 @@ class RunPage:
             yield "</ul></div>"
         if metrics.failures:
             yield '<div class="alarm"><b>Failures</b><ul>'
-            yield "".join(f"<li>{escape(failure)}</li>" for failure in metrics.failures)
+            yield "".join(f"<li>{as_html(failure)}</li>" for failure in metrics.failures)
             yield "</ul></div>"
         if metrics.incidents:
             yield '<div class="alarm"><b>Incidents</b><ul>'
-            yield "".join(f"<li>{escape(as_sentence(one.text, (one.who,)))}</li>" for one in metrics.incidents)
+            yield "".join(f"<li>{as_html(as_sentence(one.text, (one.who,)))}</li>" for one in metrics.incidents)
             yield "</ul></div>"
 
         yield '<dl class="tiles">'
@@ -272,7 +272,7 @@ class RunPage:
         if found is not None:
             yield f"<p>{found.describe()}</p>"
         if doubts := self._run.environment.describe_doubts():
-            yield f"<p><b>The map may differ from its plan:</b> {escape('; '.join(doubts))}.</p>"
+            yield f"<p><b>The map may differ from its plan:</b> {as_html('; '.join(doubts))}.</p>"
         yield f"<figure>{picture.draw(self._breaks)}</figure>{found.key() if found else ''}"
 
         yield f"{picture.key()}<p class='note'>Rings: start positions. Discs: last positions."

@@ -54,7 +54,6 @@ h1 { overflow-wrap: anywhere }
 .tall i { position: absolute; left: 0; right: 0; border-bottom: 1px solid var(--line); font-style: normal;
   font-size: 11px; line-height: 1.2; color: var(--soft); padding-left: 5px }
 .map svg { background: var(--solid); border: 1px solid var(--line); border-radius: 6px; max-height: 80vh }
-.map figure svg { min-width: 0 }
 .trail { fill: none; stroke-width: 2; stroke-linejoin: round; opacity: .75 }
 .agents { stroke-width: 3; opacity: 1 }
 .believed { fill: none; stroke: var(--c, var(--agent)); stroke-width: 2; stroke-dasharray: 6 4 }
@@ -88,11 +87,11 @@ svg:has(.planless), .map svg:has(.planless) { background: var(--ground) }
 .map .marks svg { width: 26px; background: none; border: 0; border-radius: 0 }
 .words td, .words th { white-space: normal; text-align: left; vertical-align: top; min-width: 0 }
 .words tbody th { min-width: 110px }
+.words td:last-child { min-width: 110px; overflow-wrap: anywhere }
 summary h2 { display: inline }
 article summary { font-size: 14px }
 article:target { outline: 3px solid var(--red); outline-offset: 6px; border-radius: 6px }
-@media (max-width: 600px) { .ways .peer circle { r: 15px } .map svg .peer text { font-size: 20px }
-  .map svg text.time, .row.ticks i:nth-child(even) { display: none } .map svg .number { font-size: 26px }
-  .trail { stroke-width: 4 } .agents { stroke-width: 6 } }
 summary { cursor: pointer; margin-bottom: 10px }
+@media (max-width: 600px) { .row.ticks i:nth-child(even) { display: none } }
+@media print { .row { break-inside: avoid } .row.ticks { break-before: avoid } .links .tall { break-after: avoid } }
 """

@@ -107,8 +107,6 @@ class WaysPicture:
 
     def _draw(self, sheet: MapSheet, breaks: Sequence[Break]) -> str:
         parts = [
-            f'<svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" '
-            f'aria-label="The map, with the paths of the robots and {self._trace.naming.the}">',
             self._found.draw(sheet) if self._found else sheet.floor(self._environment),
             sheet.stairs(),
             *(f'<path class="margin {grade}" d="{sheet.way(piece)}"/>' for grade, piece in self._graded),
@@ -138,7 +136,7 @@ class WaysPicture:
             kind = " ".join(classes)
             peer = draw_peer(trail.peer, at, kind, self._colours[trail.peer], self._trace.naming)
             parts.append(f'<g class="of{place}">{peer}</g>')
-        return "".join(parts) + "</svg>"
+        return sheet.frame(parts, "ways", f"The map, with the paths of the robots and {self._trace.naming.the}")
 
     def key(self) -> str:
         """Return the legend: a checkbox that switches each path off, and the CSS rules that make it work."""

@@ -32,7 +32,6 @@ if TYPE_CHECKING:
 
 FLOOR_STYLE: Final = """
 .whole { background: var(--solid); border: 1px solid var(--line); border-radius: 6px; max-height: 85vh }
-figure svg.whole { min-width: 0 }
 .whole .peer text { font-size: 10px; font-weight: 700; fill: var(--on) }
 .whole .doubt path { fill: #e8710a; fill-opacity: .3; fill-rule: evenodd; stroke: #e8710a; stroke-width: 1.5 }
 .whole .doubt text { fill: #e8710a; font-size: 13px; font-weight: 700 }
@@ -67,11 +66,8 @@ class FloorPicture:
         sheet = self.sheet
         floor = self._environment
         discs = (draw_peer(name, sheet.point(at), "base" if name == "base" else "agent") for name, at in peers.items())
-        return (
-            f'<svg class="whole" viewBox="0 0 {sheet.width:.0f} {sheet.height + _BELOW:.0f}" role="img" '
-            f'aria-label="{escape(title)}">{sheet.plan(floor)}{sheet.floor(floor)}{sheet.names(floor)}'
-            f"{self._doubts()}{marks}{''.join(discs)}{self._bar()}</svg>"
-        )
+        parts = sheet.plan(floor), sheet.floor(floor), sheet.names(floor), self._doubts(), marks, *discs, self._bar()
+        return sheet.frame(parts, "whole", title, below=_BELOW)
 
     def _doubts(self) -> str:
         """Draw the outline of each doubt, labelled with a question mark and the doubt's number."""

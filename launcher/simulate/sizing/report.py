@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Final
 from agents.wording import describe_place
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.review.pages.page_style import STYLE
+from launcher.review.pages.page_text import as_html
 from launcher.simulate.evaluation.charts import SizePoint, draw_team_sizes
 from launcher.simulate.evaluation.floor_picture import FLOOR_STYLE, FloorPart, draw_floor, starts_of
 from launcher.simulate.sizing.assumptions import list_assumptions
@@ -55,12 +56,12 @@ def write_report(search: SizeSearch, command: str) -> str:
         f'<!doctype html><html lang="en"><head><meta charset="utf-8"><title>{title}</title>',
         '<meta name="viewport" content="width=device-width, initial-scale=1">',
         f"<style>{STYLE}{FLOOR_STYLE}{_STYLE}</style></head><body><main><h1>{title}</h1>",
-        f'<section><p class="answer">{_text(answer.headline)}</p>',
+        f'<section><p class="answer">{_prose(answer.headline)}</p>',
         f"<p>Robots keep a chain of {links} between a base station and a walking person. The person is "
         "<i>in contact</i> while that chain is whole.</p>",
         *_teams(answer),
         "<ul>",
-        *(f"<li>{_text(remark)}</li>" for remark in (*answer.remarks, answer.with_routers) if remark),
+        *(f"<li>{_prose(remark)}</li>" for remark in (*answer.remarks, answer.with_routers) if remark),
         "</ul></section>",
         *_floor(search),
         *_curve(search),
@@ -74,6 +75,10 @@ def write_report(search: SizeSearch, command: str) -> str:
 
 def _text(text: str) -> str:
     return escape(printable(text))
+
+
+def _prose(sentence: str) -> str:
+    return as_html(printable(sentence))
 
 
 def _floor(search: SizeSearch) -> Iterator[str]:
@@ -263,5 +268,5 @@ def _places(answer: SizeAnswer) -> Iterator[str]:
 def _assumed(search: SizeSearch) -> Iterator[str]:
     yield "<section><h2>What was assumed</h2><table class='assumed'><tbody>"
     for subject, sentences in list_assumptions(search.opened, search.reach.floor).items():
-        yield f"<tr><th>{subject}</th><td>{'<br>'.join(map(_text, sentences))}</td></tr>"
+        yield f"<tr><th>{subject}</th><td>{'<br>'.join(map(_prose, sentences))}</td></tr>"
     yield "</tbody></table></section>"
