@@ -263,11 +263,14 @@ class OrderClerk:
 
         freed = {one.robot for one in self._orders.instructions if one.what == "free"}
         unconfirmed = tuple(voter for voter in voters if voter not in confirmed and voter not in freed)
+        holds = {one.robot for one in self._orders.instructions if one.what == "hold"}
+        held = tuple(voter for voter in voters if voter in self._team.robots and holds & {None, voter})
         return OrderReply(
             correlation=order.correlation,
             accepted=request.is_accepted,
             confirmed=confirmed,
             unconfirmed=unconfirmed,
+            held=held,
             ignored=request.ignored,
         )
 

@@ -99,7 +99,7 @@ def order(
     from agents.peer.mission_clock import MissionClock
     from launcher.describe.scenario_file.run_folder import RunFolder
     from launcher.run.live.operator import send_order
-    from launcher.run.live.order_tally import describe_confirmations, describe_doubt, outcome_of
+    from launcher.run.live.order_tally import describe_confirmations, describe_doubt, describe_effect, outcome_of
     from launcher.run.live.order_words import addressed, describe_order
     from launcher.run.live.room_words import floor_of, read_room_order
 
@@ -127,9 +127,10 @@ def order(
         if (outcome := outcome_of(instruction, reply)) == "refused":
             raise ScenarioFault(f"the team refused the order: {reply.reason}")
         if outcome == "partly":
-            tell(f"Partly confirmed: {describe_doubt(reply)}.")
+            tell(f"Partly confirmed: {describe_doubt(instruction, reply)}.")
         else:
-            tell(f"Confirmed: {describe_order(instruction, room, building)}.")
+            effect = describe_order(instruction, room, building)
+            tell(f"Confirmed: {describe_effect(instruction, reply, effect)}.")
         tell(describe_confirmations(reply))
     if outcome == "partly":
         raise typer.Exit(PARTLY_CONFIRMED)
@@ -226,6 +227,8 @@ def fault(
         order = FaultOrder(action=action, who=tuple(who or ()), person=person, for_s=for_s, at=place)
         mission = folder.read_mission()
         tell(give_order(folder, mission, order) + ".")
+        if action == "kill" and for_s is None:
+            tell("It stays down until you restart it: `sightline fault start NAME`.")
 
 
 def _run(

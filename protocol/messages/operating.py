@@ -111,6 +111,9 @@ class OrderReply(MessageBody, frozen=True, kw_only=True, tag="order_reply"):
     """The peers that have stored the order on disk, and obey it."""
     unconfirmed: Voters = ()
     """The peers that have not confirmed the order, except robots that an operator has reported as carried away."""
+    held: Voters = ()
+    """The robots that a ``hold`` stops, now that this order is in force. They follow no ``go`` or ``meet``
+    meanwhile."""
     ignored: Annotated[tuple[Text, ...], msgspec.Meta(max_length=MOST_IGNORED)] = ()
     """The unknown fields of the order and of its envelope. They have no effect."""
 

@@ -23,9 +23,9 @@ UNANSWERED: Final = (
 )
 
 Outcome: TypeAlias = Literal["confirmed", "partly", "refused"]
-"""The result of an order. ``confirmed`` means that the leader has accepted the order. For ``hold`` and ``close``, each
-robot concerned must also have confirmed it. ``partly`` means that the order is not confirmed, but some voter has
-received it."""
+"""The result of an order. ``confirmed`` means that the leader has accepted the order. The robots that have to act
+on it must also have confirmed it: all robots for ``close`` and for the team's ``hold``, and the named robot for
+``hold``, ``go`` and ``go_on``. ``partly`` means that the order is not confirmed, but some voter has received it."""
 
 
 class OrderTally:
@@ -54,6 +54,7 @@ class OrderTally:
             reason="" if accepted else before.reason or reply.reason,
             confirmed=_in_order(confirmed),
             unconfirmed=_in_order(unconfirmed),
+            held=reply.held if reply.accepted else before.held,
         )
         if accepted:
             self._accepted_s = min(self._accepted_s, now_s)
@@ -83,8 +84,33 @@ def outcome_of(order: Instruction, reply: OrderReply) -> Outcome:
     """Return the outcome of an order, given its merged replies."""
     if not reply.accepted:
         return "partly" if reply.confirmed else "refused"
-    unbound = [voter for voter in reply.unconfirmed if voter != BASE and order.robot in (None, voter)]
-    return "partly" if unbound and order.what in ("hold", "close") else "confirmed"
+    return "partly" if _awaited(order, reply) else "confirmed"
+
+
+def _awaited(order: Instruction, reply: OrderReply) -> list[str]:
+    """Return the robots that have to act on an order, but have not confirmed it.
+
+    The console's ``standing_orders.js`` has the same rule.
+    """
+    if order.robot is not None and order.what in ("hold", "go", "go_on"):
+        return [voter for voter in reply.unconfirmed if voter == order.robot]
+    if order.what in ("hold", "close"):
+        return [voter for voter in reply.unconfirmed if voter != BASE]
+    return []
+
+
+def describe_effect(order: Instruction, reply: OrderReply, effect: str) -> str:
+    """Say what a confirmed order brings about. ``effect`` says what it does if no robot is on hold."""
+    held = ", ".join(reply.held)
+    if order.robot in reply.held and order.what == "go":
+        return f"{effect} only after the team's hold has ended"
+    if order.robot in reply.held and order.what == "go_on":
+        return f"{order.robot} stands until the team's hold has ended"
+    if held and order.what == "meet":
+        return f"{effect}, but a hold still stops {held}"
+    if held and order.what == "go_on" and order.robot is None and order.agent is None:
+        return f"a hold still stops {held}"
+    return effect
 
 
 def describe_confirmations(reply: OrderReply) -> str:
@@ -95,8 +121,11 @@ def describe_confirmations(reply: OrderReply) -> str:
     return f"{text} Not confirmed by {', '.join(reply.unconfirmed)}." if reply.unconfirmed else text
 
 
-def describe_doubt(reply: OrderReply) -> str:
+def describe_doubt(order: Instruction, reply: OrderReply) -> str:
     """Explain why an order is only partly confirmed, and what follows from that."""
+    if reply.accepted and order.robot is not None:
+        return f"{order.robot} has not answered, and gets the order only once it runs and is in reach"
+
     text = "only those that have the order follow it, and the others get it once they are in reach"
     text = text if reply.unconfirmed else "all have the order"
     if reply.reason:

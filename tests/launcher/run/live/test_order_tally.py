@@ -12,9 +12,9 @@ from protocol.messages import OrderReply
 from tests.missions import make_mission
 
 
-def reply(confirmed="", unconfirmed="", *, accepted=False, reason=""):
+def reply(confirmed="", unconfirmed="", *, accepted=False, reason="", held=""):
     names = {"confirmed": tuple(confirmed.split()), "unconfirmed": tuple(unconfirmed.split())}
-    return OrderReply(correlation="a", accepted=accepted, reason=reason, **names)
+    return OrderReply(correlation="a", accepted=accepted, reason=reason, held=tuple(held.split()), **names)
 
 
 def test_the_replies_of_two_parts_add_up_and_an_accepted_order_waits_a_little_for_the_rest():
@@ -35,6 +35,13 @@ def test_the_replies_of_two_parts_add_up_and_an_accepted_order_waits_a_little_fo
         ("hold", reply("robot1 robot2", "base", accepted=True), 0, "Not confirmed by base."),
         ("hold robot1", reply("base robot1", "robot2", accepted=True), 0, "Confirmed: robot1 holds."),
         ("leave robot2", reply("base robot1", "robot2", accepted=True), 0, "Not confirmed by robot2."),
+        ("go robot2 1,1", reply("base robot1", "robot2", accepted=True), 3, "robot2 has not answered"),
+        ("go_on robot2", reply("base robot1", "robot2", accepted=True), 3, "robot2 has not answered"),
+        ("go robot1 1,1", reply("base robot1", "robot2", accepted=True, held="robot2"), 0, "goes to 1.0, 1.0. Conf"),
+        ("go robot1 1,1", reply("base robot1", accepted=True, held="robot1"), 0, "only after the team's hold"),
+        ("go_on robot1", reply("base robot1", accepted=True, held="robot1"), 0, "robot1 stands until"),
+        ("go_on", reply("base robot1", accepted=True, held="robot1"), 0, "a hold still stops robot1."),
+        ("meet 1,1", reply("base robot1", accepted=True, held="robot1"), 0, "but a hold still stops robot1."),
         ("go_on", reply("base", "robot1 robot2"), 3, "No leader has accepted it."),
         ("free robot2", reply("base", "robot1", reason="it reports"), 3, "Another peer has refused it: it reports."),
         ("free robot2", reply(reason="it reports"), 2, "the team refused the order: it reports"),
