@@ -136,7 +136,7 @@ def chain_concerns(
         remedy = f"ask {agent} to wait while the team closes the gap"
         concerns.append(Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s))
     elif not chain.joined:
-        remedy = "check that the base station is on and within network range; the robots continue without it"
+        remedy = "restart the base station, or bring it within network range; the robots continue without it"
         concerns.append(Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s))
     elif chain.holds is False and (known_at := likely or last) is not None:
         near = min(chain.joined & places.keys(), key=lambda name: _nearness(places[name], known_at.center, rooms))
