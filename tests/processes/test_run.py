@@ -294,7 +294,7 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
         page.hear("mission")
         assert subscriber.poll() is None, "the README's program outlasts the loss of the leader"
         run.launcher.send_signal(signal.SIGINT)
-        while (ended := page.hear("ended")["text"]) != "The mission is over.":
+        while not (ended := page.hear("ended")["text"]).startswith("The run has ended"):
             assert ended == "No peer of the team is reachable."
     wait_for(lambda: not processes_of(run.folder), "all peers to end")
     assert TERMINATE_S <= 2.0, "all are gone 3 s after Ctrl-C: this long for an orderly end, then SIGKILL"

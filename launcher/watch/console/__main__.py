@@ -20,4 +20,5 @@ if __name__ == "__main__":
     door = msgspec.json.decode(folder.console.read_bytes(), type=Door)
     with socket.socket(fileno=int(sys.argv[2])) as listener:
         team = join_run(folder, Operator(), leads=True)
-        serve_until_told(team, door, listener, enough=this.is_alone, farewell="The mission is over.", talk=team.talk)
+        farewell = "The run has ended, and its terminal shows the verdict."
+        serve_until_told(team, door, listener, enough=this.is_alone, farewell=farewell, talk=team.talk)

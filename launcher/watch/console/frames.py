@@ -113,6 +113,16 @@ class ContactFrame(_Frame, frozen=True, kw_only=True, tag="contact"):
     """The state of each person of a crew, as in the message ``chain``."""
 
 
+class FaultFrame(_Frame, frozen=True, kw_only=True, tag="fault"):
+    """The beginning of a failure, for the timeline. Every page gets every such frame."""
+
+    time_s: float
+    """Mission time at which the failure began. The frame may come some seconds later."""
+    cause: str
+    """``silent`` if the contact with a peer was lost; otherwise the cause of an alarm."""
+    who: str | None
+
+
 class ReachFrame(_Frame, frozen=True, kw_only=True, tag="reach"):
     """The floor that no chain of the team is expected to reach, until the next such frame."""
 
@@ -176,6 +186,8 @@ class AnswerFrame(_Frame, frozen=True, kw_only=True, tag="answer"):
     the team has confirmed it. ``unknown``: nobody has answered."""
     who: str = ""
     """Who has confirmed an order and who has not, in sentences."""
+    order: str = ""
+    """The order's id, under which the message ``chain`` lists it."""
 
 
 class SimulatorFrame(_Frame, frozen=True, kw_only=True, tag="simulator"):
@@ -256,6 +268,7 @@ ConsoleFrame: TypeAlias = (
     | PlanFrame
     | RevisionFrame
     | ContactFrame
+    | FaultFrame
     | ReachFrame
     | MessagesFrame
     | PastFrame

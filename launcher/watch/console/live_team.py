@@ -27,6 +27,7 @@ from launcher.run.live.watching import watch_team
 from launcher.watch.console.call_places import CallPlaces
 from launcher.watch.console.contact_log import ContactLog
 from launcher.watch.console.expected_reach import ExpectedReach
+from launcher.watch.console.fault_log import FaultLog
 from launcher.watch.console.feed import KINDS, PAST_S, Feed, Past, PeersUp
 from launcher.watch.console.frames import (
     AnswerFrame,
@@ -111,6 +112,7 @@ class LiveTeam:
         self._feed.map = saved.map
         self._revisions = RevisionLog(PAST_S)
         self._contacts = ContactLog(mission, PAST_S)
+        self._faults = FaultLog(mission)
         self._calls = CallPlaces(mission, PAST_S)
         self._reach = ExpectedReach(mission, partial(Environment.load, map_file))
         self._up = PeersUp(UNLINKED_S if mission.meeting else 0.0)
@@ -153,6 +155,7 @@ class LiveTeam:
             *self._plans,
             *self._revisions.frames,
             *self._contacts.frames,
+            *self._faults.frames,
             self._calls.frame,
             self._reach.frame,
             *([SimulatorFrame(stands=True)] if self._told_stands else []),
@@ -200,6 +203,7 @@ class LiveTeam:
         frames += self._calls.look(() if self.talk is None else self.talk.lines, self._requests.building)
         if self._is_watched:
             frames += self._reach.look(self._feed.latest.values())
+        frames += self._faults.add(now_s, said, up)
         changes = self._contacts.add(now_s, said, self._feed.up)
         if said or changes:
             frames += [*changes, MessagesFrame(time_s=now_s, messages=said)]

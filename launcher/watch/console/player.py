@@ -11,6 +11,7 @@ from agents.situation.map_report import rebuild
 from launcher.watch.console.call_places import CallPlaces
 from launcher.watch.console.contact_log import ContactLog
 from launcher.watch.console.expected_reach import ExpectedReach
+from launcher.watch.console.fault_log import FaultLog
 from launcher.watch.console.frames import (
     AnswerFrame,
     Ask,
@@ -29,7 +30,7 @@ from launcher.watch.console.frames import (
     TruthFrame,
     describe_mission,
 )
-from launcher.watch.console.reel import Reel
+from launcher.watch.console.reel import MOMENT_S, Reel
 from launcher.watch.console.source import Reply
 from protocol.messages import MapReport
 
@@ -85,6 +86,7 @@ class Player:
         self._revised = len(film.reel.revisions.frames)
         """Number of revisions of the map that pages have got."""
         self._contacts = ContactLog(film.mission)
+        self._faults = FaultLog(film.mission)
         self._judged = 0
         """Number of moments that have been entered into the log of contact."""
         self._calls = CallPlaces(film.mission)
@@ -107,7 +109,8 @@ class Player:
         revisions = film.reel.revisions.frames[: self._revised]
         floor: list[ConsoleFrame] = [MapFrame(map=film.map), *film.plans, *([self._reach.frame] if self._reach else [])]
         past = PastFrame(frames=film.reel.thinned())
-        return [mission, *floor, *revisions, *self._contacts.frames, self._calls.frame, past, *self._all()]
+        logs: list[ConsoleFrame] = [*self._contacts.frames, *self._faults.frames, self._calls.frame]
+        return [mission, *floor, *revisions, *logs, past, *self._all()]
 
     def look(self) -> list[ConsoleFrame]:
         """Advance the playback, and return the frames that are new since the last call."""
@@ -121,9 +124,11 @@ class Player:
 
         self._film.go_on(aim_s)
         reel = self._film.reel
-        self._at_s = min(aim_s, reel.ends_s)
-        if self._wanted_s is not None and self._at_s >= min(self._wanted_s, self._film.duration_s) - 1e-6:
+        if aim_s < reel.ends_s + MOMENT_S:  # the aim may lie between the last moment and the next
+            self._at_s = aim_s
             self._wanted_s = None
+        else:
+            self._at_s = reel.ends_s
 
         count = reel.count(self._at_s)
         revisions = reel.revisions.frames[self._revised :]
@@ -169,13 +174,14 @@ class Player:
         """Do nothing."""
 
     def _follow_reel(self) -> list[ConsoleFrame]:
-        """Process the moments that were added to the reel. Return their changes of contact."""
+        """Process the moments that were added to the reel. Return their changes of contact, and their failures."""
         moments = self._film.reel.moments
         frames: list[ConsoleFrame] = []
         for number in range(self._judged, len(moments)):
             one = moments[number]
             self._calls.hear(one.said)
             frames += self._contacts.add(one.time_s, one.said, one.up)
+            frames += self._faults.add(one.time_s, one.said, one.up)
         self._judged = len(moments)
         return frames
 

@@ -10,7 +10,14 @@ from typing import Final
 from msgspec import structs
 
 from agents.naming import PERSONS, Naming
-from launcher.run.live.order_tally import UNANSWERED, OrderTally, describe_confirmations, describe_doubt, outcome_of
+from launcher.run.live.order_tally import (
+    UNANSWERED,
+    OrderTally,
+    describe_confirmations,
+    describe_doubt,
+    describe_effect,
+    outcome_of,
+)
 from launcher.run.live.order_words import describe_order, describe_place
 from launcher.watch.console.frames import AnswerFrame
 from launcher.watch.console.source import Reply
@@ -150,7 +157,8 @@ class Requests:
         elif (news := tally.take_news(now_s)) is not None:
             who = describe_confirmations(news)
             text = "waiting for the rest of the team"
-            request.reply(AnswerFrame(id=number, accepted=False, text=text, doubt="waiting", who=who))
+            order = news.correlation
+            request.reply(AnswerFrame(id=number, accepted=False, text=text, doubt="waiting", who=who, order=order))
 
     def _close(self, request: _Request, answer: AnswerFrame) -> None:
         del self._open[request.body.correlation]
@@ -184,5 +192,7 @@ def _conclude(number: int, order: Instruction, reply: OrderReply | None, done: s
     outcome = outcome_of(order, reply)
     who = describe_confirmations(reply)
     if outcome == "partly":
-        return AnswerFrame(id=number, accepted=False, text=describe_doubt(reply), doubt="partly", who=who)
-    return AnswerFrame(id=number, accepted=outcome == "confirmed", text=reply.reason or done, who=who)
+        text = describe_doubt(order, reply)
+        return AnswerFrame(id=number, accepted=False, text=text, doubt="partly", who=who, order=reply.correlation)
+    text = reply.reason or describe_effect(order, reply, done)
+    return AnswerFrame(id=number, accepted=outcome == "confirmed", text=text, who=who, order=reply.correlation)

@@ -169,6 +169,11 @@ export function openingSeen(area, there) {
   };
 }
 
+/** @param {string} name of a peer whose process has ended @returns {Choice} */
+export function restarting(name) {
+  return { key: "s", label: `Restart ${name}`, wish: { fault: { action: "start", who: name } } };
+}
+
 /** @param {string} name @returns {Question} */
 function killQuestion(name) {
   const detail = `This team is live. The process of ${name} ends at once, and is restarted after ${FAULT_S} s.`;
@@ -234,9 +239,7 @@ export function choicesFor(peer, standing, may) {
     }
   }
   if (may.includes("fault")) {
-    if (!peer.up) {
-      choices.push({ key: "s", label: `Restart ${name}`, wish: { fault: { action: "start", who: name } } });
-    }
+    if (!peer.up) choices.push(restarting(name));
     for (const [key, action, label] of /** @type {const} */ ([
       ["k", "kill", "Kill"],
       ["z", "pause", "Pause"],

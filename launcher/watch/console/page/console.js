@@ -12,6 +12,7 @@ import {
   GO_ON,
   HOLD_ALL,
   locating,
+  restarting,
   sending,
 } from "./choices.js";
 import { askFirst } from "./confirmation.js";
@@ -26,7 +27,8 @@ import { placeOf } from "./map/scene.js";
 import { MaydayBanner } from "./mayday.js";
 import { Menu } from "./menu.js";
 import { noun, setNaming, theAgent } from "./naming.js";
-import { note } from "./notes.js";
+import { Notes } from "./notes.js";
+import { isGone } from "./one_state.js";
 import { showFacts, showPeers } from "./panel.js";
 import { setPlaying, showPlayer } from "./player.js";
 import { Questions } from "./questions.js";
@@ -34,7 +36,7 @@ import { Revisions } from "./revisions.js";
 import { showRoute } from "./route.js";
 import { showSignals } from "./signal_curves.js";
 import { Stack } from "./stack.js";
-import { OrderedAreas, showOrders } from "./standing_orders.js";
+import { isTeamHeld, OrderedAreas, showOrders } from "./standing_orders.js";
 import { StoreyChoice } from "./storey_choice.js";
 import { Strip } from "./strip.js";
 import { Talk } from "./talk/talk.js";
@@ -84,6 +86,7 @@ export class OperatorConsole {
     (box) => this.offerArea(box),
   );
   stack = new Stack(part("storeys"), (storey) => this.chooseStorey(storey));
+  notes = new Notes(part("notes"));
   storeys = new StoreyChoice();
   revisions = new Revisions();
   /** @type {import("./types.js").Reach | null} the team's reach, which is known only for the present */
@@ -143,7 +146,7 @@ export class OperatorConsole {
   /** @param {boolean} connected */
   setConnected(connected) {
     this.connected = connected;
-    if (connected) this.talk.resend();
+    if (!connected) this.talk.leave();
     this.write();
   }
 
@@ -170,6 +173,7 @@ export class OperatorConsole {
     if (frame.kind === "ended") this.ended = frame.text;
     if (!this.team) return;
     if (frame.kind === "contact") this.team.contacts.changes.push(frame);
+    if (frame.kind === "fault") this.team.faults.push(frame);
     if (frame.kind === "peers") this.team.setUp(frame.up);
     if (frame.kind === "truth") this.team.setTruth(frame);
     if (frame.kind === "past") {
@@ -201,14 +205,15 @@ export class OperatorConsole {
   start({ mission, source, orders }) {
     const before = this.mission;
     setNaming(mission.naming);
+    // All simulations start at the same time, so the start time identifies only a live run.
+    const run = source === "live" ? `${mission.team}/${mission.epoch_unix_s}` : null;
     if (before?.team !== mission.team || before.epoch_unix_s !== mission.epoch_unix_s) {
       this.history = new History();
-      // All simulations start at the same time, so the start time identifies only a live run.
-      this.questions.begin(source === "live" ? `${mission.team}/${mission.epoch_unix_s}` : null);
+      this.questions.begin(run);
       this.storeys.resume();
       this.latest = null;
     }
-    if (!this.latest || source !== "live") this.talk.reset();
+    this.talk.join(run);
     const hasRobots = mission.roster.some(({ role }) => role === "robot");
     const may = orders.filter((kind) => hasRobots || kind !== "order");
     if (orders.includes("order")) may.push("locate");
@@ -297,9 +302,11 @@ export class OperatorConsole {
     document.title = `${headline} · ${this.mission?.team ?? "Sightline"}`; // visible while another page is in front
     if (document.hidden) return;
     this.writeTalk();
+    this.notes.show(latest);
     document.body.dataset.standing = standing;
     part("title").textContent = title;
     part("detail").textContent = detail;
+    part("on-hold").hidden = Boolean(past) || !this.isHeard || !isTeamHeld(latest?.chain ?? null);
     part("remedy").textContent = remedy;
     const known = past || this.isHeard ? shown : null;
     document.body.classList.toggle("outdated", !known);
@@ -328,6 +335,7 @@ export class OperatorConsole {
     showFacts(part("facts"), shown, this.ledFor(shown), calling);
     showSignals(part("signals"), shown, this.history);
     showAttention(part("alarms"), shown, past ? judge(past) : now, this.mayday.calls);
+    this.offerRestart();
     this.questions.show(this.may.includes("order") ? this.revisions.at(latest.time_s) : [], rooms);
     showLinks(part("links"), shown);
     showOrders(part("standing"), shown, rooms, (standing) => this.choose(ending(standing)));
@@ -340,7 +348,18 @@ export class OperatorConsole {
     const span = playing
       ? { from_s: 0, to_s: playing.duration_s }
       : { from_s: Math.max(this.history.span?.from_s ?? 0, latest.time_s - STRIP_S), to_s: latest.time_s };
-    this.strip.draw(this.history, this.team.contacts, span, shown.time_s, this.chart.colours);
+    this.strip.draw(this.history, this.team, span, shown.time_s, this.chart.colours);
+  }
+
+  /** No robot can replace the base station, so a button above the alarms restarts it while it is silent. */
+  offerRestart() {
+    const peers = this.may.includes("fault") && !this.past && this.isHeard ? this.latest?.peers : null;
+    const base = [...(peers?.values() ?? [])].find((peer) => peer.role === "base_station" && isGone(peer));
+    part("restart").hidden = !base;
+    if (!base) return;
+    const choice = restarting(base.name);
+    setText(part("restart"), choice.label);
+    part("restart").onclick = () => this.choose(choice);
   }
 
   /** While a person's track is lost, a button lets the next click on the map say where they are. */
@@ -514,7 +533,7 @@ export class OperatorConsole {
       part("text").focus();
     }
     [this.sends, this.locates] = [sends ?? null, locates ?? null];
-    if (wish) note(part("notes"), label, (waits) => this.feed.ask(wish, waits));
+    if (wish) this.notes.add(label, (waits) => this.feed.ask(wish, waits));
     this.write();
   }
 

@@ -1,4 +1,7 @@
-/** The keyboard shortcuts, and the buttons that have the same effects. */
+/**
+ * The keyboard shortcuts, and the buttons that have the same effects. A key that gives an order needs Alt, because a
+ * plain letter may be meant for a message.
+ */
 
 import { showHelp } from "./help.js";
 import { readPalette } from "./map/palette.js";
@@ -26,8 +29,8 @@ export function listen(page) {
   const dialog = /** @type {HTMLDialogElement} */ (document.getElementById("keys"));
   /** @type {Key[]} */
   const keys = [
-    { keys: ["h"], shown: "H", does: "hold all robots", run: () => button("hold").click() },
-    { keys: ["o"], shown: "O", does: "let the team go on", run: () => button("go-on").click() },
+    { keys: ["Alt+h"], shown: "Alt H", does: "hold all robots", run: () => button("hold").click() },
+    { keys: ["Alt+o"], shown: "Alt O", does: "let the team go on", run: () => button("go-on").click() },
     { keys: ["a"], shown: "A", does: "mark an area to close or open", run: () => page.setMarking(!chart.marking) },
     { keys: ["n"], shown: "N", does: "select the next team member", run: () => chooseNext(page) },
     { keys: ["t"], shown: "T", does: "show a cursor; arrows move it", run: () => toggleTarget(page) },
@@ -100,14 +103,19 @@ export function listen(page) {
   }
   window.addEventListener("keydown", (event) => {
     const covered = document.querySelector("dialog[open]") || page.menu.isOpen;
-    if (event.ctrlKey || event.metaKey || event.altKey || covered) return;
+    if (event.ctrlKey || event.metaKey || covered) return;
     const focus = /** @type {HTMLElement} */ (document.activeElement ?? document.body);
     const own = focus.matches("select, input") || (focus.matches("button") && [" ", "Enter"].includes(event.key));
-    const name = event.key.length === 1 ? event.key.toLowerCase() : event.key;
-    const entry = own ? null : inUse().find((one) => one.keys.includes(name));
+    const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
+    const name = event.altKey ? `Alt+${key}` : key;
+    const entry = own && !event.altKey && key !== "Escape" ? null : inUse().find((one) => one.keys.includes(name));
     if (!entry) return;
     event.preventDefault();
     entry.run(name);
+  });
+  // A clicked button does not take the focus, or the next space of a message would press the button again.
+  window.addEventListener("mousedown", (event) => {
+    if (/** @type {Element} */ (event.target).closest("button")) event.preventDefault();
   });
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => recolour(page));
   document.documentElement.dataset.theme = localStorage.getItem(THEME) ?? "";

@@ -1,4 +1,4 @@
-/** Offers choices at a point of the window. */
+/** Offers choices at a point of the window. Their keys need Alt, as all keys that give orders do. */
 
 /** @import {Choice} from "./choices.js" */
 /** @import {Point} from "./types.js" */
@@ -44,7 +44,7 @@ export class Menu {
     const key = document.createElement("kbd");
     button.role = "menuitem";
     button.classList.toggle("fault", Boolean(choice.fault));
-    key.textContent = choice.key.toUpperCase();
+    key.textContent = `Alt ${choice.key.toUpperCase()}`;
     button.append(choice.label, choice.key && key);
     button.onclick = () => this.#choose(choice);
     return button;
@@ -65,7 +65,7 @@ export class Menu {
       const at = buttons.indexOf(/** @type {HTMLButtonElement} */ (document.activeElement));
       const from = Math.max(at, step < 0 ? 0 : -1);
       buttons[(from + step + buttons.length) % buttons.length]?.focus();
-    } else if (choice && !event.ctrlKey && !event.metaKey && !event.altKey) {
+    } else if (choice && event.altKey && !event.ctrlKey && !event.metaKey) {
       this.#choose(choice);
     } else return;
     event.preventDefault();

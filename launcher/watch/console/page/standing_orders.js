@@ -19,14 +19,36 @@ function ordersOf(chain) {
 }
 
 /**
+ * Who has confirmed an order in force, and whether a robot that has to act on it has not. The rule and the words are
+ * those of launcher/run/live/order_tally.py.
  * @param {OrderInForce} standing
- * @param {string[]} voters the peers that could confirm the order
+ * @param {Moment} moment
  */
-function describeConfirmations({ ids, unconfirmed = [] }, voters) {
-  if (!ids.length) return "";
-  const [missing, confirmed] = [true, false].map((is) => voters.filter((name) => unconfirmed.includes(name) === is));
-  if (!missing.length) return "Confirmed by all.";
-  return `Not confirmed by ${missing.join(", ")}.${confirmed.length ? ` Confirmed by ${confirmed.join(", ")}.` : ""}`;
+function confirmationsOf({ order, ids, unconfirmed = [] }, { chain, peers }) {
+  const freed = ordersOf(chain).flatMap((one) => (one.order.what === "free" ? [one.order.robot] : []));
+  const members = [...peers.values()].filter(({ role }) => role === "base_station" || role === "robot");
+  const voters = members.map(({ name }) => name).filter((name) => !freed.includes(name));
+  const missing = voters.filter((name) => unconfirmed.includes(name));
+  const confirmed = voters.filter((name) => !unconfirmed.includes(name));
+
+  const acts = (/** @type {string} */ name) => (order.robot ?? name) === name && peers.get(name)?.role === "robot";
+  const isAwaited = ["hold", "go", "close"].includes(order.what) && missing.some(acts);
+  const sentences = [
+    ids.length && confirmed.length ? `Confirmed by ${missing.length ? confirmed.join(", ") : "all"}.` : "",
+    missing.length ? `Not confirmed by ${missing.join(", ")}.` : "",
+  ];
+  return { who: sentences.join(" ").trim(), isAwaited };
+}
+
+/** As `confirmationsOf`, by an order's id; null if the order is not listed. @param {string} id @param {Moment} moment */
+export function listedAs(id, moment) {
+  const standing = ordersOf(moment.chain).find(({ ids }) => ids.includes(id));
+  return standing ? confirmationsOf(standing, moment) : null;
+}
+
+/** Whether an operator has stopped all robots. @param {Moment["chain"]} chain */
+export function isTeamHeld(chain) {
+  return ordersOf(chain).some(({ order }) => order.what === "hold" && !order.robot);
 }
 
 /**
@@ -35,13 +57,9 @@ function describeConfirmations({ ids, unconfirmed = [] }, voters) {
  * @param {Rooms} rooms
  * @param {(standing: OrderInForce) => void} takeBack
  */
-export function showOrders(section, { chain, peers }, rooms, takeBack) {
-  const orders = ordersOf(chain);
+export function showOrders(section, moment, rooms, takeBack) {
+  const orders = ordersOf(moment.chain);
   section.hidden = !orders.length;
-  const freed = orders.filter(({ order }) => order.what === "free").map(({ order }) => order.robot);
-  const members = [...peers.values()].filter(({ role }) => role === "base_station" || role === "robot");
-  const team = members.filter(({ name }) => !freed.includes(name));
-  const voters = team.map(({ name }) => name);
   const inWords = (/** @type {OrderInForce} */ { order, area }) => {
     const place = order.place ?? area?.[0];
     return instruction(order, place ? rooms.describe(place) : "");
@@ -55,8 +73,11 @@ export function showOrders(section, { chain, peers }, rooms, takeBack) {
       button.onclick = () => takeBack(standing);
       entry.append(words, button);
     }
-    setText(/** @type {HTMLElement} */ (entry.querySelector("small")), describeConfirmations(standing, voters));
-    entry.classList.toggle("partly", Boolean(standing.unconfirmed?.some((name) => voters.includes(name))));
+    const { who, isAwaited } = confirmationsOf(standing, moment);
+    const waits = ["go", "meet"].includes(standing.order.what) && isTeamHeld(moment.chain);
+    const detail = waits ? `Waits for the end of the hold. ${who}` : who;
+    setText(/** @type {HTMLElement} */ (entry.querySelector("small")), detail);
+    entry.classList.toggle("partly", isAwaited);
   });
 }
 

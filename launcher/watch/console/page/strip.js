@@ -3,13 +3,12 @@
 import { standingOf } from "./crew.js";
 import { FONT } from "./map/marks.js";
 import { hatching, prepared } from "./map/palette.js";
-import { isGone } from "./one_state.js";
 import { clock, shortened } from "./words.js";
 
 /** @import {Contacts} from "./contacts.js" */
 /** @import {History} from "./history.js" */
 /** @import {Palette} from "./map/palette.js" */
-/** @import {ContactFrame, Moment, Standing} from "./types.js" */
+/** @import {ContactFrame, FaultFrame, Moment, Standing} from "./types.js" */
 
 const NAMES_PX = 62;
 
@@ -27,19 +26,21 @@ const LEAST_PX = 3;
 /** A region of this radius fills its row. */
 const FULL_M = 5;
 
-/** The alarms that report a failure. The other alarms are about the contact, or are early warnings. */
-const FAULTS = new Set(["robot_lost", "robot_stuck", "link_dead", "router_silent", "battery_empty", "sensor_failed"]);
-
 /** @typedef {{from_s: number, to_s: number}} Span */
 
 /** Least distance between two times on the axis. */
 const TICK_PX = 60;
+
+/** @type {Record<string, number>} by how much each key moves the time */
+const STEPS_S = { ArrowLeft: -1, ArrowRight: 1, ArrowDown: -10, ArrowUp: 10 };
 
 export class Strip {
   /** @type {Span} */
   span = { from_s: 0, to_s: LEAST_S };
   /** @type {string[]} of a crew */
   #persons = [];
+  /** The moment on the map. */
+  #at_s = 0;
 
   /**
    * @param {HTMLCanvasElement} canvas
@@ -56,6 +57,13 @@ export class Strip {
       point(event);
     });
     canvas.addEventListener("pointermove", (event) => event.buttons && point(event));
+    canvas.addEventListener("keydown", (event) => {
+      const step_s = STEPS_S[event.key];
+      if (!step_s || event.altKey) return;
+      event.preventDefault();
+      event.stopPropagation(); // elsewhere, the arrow keys move the map
+      pointed(this.#at_s + step_s);
+    });
   }
 
   /** @param {string[]} names of a crew's persons; none without a crew */
@@ -71,13 +79,14 @@ export class Strip {
 
   /**
    * @param {History} history
-   * @param {Contacts} contacts
+   * @param {{contacts: Contacts, faults: FaultFrame[]}} logs
    * @param {Span} span of time to be shown
    * @param {number} at_s the moment on the map
    * @param {Palette} colours
    */
-  draw(history, contacts, span, at_s, colours) {
+  draw(history, { contacts, faults }, span, at_s, colours) {
     this.span = { from_s: span.from_s, to_s: Math.max(span.to_s, span.from_s + LEAST_S) };
+    this.#at_s = at_s;
     const context = prepared(this.canvas);
     context.font = `500 12px ${FONT}`;
     context.textBaseline = "middle";
@@ -93,7 +102,7 @@ export class Strip {
     }
     this.#drawPlace(context, history, colours);
     this.#drawLeaders(context, history, colours);
-    this.#drawFaults(context, history, colours);
+    this.#drawFaults(context, faults, colours);
     this.#drawTimes(context, at_s, colours);
     this.canvas.ariaValueMin = String(Math.floor(this.span.from_s));
     this.canvas.ariaValueMax = String(Math.floor(this.span.to_s));
@@ -194,34 +203,27 @@ export class Strip {
     }
   }
 
-  /** @param {CanvasRenderingContext2D} context @param {History} history @param {Palette} colours */
-  #drawFaults(context, history, colours) {
+  /** @param {CanvasRenderingContext2D} context @param {FaultFrame[]} faults @param {Palette} colours */
+  #drawFaults(context, faults, colours) {
     context.strokeStyle = colours.ink;
-    context.lineWidth = 2;
-    let before = [""];
-    for (const { value, from_s } of this.#runs(history, whoIsGone)) {
-      const gone = value.split(",");
-      const isNew = gone.some((name) => name && !before.includes(name));
-      before = gone;
-      if (!isNew) continue;
-      const x = this.#x(from_s);
-      context.beginPath();
-      context.moveTo(x, ROWS.faults + 4);
-      context.lineTo(x + 7, ROWS.faults + 11);
-      context.moveTo(x, ROWS.faults + 11);
-      context.lineTo(x + 7, ROWS.faults + 4);
-      context.stroke();
-    }
     context.fillStyle = colours.broken;
-    for (const { value, from_s, to_s } of this.#runs(history, countFaults)) {
-      if (!value) continue;
-      const x = this.#x(from_s);
-      context.fillRect(x, ROWS.faults + 12, this.#x(to_s) - x, 2);
+    context.lineWidth = 2;
+    for (const { time_s, cause } of faults) {
+      if (time_s < this.span.from_s) continue;
+      const x = this.#x(time_s);
       context.beginPath();
-      context.moveTo(x, ROWS.faults + 14);
-      context.lineTo(x + 6, ROWS.faults + 3);
-      context.lineTo(x + 12, ROWS.faults + 14);
-      context.fill();
+      if (cause === "silent") {
+        context.moveTo(x - 3.5, ROWS.faults + 4);
+        context.lineTo(x + 3.5, ROWS.faults + 11);
+        context.moveTo(x - 3.5, ROWS.faults + 11);
+        context.lineTo(x + 3.5, ROWS.faults + 4);
+        context.stroke();
+      } else {
+        context.moveTo(x - 6, ROWS.faults + 14);
+        context.lineTo(x, ROWS.faults + 3);
+        context.lineTo(x + 6, ROWS.faults + 14);
+        context.fill();
+      }
     }
   }
 
@@ -273,22 +275,6 @@ function largestRegion_m({ persons }) {
 }
 
 /** @param {Moment} moment */
-function countFaults({ alarms }) {
-  return alarms.filter(({ cause }) => FAULTS.has(cause)).length;
-}
-
-/** @param {Moment} moment */
 function whoLeads({ chain }) {
   return chain?.leader ?? (chain?.acting ? `${shortened(chain.acting, 11)} acts` : null);
-}
-
-/**
- * Names of the peers that were heard before and are silent now, except the peers that a gap has cut off.
- * @param {Moment} moment
- */
-function whoIsGone({ peers }) {
-  return [...peers.values()]
-    .filter((peer) => isGone(peer) && peer.absence !== "cut_off")
-    .map((peer) => peer.name)
-    .join();
 }

@@ -5,7 +5,7 @@ import { LinkReports } from "./link_reports.js";
 import { reconcile } from "./one_state.js";
 import { PersonNews } from "./person_news.js";
 
-/** @import {Alarms, Battery, Chain, Coverage, Deployment, Envelope, Mission, MessagesFrame, Moment, Peer, Point, Relief} from "./types.js" */
+/** @import {Alarms, Battery, Chain, Coverage, Deployment, Envelope, FaultFrame, Mission, MessagesFrame, Moment, Peer, Point, Relief} from "./types.js" */
 
 /** A report for the team with an earlier epoch counts only after a silence of this length. */
 const SILENCE_S = 2;
@@ -33,6 +33,10 @@ const LEADER_FIRST_S = 0.8;
 
 export class Team {
   contacts = new Contacts();
+  /** @type {FaultFrame[]} */
+  faults = [];
+  /** @type {Map<string, Set<string>>} the peers that have confirmed each order according to the replies, by its id */
+  #confirmed = new Map();
   /** @type {Map<string, Peer>} */
   #peers = new Map();
   /** @type {Set<string> | null} the peers whose processes are up; null: not reported yet */
@@ -98,6 +102,7 @@ export class Team {
       // The playback has jumped back.
       this.#chain = this.#relief = this.#coverage = this.#alarms = this.#deployment = null;
       this.#batteries.clear();
+      this.#confirmed.clear();
       this.#links.latest.clear();
       for (const news of this.#persons.values()) news.forget();
     }
@@ -118,7 +123,7 @@ export class Team {
     const untold_s = this.#chain && this.#time_s - this.#chain.time_s;
     const placements = this.#deployment?.placements ?? [];
     const nodes = [...(this.#deployment?.nodes ?? []), ...(this.#chain?.body.routers ?? [])];
-    const chain = untold_s !== null && untold_s < OLD_S ? (this.#chain?.body ?? null) : null;
+    const chain = untold_s !== null && untold_s < OLD_S ? this.#chainWithReplies() : null;
     const relief = this.#relief && this.#time_s < this.#relief.time_s + OLD_S ? this.#relief.body : null;
     const peers = [...this.#peers.values()].map((peer) => {
       return { ...peer, up: this.#isUp(peer.name), battery: this.#batteryOf(peer.name, relief) };
@@ -148,6 +153,20 @@ export class Team {
       signalScale: this.#signalScale,
       isByRadio: this.#isByRadio,
     };
+  }
+
+  /**
+   * The latest report of the chain. The replies to an order may know more confirmations, because they come sooner, and
+   * from both sides of a gap.
+   * @returns {Chain | null}
+   */
+  #chainWithReplies() {
+    if (!this.#chain) return null;
+    const orders = this.#chain.body.orders?.map(({ unconfirmed = [], ...standing }) => ({
+      ...standing,
+      unconfirmed: unconfirmed.filter((name) => standing.ids.some((id) => !this.#confirmed.get(id)?.has(name))),
+    }));
+    return { ...this.#chain.body, orders };
   }
 
   /**
@@ -191,6 +210,9 @@ export class Team {
       if (counts) news.estimate = { body, time_s };
     } else if (body.kind === "advice") {
       this.#persons.get(body.agent)?.advice.set(sender === body.agent, { body, time_s });
+    } else if (body.kind === "order_reply") {
+      const before = this.#confirmed.get(body.correlation) ?? [];
+      this.#confirmed.set(body.correlation, new Set([...before, ...body.confirmed]));
     } else if (body.kind === "battery") {
       this.#batteries.set(sender, { body, time_s });
     } else if (body.kind === "relief") {

@@ -388,7 +388,22 @@ export interface Reading {
   time_s: number;
 }
 
+export interface OrderReply {
+  kind: "order_reply";
+  correlation: string;
+  confirmed: string[];
+}
+
+/** The beginning of a failure. Its cause is `silent`, or that of an alarm. */
+export interface FaultFrame {
+  kind: "fault";
+  time_s: number;
+  cause: string;
+  who: string | null;
+}
+
 export type Body =
+  | OrderReply
   | Heartbeat
   | State
   | Intent
@@ -445,6 +460,8 @@ export interface Answer {
   doubt?: "waiting" | "partly" | "unknown" | null;
   /** Who has confirmed an order, and who has not. */
   who?: string;
+  /** The order's id, under which the orders in force list it. */
+  order?: string;
   /** Whether the page has created this answer itself, because there is no connection. */
   unanswered?: boolean;
 }
@@ -499,6 +516,7 @@ export type Frame =
   | MessagesFrame
   | RevisionFrame
   | ContactFrame
+  | FaultFrame
   | Reach
   | Playing
   | Answer

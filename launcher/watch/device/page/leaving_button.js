@@ -9,14 +9,20 @@ import { part, setText } from "./lists.js";
 const LEAVING = "I am leaving";
 const STAYING = "I am staying";
 
+/** A second tap within this time is a slip, and does not take the first one back. */
+const DOUBLE_TAP_MS = 1000;
+
 export class LeavingButton {
   #isLeaving = false;
+  #sent_ms = -Infinity;
   #talk;
 
   /** @param {Talk} talk */
   constructor(talk) {
     this.#talk = talk;
     part("leaving").onclick = () => {
+      if (performance.now() < this.#sent_ms + DOUBLE_TAP_MS) return;
+      this.#sent_ms = performance.now();
       talk.write("text", this.#isLeaving ? STAYING : LEAVING);
       this.show(null);
     };

@@ -30,6 +30,8 @@ const PROGRESS = {
   delivered: "Delivered to the base station. Not acknowledged yet.",
 };
 
+const LEFT_OVER = "Your mayday of the last mission was not delivered. If you need help, call again.";
+
 export class MaydayButton {
   open;
   #talk;
@@ -66,10 +68,12 @@ export class MaydayButton {
       setTimeout(() => say(answer)); // after the advice, which returns when the mayday ends
     }
     const ended = done === "ended" && performance.now() < this.#answered.at_ms + SHOWN_MS ? `✓ ${answer}` : "";
+    const refused = last?.state === "refused" ? `Mayday refused: ${last.reason}.` : "";
+    const isLeftOver = !call && this.#talk.leftOver.some(({ channel }) => channel === "mayday");
     return {
       progress: open ? (answer ? `✓ ${answer}` : (PROGRESS[open.state] ?? "")) : "",
       isAcknowledged: Boolean(open && answer),
-      outcome: last?.state === "refused" ? `Mayday refused: ${last.reason}.` : ended,
+      outcome: isLeftOver ? LEFT_OVER : refused || ended,
     };
   }
 

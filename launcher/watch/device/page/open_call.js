@@ -3,6 +3,8 @@
  * got it. So the phone's storage keeps it through a reload, and the page calls again if the radio does not know it.
  */
 
+import { isOnItsWay } from "./talk/talk.js";
+
 /** @import {Talk} from "./talk/talk.js" */
 /** @import {TextLine} from "./types.js" */
 
@@ -31,11 +33,13 @@ export class OpenCall {
   /** @param {string} mission as the server names it */
   begin(mission) {
     if (mission === this.#mission) return;
-    if (this.#mission) this.#talk.reset();
+    const isReloaded = !this.#mission; // a page that stayed open knows its last mission's texts itself
     this.#mission = mission;
     try {
       const stored = JSON.parse(localStorage.getItem(KEY) ?? "null");
       this.#kept = stored?.mission === mission ? stored.call : null;
+      const isLeftOver = isReloaded && stored?.call && !this.#kept && isOnItsWay(stored.call);
+      if (isLeftOver) this.#talk.leftOver = [stored.call];
     } catch {
       this.#kept = null;
     }

@@ -64,8 +64,11 @@ class Phone {
   /** @param {boolean} connected */
   setConnected(connected) {
     this.heard_ms = performance.now();
-    if (connected) this.talk.resend();
-    else this.advice = this.signal = null;
+    if (!connected) {
+      this.talk.leave();
+      this.advice = null;
+      this.signal = null;
+    }
     this.show();
   }
 
@@ -73,6 +76,7 @@ class Phone {
   take(frame) {
     this.heard_ms = performance.now();
     if (frame.kind === "owner") {
+      this.talk.join(frame.mission);
       this.mayday.open.begin(frame.mission);
       this.steps.isWanted = frame.counts_steps;
     }

@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Literal
 
+import pytest
+
 from agents.mission import Mission
 from launcher.watch.console.frames import (
     AnswerFrame,
@@ -93,6 +95,17 @@ def test_time_passes_at_the_wanted_speed_and_stands_while_paused(mission: Missio
     assert [type(frame) for frame in paused] == [PlayingFrame]
     player.play(Play(paused=False, speed=1.0))
     assert shown_s(see(player, watch, 0.5)) == 5.5
+
+
+@pytest.mark.parametrize("speed", [0.25, 0.5, 1.0])
+@pytest.mark.parametrize("at_s", [0.0, 3.35])
+def test_time_passes_also_between_two_moments(mission: Mission, at_s: float, speed: float) -> None:
+    watch = Watch()
+    player = opened(mission, watch)
+    player.play(Play(at_s=at_s, speed=speed))
+    see(player, watch, 0.0)
+    frames = [frame for _ in range(40) for frame in see(player, watch, 0.15)]
+    assert shown_s(frames) == pytest.approx(at_s + 6.0 * speed, abs=0.06)
 
 
 def test_nothing_is_missed_by_whoever_opens_the_page_late(mission: Mission) -> None:

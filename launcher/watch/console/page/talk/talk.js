@@ -4,6 +4,7 @@ import { fill, keep, part, setText } from "../lists.js";
 import { clock, listed, sentence } from "../words.js";
 import { whileHeld } from "./held.js";
 import { Microphone } from "./microphone.js";
+import { Scroll } from "./scroll.js";
 import { isMuted, signal } from "./sound.js";
 import { Speaker } from "./speaker.js";
 
@@ -25,6 +26,11 @@ const ARRIVED = [
   [1760, 0.14],
 ];
 
+/** Whether a text of this end has yet to reach the other end. @param {TextLine} line */
+export function isOnItsWay({ state }) {
+  return state === "sending" || state === "waiting";
+}
+
 export class Talk {
   /** @type {CapacityFrame | null} null: the server has offered no talk */
   chain = null;
@@ -39,12 +45,17 @@ export class Talk {
   regained = new Set();
   /** @type {string[] | null} ids of the lines that stand above the others, and never scroll; null: the page has none */
   pinned = null;
+  /** @type {TextLine[]} this end's texts that were still on their way when the last mission ended */
+  leftOver = [];
   /** @type {TextLine[] | null} null: the server has sent no lines yet */
   #told = null;
   /** @type {Map<string, {sending: Sending, refusal: string}>} the texts that the peer is not known to have, by token */
   #unsent = new Map();
-  /** The scroll position at which the list last showed its end. */
-  #end_px = 0;
+  /** @type {string | null} identifies the mission that the texts belong to; null: none is known */
+  #mission = null;
+  /** Whether the server has named its mission since the connection was opened. Nothing is sent before that. */
+  #hasJoined = false;
+  #scroll = new Scroll(part("lines"));
   #feed;
   #ends;
   microphone;
@@ -64,6 +75,7 @@ export class Talk {
       const field = /** @type {HTMLInputElement} */ (part("text"));
       if (field.value.trim()) this.write("text", field.value.trim().replace(/\p{Surrogate}/gu, "\ufffd"));
       field.value = "";
+      field.focus();
     };
   }
 
@@ -120,10 +132,29 @@ export class Talk {
     this.show();
   }
 
-  /** Forget the texts of another mission. */
-  reset() {
-    this.#told = this.chain = null;
-    this.isWhole = false;
+  /**
+   * The server has named its mission. Send what has waited for it, and give up what was meant for another mission.
+   * @param {string | null} mission null: a simulation or a recording, which takes no texts
+   */
+  join(mission) {
+    if (!mission || (this.#mission && mission !== this.#mission)) {
+      this.leftOver = this.lines.filter(isOnItsWay);
+      this.#unsent.clear();
+      this.#told = null;
+      this.chain = null;
+      this.isWhole = false;
+    }
+    this.#mission = mission;
+    if (this.#hasJoined) return;
+
+    this.#hasJoined = true;
+    if (this.to) this.#feed.speakTo(this.to);
+    for (const [token, { sending, refusal }] of this.#unsent) if (!refusal) this.#offer(token, sending);
+  }
+
+  /** The connection has broken. The next server at this address may belong to another mission. */
+  leave() {
+    this.#hasJoined = false;
   }
 
   /** @param {"text" | "mayday"} channel @param {string} text */
@@ -135,35 +166,19 @@ export class Talk {
   send(sending) {
     const token = crypto.getRandomValues(new Uint32Array(3)).join("-");
     this.#unsent.set(token, { sending, refusal: "" });
-    this.#offer(token, sending);
+    if (this.#hasJoined) this.#offer(token, sending);
     this.show();
-  }
-
-  /** Send everything that has waited for a connection. */
-  resend() {
-    if (this.to) this.#feed.speakTo(this.to);
-    for (const [token, { sending, refusal }] of this.#unsent) if (!refusal) this.#offer(token, sending);
   }
 
   /** Bring the elements up to date. */
   show() {
-    const log = part("lines");
-    const last = log.lastElementChild;
-    const readsOlder = log.scrollTop + 4 < Math.min(this.#end_px, log.scrollHeight - log.clientHeight);
     const { lines, pinned } = this;
     if (pinned)
       this.#list(
         part("pinned"),
         lines.filter(({ id }) => pinned.includes(id)),
       );
-    this.#list(
-      log,
-      lines.filter(({ id }) => !pinned?.includes(id)),
-    );
-    if (!readsOlder || log.lastElementChild !== last) {
-      log.scrollTop = log.scrollHeight;
-      this.#end_px = log.scrollTop;
-    }
+    this.#list(part("lines"), [...this.leftOver, ...lines.filter(({ id }) => !pinned?.includes(id))]);
     const [speaks, hears] = [this.microphone.isSending, this.speaker.isHearing];
     const unheard = this.obstacle && (speaks || part("speak").matches(".held"));
     part("speak").dataset.state = unheard ? "unheard" : speaks ? "speaking" : hears ? "hearing" : "";
@@ -178,6 +193,7 @@ export class Talk {
     const blocked = gap && `${sentence(gap)} Messages wait; voice is lost.`;
     setText(part("talk-fault"), this.microphone.fault || blocked || (fault ? sentence(fault) : ""));
     part("muted").hidden = !this.chain || !isMuted();
+    this.#scroll.follow();
   }
 
   /** @param {HTMLElement} list @param {TextLine[]} lines */
@@ -187,7 +203,7 @@ export class Talk {
       lines,
       ({ id }) => id,
       (entry, line) => {
-        entry.className = `${line.state} ${line.channel}`;
+        entry.className = `${this.leftOver.includes(line) ? "refused" : line.state} ${line.channel}`;
         entry.classList.toggle("aside", Boolean(this.to && line.agents.length && !line.agents.includes(this.to)));
         fill(entry, [
           ["span", line.text],
@@ -206,6 +222,7 @@ export class Talk {
 
   /** @param {TextLine} line */
   #describe(line) {
+    if (this.leftOver.includes(line)) return "✕ not delivered: its mission has ended";
     const { at_s, state, reason, channel, acknowledgement, ending, agents, waits_for } = line;
     const states = {
       sending: `not sent yet: waiting for ${this.#ends.near}`,

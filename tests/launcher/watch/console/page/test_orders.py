@@ -1,16 +1,22 @@
-"""An operator stops a team that has no leader, sees who has confirmed, and lets it go on."""
+"""An operator gives orders, and sees what they bring about and who has confirmed them."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 import pytest
+from msgspec import structs
 from playwright.sync_api import Page, expect
 
+from launcher.describe.scenario_file.fault_timetable import Kill
+from launcher.watch.console.frames import AnswerFrame, MessagesFrame, Play
 from launcher.watch.console.player import Player
 from launcher.watch.console.simulated_film import SimulatedFilm
-from tests.agents.orders.split_team import CORNER, SplitTeam
+from protocol.messages import Instruction, OrderInForce, OrderReply
+from tests.agents.orders.split_team import CORNER, ROBOTS, SplitTeam
 from tests.launcher.watch.console.page.conftest import PATIENCE_MS, serving
+from tests.launcher.watch.console.page.test_messages import open_page, tell
+from tests.launcher.watch.console.page.test_page import Broken
 
 
 @pytest.mark.long
@@ -30,3 +36,75 @@ def test_the_page_says_who_has_confirmed_an_order_without_a_leader(page: Page, t
         expect(note).to_contain_text("Partly confirmed", timeout=PATIENCE_MS)
         listed.get_by_role("button", name="Take back").click()
         expect(listed).to_have_count(0, timeout=PATIENCE_MS)
+
+
+@pytest.mark.long
+def test_a_note_says_what_will_happen_and_agrees_with_the_list(page: Page, tmp_path: Path) -> None:
+    def send(robot: str, x_share: float) -> None:
+        page.locator("#peers b", has_text=robot).click()
+        page.get_by_role("menuitem", name=f"Send {robot} to").click()
+        box = page.locator("#team").bounding_box()
+        page.locator("#team").click(position={"x": x_share * box["width"], "y": 0.8 * box["height"]})
+
+    team = SplitTeam()
+    team.time.call_at(2.0, team.peers["robot4"].kill)
+    player = Player(SimulatedFilm(team.mission, CORNER, team.team, 600.0))
+    player.play(Play(at_s=3.0))
+    with serving(player, tmp_path / "address") as door:
+        page.goto(door.address)
+        note = page.locator("#notes li").last
+        listed = page.locator("#instructions li")
+        who = "Confirmed by base, robot1, robot2, robot3. Not confirmed by robot4."
+        expect(page.locator("main")).to_contain_text("3 of 4 available", timeout=PATIENCE_MS)
+
+        send("robot4", 0.6)
+        expect(note).to_contain_text("Partly confirmed: Robot4 has not answered", timeout=PATIENCE_MS)
+        expect(note).to_contain_text(who)
+        expect(listed).to_contain_text(who)
+        expect(listed).to_have_class("partly")
+
+        page.locator("#hold").click()
+        expect(page.locator("#on-hold")).to_be_visible(timeout=PATIENCE_MS)
+        send("robot1", 0.7)
+        expect(note).to_contain_text(f"only after the team's hold has ended. {who}", timeout=PATIENCE_MS)
+        sent = listed.filter(has_text="Robot1: go")
+        expect(sent).to_contain_text(f"Waits for the end of the hold. {who}")
+        expect(sent).not_to_have_class("partly")
+
+        sent.get_by_role("button", name="Take back").click()
+        expect(note).to_contain_text("Robot1 stands until the team's hold has ended", timeout=PATIENCE_MS)
+
+
+@pytest.mark.long
+def test_the_list_and_the_note_have_every_confirmation_that_either_knows(page: Page, tmp_path: Path) -> None:
+    def report(sequence: int, *unconfirmed: str, body=None) -> MessagesFrame:
+        standing = OrderInForce(order=Instruction(what="hold"), ids=("a",), unconfirmed=unconfirmed)
+        chain = Broken().at(20).messages[0]
+        body = body or structs.replace(chain.body, orders=(standing,))
+        return MessagesFrame(time_s=20.0, messages=(structs.replace(chain, sequence=sequence, body=body),))
+
+    with serving(Broken(), tmp_path / "address") as door:
+        open_page(page, door.address)
+        tell(page, *Broken().greeting())
+        page.locator("#hold").click()
+        reply = OrderReply(correlation="a", accepted=True, confirmed=("base", "robot1"), unconfirmed=("robot2",))
+        answer = AnswerFrame(id=1, accepted=False, text="some", doubt="partly", who="Earlier.", order="a")
+        tell(page, report(50, "robot1", "robot2"), report(51, body=reply), answer)
+        for line in ("#notes li", "#instructions li"):
+            expect(page.locator(line)).to_contain_text("Confirmed by base, robot1. Not confirmed by robot2.")
+
+        tell(page, report(52))
+        expect(page.locator("#instructions li")).to_contain_text("Confirmed by all.")
+        assert page.locator("#notes li").count() == 0
+
+
+@pytest.mark.long
+def test_a_button_at_the_alarms_restarts_a_dead_base_station(page: Page, tmp_path: Path) -> None:
+    team = SplitTeam(robots=ROBOTS[:2])
+    team.time.call_at(1.0, lambda: team.team.faults.cause(Kill(at_s=0.0, who="base"), ""))
+    with serving(Player(SimulatedFilm(team.mission, CORNER, team.team, 600.0)), tmp_path / "address") as door:
+        page.goto(door.address)
+        expect(page.locator("#alarms")).to_contain_text("Restart the base station", timeout=PATIENCE_MS)
+        page.get_by_role("button", name="Restart base").click()
+        expect(page.locator("#notes li")).to_contain_text("Base was started", timeout=PATIENCE_MS)
+        expect(page.locator("#restart")).to_be_hidden(timeout=PATIENCE_MS)

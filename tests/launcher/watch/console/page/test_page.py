@@ -84,7 +84,7 @@ def test_an_operator_sees_the_mission_and_the_team_obeys(page: Page, tmp_path: P
 
         expect(facts).to_contain_text("Leaderbase")
         page.locator("#peers .base").click()
-        page.keyboard.press("k")
+        page.keyboard.press("Alt+k")
         expect(notes.last).to_contain_text("Confirmed: Base is killed")
         expect(facts).to_contain_text("Leaderrobot")
 
@@ -187,10 +187,10 @@ def test_a_robot_of_a_live_team_is_killed_only_after_a_confirmation(page: Page, 
         question = page.get_by_role("alertdialog")
         for declining in ("Enter", "Escape"):
             robot.click()
-            page.keyboard.press("k")
+            page.keyboard.press("Alt+k")
             expect(question).to_contain_text("Kill robot1?")
-            page.keyboard.press("k")
-            page.keyboard.press("h")  # the page's keys rest meanwhile
+            page.keyboard.press("Alt+k")
+            page.keyboard.press("Alt+h")  # the page's keys rest meanwhile
             page.keyboard.press(declining)
             expect(question).to_be_hidden()
 

@@ -225,6 +225,7 @@ window.written = [];
 window.WebSocket = class {
     constructor() {
         window.tell = (frame) => this.onmessage({ data: JSON.stringify(frame) });
+        window.fail = () => this.onclose();
         setTimeout(() => this.onopen(), 0);
     }
     send(text) { written.push(JSON.parse(text)); }

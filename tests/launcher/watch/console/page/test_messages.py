@@ -1,0 +1,155 @@
+"""Messages in a real browser: they give no orders, stay in their mission, and can be read on a small phone."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import msgspec
+import pytest
+from msgspec import structs
+from playwright.sync_api import Page, expect
+
+from launcher.watch.console.frames import CapacityFrame, MessagesFrame, OwnerFrame, TextLine, TextsFrame
+from launcher.watch.device.phone_page import FOLDERS
+from protocol.messages import Advice, Envelope
+from tests.launcher.watch.console.page.conftest import serving
+from tests.launcher.watch.console.page.test_page import Broken
+from tests.launcher.watch.console.page.test_phone import RADIO, SPY, Advising
+
+pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]
+
+NO_CHAIN = CapacityFrame(capacity=None, voice_refusal="")
+GO = Advice(epoch=1, what="go", valid_for_s=600.0, text="Go on.")
+WARNING = "Do NOT use the north stairs, the ceiling is coming down. Go back to the lobby and wait there for us."
+
+
+def open_page(page: Page, address: str) -> None:
+    """Open a page whose server and clock the test plays."""
+    page.clock.install(time=0)
+    page.clock.pause_at(1)
+    page.add_init_script(SPY + RADIO)
+    page.goto(address)
+    page.clock.run_for(10)
+
+
+def tell(page: Page, *frames) -> None:
+    page.evaluate("frames => JSON.parse(frames).forEach(tell)", msgspec.json.encode(frames).decode())
+    page.clock.run_for(300)
+
+
+def advising(advice: Advice) -> MessagesFrame:
+    said = Envelope(sender="agent", incarnation=0, sequence=0, sent_at_s=0.0, body=advice)
+    return MessagesFrame(time_s=0.0, messages=(said,))
+
+
+def written(page: Page) -> list[str]:
+    """The texts and the orders that the page has sent since the last call."""
+    return [one.get("text") or one["order"]["what"] for one in page.evaluate("written.splice(0)")]
+
+
+def test_no_order_comes_from_the_letters_of_a_message(page: Page, tmp_path: Path) -> None:
+    sentence = "how are you, more lights"
+    with serving(Broken(), tmp_path / "address") as door:
+        open_page(page, door.address)
+        tell(page, *Broken().greeting(), NO_CHAIN)
+
+        page.locator("#text").fill("hello")
+        page.get_by_role("button", name="Send").click()
+        page.keyboard.type(sentence)
+        page.keyboard.press("Enter")
+        assert written(page) == ["hello", sentence]
+
+        page.locator("#title").click()
+        page.locator("#hold").click()
+        page.keyboard.type(sentence)
+        assert written(page) == ["hold"], "only the click"
+
+        page.keyboard.press("Escape")
+        page.locator("#peers b", has_text="robot1").click()
+        page.keyboard.type(sentence)
+        page.keyboard.press("Enter")
+        assert written(page) == []
+        page.keyboard.press("Alt+l")
+        page.locator("#text").press("Alt+h")
+        assert written(page) == ["leave", "hold"]
+
+
+@pytest.mark.parametrize(("mission", "reloads"), [("first", False), ("second", False), ("second", True)])
+def test_what_waits_for_the_radio_goes_only_into_its_own_mission(page, tmp_path, mission, reloads) -> None:
+    waiting = TextLine(id="1", sender="agent", channel="text", text="Smoke here", at_s=9.0, state="waiting")
+    with serving(Advising(), tmp_path / "address", FOLDERS) as door:
+        open_page(page, door.address)
+        tell(page, OwnerFrame(mission="first"), TextsFrame(lines=(waiting,)))
+        page.evaluate("fail()")
+        page.locator("#leaving").dblclick()
+        page.locator("#mayday").hover()
+        page.mouse.down()
+        page.clock.run_for(2300)  # the page connects again meanwhile
+        page.mouse.up()
+        assert written(page) == [], "the server has not named its mission"
+
+        if reloads:
+            page.reload()
+            page.clock.run_for(10)
+        tell(page, OwnerFrame(mission=mission), TextsFrame(lines=()), advising(GO))
+        if mission == "first":
+            assert written(page) == ["I am leaving", "I need help."]
+            return
+        assert written(page) == []
+        expect(page.locator("#title")).to_have_text("Go on")
+        expect(page.locator("#leaving")).to_have_text("I am leaving")
+        expect(page.locator("#call")).to_contain_text("Your mayday of the last mission was not delivered")
+        lost = ["I need help."] if reloads else ["Smoke here", "I am leaving", "I need help."]
+        expect(page.locator("#lines .refused span")).to_have_text(lost)
+
+
+def test_the_console_sends_no_text_into_the_next_mission(page: Page, tmp_path: Path) -> None:
+    first, *rest = Broken().greeting()
+    second = structs.replace(first, mission=first.mission | {"epoch_unix_s": 1234.0})
+    with serving(Broken(), tmp_path / "address") as door:
+        open_page(page, door.address)
+        tell(page, first, *rest, NO_CHAIN)
+        page.evaluate("fail()")
+        page.locator("#text").fill("Come out")
+        page.keyboard.press("Enter")
+        page.clock.run_for(1000)
+        tell(page, second, *rest, NO_CHAIN)
+        assert written(page) == []
+        expect(page.locator("#lines")).to_contain_text("not delivered")
+
+
+IS_ON_TOP = """(element, [x, y]) => {
+    const box = element.getBoundingClientRect();
+    return element.contains(document.elementFromPoint(box.left + x * box.width, box.top + 3 + y * (box.height - 6)));
+}"""
+"""Whether a point of an element can be seen. The point is given in shares of the element's width and height."""
+
+
+@pytest.mark.parametrize("size", [(390, 664), (320, 568), (664, 390)])
+def test_a_new_message_is_seen_from_its_start_on_a_small_phone(page: Page, tmp_path: Path, size) -> None:
+    def is_seen(selector: str, *heights: float) -> bool:
+        return all(page.locator(selector).last.evaluate(IS_ON_TOP, [0.5, y]) for y in heights)
+
+    lines = []
+
+    def receive(text: str, advice: Advice) -> None:
+        line = TextLine(id=str(len(lines)), sender="base", channel="text", text=text, at_s=9.0, state="received")
+        lines.append(line)
+        tell(page, advising(advice), TextsFrame(lines=tuple(lines)))
+        assert is_seen("#lines span", 0.0) and is_seen("#text", 0.0, 1.0) and is_seen("#mayday", 0.0, 1.0)
+
+    page.set_viewport_size({"width": size[0], "height": size[1]})
+    with serving(Advising(), tmp_path / "address", FOLDERS) as door:
+        open_page(page, door.address)
+        tell(page, OwnerFrame(mission="first"), TextsFrame(lines=()), NO_CHAIN)
+        receive(WARNING, GO)
+        assert is_seen("#lines span", 1.0) or size[0] > size[1], "two sentences fit on a phone that is held upright"
+        receive(WARNING * 4, structs.replace(GO, what="slow", text="Slow down.", put_down="router1"))
+
+        page.locator("#lines").evaluate("list => list.scrollTop = list.scrollHeight")
+        tell(page, advising(GO))
+        assert is_seen("#lines small", 1.0), "the person reads on"
+
+        page.locator("#check").click()
+        expect(page.locator("#findings")).to_be_visible()
+        receive(WARNING, structs.replace(GO, what="wait", text="Wait here. A robot may be closing the gap."))
