@@ -41,8 +41,9 @@ PUBLIC: Final = {
     },
     "Train a policy": {
         "launcher.simulate.training:TeamEnv": "",
-        "launcher.simulate.training:ParallelTeamEnv": "",
+        "launcher.simulate.training:ParallelTeamEnv": "state",
         "agents.policies:LearnedPolicy": "",
+        "agents.policies:Observer": "shape bounds site describe",
         "agents.policies:split_observations": "",
         "agents.policies:Observations": ALL,
     },

@@ -5,6 +5,7 @@ Start with :mod:`agents.policies.policy`. This package exports all names that yo
 
 from agents.policies.abilities import Abilities
 from agents.policies.learned.learned_policy import LearnedPolicy
+from agents.policies.learned.observer import Observer
 from agents.policies.policy import Policy
 from agents.policies.site import Site
 from agents.policies.situation import Posts, Situation
@@ -14,6 +15,7 @@ __all__ = [
     "Abilities",
     "LearnedPolicy",
     "Observations",
+    "Observer",
     "Policy",
     "Posts",
     "Site",

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from contextlib import suppress
+from typing import Any
 
 import networkx as nx
-from numpy.typing import ArrayLike
 
 from agents.policies.learned.observer import Observer
 from agents.policies.site import Site
 from agents.policies.situation import PlannedPosts, Posts, Situation
-from planning.arrays import Float32s
 from protocol.messages import ChainReason, Placement, Plan, Point
 
 
@@ -25,16 +24,34 @@ class LearnedPolicy:
         act: takes the observations (k, 91) of the team's k robots, and returns their actions (k, 2). An action is the
             offset from a robot to its goal in the map frame, from -1 to 1 for -3 to 3 m. A goal in a wall moves to the
             nearest free position. A robot that has failed or is sent elsewhere has a row of zeros.
+        observer: the class of the observer with which the function was trained, if that was not the default.
+        stateful: whether the function keeps state between plans, as a recurrent network does. It is then called as
+            ``act(observations, state)``, and returns the actions and the next state. The state is None at the first
+            plan, for a new leader, and after each revision of the map.
     """
 
-    def __init__(self, site: Site, act: Callable[[Float32s], ArrayLike]) -> None:
+    def __init__(
+        self,
+        site: Site,
+        act: Callable[..., Any],
+        *,
+        observer: Callable[[Site], Observer] = Observer,
+        stateful: bool = False,
+    ) -> None:
         self._site = site
         self._act = act
-        self._observer = Observer(site)
+        self._observer = observer(site)
+        self._is_stateful = stateful
 
     def plan(self, situation: Situation) -> Posts:
         """The goals of the function's actions. The robots on the shortest chain over these goals count as relays."""
-        actions = self._act(self._observer.observe(situation))
+        observations = self._observer.observe(situation)
+        if self._is_stateful:
+            # All simulated peers share this instance, so the state belongs into the leader's notes.
+            actions, situation.notes[LearnedPolicy] = self._act(observations, situation.notes.get(LearnedPolicy))
+        else:
+            actions = self._act(observations)
+
         found = zip(self._observer.robots, self._observer.find_goals(situation, actions).tolist(), strict=True)
         goals = {name: (x, y) for name, (x, y) in found if name in situation.robots}
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 
 import numpy as np
@@ -18,37 +19,67 @@ ACTION_M: Final = 3.0
 
 
 class Observer:
-    """Observes the k robots of one mission. It reads only the site and the situation.
+    """Gives each robot of one mission its observation: by default, the 91 numbers of ``Observations``.
+
+    For an observation of your own, derive a class that sets ``shape`` and overrides ``describe``. Give that class to
+    the environment and to ``LearnedPolicy``. Each episode and each mission gets a new instance.
 
     Args:
         site: of a mission on one floor. Raises ValueError for a building with storeys.
-
-    Attributes:
-        robots: the name of the robot in each row of the observations and actions.
     """
+
+    shape: tuple[int, ...] = (FEATURES,)
+    """The shape of one robot's observation. It has to be the same on all floors."""
+    bounds: tuple[float, float] = (-1.0, 1.0)
+    """The least and the greatest number in an observation, for the environment's space. They may be infinite."""
+    site: Site
+    """The map and the team."""
+    robots: tuple[str, ...]
+    """The name of the robot in each row of the observations and actions."""
 
     def __init__(self, site: Site) -> None:
         if site.environment.building is not None:
             raise ValueError("a learned policy observes one floor, and the map has storeys; choose another policy")
+        self.site = site
         self.robots = tuple(site.roadmap.team.robots)
-        self._base = site.base
-        self._links = site.roadmap.links
-        self._geodesics = site.geodesics
-        self._radius_m = site.placements.radius_m
+
+    def describe(self, situation: Situation, robots: Sequence[str]) -> ArrayLike:
+        """The observations (m, ...) of the m ≥ 1 named robots, which are those that take part in the plan.
+
+        It is called once for each plan. Keep state, such as earlier frames, in ``situation.notes``. In training, the
+        situation has no request, no forecast ways, and no previous plan or relays.
+        """
+        site = self.site
+        members = np.array([site.base, *(situation.robots[name] for name in robots), situation.agent])
+        is_heard = np.array([name not in situation.unheard for name in robots], dtype=np.bool_)
+
+        links = situation.links or site.roadmap.links
+        radius_m = site.placements.radius_m
+        return observe_surroundings(links, site.geodesics, radius_m, members, is_heard, situation.range_age_s)
 
     def observe(self, situation: Situation) -> Float32s:
-        """The observations (k, 91). A robot that takes no part in the plan has a row of zeros."""
+        """The observations (k, ...) of the whole team. A robot that takes no part in the plan has a row of zeros.
+
+        Raises:
+            ValueError: the result of :meth:`describe` has another shape, or is not finite.
+        """
+        observations = np.zeros((len(self.robots), *self.shape), dtype=np.float32)
         rows = [row for row, name in enumerate(self.robots) if name in situation.robots]
-        names = [self.robots[row] for row in rows]
-        members = np.array([self._base, *(situation.robots[name] for name in names), situation.agent])
-        is_heard = np.array([name not in situation.unheard for name in names], dtype=np.bool_)
+        if not rows:
+            return observations
 
-        links = situation.links or self._links
-        found = observe_surroundings(links, self._geodesics, self._radius_m, members, is_heard, situation.range_age_s)
-        if len(rows) == len(self.robots):
-            return found
+        found = np.asarray(self.describe(situation, [self.robots[row] for row in rows]), dtype=np.float32)
+        if found.shape != (len(rows), *self.shape):
+            raise ValueError(
+                f"{type(self).__name__}.describe returns the shape {found.shape}, and not {(len(rows), *self.shape)}; "
+                "return a row for each robot, and set the attribute shape to the shape of a row"
+            )
+        if not np.isfinite(found).all():
+            raise ValueError(
+                f"{type(self).__name__}.describe returns numbers that are not finite; limit those that can be "
+                "infinite, such as situation.range_age_s"
+            )
 
-        observations = np.zeros((len(self.robots), FEATURES), dtype=np.float32)
         observations[rows] = found
         return observations
 
@@ -63,5 +94,5 @@ class Observer:
             what = "are not finite" if offsets.shape == (len(self.robots), 2) else f"have the shape {offsets.shape}"
             raise ValueError(f"the actions {what}; give two numbers from -1 to 1 for each of {len(self.robots)} robots")
 
-        positions = [situation.robots.get(name, self._base) for name in self.robots]
-        return pulled_inside(self._geodesics.environment, positions + ACTION_M * offsets.clip(-1.0, 1.0))
+        positions = [situation.robots.get(name, self.site.base) for name in self.robots]
+        return pulled_inside(self.site.geodesics.environment, positions + ACTION_M * offsets.clip(-1.0, 1.0))

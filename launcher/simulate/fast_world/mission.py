@@ -8,12 +8,14 @@ from typing import Any, Final, NoReturn
 import numpy as np
 from msgspec import structs
 
+from agents.mission import Replay
 from agents.policies.site import Site
 from agents.policies.situation import Situation
 from agents.policies.whereabouts import Whereabouts, announce
 from launcher.describe.scenario_file.preparation import Preparation
 from launcher.simulate.fast_world.air import Air
 from launcher.simulate.fast_world.estimate import ModelledEstimate
+from launcher.simulate.fast_world.starts import draw_start
 from launcher.simulate.fast_world.walker import Walker
 from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
@@ -89,6 +91,7 @@ class FastMission:
         world: the scenario's fast world.
         seed: determines the person's goals and the radio's shadowing, as in the whole simulation.
         start: where the person begins, instead of the scenario's start.
+        draw_starts: whether the seed also determines where the robots and the person begin.
 
     Attributes:
         time_s: the mission time.
@@ -97,7 +100,7 @@ class FastMission:
         driven_m: how far all robots have driven.
     """
 
-    def __init__(self, world: FastWorld, seed: int, start: Point | None = None) -> None:
+    def __init__(self, world: FastWorld, seed: int, start: Point | None = None, *, draw_starts: bool = False) -> None:
         ready = world.ready
         mission = structs.replace(ready.mission, seed=seed)
         roadmap = world.site.roadmap
@@ -112,7 +115,12 @@ class FastMission:
         self._passes_walls = mission.ranging.simulated.through_walls or mission.ranging.simulated.model == "building"
         self._rangers = [0, *(1 + row for row, name in enumerate(world.robots) if roadmap.team.robots[name].ranges)]
 
+        truth = ready.casting.truth
+        self._air = Air(truth.scenery.true_radio(mission.radio), truth.coverage(mission), ready.true_floor)
+
         starts = pulled_inside(world.site.geodesics.environment, [entry.start for entry in mission.robots])
+        if draw_starts:
+            starts, start = self._draw_starts(starts, start, np.random.default_rng([seed, 2]))
         self._robots = KinematicRobots(world.site.geodesics, starts, world.limits)
         self._rows = slice(1, 1 + len(starts))
         self._goals = starts
@@ -123,9 +131,6 @@ class FastMission:
         self._heading_rad = 0.0
         self._announced = [start]
         self._estimate = ModelledEstimate(roadmap, np.random.default_rng([seed, 1]))
-
-        truth = ready.casting.truth
-        self._air = Air(truth.scenery.true_radio(mission.radio), truth.coverage(mission), ready.true_floor)
         self._sense()
 
     @property
@@ -137,6 +142,13 @@ class FastMission:
     def is_seen(self) -> bool:
         """Whether the base station or a robot has a line of sight to the person."""
         return any(self.connections.sees_person[: self._rows.stop])
+
+    @property
+    def positions(self) -> dict[str, Point]:
+        """The true positions of the base station, the robots and the person, by their names."""
+        mission = self.world.ready.mission
+        team = zip((mission.base_station.name, *self.world.robots), self._list_team(), strict=True)
+        return {**dict(team), mission.tracked_agent.name: _point(self.members[-1])}
 
     def situate(self, previous: Plan | None = None, notes: dict[Any, Any] | None = None) -> Situation:
         """Return the situation that a policy gets now."""
@@ -177,6 +189,19 @@ class FastMission:
         self.driven_m += self._robots.drive(self._goals, self._step_s - late_s, self.members[-1], keeps_m)
         self.members[self._rows] = self._robots.positions
         self._sense()
+
+    def _draw_starts(self, robots: Floats, person: Point, chance: np.random.Generator) -> tuple[Floats, Point]:
+        """Drawn starts for the robots (k, 2) and the person. A member for which no draw fits keeps the given start."""
+        site = self.world.site
+        standing = np.array([site.base, *site.roadmap.briefing.radio.routers.values()])
+        for stated in robots:
+            drawn = draw_start(site.geodesics.environment, standing, self._air, site.apart_m, chance)
+            standing = np.vstack([standing, stated if drawn is None else drawn])
+
+        if not isinstance(self._person.behaviour, Replay):  # a recorded track has its own start
+            drawn = draw_start(self.world.walks.environment, standing, self._air, site.apart_m, chance)
+            person = person if drawn is None else _point(drawn)
+        return standing[-len(robots) :], person
 
     def _sense(self) -> None:
         """Find the true connections, and tell the leader what reaches it."""

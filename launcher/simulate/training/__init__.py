@@ -1,7 +1,8 @@
 """Offers the fast world to libraries for reinforcement learning.
 
 :class:`TeamEnv` is an environment of Gymnasium, and :class:`ParallelTeamEnv` is an environment of PettingZoo. Both are
-thin wrappers around :mod:`~launcher.simulate.training.episodes`.
+thin wrappers around :mod:`~launcher.simulate.training.episodes`, which run on the prepared floors of
+:mod:`~launcher.simulate.training.stages`.
 """
 
 try:

@@ -3,125 +3,62 @@
 from __future__ import annotations
 
 import warnings
-from collections.abc import Sequence
-from os import PathLike, fspath
-from typing import Any, NamedTuple, TypeAlias
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
 
 import numpy as np
 from numpy.typing import ArrayLike
 
+from agents.mission_seed import seeded
 from agents.policies.learned.observer import Observer
-from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
+from agents.policies.site import Site
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.kernels import parts_for, warm_up
-from launcher.simulate.evaluation.axes import AS_STATED, STILL, read_size, read_walk
-from launcher.simulate.evaluation.floors import read_floors
-from launcher.simulate.evaluation.missions import prepare_cell
-from launcher.simulate.evaluation.settings import USUAL_S
-from launcher.simulate.fast_world.limits import ADVICE, list_left_out
-from launcher.simulate.fast_world.mission import FastMission, FastWorld
+from launcher.simulate.fast_world.mission import FastMission
+from launcher.simulate.training.stages import Stage
 from planning.arrays import Float32s, Floats
 
-Floors: TypeAlias = str | PathLike[str] | Sequence[str | PathLike[str]]
 
-
-class _Stage(NamedTuple):
-    """The data that the episodes on one floor share."""
-
-    name: str
-    world: FastWorld
-    observer: Observer
-    duration_s: float
-
-
-class Episodes:
-    """The episodes on some floors. A pickle holds the floors' names and the present episode's actions.
+class Episode:
+    """One episode. Equal arguments and actions give equal episodes, so a copy plays the actions again.
 
     Args:
-        floors: scenarios, maps or folders of them, as ``sightline evaluate`` takes them.
-        robots: the size of the team. If this is None, the scenarios' size is used, and all scenarios must state the
-            same size.
-        duration_s: the length of an episode. If this is None, each scenario's duration is used, or 90 s if it states
-            none.
+        stage: the floor.
+        seed: the mission's seed.
+        observer: builds the observer. Each episode gets a new one, as each mission gets a new policy.
+        draw_starts: whether the robots and the person start at drawn positions.
 
     Attributes:
-        robots: the robots' names, in the order of the rows of observations and actions.
-
-    Raises:
-        ScenarioFault: a floor cannot be read or run in the fast world, or the teams differ in size.
+        observations: (k, ...): what the k robots observe now.
     """
 
-    def __init__(self, floors: Floors, robots: int | None, duration_s: float | None) -> None:
-        named = [fspath(one) for one in ([floors] if isinstance(floors, str | PathLike) else floors)]
-        if not named:
-            raise ScenarioFault("floors is empty; name a scenario or a map")
-        if duration_s is not None and not 0.0 < duration_s < float("inf"):
-            raise ScenarioFault(f"duration_s is {duration_s}; give more than 0 seconds")
-        if robots is not None and robots not in range(1, MOST_ROBOTS + 1):
-            raise ScenarioFault(f"robots is {robots}; give a number from 1 to {MOST_ROBOTS}")
-        self._arguments = named, robots, duration_s
+    def __init__(self, stage: Stage, seed: int, observer: Callable[[Site], Observer], draw_starts: bool) -> None:
+        self._arguments = stage, seed, observer, draw_starts
+        self._actions: list[Floats] = []
+        self._stage = stage
+        self._notes: dict[Any, Any] = {}
 
-        warm_up(parts=parts_for("points", announces=False))
-        size = read_size(AS_STATED if robots is None else str(robots))
-        self._stages = []
-        for floor in (floor for group in read_floors(named).values() for floor in group):
-            lasts_s = duration_s or floor.scenario.duration_s or USUAL_S
-            world = prepare_cell(floor, read_walk(AS_STATED), STILL, size, lasts_s, world="fast").fast_world
-            self._stages.append(_Stage(floor.name, world, Observer(world.site), lasts_s))
-            if left_out := [what for what in list_left_out(floor.scenario) if what != ADVICE]:
-                warnings.warn(f"{floor.name}: the fast world leaves out {', '.join(left_out)}", stacklevel=3)
-
-        self.robots = self._stages[0].world.robots
-        if other := next((one for one in self._stages if one.world.robots != self.robots), None):
-            raise ScenarioFault(
-                f"{self._stages[0].name} has {len(self.robots)} robots and {other.name} has {len(other.world.robots)}; "
-                "give the argument robots, because all floors need the same number"
-            )
-        self.begin(0, 0)
+        self.mission = FastMission(stage.world, seed, draw_starts=draw_starts)
+        with seeded(seed):
+            self.observer = observer(stage.world.site)
+        self._observe()
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return Episodes, self._arguments, (self._begun, self._actions)
+        return Episode, self._arguments, self._actions
 
-    def __setstate__(self, state: tuple[tuple[int, int], list[Floats]]) -> None:
-        """Play the episode again. Equal seeds and actions give equal episodes."""
-        begun, all_actions = state
-        self.begin(*begun)
+    def __setstate__(self, all_actions: Sequence[Floats]) -> None:
         for actions in all_actions:
             self.step(actions)
 
-    def draw(self, chance: np.random.Generator, options: dict[str, Any] | None) -> Float32s:
-        """Begin an episode, and return the observations.
-
-        ``options["floor"]`` names the floor. Without it, a floor is drawn at random. With ``options["seed"]``, the
-        person walks as in the whole simulation with that seed.
-
-        Raises:
-            ScenarioFault: there is no such floor.
-        """
-        names = [stage.name for stage in self._stages]
-        chosen = {"floor": names[chance.integers(len(names))], "seed": chance.integers(2**53), **(options or {})}
-        if chosen["floor"] not in names:
-            raise ScenarioFault(f"the floor '{chosen['floor']}' is unknown; choose among {', '.join(names)}")
-        return self.begin(names.index(chosen["floor"]), int(chosen["seed"]))
-
-    def begin(self, floor: int, seed: int) -> Float32s:
-        """Begin an episode on the floor of this number. Returns the observations (k, 91)."""
-        self._begun = floor, seed
-        self._actions: list[Floats] = []
-        self._stage = self._stages[floor]
-        self.mission = FastMission(self._stage.world, seed)
-        return self._observe()
-
-    def step(self, actions: ArrayLike) -> Float32s:
-        """Advance by one planning period with the actions (k, 2). Returns the observations (k, 91).
+    def step(self, actions: ArrayLike) -> None:
+        """Advance by one planning period with the actions (k, 2).
 
         Raises:
             ValueError: the actions have another shape, or are not finite.
         """
         taken = np.array(actions, dtype=np.float64)
-        self.mission.step(self._stage.observer.find_goals(self._situation, taken))
+        self.mission.step(self.observer.find_goals(self._situation, taken))
         self._actions.append(taken)
-        return self._observe()
+        self._observe()
 
     @property
     def reward(self) -> float:
@@ -136,7 +73,7 @@ class Episodes:
     def describe(self) -> dict[str, Any]:
         """The true state behind the reward. A policy never gets it."""
         mission = self.mission
-        has_route = mission.connections.has_route[1 : 1 + len(self.robots)]
+        has_route = mission.connections.has_route[1 : 1 + len(mission.world.robots)]
         return {
             "contact": mission.has_contact,
             "person_seen": mission.is_seen,
@@ -144,8 +81,78 @@ class Episodes:
             "driven_m": mission.driven_m,
             "time_s": mission.time_s,
             "floor": self._stage.name,
+            "positions": mission.positions,
         }
 
-    def _observe(self) -> Float32s:
-        self._situation = self.mission.situate()
-        return self._stage.observer.observe(self._situation)
+    def encode_truth(self) -> Float32s:
+        """(k + 1, 3), from -1 to 1: the true state of the robots and the person, for a critic.
+
+        A row has the offset from the base station / the floor's longer side, and whether there is a route to it.
+        """
+        mission = self.mission
+        rows = [*range(1, 1 + len(mission.world.robots)), -1]
+        west, south, east, north = mission.world.ready.true_floor.bounds
+        offsets = (mission.members[rows] - mission.members[0]) / max(east - west, north - south)
+        return np.column_stack([offsets, np.take(mission.connections.has_route, rows)]).astype(np.float32)
+
+    def _observe(self) -> None:
+        self._situation = self.mission.situate(notes=self._notes)
+        self.observations = self.observer.observe(self._situation)
+
+
+class Episodes:
+    """Begins episodes on some floors. It has no state, so any number of its episodes can run side by side.
+
+    Args:
+        stages: the floors, all with the same robots.
+        observer: builds the observer of an episode.
+        draw_starts: whether the starts are drawn, unless an episode's options say otherwise.
+
+    Attributes:
+        robots: the robots' names, in the order of the rows of observations and actions.
+        shape: the shape of one robot's observation.
+        bounds: the least and the greatest number in an observation.
+
+    Raises:
+        ValueError: the observer's shape or bounds differ between the floors.
+    """
+
+    def __init__(self, stages: Sequence[Stage], observer: Callable[[Site], Observer], draw_starts: bool) -> None:
+        self._stages = stages
+        self._observer = observer
+        self._draw_starts = draw_starts
+        self.robots = stages[0].world.robots
+
+        first, *others = (observer(stage.world.site) for stage in stages)
+        self.shape = first.shape
+        self.bounds = first.bounds
+        for stage, other in zip(stages[1:], others, strict=True):
+            if (other.shape, other.bounds) != (self.shape, self.bounds):
+                raise ValueError(
+                    f"the observer's shape or bounds differ between {stages[0].name} and {stage.name}; give the same "
+                    "on all floors"
+                )
+
+    def draw(self, chance: np.random.Generator, options: Mapping[str, Any] | None = None) -> Episode:
+        """Begin an episode. What the options of ``reset`` leave open is drawn.
+
+        Raises:
+            ScenarioFault: there is no such floor.
+        """
+        names = [stage.name for stage in self._stages]
+        usual = {
+            "floor": names[chance.integers(len(names))],
+            "seed": chance.integers(2**53),
+            "draw_starts": self._draw_starts,
+        }
+        chosen: dict[str, Any] = {**usual, **(options or {})}
+
+        # This is no error, because PettingZoo's own test passes an unknown option.
+        for option in chosen:
+            if option not in usual:
+                warnings.warn(f"reset ignores the option {option!r}; choose among {', '.join(usual)}", stacklevel=3)
+        if chosen["floor"] not in names:
+            raise ScenarioFault(f"the floor '{chosen['floor']}' is unknown; choose among {', '.join(names)}")
+
+        stage = self._stages[names.index(chosen["floor"])]
+        return Episode(stage, int(chosen["seed"]), self._observer, chosen["draw_starts"])

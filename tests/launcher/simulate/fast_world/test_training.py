@@ -50,7 +50,8 @@ def test_gymnasium_accepts_the_environment(scene):
 
 
 def test_pettingzoo_accepts_the_environment(scene):
-    parallel_api_test(ParallelTeamEnv(scene), num_cycles=50)
+    with pytest.warns(UserWarning, match="reset ignores the option 'options'"):
+        parallel_api_test(ParallelTeamEnv(scene), num_cycles=50)
     parallel_seed_test(lambda: ParallelTeamEnv(scene), num_cycles=10)
 
 
