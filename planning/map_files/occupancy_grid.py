@@ -35,11 +35,12 @@ from numpy.typing import ArrayLike
 
 from planning.arrays import Bools, Floats
 from planning.environment.space_parts import find_part
-from planning.map_files.choices import Choices
+from planning.map_files.choices import LEAST_SHARE, Choices
 from planning.map_files.grey_walls import describe_grey_walls
 from planning.map_files.grid_corners import count_cell_corners, count_sure_corners
 from planning.map_files.grid_file import GRID_SOURCE, SPECK_AREA_M2, BadGrid, GridFile
 from planning.map_files.grid_image import GridCells, count_values, read_cells
+from planning.map_files.outer_ground import find_building, is_ground
 
 if TYPE_CHECKING:
     from planning.environment import Environment
@@ -50,9 +51,8 @@ WHOLE_FLOOR = 0.9
 """If the floor has less than this share of the free cells, an assumption reports that. Scans always have some free
 cells behind glass."""
 
-_MARGIN = 0.8
-"""A floor counts as the margin of a printed page if it covers more than this share of the image's border, and less than
-this share of the free cells."""
+_OPEN_GROUND = 0.8
+"""Ground without a single building is taken for the floor if it has at least this share of the free cells."""
 
 TOLERANCE_CELLS = 2
 """Default distance from walls within which the outline may be simplified, in cells."""
@@ -75,6 +75,11 @@ class _Part:
     depth: Floats
     """(h, w) float, cells: distance from each cell's centre to the centre of the nearest cell that is not free."""
 
+    def deepest_cell(self) -> tuple[int, int]:
+        """Return (row, column) of the part's cell that is farthest from the walls."""
+        row, column = np.unravel_index(np.argmax(np.where(self.cells, self.depth, 0)), self.cells.shape)
+        return int(row), int(column)
+
 
 def load_occupancy_grid(
     path: str | Path,
@@ -93,8 +98,8 @@ def load_occupancy_grid(
             never cuts off the point's cell.
         tolerance_m: distance from walls within which the outline may be simplified; at least one cell, two by default.
             A greater tolerance gives fewer corners and fewer cells to plan on. Keep it below the robots' radius.
-        choices: the user's choices after the file's name. If they are given, two kinds of floor are refused until the
-            user confirms them: a small part of the free cells, and the margin of a printed plan.
+        choices: the user's choices after the file's name. If they are given and name no part, a building is preferred
+            to the free ground around it, and a floor that is a small part of the free cells is refused.
 
     Raises:
         BadGrid: the grid cannot be read or used.
@@ -138,9 +143,12 @@ def outline_grid(
             "choose a point on open floor, or give a smaller tolerance"
         )
 
-    share = np.count_nonzero(floor.cells) / np.count_nonzero(free)
     if choices is not None and containing is None and not choices.accepts_part:
-        _question(grid, choices, floor.cells, free)
+        if is_ground(floor.cells):
+            floor, free = _choose_side(grid, choices, floor, free, tolerance)
+            _check_corners(grid, cells.free, tolerance, _position_in(grid, floor))
+        choices.question_part(_area_m2(grid, floor.cells), _area_m2(grid, free), None, "open the doors in the image")
+    share = np.count_nonzero(floor.cells) / np.count_nonzero(free)
 
     if specks := scipy.ndimage.label(floor.cells & ~cells.free, structure=np.ones((3, 3)))[1]:
         noun = "specks" if specks > 1 else "speck"
@@ -174,17 +182,47 @@ def _in_cells(grid: GridFile, length_m: float) -> float:
     return length_m / grid.resolution_m + 1e-9
 
 
-def _question(grid: GridFile, choices: Choices, floor: Bools, free: Bools) -> None:
-    """Raise UnreadableMap if the floor (h, w) is a small part of the free cells (h, w), or the margin around them."""
-    floor_m2, free_m2 = (np.count_nonzero(cells) * grid.resolution_m**2 for cells in (floor, free))
-    border = np.concatenate([floor[0], floor[-1], floor[:, 0], floor[:, -1]])
-    if border.mean() > _MARGIN and floor_m2 < _MARGIN * free_m2:
-        raise BadGrid(
-            f"{grid.path}: the largest free area is the margin of the image, and the rooms within it are shut: if "
-            f"this is a printed plan, name the picture itself, as in {grid.image.name}#resolution="
-            f"{grid.resolution_m:g}, or take the margin with {choices.spell(part='largest')}"
-        )
-    choices.question_part(floor_m2, free_m2, None, "open the doors in the image")
+def _area_m2(grid: GridFile, cells: Bools) -> float:
+    return int(np.count_nonzero(cells)) * grid.resolution_m**2
+
+
+def _position_in(grid: GridFile, part: _Part) -> Floats:
+    """Return a position (2,) on the open floor of a part; metres, map frame."""
+    row, column = part.deepest_cell()
+    position: Floats = grid.to_map(np.array([(column, row), (column + 1, row + 1)])).mean(axis=0)
+    return position
+
+
+def _choose_side(grid: GridFile, choices: Choices, ground: _Part, free: Bools, tolerance: float) -> tuple[_Part, Bools]:
+    """Choose between the ground and the space that it surrounds, and add the choice to the grid's assumptions.
+
+    Returns:
+        The floor, and the free cells (h, w) of which it is the largest part.
+
+    Raises:
+        BadGrid: the ground surrounds much space, and no part of that space is clearly the floor.
+    """
+    building = find_building(ground.cells, free, grid.resolution_m)
+    inside = _spacious_part(free & ~ground.cells if building is None else building, tolerance, None)
+    if inside is None:
+        return ground, free
+
+    x, y = _position_in(grid, inside)
+    to_inside = f"put the base station there, as at {x:.2f},{y:.2f}"
+    to_outside = f"take the outside with {choices.spell(part='largest')}"
+    ground_m2 = _area_m2(grid, ground.cells)
+    inside_m2 = _area_m2(grid, inside.cells)
+
+    if building is not None and inside_m2 >= LEAST_SHARE * _area_m2(grid, building):
+        grid.assumptions.append(f"left out: {ground_m2:,.0f} m² around the building; {to_outside}")
+        return inside, building
+    if building is None and ground_m2 >= _OPEN_GROUND * _area_m2(grid, free):
+        grid.assumptions.append(f"the floor lies outside all closed walls; to take a space within them, {to_inside}")
+        return ground, free
+    raise BadGrid(
+        f"{grid.path}: the largest free area lies outside the walls, and the rooms within them are shut: open the "
+        f"doors in the image, or choose a room and {to_inside}, or {to_outside}"
+    )
 
 
 def _check_corners(grid: GridFile, free: Bools, tolerance: float, containing: ArrayLike | None) -> None:
@@ -230,9 +268,7 @@ def _bound_unwalled(
     beside = scipy.ndimage.binary_dilation(floor.cells)
     if not (beside & cells.unexplored).any():
         return None
-    deepest = np.unravel_index(np.argmax(np.where(floor.cells, floor.depth, 0)), floor.cells.shape)
-    seed = int(deepest[0]), int(deepest[1])
-    part = _spacious_part(_without_specks(cells.free | cells.unexplored, 1), tolerance, seed)
+    part = _spacious_part(_without_specks(cells.free | cells.unexplored, 1), tolerance, floor.deepest_cell())
     if part is None:
         return None
     outlines = [grid.to_map(ring) for ring in outline(part.cells, part.depth, tolerance)]

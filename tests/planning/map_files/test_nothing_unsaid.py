@@ -260,10 +260,3 @@ def test_a_yaw_is_said(tmp_path: Path) -> None:
     environment = Environment.load(grid(tmp_path, np.pad(np.ones((20, 40), dtype=bool), 2), yaw=np.pi / 2))
     assert environment.bounds == pytest.approx((-1.1, 0.1, -0.1, 2.1))
     assert said(environment).startswith("turned by the yaw of 'origin', 90°; Nav2 ignores the yaw")
-
-
-def test_the_margin_of_a_printed_plan_is_questioned(tmp_path: Path) -> None:
-    file = grid(tmp_path, np.pad(np.pad(np.ones((60, 60), dtype=bool), 2), 20, constant_values=True))
-    with pytest.raises(UnreadableMap, match=r"margin of the image, .* as in grid.png#resolution=0.05"):
-        Environment.load(file)
-    assert len(Environment.load(f"{file}#part=largest").holes) == 1
