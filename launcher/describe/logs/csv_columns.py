@@ -281,7 +281,8 @@ def read_table(file: Path, remedy: str = DATA_SET, unnamed: Sequence[tuple[str, 
         unnamed: the possible column names for a file without a header. The entry of the right length is used.
 
     Raises:
-        BadData: there is no such file, it is not text, or a line has another number of cells than the header.
+        BadData: there is no such file, it is not text, a cell has no end, or a line has another number of cells than
+            the header.
     """
     try:
         text = decode(file.read_bytes()).content
@@ -305,7 +306,7 @@ def read_table(file: Path, remedy: str = DATA_SET, unnamed: Sequence[tuple[str, 
     while len(lines) > 1 and _is_title(lines[0][1], lines[1][1]):
         del lines[0]
 
-    cells = _split([line for _, line in lines])
+    cells = _split(file, lines)
     while cells and all(len(row) > 1 and not row[-1] for row in cells):  # a separator ends each line
         cells = [row[:-1] for row in cells]
     has_header = not (cells and _is_number(cells[0][-1]) and not _has_known_name(cells[0]))
@@ -325,20 +326,43 @@ def read_table(file: Path, remedy: str = DATA_SET, unnamed: Sequence[tuple[str, 
     return Table(file, head, fields, named, tuple(cells[1:]), numbers[: len(cells) - 1], has_header)
 
 
-def _split(lines: list[str]) -> list[tuple[str, ...]]:
-    """The cells of each line, with points as decimal signs."""
-    first = lines[0] if lines else ""
+def _split(file: Path, lines: list[tuple[int, str]]) -> list[tuple[str, ...]]:
+    """The cells of each numbered line, with points as decimal signs. Raises as :func:`_read_cells`."""
+    first = lines[0][1] if lines else ""
     # Where a comma is the decimal sign, a line of numbers has more commas than separators.
     signs = ";\t" if _NUMBER.match(first) and re.search(r"[;\t]", first) else ",;\t"
     between = max(signs, key=first.count)
     if between not in first:
-        return [tuple(re.split(r" +(?![\[(])", line.strip())) for line in lines]  # a unit belongs to the name before it
-    cells = [tuple(cell.strip() for cell in row) for row in csv.reader(lines, delimiter=between)]
+        # A unit belongs to the name before it.
+        return [tuple(re.split(r" +(?![\[(])", line.strip())) for _, line in lines]
+    cells = _read_cells(file, lines, between)
     if between == ",":
         return cells
     return [
         tuple(re.sub(r"^([-+\u2212]?\d*),(\d+(?:[eE][-+]?\d+)?)$", r"\1.\2", cell) for cell in row) for row in cells
     ]
+
+
+def _read_cells(file: Path, lines: list[tuple[int, str]], between: str) -> list[tuple[str, ...]]:
+    """Split numbered lines at a separator. A cell in quotation marks may span lines.
+
+    Raises:
+        BadData: a cell is too long, or its quotation mark is never closed, so that it would swallow the later lines.
+    """
+    # The reader takes the added empty line into a row only if a quotation mark is still open.
+    reader = csv.reader([*(line for _, line in lines), ""], delimiter=between)
+    cells = []
+    while (first := reader.line_num) < len(lines):
+        try:
+            cells.append(tuple(cell.strip() for cell in next(reader)))
+        except csv.Error:
+            raise BadData(
+                f"{file}, line {lines[first][0]}: a cell has more than {csv.field_size_limit():,} characters; "
+                "shorten it, or close its quotation mark"
+            ) from None
+        if reader.line_num > len(lines) > first + 1:
+            raise BadData(f"{file}, line {lines[first][0]}: a quotation mark is never closed; close it or remove it")
+    return cells
 
 
 def _has_known_name(cells: Sequence[str]) -> bool:

@@ -79,7 +79,7 @@ def read_motion_log(named: Path, *, inverts: bool = False) -> MotionLog:
         BadData: the log cannot be read, lacks gravity, has two candidates for a sensor that disagree, or is beyond the
             limits of size, duration and rate.
     """
-    sensors = _read_folder(named) if named.is_dir() else _read_file(named)
+    sensors = _read_folder(named, inverts) if named.is_dir() else _read_file(named)
     force = sensors.found["accelerometer"]
     times_s = force.times_s
     if np.ptp(times_s) > LONGEST_S:
@@ -149,7 +149,7 @@ def _read_file(file: Path) -> _Sensors:
     return sensors
 
 
-def _read_folder(folder: Path) -> _Sensors:
+def _read_folder(folder: Path, inverts: bool) -> _Sensors:
     """Read a folder with a file for each sensor.
 
     The app Sensor Logger writes the force without gravity. On some phones, it also writes the force with gravity. An
@@ -182,19 +182,24 @@ def _read_folder(folder: Path) -> _Sensors:
     sensors.take_own_file(files.get("compass"), "compass")
     if "metadata" in files:
         sensors.is_inverted = _is_inverted(files["metadata"])
+        if sensors.is_inverted is None and not inverts:
+            sensors.notes.append(
+                f"{printable(files['metadata'].name)} is unreadable or names no platform, so Android is assumed. If an "
+                "iPhone recorded the walk, left and right are swapped: give --invert."
+            )
     if sensors.is_inverted:
         sensors.notes.append("Metadata.csv names an iPhone, so the accelerometer's sign is reversed.")
     return sensors
 
 
 def _is_inverted(metadata: Path) -> bool | None:
-    """Whether Sensor Logger has written the forces with an iPhone's sign; None if its metadata name no platform.
+    """Whether Sensor Logger has written the forces with an iPhone's sign; None if its metadata name no known platform.
 
     With the setting "Standardise Units & Frames", an iPhone writes Android's signs (CROSSPLATFORM.md in
     github.com/tszheichoi/awesome-sensor-logger).
     """
     table = read_table(metadata)
     said = dict(zip(table.head, map(str.lower, table.rows[0]), strict=True)) if table.rows else {}
-    if not said.get("platform"):
+    if said.get("platform") not in ("android", "ios"):
         return None
     return said["platform"] == "ios" and said.get("standardisation") not in ("true", "1")

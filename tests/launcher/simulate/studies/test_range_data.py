@@ -24,6 +24,8 @@ from launcher.simulate.studies.ranges.findings import find_target
         ("ranges.csv", "t,beacon,range\n1,a,2\n2,z,2\n", "line 3: beacon 'z' has no line in beacons.csv"),
         ("ranges.csv", "t,beacon,range\n1,a,far\n", "line 2: range is 'far'"),
         ("ranges.csv", "t,beacon,range\n1,a\n", "line 2: 2 columns where 3 belong"),
+        pytest.param("ranges.csv", f"t,beacon,range\n\n1,a,{'2' * 200_000}\n", "line 3: a cell has more", id="long"),
+        ("ranges.csv", 't,beacon,range,note\n1,a,2,"door\n2,a,2,\n', "line 2: a quotation mark is never closed"),
         ("ranges.csv", "t,beacon,range\n", "no range in it"),
         ("ranges.csv", "t,beacon,range\n1e6,a,2\n", "same clock"),
         ("beacons.csv", "", "columns must be beacon,x,y"),

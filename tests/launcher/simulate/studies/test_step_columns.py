@@ -141,6 +141,18 @@ def test_androids_sign_stays(tmp_path, metadata):
     assert_is_the_walk(read_motion_log(sensor_logger(tmp_path)))
 
 
+@pytest.mark.parametrize("metadata", [bytes(range(128, 256)), b"", b"version,platform\n", b"version,platform\n2,i"])
+def test_metadata_that_name_no_platform_are_named_with_a_remedy(tmp_path, metadata):
+    (tmp_path / "Metadata.csv").write_bytes(metadata)
+    walk = sensor_logger(tmp_path, -1.0)
+    note = read_motion_log(walk).notes[0]
+    assert note.startswith("Metadata.csv is unreadable") and note.endswith("give --invert.")
+
+    inverted = read_motion_log(walk, inverts=True)
+    assert_is_the_walk(inverted)
+    assert not inverted.notes
+
+
 def test_gravity_tells_the_unit_of_an_accelerometer_without_it(tmp_path):
     assert_is_the_walk(read_motion_log(sensor_logger(tmp_path, 1.0 / 9.81)))
 
