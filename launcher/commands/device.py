@@ -7,7 +7,7 @@ import sys
 import threading
 import time
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Final
 
 import typer
 
@@ -15,6 +15,12 @@ from launcher.commands.console import Listen, is_exposed_address
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import plainly
 from launcher.wording import in_prose, table_of
+
+_NAME_BYTES: Final = 32
+"""Greatest length of a Wi-Fi network's name."""
+
+_PASSWORD_BYTES: Final = 64
+"""Greatest length of a password of WPA2, which a key in hexadecimal digits has."""
 
 CertificateFile = Annotated[
     Path | None,
@@ -72,7 +78,18 @@ def hotspot_code() -> None:
     with plainly():
         from launcher.watch.device.qr_codes import print_hotspot_code
 
-        lines = sys.stdin.read().splitlines()
+        lines = sys.stdin.buffer.read().splitlines()
         if len(lines) != 2 or not all(lines):
             raise ScenarioFault("the hotspot's QR code needs its name and its password; give each on a line of input")
-        print_hotspot_code(*lines)
+        name, password = lines
+        print_hotspot_code(_decode("name", name, _NAME_BYTES), _decode("password", password, _PASSWORD_BYTES))
+
+
+def _decode(what: str, line: bytes, most_bytes: int) -> str:
+    """Return a hotspot's name or password as text. Raises ScenarioFault, whose text does not repeat the line."""
+    if len(line) > most_bytes:
+        raise ScenarioFault(f"the hotspot's {what} is too long for Wi-Fi; give one of at most {most_bytes} bytes")
+    try:
+        return line.decode()
+    except UnicodeDecodeError:
+        raise ScenarioFault(f"the hotspot's {what} is no text; give it in UTF-8") from None

@@ -182,6 +182,25 @@ def test_the_qr_code_of_a_hotspot_has_its_name_and_its_password() -> None:
     assert CliRunner().invoke(app, ["hotspot-code"], input="sightline-büro\n\n").exit_code == 2
 
 
+def test_the_longest_name_and_password_of_wifi_have_a_code() -> None:
+    result = CliRunner().invoke(app, ["hotspot-code"], input=f"{'ü' * 16}\n{'a' * 64}\n")
+    assert scan_codes(result.stdout) == [f"WIFI:T:WPA;S:{'ü' * 16};P:{'a' * 64};;"]
+
+
+@pytest.mark.parametrize(
+    ("lines", "said"),
+    [
+        pytest.param(b"net\n" + b"secret" * 1000, "password is too long", id="long password"),
+        pytest.param(b"n" * 33 + b"\nsecret12", "name is too long", id="long name"),
+        pytest.param(b"net\nsecret\xff\xfe", "password is no text", id="no text"),
+    ],
+)
+def test_a_hotspot_that_cannot_exist_is_refused_without_its_password(lines: bytes, said: str) -> None:
+    result = CliRunner().invoke(app, ["hotspot-code"], input=lines)
+    assert result.exit_code == 2
+    assert said in result.stderr and "secret" not in result.output
+
+
 @pytest.mark.parametrize(("host", "warns"), [("10.0.0.20", True), (HOTSPOT, False)])
 def test_a_page_in_the_mesh_is_said_to_be_out_of_a_phones_reach(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, host: str, warns: bool
