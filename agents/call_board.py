@@ -31,9 +31,9 @@ PULSE_S: Final = 0.2
 FROZEN_S: Final = 5.0
 """Time without a change of the pulse after which a process is reported as frozen."""
 
-_DUMP: Final = signal.SIGRTMAX - 2
+_DUMP: Final = signal.SIGRTMAX - 3
 """The signal that makes a process write its threads' stacks to its standard error. The handler does not need the
-interpreter lock."""
+interpreter lock. Java uses the next higher signal."""
 
 _DUMP_S: Final = 0.1
 """Time that a process gets to write its stacks. The caller may kill the process after this time."""
@@ -78,7 +78,6 @@ class _Board:
     def _open(self) -> int:
         self.file.parent.mkdir(exist_ok=True)
         descriptor = os.open(self.file, os.O_WRONLY | os.O_CREAT, 0o644)
-        faulthandler.enable(_STANDARD_ERROR)
         faulthandler.register(_DUMP, _STANDARD_ERROR)
         threading.Thread(target=_pulse, args=(descriptor, self.closed), name="pulse", daemon=True).start()
         return descriptor
@@ -87,9 +86,19 @@ class _Board:
 _board: _Board | None = None
 
 
+def report_crashes() -> None:
+    """Make this process write its stacks to its standard error if it crashes. Call this before loading a user's code.
+
+    Java and Julia handle SIGSEGV in their ordinary work. A first call after their start would replace their handlers.
+    Further calls change nothing.
+    """
+    faulthandler.enable(_STANDARD_ERROR)
+
+
 def post_calls(file: Path) -> None:
-    """Make a file the board of this process."""
+    """Make a file the board of this process, and :func:`report_crashes`."""
     global _board
+    report_crashes()
     if _board is not None:
         _board.closed.set()
     _board = _Board(file)

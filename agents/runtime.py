@@ -1,9 +1,9 @@
 """One peer as a process: ``python -m agents.runtime MISSION.json NAME``. Started by the launcher's supervisor.
 
 One thread runs the role (:mod:`agents.peer.peer_loop`), and another relays messages. The main thread runs computations
-while these two threads are idle (:mod:`agents.peer.worker`). A further thread waits for SIGTERM or SIGINT, and arms a
-watchdog that needs no interpreter lock. So even a process that hangs ends within two seconds. If the launcher dies,
-the kernel kills this process at once.
+while these two threads are idle (:mod:`agents.peer.worker`). A further thread waits for SIGTERM or SIGINT
+(:mod:`agents.ending`), so even a process that hangs ends within two seconds. If the launcher dies, the kernel kills
+this process at once.
 
 The module imports little before the peer is tied to its launcher (:func:`tie_to`). :func:`live` imports the rest. A
 process that is forked from a launcher may have inherited those imports.
@@ -13,7 +13,6 @@ from __future__ import annotations
 
 import argparse
 import ctypes
-import faulthandler
 import gc
 import os
 import signal
@@ -28,6 +27,8 @@ from pathlib import Path
 from queue import SimpleQueue
 from typing import TYPE_CHECKING, Final
 
+from agents.ending import Ending
+
 if TYPE_CHECKING:
     from agents.mission import Mission
     from agents.peer.composition import Casting, PeerBody
@@ -35,10 +36,6 @@ if TYPE_CHECKING:
     from agents.peer.worker import Worker
     from agents.role import Called, JobDone, Role, Written
     from protocol.buses.bus import BusEvent
-    from protocol.buses.inbox import Inbox
-
-CLOSE_WITHIN_S: Final = 2.0
-"""Longest time from SIGTERM or SIGINT to the end of the process, even if a thread hangs."""
 
 LINGER_S: Final = 0.15
 """Time for which a peer stays on the bus after its last work. Otherwise peers that end at the same time would report it
@@ -54,30 +51,6 @@ WOULD_JOIN_WRONGLY: Final = 2
 
 class AlreadyRun(Exception):
     """An earlier process had the same incarnation. The text says what to do."""
-
-
-class Ending:
-    """Notices the signals that end this process: SIGTERM and SIGINT."""
-
-    def __init__(self) -> None:
-        self.wished = threading.Event()
-        self._inbox: Inbox[JobDone | Written | Called] | None = None
-        signals = {signal.SIGTERM, signal.SIGINT}
-        signal.pthread_sigmask(signal.SIG_BLOCK, signals)  # for all later threads: only sigwait receives them
-        threading.Thread(target=self._wait, args=(signals,), name="signals", daemon=True).start()
-
-    def wakes(self, inbox: Inbox[JobDone | Written | Called]) -> None:
-        """Wake the reader of this inbox when a signal arrives."""
-        self._inbox = inbox
-        if self.wished.is_set():
-            inbox.wake()
-
-    def _wait(self, signals: set[signal.Signals]) -> None:
-        signal.sigwait(signals)
-        faulthandler.dump_traceback_later(CLOSE_WITHIN_S, exit=True)
-        self.wished.set()
-        if self._inbox is not None:
-            self._inbox.wake()
 
 
 def tie_to(launcher: int) -> None:
@@ -421,7 +394,9 @@ def main(arguments: Sequence[str] | None = None, casting: Casting | None = None)
 
     workers: SimpleQueue[Worker] = SimpleQueue()
     threading.Thread(target=_control, args=(options, ending, casting, workers.put), name="control").start()
-    workers.get().serve()
+    worker = workers.get()
+    ending.claim_signals()  # the driver and the sensors are built, and their libraries may have taken the signals
+    worker.serve()
 
 
 def _control(

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import shutil
+import subprocess
+import sys
 
 import pytest
 
@@ -37,6 +39,9 @@ def test_its_answers_are_published_recorded_and_judged(tmp_path):
 
 
 HOSTILE = hostile_policies.__name__
+
+SIGNALLING = "tests.agents.estimators.signalling_policy:Signalling"
+"""This process must not import the module, which takes SIGSEGV."""
 
 HALL = """\
 map = "hall.json"
@@ -95,3 +100,29 @@ def test_an_estimator_that_keeps_the_lock_is_named_and_the_team_goes_on_without_
     assert "in misbehave" in (folder / "logs" / "base.log").read_text()
     assert any(f"mend the estimator {HOSTILE}:Locking" in one["diagnosis"]["remedy"] for one in figures["chain_breaks"])
     assert any("is not called again" in text for text in list_alarms(figures, "estimator_failed"))
+
+
+@pytest.mark.processes
+@pytest.mark.long
+@pytest.mark.timeout(900)
+def test_a_policy_keeps_its_handlers_and_ends_its_children_in_a_simulation_and_live(tmp_path):
+    (tmp_path / "hall.json").write_text('{"outer": [[0, 0], [4, 0], [4, 12], [0, 12]]}')
+    (tmp_path / "own.toml").write_text(f'{HALL}planning = {{ policy = "{SIGNALLING}" }}\n')
+    environment = environment_of(ROOT)
+
+    simulate = [*SIGHTLINE, "simulate", "own.toml", "--duration", "2"]
+    done = subprocess.run(simulate, cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+    with started([*SIGHTLINE, "run", "own.toml", "--duration", "10"], tmp_path, environment) as run:
+        figures = run.metrics()
+    assert not figures["failures"] and figures["decisions"] > 0
+
+
+@pytest.mark.long
+def test_a_restarted_peer_reports_crashes_before_it_loads_a_users_code():
+    program = (
+        "import faulthandler; from launcher.run.live.clean_server import _load_first;"
+        "_load_first([lambda: print(faulthandler.is_enabled())], lambda _: None, None)"
+    )
+    assert subprocess.check_output([sys.executable, "-c", program], cwd=ROOT, text=True) == "True\n"

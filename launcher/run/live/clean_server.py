@@ -23,7 +23,7 @@ from pathlib import Path
 from select import select
 from typing import TYPE_CHECKING, Final
 
-from agents.call_board import CallWatch, describe_end, post_calls
+from agents.call_board import CallWatch, describe_end, post_calls, report_crashes
 from agents.plug_ins import LOADED
 from agents.scenario_modules import OUR_PACKAGES
 from launcher.describe.scenario_file.scenario import ScenarioFault
@@ -209,8 +209,7 @@ def serve(launcher: int, descriptor: int, recipe: int) -> None:
 
 
 def _load(loads: Sequence[Callable[[], object]]) -> None:
-    # Threads of the user's libraries inherit this mask. So only the peer's signal thread receives SIGTERM and SIGINT.
-    signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGTERM, signal.SIGINT})
+    report_crashes()
     for load in loads:
         load()
 
