@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Literal
 
@@ -99,10 +99,10 @@ def machines_of(cluster: str | None) -> AbstractContextManager[Machines]:
     Raises:
         ScenarioFault: Dask is not installed, or the cluster cannot be used.
     """
-    from launcher.simulate.workers.machines import THIS_MACHINE
+    from launcher.simulate.workers.machines import ThisMachine
 
     if cluster is None:
-        return nullcontext(THIS_MACHINE)
+        return ThisMachine()
     try:
         from launcher.simulate.workers.cluster.client import connect
     except ModuleNotFoundError as problem:

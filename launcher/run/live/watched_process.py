@@ -36,6 +36,10 @@ class WatchedProcess:
         self._hang = ""
         self._has_warned = False
 
+    def follow(self, watch: CallWatch) -> None:
+        """Read the child's calls from another file from now on."""
+        self._watch = watch
+
     def look(self) -> bool:
         """Kill the process if a call is overdue, and return whether it still runs. Call this several times a second."""
         if self._status is None and (ended := os.waitpid(self._pid, os.WNOHANG))[0]:

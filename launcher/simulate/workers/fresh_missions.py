@@ -27,19 +27,21 @@ class FreshMissions(Generic[KeyT, ResultT]):
 
     Args:
         tells: whether the jobs take a function for their progress.
+        kept: idle runners that outlive this pool. The pool uses and extends this list, and the caller ends them.
     """
 
-    def __init__(self, *, tells: bool) -> None:
+    def __init__(self, *, tells: bool, kept: list[Runner] | None = None) -> None:
         self._tells = tells
         self._packer = Packer(sends_modules=False)
-        self._idle: list[Runner] = []
+        self._idle = [] if kept is None else kept
+        self._ends_idle = kept is None
         self._running: dict[Runner, _Running[KeyT]] = {}
 
     def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_: object) -> None:
-        for runner in (*self._idle, *self._running):
+        for runner in (*self._running, *(self._idle if self._ends_idle else ())):
             runner.end()
 
     @property

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Generic, TypeVar
 
@@ -25,3 +25,11 @@ class Job(Generic[ResultT]):
     def __call__(self, *more: object) -> ResultT:
         """Run the job in this process."""
         return self.run(self.shared, *self.arguments, *more)
+
+
+def run_each(shared: object, run: Callable[..., ResultT], calls: Sequence[tuple[object, ...]]) -> list[ResultT]:
+    """Run several short missions as one job, each as ``run(shared, *call)``.
+
+    If they have a user's code, a runner keeps them apart instead (:mod:`launcher.simulate.workers.own_process`).
+    """
+    return [run(shared, *call) for call in calls]

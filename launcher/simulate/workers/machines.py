@@ -5,13 +5,14 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager
-from typing import Any, Final, Protocol, TypeVar
+from typing import Any, Final, Protocol, Self, TypeVar
 
 from agents.plug_ins import LOADED
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.workers.fresh_missions import FreshMissions
 from launcher.simulate.workers.job import Job
 from launcher.simulate.workers.mission_pool import ForkedMissions, run_seeds
+from launcher.simulate.workers.runner import Runner
 
 KeyT = TypeVar("KeyT")
 ResultT = TypeVar("ResultT")
@@ -78,23 +79,39 @@ def run_in_pool(
             yield done.pop(number)
 
 
-class _ThisMachine:
+class ThisMachine:
     """Runs jobs on this machine.
 
     It forks, because that is quickest. If this process has loaded a user's code, it starts fresh processes instead.
+    Each takes seconds to start, so all jobs of a ``with`` block share them.
     """
+
+    def __init__(self) -> None:
+        self._kept: list[Runner] | None = None
+
+    def __enter__(self) -> Self:
+        self._kept = []
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        for runner in self._kept or ():
+            runner.end()
+        self._kept = None
 
     @property
     def cores(self) -> int:
+        """As :attr:`Machines.cores`."""
         return len(os.sched_getaffinity(0))
 
     def run_all(self, jobs: Sequence[Job[ResultT]]) -> Iterator[ResultT]:
+        """As :meth:`Machines.run_all`."""
         if LOADED:
-            return run_in_pool(FreshMissions[int, ResultT](tells=False), jobs, is_remote=False)
+            return run_in_pool(FreshMissions[int, ResultT](tells=False, kept=self._kept), jobs, is_remote=False)
         return run_seeds(lambda number: jobs[number](), range(len(jobs)))
 
     def pool(self) -> FreshMissions[Any, Any] | ForkedMissions[Any, Any]:
-        return FreshMissions(tells=True) if LOADED else ForkedMissions()
+        """As :meth:`Machines.pool`."""
+        return FreshMissions(tells=True, kept=self._kept) if LOADED else ForkedMissions()
 
 
-THIS_MACHINE: Final[Machines] = _ThisMachine()
+THIS_MACHINE: Final[Machines] = ThisMachine()

@@ -3,10 +3,14 @@
 If that process dies or freezes in a call of a policy or an estimator, the mission runs once more. In this second run,
 that call and all later calls fail without reaching the plug-in. So the mission still gets its figures. It also gets a
 failure that names the plug-in, as if the plug-in had raised an exception.
+
+Short missions of one job share a process, which imports the user's modules anew for each. Some modules can be imported
+only once. So a mission that raises or dies after others first runs again in a fresh process, before anybody is blamed.
 """
 
 from __future__ import annotations
 
+import gc
 import os
 import pickle
 import signal
@@ -14,7 +18,7 @@ import sys
 import tempfile
 import time
 import traceback
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from multiprocessing import Pipe
 from multiprocessing.connection import Connection
@@ -24,6 +28,7 @@ from typing import Final, TypeAlias
 from agents.call_board import CallWatch, describe_end, post_calls
 from agents.runtime import tie_to
 from launcher.run.live.watched_process import LOOK_S, WatchedProcess
+from launcher.simulate.workers.user_modules import UserModules
 
 EXIT_S: Final = 10.0
 """Time that a process gets after its mission, in which the user's code may close its files."""
@@ -41,47 +46,77 @@ def answer(task: Task, pipe: Connection) -> tuple[str, bytes]:
         return "raised", pickle.dumps(problem)
 
 
-def answer_in_own_process(task: Task, pipe: Connection, scratch: Path) -> None:
-    """Run a mission in a fork, and send its progress and its answer. In the fork, this call ends by raising SystemExit.
+def answer_in_own_process(tasks: Sequence[Task], pipe: Connection, scratch: Path) -> list[tuple[str, bytes]]:
+    """Run missions in a fork, and send their progress. In the fork, this call ends by raising SystemExit.
 
-    If the fork dies outside a call of a policy or an estimator, the answer is ``killed``, with a sentence.
+    Returns:
+        The answers, up to the first that is no ``result``. If the fork dies outside a call of a policy or an estimator,
+        the answer is ``killed``, with a sentence.
     """
-    board = Path(tempfile.mkdtemp(dir=scratch), "calls")
-    watch = CallWatch(board)
+    boards = [Path(tempfile.mkdtemp(dir=scratch), "calls") for _ in tasks]
+    answers: list[tuple[str, bytes]] = []
+    while len(answers) < len(tasks) and all(kind == "result" for kind, _ in answers):
+        answers += _answer_some(tasks[len(answers) :], boards[len(answers) :], pipe)
+    return answers
 
-    while True:
-        process, results = _fork(task, board, watch, pipe)
-        with results:
-            payload = _attend(process, results, pipe)
-        if payload is not None:
-            _await_exit(process)
-            pipe.send(payload)
-            return
 
-        if (call := watch.look()) is None:
-            pipe.send(("killed", f"the process of a mission {describe_end(process.wait())}".encode()))
-            return
+def _answer_some(tasks: Sequence[Task], boards: Sequence[Path], pipe: Connection) -> list[tuple[str, bytes]]:
+    """Return the answers of one fork. There is none if its first mission has to run again without its plug-in."""
+    pid, results = _fork(tasks, boards, pipe)
+    process = WatchedProcess(pid, CallWatch(boards[0]))
+    answers = []
+    with results:
+        for board in boards:
+            watch = CallWatch(board)
+            process.follow(watch)
+            if (payload := _attend(process, results, pipe)) is None:
+                break
+            answers.append(payload)
+    _await_exit(process)
 
+    if payload is not None:
+        return answers
+
+    call = watch.look()
+    if not answers:
+        if call is None:
+            return [("killed", f"the process of a mission {describe_end(process.wait())}".encode())]
         # A plug-in that is not deterministic may fail at an earlier call each time.
         first = 0 if watch.is_given_up(call.who) else call.number
         watch.give_up(call.who, f"{call.who} {process.describe_loss()}, and is not called again", first)
-        watch.clear()
+    watch.clear()
+    return answers
 
 
-def _fork(task: Task, board: Path, watch: CallWatch, callers: Connection) -> tuple[WatchedProcess, Connection]:
+def _fork(tasks: Sequence[Task], boards: Sequence[Path], callers: Connection) -> tuple[int, Connection]:
     reading, writing = Pipe(duplex=False)
     runner = os.getpid()
     if pid := os.fork():
         writing.close()
-        return WatchedProcess(pid, watch), reading
+        return pid, reading
 
     tie_to(runner)
     signal.signal(signal.SIGTERM, signal.SIG_DFL)  # the user's code may end its own forks by this signal
     callers.close()
     reading.close()
-    post_calls(board)
-    writing.send(answer(task, writing))
+    _serve(tasks, boards, writing)
+    gc.unfreeze()  # the last collection has to reach the user's files
     sys.exit(0)  # os._exit would leave the user's files unwritten
+
+
+def _serve(tasks: Sequence[Task], boards: Sequence[Path], results: Connection) -> None:
+    """Answer the first mission, and as many further ones as run well after it."""
+    modules = UserModules()
+    for number, (task, board) in enumerate(zip(tasks, boards, strict=True)):
+        if number and not modules.forget():
+            return
+
+        post_calls(board)
+        kind, payload = answer(task, results)
+        if kind == "result" or not number:
+            results.send((kind, payload))
+        if kind != "result":
+            return
 
 
 def _attend(process: WatchedProcess, results: Connection, pipe: Connection) -> tuple[str, bytes] | None:
@@ -93,7 +128,6 @@ def _attend(process: WatchedProcess, results: Connection, pipe: Connection) -> t
                 if kind != "share":
                     return kind, payload
                 pipe.send((kind, payload))
-    _await_exit(process)
     return None
 
 

@@ -16,7 +16,7 @@ import sys
 import tempfile
 from collections.abc import Callable
 from contextlib import suppress
-from functools import lru_cache, partial
+from functools import cache, lru_cache, partial
 from multiprocessing import Pipe
 from multiprocessing.connection import Connection
 from pathlib import Path
@@ -25,7 +25,8 @@ from typing import Any, Final
 from agents.runtime import tie_to
 from agents.scenario_modules import path_environment
 from launcher.kernels import load, warm_up
-from launcher.simulate.workers.own_process import answer, answer_in_own_process
+from launcher.simulate.workers.job import run_each
+from launcher.simulate.workers.own_process import Task, answer, answer_in_own_process
 from launcher.simulate.workers.packing import Packed, unpack
 
 KEPT: Final = 3
@@ -72,40 +73,52 @@ def serve(pipe: Connection, folder: Path) -> None:
     sys.path.insert(0, str(folder))  # before any older copy on this machine
     shared = lru_cache(KEPT)(partial(unpack, folder=folder))
     has_forked = False
+    gc.freeze()  # otherwise each collection walks through all modules
 
     with suppress(EOFError, BrokenPipeError):
         while True:
             packed, call, tells = pipe.recv()
             run, arguments = pickle.loads(call)
-            job = partial(_run, shared, packed, run, arguments, tells)
+            task_of = partial(_bind, shared, packed, tells)
             if packed.has_plug_ins:
-                _share_kernels(packed, loads=has_forked)
-                answer_in_own_process(job, pipe, folder)
+                _share_kernels(packed.kernel_parts, loads=has_forked)
+                pipe.send(_answer_in_forks(task_of, run, arguments, pipe, folder))
                 has_forked = True
             else:
-                pipe.send(answer(job, pipe))
+                pipe.send(answer(task_of(run, arguments), pipe))
             gc.collect()
 
 
-def _share_kernels(packed: Packed, *, loads: bool) -> None:
+def _answer_in_forks(
+    task_of: Callable[..., Task], run: object, arguments: tuple[Any, ...], pipe: Connection, folder: Path
+) -> tuple[str, bytes]:
+    """Answer a job with a user's code. Each mission of :func:`~.job.run_each` becomes a task of its own."""
+    if run is not run_each:
+        return answer_in_own_process([task_of(run, arguments)], pipe, folder)[0]
+
+    run_one, calls = arguments
+    answers = answer_in_own_process([task_of(run_one, call) for call in calls], pipe, folder)
+    if answers[-1][0] != "result":
+        return answers[-1]
+    return "result", pickle.dumps([pickle.loads(payload) for _, payload in answers])
+
+
+@cache
+def _share_kernels(parts: tuple[str, ...], *, loads: bool) -> None:
     """Prepare a job's kernels for all forks.
 
     Loading all kernels in advance is worth the time only if the runner gets several jobs.
     """
-    if packed.kernel_parts:
-        warm_up(parts=packed.kernel_parts)
-        load(packed.kernel_parts if loads else ())
+    if parts:
+        warm_up(parts=parts)
+    if parts and loads:
+        load(parts)
 
 
-def _run(
-    shared: Callable[[Packed], Any],
-    packed: Packed,
-    run: Callable[..., object],
-    arguments: tuple[object, ...],
-    tells: bool,
-    tell: Callable[[float], None],
-) -> object:
-    return run(shared(packed), *arguments, *([tell] if tells else []))
+def _bind(
+    shared: Callable[[Packed], Any], packed: Packed, tells: bool, run: Callable[..., object], arguments: tuple[Any, ...]
+) -> Task:
+    return lambda tell: run(shared(packed), *arguments, *([tell] if tells else []))
 
 
 if __name__ == "__main__":
