@@ -40,6 +40,8 @@ class _Evaluation:
     groups: dict[str, list[Floor]]
     settings: Settings
     labels: Labels
+    sources: dict[str, str]
+    """A digest of the source of each of the user's policies and estimators."""
     outcomes: list[Outcome] = field(default_factory=list)
     reused: int = 0
     replays: list[Replay] = field(default_factory=list)
@@ -118,7 +120,7 @@ def evaluate(
     quick: Quick = False,  # noqa: ARG001 - scripts pass it
     cluster: ClusterOption = None,
     sweep: Annotated[
-        str | None,
+        list[str] | None,
         typer.Option(
             metavar="NAME=A,B,C",
             help="Run each policy or estimator that takes this option once for each value, and plot a curve.",
@@ -157,6 +159,11 @@ def evaluate(
         check_recording(record)
         if record is not None and world == "fast":
             raise ScenarioFault("--record needs peers, and the fast world has none; give --tracks instead")
+        if sweep and len({*sweep}) > 1:
+            raise ScenarioFault(
+                "--sweep is given more than once, and a command sweeps one option; give the values of the other as "
+                "further methods, as in --policies mine:Mine#b=1,mine:Mine#b=2"
+            )
         look_in_present_folder()
 
         walks = None if behaviours is None else [*map(read_walk, _parts(behaviours))]
@@ -173,7 +180,7 @@ def evaluate(
             duration_s=duration_s,
             estimators=None if estimators is None else _parts(estimators),
             replays=replay,
-            sweep=None if sweep is None else read_sweep(sweep),
+            sweep=read_sweep(sweep[0]) if sweep else None,
             world=world,
             keeps_tracks=tracks,
         )
@@ -190,7 +197,7 @@ def _plan(maps: list[str], options: Options, given_labels: list[str]) -> _Evalua
     from launcher.simulate.evaluation.benchmark import TIERS
     from launcher.simulate.evaluation.floors import read_floors
     from launcher.simulate.evaluation.labels import read_labels
-    from launcher.simulate.evaluation.methods import check_estimators, check_policies
+    from launcher.simulate.evaluation.methods import check_estimators, check_policies, digest_methods
     from launcher.simulate.evaluation.settings import Settings
 
     warm_up(lambda text: tell(text, err), parts_for("points", announces=False, estimator=options.replays))
@@ -205,10 +212,10 @@ def _plan(maps: list[str], options: Options, given_labels: list[str]) -> _Evalua
     for floor in floors:
         check_policies(floor, settings.policies, settings.world)
         check_estimators(floor, settings.replayed or settings.estimators)
+    sources = digest_methods(floors, settings.policies, settings.replayed or settings.estimators)
     if not settings.missions_per_floor:
         raise ScenarioFault("nothing to run: name at least one policy, estimator, team size and behaviour")
-    methods = [*settings.policies, *(settings.replayed or settings.estimators)]
-    labels = read_labels(given_labels, methods, settings.sweep)
+    labels = read_labels(given_labels, settings.list_labels(floors), settings.sweep)
 
     for group, own in groups.items():
         if group in TIERS:
@@ -222,7 +229,9 @@ def _plan(maps: list[str], options: Options, given_labels: list[str]) -> _Evalua
             tell(f"{floor.describe_team()}.")
             for sentence in settings.describe(floor):
                 tell(f"  {sentence}")
-    return _Evaluation(groups, settings, labels)
+    for sentence in settings.describe_sweep():
+        tell(sentence)
+    return _Evaluation(groups, settings, labels, sources)
 
 
 def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: Machines, *, resumes: bool) -> None:
@@ -235,7 +244,7 @@ def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: M
     from launcher.simulate.evaluation.reuse import StoredMissions
 
     file = OutcomeFile(output / "missions.jsonl", lambda text: tell(text, err))
-    stored = StoredMissions(file.read(), resumes=resumes)
+    stored = StoredMissions(file.read_all(), evaluation.sources, resumes=resumes)
     total = len(evaluation.floors) * evaluation.settings.missions_per_floor
 
     # The tables of a large map fill much memory, so each map runs in a round of its own. But all maps of a benchmark
@@ -279,6 +288,8 @@ def _explain_repeats(batch: Batch, name: str, output: Path) -> None:
     """Say why stored missions run again."""
     if batch.outdated:
         why = "Sightline or the scenario has changed since"
+        if any(one.plug_ins for one in batch.outdated):
+            why = "your own code, Sightline or the scenario has changed since"
         if all(one.quick for one in batch.outdated):
             why = "Sightline no longer makes quick tours, whose figures differ"
         missions = counted(len(batch.outdated), "mission")
@@ -378,11 +389,12 @@ def _print_comparison(comparison: Comparison) -> None:
     from launcher.simulate.evaluation.figures import STEERING
     from launcher.simulate.evaluation.summary import describe_optimum
 
-    rows = [*comparison.write_means()]
+    rows = [["  " * row.is_detail + row.label, *row.cells] for row in comparison.write_means()]
     rows_of_means = len(rows)
-    if differences := [*comparison.write_differences()]:
-        rows.append([next(iter(comparison.methods)), *[""] * len(comparison.figures)])
-        rows += [[f"  {label}", *cells] for label, *cells in differences]
+    for method, others in comparison.pairs.items():
+        differences = (row for other in others for row in comparison.write_differences(method, other))
+        rows.append([method, *[""] * len(comparison.figures)])
+        rows += [["  " * (1 + row.is_detail) + row.label, *row.cells] for row in differences]
 
     titles = [f"{figure.title}\n{figure.unit}" for figure in comparison.figures]
     if comparison.outcomes[0].world == "fast":  # most figures do not apply in the fast world
@@ -406,7 +418,8 @@ def _print_comparison(comparison: Comparison) -> None:
     for line in textwrap.wrap(comparison.title, TABLE_WIDTH):
         tell(line, style="bold")
     print_table(table)
-    for sentence in comparison.describe_counts():
-        tell(sentence)
+    for sentence in comparison.describe_scope():
+        for line in textwrap.wrap(sentence, TABLE_WIDTH):
+            tell(line)
     if comparison.figures == STEERING and comparison.outcomes[0].world == "whole":
         tell(f"Offline optimum of contact: {describe_optimum(comparison.outcomes)} %")

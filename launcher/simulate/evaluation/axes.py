@@ -4,15 +4,14 @@ from __future__ import annotations
 
 import difflib
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final, Literal, cast, get_args
 
-from agents.optional_planners import OPTIONAL_PLANNERS
 from agents.plug_ins import TRACK
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.simulate.evaluation.method_options import ALONE, join_options, split_options
+from launcher.simulate.evaluation.method_options import ALONE, split_options
 
 Roaming = Literal["tour", "wander", "evade"]
 
@@ -30,6 +29,9 @@ World = Literal["whole", "fast"]
 
 WORLDS: Final[Mapping[World, str]] = {"whole": "the whole simulation", "fast": "the fast world"}
 """The name of each world in sentences."""
+
+ADVICE: Final = {False: "advice ignored", True: "advice followed"}
+"""The words for missions in which nobody follows advice, and for the others."""
 
 _WALK = rf"(?:{AS_STATED}|(tour|wander|evade)(\+announces|\+hidden)?)(?:@([0-9]*\.?[0-9]+))?"
 
@@ -149,21 +151,8 @@ def read_policy(text: str) -> tuple[str, bool]:
     return name, bool(plus) or name == STILL
 
 
-def label_policy(policy: str, switched_off: Sequence[str]) -> str:
-    """Return a policy's label: its text on the command line, and which of the leader's planners are switched off."""
-    bare, options = split_options(policy)
-    if read_policy(policy)[1] or not switched_off:
-        return join_options(bare, options)
-    if {*switched_off} == {*OPTIONAL_PLANNERS}:
-        return join_options(bare + ALONE, options)
-    return f"{policy} without {'/'.join(switched_off)}"
-
-
 def option_of(label: str) -> str:
-    """Return the command-line text of the policy with this label.
-
-    The command line cannot switch single planners off. Only a scenario can.
-    """
+    """Return a policy's label without the single planners that its scenario switches off."""
     return label.partition(" without ")[0]
 
 

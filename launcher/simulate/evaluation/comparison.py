@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
-from itertools import product
-from typing import Final
+from dataclasses import dataclass, replace
+from itertools import permutations, product
+from typing import Final, NamedTuple
 
 from agents.plug_ins import TRACK
-from launcher.simulate.evaluation.axes import AS_STATED, WORLDS
+from launcher.simulate.evaluation.axes import ADVICE, AS_STATED, WORLDS
 from launcher.simulate.evaluation.figures import CONTACT, LOCATING, STEERING, Figure
+from launcher.simulate.evaluation.method_options import split_options
 from launcher.simulate.evaluation.outcomes import Outcome
 from launcher.simulate.evaluation.summary import FEWEST, Mean, compare, distinct, mark_failed, mean_of
 from launcher.wording import counted
@@ -24,10 +25,24 @@ LEGEND: Final = (
     f"*: a paired difference is significant at 5 %. {NOT_APPLICABLE}: the figure applies to no mission.",
 )
 
+OVER_FLOORS: Final = "over the floors' means"
+
+MOST_NAMED: Final = 8
+"""Greatest number of floors that a sentence names."""
+
+
+class Row(NamedTuple):
+    """A row of a comparison's table, with a cell for each figure."""
+
+    label: str
+    cells: list[str]
+    is_detail: bool = False
+    """Whether the row only details the row above it, as a single mission does."""
+
 
 @dataclass(frozen=True)
 class Comparison:
-    """Methods that ran on the same maps and seeds, with one behaviour and one team."""
+    """Methods that ran on the same maps and seeds, with one behaviour and one team, and all with or without advice."""
 
     maps: str
     """The name of the group of maps; empty if the evaluation has only one group."""
@@ -37,6 +52,8 @@ class Comparison:
     is_replay: bool = False
     names_team: bool = True
     """Whether the title names the team."""
+    names_advice: bool = False
+    """Whether the title says if advice is followed."""
 
     @property
     def applying_figures(self) -> list[Figure]:
@@ -62,6 +79,7 @@ class Comparison:
             f"{subject} in {missions} each" if min(counts) == max(counts) else f"{subject} in up to {missions} each",
             WORLDS[first.world].removeprefix("the "),
             self.maps and f"maps {self.maps}",
+            self.names_advice and ADVICE[first.follows_advice],
             first.behaviour != AS_STATED and f"behaviour {first.behaviour}",
             self.names_team and first.team != AS_STATED and f"team {first.team}",
             is_one_policy and first.policy not in self.methods and f"policy {first.policy}",
@@ -72,7 +90,8 @@ class Comparison:
     def mean(self, method: str, figure: Figure) -> Mean | None:
         """The mean over the missions of a method to which the figure applies; None if there is none."""
         values = figure.read_all(self.methods[method])
-        return mean_of(values) if values else None
+        floors = {one.map for one in self.methods[method] if figure.read(one) is not None}
+        return replace(mean_of(values), floors=len(floors)) if values else None
 
     def difference(self, method: str, other: str, figure: Figure) -> Mean | None:
         """Return the mean difference ``method`` minus ``other`` in a figure.
@@ -82,45 +101,86 @@ class Comparison:
         """
         return compare(self.methods[method], self.methods[other], lambda one: (one.map, one.seed), figure.read)
 
-    def write_means(self) -> Iterator[list[str]]:
+    def write_means(self) -> Iterator[Row]:
         """Yield a row for each method, with its label and its mean of each figure.
 
         If there are only a few missions, each mission also gets a row.
         """
         for method, own in self.methods.items():
             cells = [write_mean(self.mean(method, figure), figure) for figure in self.figures]
-            yield [method + mark_failed(own), *cells]
+            yield Row(method + mark_failed(own), cells)
             yield from self._write_missions(own)
 
-    def _write_missions(self, own: Sequence[Outcome]) -> Iterator[list[str]]:
+    def _write_missions(self, own: Sequence[Outcome]) -> Iterator[Row]:
         """Write the values of the single missions, for each figure that has too few missions for an interval."""
         few = [figure for figure in self.figures if 1 < len(figure.read_all(own)) < FEWEST]
         has_maps = len(distinct(own, "map")) > 1
         for one in own:
             values = {figure: value for figure in few if (value := figure.read(one)) is not None}
             if values:
-                label = f"  {one.map}, seed {one.seed}" if has_maps else f"  seed {one.seed}"
-                yield [label, *(_write(mean_of([values[it]]), it, "") if it in values else "" for it in self.figures)]
+                label = f"{one.map}, seed {one.seed}" if has_maps else f"seed {one.seed}"
+                cells = [_write(mean_of([values[it]]), it, "") if it in values else "" for it in self.figures]
+                yield Row(label, cells, is_detail=True)
 
-    def describe_counts(self) -> Iterator[str]:
-        """A sentence for each figure whose means rest on fewer missions than the title says."""
+    def describe_scope(self) -> Iterator[str]:
+        """Sentences that say on which floors and missions the figures rest."""
+        floors = distinct(self.outcomes, "map")
+        means = [self.mean(method, figure) for method, figure in product(self.methods, self.figures)]
+        if any(mean is not None and mean.number >= FEWEST for mean in means):
+            code = ", and for this code with these weights" if any(one.plug_ins for one in self.outcomes) else ""
+            yield f"The intervals hold only for {_name_floors(floors)}{code}."
+        if len(floors) >= FEWEST and self.pairs:
+            yield f"A star needs the difference to hold {OVER_FLOORS} too."
+
+        for method, own in self.methods.items():
+            if (own_floors := distinct(own, "map")) != floors:
+                yield f"{method} ran only on {_name_floors(own_floors)}."
+
         for figure in self.figures:
             counts = [(len(figure.read_all(own)), len(own)) for own in self.methods.values()]
             if fewer := [count for count, total in counts if 0 < count < total]:
                 yield f"The figure '{figure.title}' rests on as few as {counted(min(fewer), 'mission')}."
 
-    def write_differences(self) -> Iterator[list[str]]:
-        """A row of texts for the first method minus each other one."""
-        first, *others = self.methods
-        for other in others:
-            cells = [write_difference(self.difference(first, other, figure), figure) for figure in self.figures]
-            yield [f"minus {other}", *cells]
+    @property
+    def pairs(self) -> dict[str, list[str]]:
+        """For some methods, those that the tables subtract from them. The two of a pair have a floor in common.
+
+        The first method is compared with all others. If a class runs with several options, as in a sweep, each of these
+        variants is compared with the baselines, and with any other class that has the same options.
+        """
+        floors = {method: {one.map for one in own} for method, own in self.methods.items()}
+        words = {method: [*map(split_options, method.split(" "))] for method in self.methods}
+        classes = {method: [name for name, _ in own] for method, own in words.items()}
+        options = {method: [given for _, given in own] for method, own in words.items()}
+        variants = {method for method, own in classes.items() if [*classes.values()].count(own) > 1}
+        first = next(iter(self.methods))
+
+        found: dict[str, list[str]] = {}
+        for one, other in permutations(self.methods, 2):
+            is_baseline = other not in variants or options[one] == options[other]
+            is_wanted = one == first or (one in variants and is_baseline)
+            is_new = one not in found.get(other, ())
+            if is_wanted and is_new and floors[one] & floors[other]:
+                found.setdefault(one, []).append(other)
+        return found
+
+    def write_differences(self, method: str, other: str) -> Iterator[Row]:
+        """Yield the row of ``method`` minus ``other``. On many floors, a second row is over the floors' means."""
+        means = {figure: self.difference(method, other, figure) for figure in self.figures}
+        yield Row(f"minus {other}", [write_difference(mean, figure) for figure, mean in means.items()])
+
+        over_floors = {figure: mean and mean.over_floors for figure, mean in means.items()}
+        if any(over_floors.values()):
+            cells = ["" if mean is None else _write(mean, figure, "+") for figure, mean in over_floors.items()]
+            yield Row(OVER_FLOORS, cells, is_detail=True)
 
 
 def list_comparisons(
     outcomes: Sequence[Outcome], replays: Sequence[Outcome] = (), groups: Mapping[str, Sequence[str]] | None = None
 ) -> list[Comparison]:
     """List the comparisons of steering and of locating, for each world, behaviour, group of maps and team.
+
+    Missions in which a person follows advice are compared apart from the others.
 
     Args:
         outcomes: the outcomes of all missions.
@@ -131,20 +191,25 @@ def list_comparisons(
     groups = groups or {"": distinct(outcomes, "map")}
     found = []
     worlds, behaviours, teams = (distinct(outcomes, name) for name in ("world", "behaviour", "team"))
-    for world, behaviour, group, team in product(worlds, behaviours, groups, teams):
-        common = world, behaviour, team
+    names_advice = any(one.follows_advice for one in outcomes)
+    for world, behaviour, group, follows_advice, team in product(worlds, behaviours, groups, ADVICE, teams):
+        common = world, behaviour, follows_advice, team
         missions, replayed = (
-            [one for one in kind if (one.world, one.behaviour, one.team) == common and one.map in groups[group]]
+            [
+                one
+                for one in kind
+                if (one.world, one.behaviour, one.follows_advice, one.team) == common and one.map in groups[group]
+            ]
             for kind in (outcomes, replays)
         )
         if missions:
-            found.append(Comparison(group, _by_method(missions), STEERING))
+            found.append(Comparison(group, _by_method(missions), STEERING, names_advice=names_advice))
 
         if not replays and any(one.locating for one in missions):
-            found.append(Comparison(group, _by_method(missions), LOCATING))
+            found.append(Comparison(group, _by_method(missions), LOCATING, names_advice=names_advice))
         for policy in distinct(replayed, "policy"):
             own = [one for one in replayed if one.policy == policy]
-            found.append(Comparison(group, _by_method(own), LOCATING, is_replay=True))
+            found.append(Comparison(group, _by_method(own), LOCATING, is_replay=True, names_advice=names_advice))
     return found
 
 
@@ -172,6 +237,12 @@ def _write(mean: Mean, figure: Figure, sign: str) -> str:
 
     text = f"{value:{sign}z.{decimals}f}"
     return text if math.isinf(half) else f"{text} ±{max(half, 10**-decimals):.{decimals}f}"  # never ±0
+
+
+def _name_floors(floors: Sequence[str]) -> str:
+    if len(floors) > MOST_NAMED:
+        return f"{len(floors)} floors, from {floors[0]} to {floors[-1]}"
+    return f"the floor{'s' if len(floors) > 1 else ''} {', '.join(floors)}"
 
 
 def _by_method(outcomes: Sequence[Outcome]) -> dict[str, list[Outcome]]:

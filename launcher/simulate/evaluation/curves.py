@@ -13,6 +13,7 @@ from launcher.simulate.evaluation.method_options import read_value
 from launcher.simulate.evaluation.plots import COLOURS, PANEL_IN, STYLE
 from launcher.simulate.evaluation.summary import FEWEST, mean_of
 from launcher.simulate.studies.drawing import new_figure
+from launcher.wording import printable
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -90,19 +91,21 @@ def _write_plot(all_curves: Sequence[Curves], file: Path, labels: Labels) -> Non
         sheet = new_figure(max((PANEL_IN + 0.6) * columns, 7.0), sum(heights_in) + 0.3)
         parts = sheet.subfigures(len(all_curves), squeeze=False, height_ratios=heights_in)
         for part, curves, number in zip(parts.flat, all_curves, rows, strict=True):
-            part.suptitle(curves.title, x=0.01, ha="left", fontsize=11, fontweight="bold")
+            part.suptitle(printable(curves.title), x=0.01, ha="left", fontsize=11, fontweight="bold")
             grid = part.add_gridspec(number + 1, columns, height_ratios=[2.5] * number + [0.22 * len(curves.lines)])
             for place, figure in enumerate(curves.figures):
                 _draw_panel(part.add_subplot(grid[divmod(place, columns)]), curves, figure, labels)
             _draw_legend(part.add_subplot(grid[-1, :]), curves, labels)
 
-        sheet.supxlabel(f"Means. Bars and bands: their 95 % intervals, from {FEWEST} missions on.", fontsize=9)
+        sheet.supxlabel(
+            f"Means. Bars and bands: their 95 % intervals on these floors, from {FEWEST} missions on.", fontsize=9
+        )
         sheet.savefig(file, format="svg", metadata={"Date": None})
 
 
 def _draw_panel(axes: Axes, curves: Curves, figure: Figure, labels: Labels) -> None:
     """Draw one figure for all methods. A method that does not depend on the axis is a horizontal line."""
-    numbers = [read_value(value) for value in curves.values]
+    numbers = [read_value(curves.axis, value) for value in curves.values]
     is_numeric = all(type(number) in (int, float) for number in numbers)
     places = dict(zip(curves.values, numbers if is_numeric else range(len(numbers)), strict=True))
 
@@ -127,7 +130,7 @@ def _draw_panel(axes: Axes, curves: Curves, figure: Figure, labels: Labels) -> N
     if is_numeric and 0.0 < LOGARITHMIC_RATIO * min(numbers) <= max(numbers):
         axes.set_xscale("log")
         axes.minorticks_off()
-    axes.set_xticks([*places.values()], [*places])
+    axes.set_xticks([*places.values()], [*map(printable, places)])
     axes.set(xlabel=labels.of(curves.axis), ylabel=labels.of_figure(figure))
     axes.use_sticky_edges = False
 

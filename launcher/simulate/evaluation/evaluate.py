@@ -8,11 +8,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from launcher.review.judging.floor_rooms import FloorRooms
+from launcher.simulate.evaluation.methods import label_estimator
 from launcher.simulate.evaluation.mission_state import list_plug_ins
 from launcher.simulate.evaluation.missions import Cell, prepare_cell
 from launcher.simulate.evaluation.range_tap import describe_sites
 from launcher.simulate.evaluation.replay import Replay
-from launcher.simulate.workers.job import Job
+from launcher.simulate.workers.job import Job, run_each
 from launcher.simulate.workers.machines import THIS_MACHINE, Machines
 
 if TYPE_CHECKING:
@@ -60,7 +61,10 @@ class Batch:
             for floor, walk, size, policy, estimator in axes
         ]
         self._cells = {cell.name: cell for cell in cells}
-        self._replayed = {cell.name: {one: cell.choose_estimator(one) for one in settings.replayed} for cell in cells}
+        self._replayed = {
+            cell.name: {label_estimator(cell.floor, one): cell.choose_estimator(one) for one in settings.replayed}
+            for cell in cells
+        }
 
         self.reused: list[Outcome] = []
         self.outdated: list[Outcome] = []
@@ -106,9 +110,9 @@ class Batch:
         """Group missions into jobs, because starting a process takes longer than a mission of the fast world."""
         jobs = []
         for cell, missions in groupby(self._missing, key=lambda one: one[0]):
-            seeds = [seed for _, seed in missions]
-            parts = (seeds[first : first + FAST_MISSIONS] for first in range(0, len(seeds), FAST_MISSIONS))
-            jobs += [Job(Cell.run_seeds, cell, (part, self._keeps_tracks)) for part in parts]
+            calls = [(seed, None, False, self._keeps_tracks) for _, seed in missions]
+            parts = (calls[first : first + FAST_MISSIONS] for first in range(0, len(calls), FAST_MISSIONS))
+            jobs += [Job(run_each, cell, (Cell.run, part)) for part in parts]
         return jobs
 
     def _sort(self, cell: Cell, seed: int) -> None:
@@ -128,6 +132,6 @@ class Batch:
             self.outdated.append(outdated)
 
     def _keep(self, outcomes: Iterator[Outcome], file: OutcomeFile) -> Iterator[Outcome]:
-        for outcome in outcomes:
+        for outcome in map(self._stored.enter, outcomes):
             file.add(outcome)
             yield outcome

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import unicodedata
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
+from itertools import islice, product
 
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.evaluation.figures import LOCATING, STEERING, Figure
 from launcher.simulate.evaluation.method_options import ALONE, join_options, split_options
 from launcher.simulate.evaluation.sweep import Sweep
+from launcher.wording import printable
 
 
 @dataclass(frozen=True)
@@ -27,7 +30,7 @@ class Labels:
 
     def of_method(self, label: str) -> str:
         """The text for the label of a policy, an estimator, or both."""
-        return self.texts.get(label) or " ".join(map(self._of_one, label.split(" ")))
+        return self.texts.get(label) or printable(" ".join(map(self._of_one, label.split(" "))))
 
     def _of_one(self, method: str) -> str:
         """Return the user's text for a method, and append the method's options that the user's label does not name."""
@@ -50,18 +53,19 @@ def read_labels(given: Sequence[str], methods: Collection[str], sweep: Sweep | N
 
     Args:
         given: the values of that option.
-        methods: the policies and estimators of the evaluation, as on the command line.
+        methods: the labels of the evaluation's policies and estimators.
         sweep: the evaluation's sweep, if it has one.
 
     Raises:
-        ScenarioFault: a label has no text, or names nothing that the evaluation has.
+        ScenarioFault: a label has no text, has a control character, or names nothing that the evaluation has.
     """
     names = {figure.column for figure in (*STEERING, *LOCATING)} | {"team"} | ({sweep.option} if sweep else set())
     for method in methods:
         bare, options = split_options(method)
         unswept = {name: value for name, value in options.items() if not sweep or name != sweep.option}
-        for name in (bare, bare.removesuffix(ALONE)):
-            names |= {name, join_options(name, options), join_options(name, unswept)}
+        for name, own in product((bare, bare.removesuffix(ALONE)), (options, unswept)):
+            # The scenario's options come last in a label, and the user need not name them.
+            names |= {join_options(name, dict(islice(own.items(), count))) for count in range(len(own) + 1)}
 
     texts = {}
     for one in given:
@@ -72,6 +76,8 @@ def read_labels(given: Sequence[str], methods: Collection[str], sweep: Sweep | N
                 f"--label '{one}' names no method, swept option or column of this evaluation; write it as "
                 f"'{next(iter(methods))}=Your text'"
             )
+        if any(unicodedata.category(sign) in ("Cc", "Cs") for sign in text):
+            raise ScenarioFault(f"--label '{printable(one)}' has a control character; remove it")
         texts[name] = text
 
     # A policy that runs both alone and with the other planners needs two texts.

@@ -16,8 +16,9 @@ from launcher.review.judging.break_words import word_break
 from launcher.review.judging.chain_breaks import LEAST_S
 from launcher.review.judging.contact_breaks import Break
 from launcher.review.pages.moment_picture import draw_moment, explain_moment
-from launcher.simulate.evaluation.axes import AS_STATED, LONGEST_S, SHORTEST_S, option_of
-from launcher.simulate.evaluation.summary import distinct, name_mission
+from launcher.simulate.evaluation.axes import ADVICE, AS_STATED, LONGEST_S, SHORTEST_S, option_of
+from launcher.simulate.evaluation.method_options import drop_unspellable
+from launcher.simulate.evaluation.summary import distinct, name_mission, split_by_advice
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -58,9 +59,11 @@ def tabulate_losses(outcomes: Sequence[Outcome]) -> Iterator[str]:
     yield _cells("th", CAUSES) + _cells("th", ("number", "at the link to the person", "one robot was too far away by"))
     yield "</tr></thead><tbody>"
     walks = distinct(outcomes, "behaviour")
-    for walk, policy, team in product(walks, distinct(outcomes, "method"), distinct(outcomes, "team")):
-        if found := [one for one in outcomes if one.cell[1:] == (walk, policy, team)]:
-            title = f"{walk + ', ' if len(walks) > 1 else ''}{policy}, {team}"
+    parts = split_by_advice(outcomes)
+    for walk, part, policy, team in product(walks, parts, distinct(outcomes, "method"), distinct(outcomes, "team")):
+        if found := [one for one in part if one.cell[1:] == (walk, policy, team)]:
+            words = len(walks) > 1 and walk, len(parts) > 1 and ADVICE[found[0].follows_advice], policy, team
+            title = ", ".join(word for word in words if word)
             yield f"<tr><th>{escape(title)}</th>{_figures(found)}</tr>"
     yield "</tbody></table></div><p class='note'>Other: a peer was down, or the chain broke for less than "
     yield f"{LEAST_S:g} s, which counts as no break. At the link to the person: share of the break time. The last "
@@ -153,9 +156,9 @@ def repeat_command(one: Outcome, named: str) -> str:
             "evaluate",
             named,
             "--policies",
-            option_of(one.policy),
+            drop_unspellable(option_of(one.policy), one.policy_options),
             "--estimators",
-            one.estimator,
+            drop_unspellable(one.estimator, one.estimator_options),
             "--robots",
             robots,
             "--behaviours",

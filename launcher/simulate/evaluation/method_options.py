@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+import json
 import math
+import re
+import zlib
+from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any, Final
 
@@ -10,6 +14,9 @@ from launcher.describe.scenario_file.scenario import ScenarioFault
 
 ALONE: Final = "+alone"
 """A suffix of a policy's name. With it, no other planner of the leader overrules the policy."""
+
+LONGEST_VALUE: Final = 40
+"""Greatest number of characters of a scenario's value that a label shows in full."""
 
 
 def split_options(text: str) -> tuple[str, dict[str, str]]:
@@ -38,16 +45,55 @@ def join_options(method: str, options: dict[str, str]) -> str:
 
 
 def read_options(text: str) -> dict[str, Any]:
-    """The options of a method. Raises as :func:`split_options`."""
-    return {name: read_value(value) for name, value in split_options(text)[1].items()}
+    """The options of a method. Raises as :func:`split_options` and :func:`read_value`."""
+    return {name: read_value(name, value) for name, value in split_options(text)[1].items()}
 
 
-def read_value(text: str) -> Any:
-    """Return the truth value or the number that a text spells. Any other text is returned without enclosing quotes."""
+def read_value(name: str, text: str) -> Any:
+    """Return the truth value or the number that an option's text spells, or else the text without enclosing quotes.
+
+    Raises:
+        ScenarioFault: the text spells a number that is not finite.
+    """
+    value = _parse(text)
+    if isinstance(value, float) and not math.isfinite(value):
+        raise ScenarioFault(f"the option {name} is {text}; give a finite number")
+    return value
+
+
+def add_options(method: str, options: Mapping[str, Any]) -> str:
+    """Add a scenario's options to a method's text, unless that text sets them. Unequal values give unequal texts."""
+    bare, given = split_options(method)
+    stated = {name: _write_value(value) for name, value in sorted(options.items()) if name not in given}
+    return join_options(bare, given | stated)
+
+
+def drop_unspellable(method: str, options: Mapping[str, Any]) -> str:
+    """Drop from a method's text each option that only a scenario can give, such as a list.
+
+    Args:
+        method: a result of :func:`add_options`.
+        options: the true values.
+    """
+    bare, texts = split_options(method)
+    kept = {name: text for name, text in texts.items() if name not in options or _parse(text) == options[name]}
+    return join_options(bare, kept)
+
+
+def _parse(text: str) -> Any:
     if text.lower() in ("true", "false"):
         return text.lower() == "true"
     for kind in (int, float):
         with suppress(ValueError):
-            if math.isfinite(number := kind(text)):
-                return number
+            return kind(text)
     return text[1:-1] if len(text) > 1 and text[0] == text[-1] and text[0] in "'\"" else text
+
+
+def _write_value(value: Any) -> str:
+    """Write a value without the signs that part a label: ``#``, a space, and in a text also a comma."""
+    is_word = isinstance(value, str) and re.fullmatch(r"[\w./:=-]+", value) and _parse(value) == value
+    text = value if is_word else json.dumps(value, separators=(",", ":"), sort_keys=True, default=str)
+    text = re.sub("[%# ,]" if isinstance(value, str) else "[%# ]", lambda sign: f"%{ord(sign[0]):02X}", text)
+    if len(text) <= LONGEST_VALUE:
+        return text
+    return f"{text[:10]}..{zlib.crc32(text.encode()):08x}..{text[-20:]}"

@@ -8,11 +8,13 @@ from typing import TYPE_CHECKING
 from msgspec import structs
 
 from agents.estimators.loading import check_estimator, load_estimator
-from agents.plug_ins import FORESIGHT, TRACK, EstimatorChoice, PolicyChoice, UnfitPlugIn, takes_option
+from agents.optional_planners import OPTIONAL_PLANNERS
+from agents.plug_ins import FORESIGHT, TRACK, EstimatorChoice, PolicyChoice, UnfitPlugIn, is_users, takes_option
 from agents.policies.loading import check_policy, load_policy, stated_abilities
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.evaluation.axes import World, read_policy
-from launcher.simulate.evaluation.method_options import read_options, split_options
+from launcher.simulate.evaluation.method_options import ALONE, add_options, join_options, read_options, split_options
+from launcher.simulate.evaluation.mission_state import digest_class
 from launcher.simulate.fast_world.limits import check_scenario
 
 if TYPE_CHECKING:
@@ -106,6 +108,52 @@ def choose_policy(floor: Floor, policy: str) -> PolicyChoice:
     planning = floor.scenario.planning
     options = (planning.options if name == planning.policy else {}) | read_options(policy)
     return PolicyChoice(policy=name, options=options, folder=str(floor.file.parent.absolute()))
+
+
+def list_switched_off(floor: Floor, policy: str, world: World) -> tuple[str, ...]:
+    """The planners that do not run beside a policy. A scenario switches planners off only for its own policy."""
+    name, is_alone = read_policy(policy)
+    planning = floor.scenario.planning
+    if is_alone or world == "fast":
+        return OPTIONAL_PLANNERS
+    return planning.switched_off if name == planning.policy else ()
+
+
+def label_policy(floor: Floor, policy: str, world: World) -> str:
+    """Return the label of a policy on a floor: its name, all its options, and the planners that are switched off."""
+    label = add_options(policy, choose_policy(floor, policy).options)
+    switched_off = list_switched_off(floor, policy, world)
+    if read_policy(policy)[1] or not switched_off:
+        return label
+    if {*switched_off} == {*OPTIONAL_PLANNERS}:
+        bare, options = split_options(label)
+        return join_options(bare + ALONE, options)
+    return f"{label} without {'/'.join(switched_off)}"
+
+
+def label_estimator(floor: Floor, estimator: str) -> str:
+    """Return the label of an estimator on a floor: its name, and all its options."""
+    return add_options(estimator, _choose_estimator(floor, estimator).options)
+
+
+def digest_methods(floors: Sequence[Floor], policies: Sequence[str], estimators: Sequence[str]) -> dict[str, str]:
+    """Return a digest of the source of each of the user's policies and estimators, by the name of its class.
+
+    Raises:
+        ScenarioFault: a name stands for different code on two floors.
+    """
+    found: dict[str, tuple[str, Floor]] = {}
+    for floor in floors:
+        names = [*(read_policy(one)[0] for one in policies), *(split_options(one)[0] for one in estimators)]
+        for name in filter(is_users, names):
+            source = digest_class(name, str(floor.file.parent.absolute()))
+            first_source, first = found.setdefault(name, (source, floor))
+            if source != first_source:
+                raise ScenarioFault(
+                    f"{name} is other code beside {floor.file} than beside {first.file}; rename one of the two "
+                    "modules, because the report tells methods apart by name"
+                )
+    return {name: source for name, (source, _) in found.items()}
 
 
 def _choose_estimator(floor: Floor, estimator: str) -> EstimatorChoice:

@@ -13,6 +13,7 @@ import msgspec
 from msgspec import structs
 
 from agents.plug_ins import IMPORT_SEED, Socket, is_users
+from agents.scenario_modules import is_installed
 from launcher.simulate.workers.source_digest import digest_source
 from maps.compilation.digest import digest
 
@@ -30,6 +31,19 @@ _digest_source: Final = cache(digest_source)
 def list_plug_ins(ready: Preparation) -> tuple[str, ...]:
     """The names of a mission's policy, estimator, drivers, sensors and simulator that are no part of Sightline."""
     return tuple(sorted(_find_plug_ins(ready)))
+
+
+def digest_sources(mission: Mission) -> dict[str, str]:
+    """Return :func:`digest_class` of a mission's policy and estimator, by their names, if they are the user's."""
+    return {named: digest_class(named, folder) for named, folder in _find_methods(mission).items() if is_users(named)}
+
+
+def digest_class(named: str, folder: str) -> str:
+    """Return a digest of the files that define a user's class, and those of its parents that are not installed."""
+    made = Socket({}, "").load(named, folder, (), IMPORT_SEED)
+    own, *parents = (getattr(sys.modules.get(one.__module__), "__file__", None) for one in made.__mro__)
+    files = [own, *(file for file in parents if file and not is_installed(file))]
+    return digest(*(Path(file).read_bytes() for file in files if file and Path(file).is_file()))
 
 
 def digest_mission(ready: Preparation, mission: Mission, *more: object) -> str:
@@ -66,13 +80,20 @@ def _find_plug_ins(ready: Preparation) -> dict[str, str]:
     mission = ready.mission
     sensors = (choice for own in mission.sensors.values() for choice in own.values())
     folders = {choice.driver: choice.folder for choice in (*mission.drivers.values(), *sensors)}
+    folders |= _find_methods(mission)
+    if (simulator := ready.casting.scenery.simulator) is not None:
+        folders[simulator.simulator] = simulator.folder
+    return {named: folder for named, folder in folders.items() if is_users(named)}
+
+
+def _find_methods(mission: Mission) -> dict[str, str]:
+    """As :func:`_find_plug_ins`, for any policy and estimator that a mission names."""
+    folders = {}
     if mission.policy is not None:
         folders[mission.policy.policy] = mission.policy.folder
     if mission.estimator is not None:
         folders[mission.estimator.estimator] = mission.estimator.folder
-    if (simulator := ready.casting.scenery.simulator) is not None:
-        folders[simulator.simulator] = simulator.folder
-    return {named: folder for named, folder in folders.items() if is_users(named)}
+    return folders
 
 
 def _read_plug_in(named: str, folder: str) -> Iterator[bytes]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import pairwise
@@ -12,7 +11,6 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 from msgspec import structs
 
-from agents.optional_planners import ALL
 from agents.plug_ins import FORESIGHT, TRACK, EstimatorChoice
 from launcher.describe.scenario_file.drivers import check_virtual, checked_estimator
 from launcher.describe.scenario_file.fault_timetable import PeerFault, Timetable, true_role
@@ -23,12 +21,20 @@ from launcher.describe.starter.storey_ways import on_wheels
 from launcher.review.judging.broken_moment import moment_at, rounded
 from launcher.review.judging.recorded_simulation import record_simulation
 from launcher.review.judging.report import sample
-from launcher.simulate.evaluation.axes import World, label_policy, name_method, read_policy
+from launcher.simulate.evaluation.axes import World, name_method, read_policy
 from launcher.simulate.evaluation.head_start import share_at_most
 from launcher.simulate.evaluation.hidden_agent import hide_agent
 from launcher.simulate.evaluation.hindsight import Hindsight
-from launcher.simulate.evaluation.methods import check_estimators, check_policies, choose_policy, name_estimator
-from launcher.simulate.evaluation.mission_state import digest_mission, list_plug_ins, name_recording
+from launcher.simulate.evaluation.methods import (
+    check_estimators,
+    check_policies,
+    choose_policy,
+    label_estimator,
+    label_policy,
+    list_switched_off,
+    name_estimator,
+)
+from launcher.simulate.evaluation.mission_state import digest_mission, digest_sources, list_plug_ins, name_recording
 from launcher.simulate.evaluation.outcomes import Outcome, Shift
 from launcher.simulate.evaluation.pace import PaceWatch
 from launcher.simulate.evaluation.range_tap import RangeTap
@@ -65,7 +71,7 @@ class Cell:
     duration_s: float
     preparation: Preparation
     estimator: str = TRACK
-    """The estimator by which the team plans, as on the command line."""
+    """The label of the estimator by which the team plans."""
     world: World = "whole"
 
     def __reduce__(self) -> tuple[type[Cell], tuple[object, ...]]:
@@ -127,9 +133,21 @@ class Cell:
         self, seed: int, record: Path | None = None, keeps_ranges: bool = False, keeps_tracks: bool = False
     ) -> Outcome:
         """Run a mission. Write its recording if a file is given, and keep its ranges and tracks if asked."""
+        scenario = self.preparation.scenario
+        sources = digest_sources(self.preparation.mission)  # at the import, because the user may edit a file later
         if self.world == "fast":
-            return self._run_fast(seed, keeps_tracks=keeps_tracks)
+            outcome = self._run_fast(seed, keeps_tracks=keeps_tracks)
+        else:
+            outcome = self._run_whole(seed, record, keeps_ranges=keeps_ranges, keeps_tracks=keeps_tracks)
 
+        return structs.replace(
+            outcome,
+            policy_options=scenario.planning.options,
+            estimator_options=scenario.ranging.options,
+            sources=sources,
+        )
+
+    def _run_whole(self, seed: int, record: Path | None, *, keeps_ranges: bool, keeps_tracks: bool) -> Outcome:
         ready = self.preparation
         rehearse_policy(ready)
         mission, away_s = hide_agent(ready, seed) if self.walk.hidden else (ready.mission, None)
@@ -159,10 +177,6 @@ class Cell:
             ranged=tap.walks(trace) if keeps_ranges else None,
             tracks=keep_tracks(trace, ready.environment.space) if keeps_tracks else None,
         )
-
-    def run_seeds(self, seeds: Sequence[int], keeps_tracks: bool) -> list[Outcome]:
-        """Run the missions of several seeds, one after the other."""
-        return [self.run(seed, keeps_tracks=keeps_tracks) for seed in seeds]
 
     def _run_fast(self, seed: int, *, keeps_tracks: bool) -> Outcome:
         """Play a mission in the fast world. Its shares count from the end of the first step."""
@@ -301,14 +315,12 @@ def prepare_cell(
     check_policies(floor, [policy], world)
     check_estimators(floor, [estimator])
 
-    name, is_alone = read_policy(policy)
-    # The scenario switches planners off only for its own policy, and not for a baseline.
-    without = stated.planning.without if name == stated.planning.policy else ()
+    name = read_policy(policy)[0]
     planning = structs.replace(
         stated.planning,
         policy=name,
         options=choose_policy(floor, policy).options,
-        without=ALL if is_alone or world == "fast" else without,
+        without=list_switched_off(floor, policy, world),
     )
     if name != FORESIGHT:
         planning = structs.replace(planning, search="chain", topology="optimum")
@@ -342,11 +354,11 @@ def prepare_cell(
     cell = Cell(
         floor=floor,
         walk=walk,
-        policy=label_policy(policy, planning.switched_off),
+        policy=label_policy(floor, policy, world),
         size=size,
         duration_s=duration_s,
         preparation=ready,
-        estimator=estimator,
+        estimator=label_estimator(floor, estimator),
         world=world,
     )
 

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from codecs import BOM_UTF8
 from collections.abc import Callable, Iterable
+from itertools import count
 from pathlib import Path
+from typing import Any, Final
 
 import msgspec
 
@@ -19,6 +21,10 @@ from launcher.simulate.evaluation.range_tap import RangedWalk
 from launcher.simulate.evaluation.tracks import KeptTrack
 from launcher.wording import counted
 from protocol.messages import Point
+
+SET_ASIDE: Final = "set_aside.jsonl"
+
+_UNREADABLE: Final = (msgspec.DecodeError, UnicodeDecodeError, RecursionError)
 
 
 class Shift(msgspec.Struct, frozen=True, kw_only=True):
@@ -107,6 +113,19 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     """The longest time for which robots barred a person's way; None in the fast world."""
     tracks: tuple[KeptTrack, ...] | None = None
     """The true tracks of the peers; None if they were not asked for."""
+    policy_options: dict[str, Any] = {}
+    """The policy's options, from the command line and from the scenario."""
+    estimator_options: dict[str, Any] = {}
+    """The estimator's options, from the command line and from the scenario."""
+    sources: dict[str, str] = {}
+    """A digest of the source of the user's policy and estimator, by the name of the class."""
+    series: dict[str, int] = {}
+    """For each plug-in, the series to which the mission belongs (:mod:`.reuse`)."""
+
+    @property
+    def follows_advice(self) -> bool:
+        """Whether any person followed advice. Waiting raises contact, so such missions are pooled apart."""
+        return self.held is not None
 
     @property
     def method(self) -> str:
@@ -143,6 +162,7 @@ class OutcomeFile:
     def __init__(self, file: Path, announce: Callable[[str], None] = lambda _: None) -> None:
         self._file = file
         self._announce = announce
+        self._has_set_aside = False
 
     def read(self) -> dict[str, Outcome]:
         """Return all outcomes, by their ``state``.
@@ -152,20 +172,32 @@ class OutcomeFile:
         Raises:
             ScenarioFault: the file holds something else.
         """
-        return {outcome.state: outcome for _, outcome in self._read_lines()}
+        return {outcome.state: outcome for outcome in self.read_all()}
+
+    def read_all(self) -> list[Outcome]:
+        """As :meth:`read`, but return the outcome of each line. Several may have one state."""
+        return [outcome for _, outcome in self._read_lines()]
 
     def add(self, outcome: Outcome) -> None:
         """Write an outcome at once."""
         _append(self._file, [msgspec.json.encode(outcome)])
 
     def set_aside(self, is_doubtful: Callable[[Outcome], bool]) -> None:
-        """Move some outcomes to the end of ``set_aside.jsonl`` in the same folder. Sightline never reads that file."""
+        """Move some outcomes to ``set_aside.jsonl`` in the same folder. Sightline never reads that file.
+
+        The file holds only what this object has moved. An earlier file gets a number, as in ``set_aside.1.jsonl``.
+        """
         lines = self._read_lines()
         doubtful = [line for line, outcome in lines if is_doubtful(outcome)]
         if not doubtful:
             return
 
-        aside = self._file.with_name("set_aside.jsonl")
+        aside = self._file.with_name(SET_ASIDE)
+        if aside.exists() and not self._has_set_aside:
+            numbered = (aside.with_suffix(f".{number}.jsonl") for number in count(1))
+            aside.rename(next(file for file in numbered if not file.exists()))
+        self._has_set_aside = True
+
         _append(aside, doubtful)
         self._keep_only(line for line, outcome in lines if not is_doubtful(outcome))
         self._announce(f"Moved {counted(len(doubtful), 'stored mission')} with your own code to {aside}.")
@@ -192,7 +224,7 @@ class OutcomeFile:
     def _decode(self, line: bytes, number: int) -> Outcome:
         try:
             return msgspec.json.decode(line, type=Outcome)
-        except (msgspec.DecodeError, UnicodeDecodeError) as problem:
+        except _UNREADABLE as problem:
             raise ScenarioFault(
                 f"{self._file}: line {number} is not an outcome of this version ({problem}); name another folder "
                 "with --output, or remove that line"
@@ -202,7 +234,7 @@ class OutcomeFile:
 def _is_json(line: bytes) -> bool:
     try:
         msgspec.json.decode(line)
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except _UNREADABLE:
         return False
     return True
 

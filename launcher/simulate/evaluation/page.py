@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from html import escape
-from itertools import product
+from itertools import pairwise, product
 from typing import TYPE_CHECKING, Final
 
 from launcher.review.pages.page_style import HUES, STYLE
-from launcher.simulate.evaluation.axes import WORLDS, option_of, read_policy, read_walk
+from launcher.simulate.evaluation.axes import ADVICE, WORLDS, option_of, read_policy, read_walk
 from launcher.simulate.evaluation.charts import MissionRow, draw_curves, draw_missions
-from launcher.simulate.evaluation.comparison import LEGEND, Comparison
+from launcher.simulate.evaluation.comparison import LEGEND, OVER_FLOORS, Comparison, Row
 from launcher.simulate.evaluation.floor_picture import FLOOR_STYLE, describe_floor, draw_floor
 from launcher.simulate.evaluation.hidden_agent import describe_searches
 from launcher.simulate.evaluation.losses import show_worst, tabulate_losses
@@ -25,6 +25,7 @@ from launcher.simulate.evaluation.summary import (
     mark_failed,
     mean_of,
     name_mission,
+    split_by_advice,
 )
 from launcher.simulate.evaluation.thesis_section import compare_with_thesis
 from launcher.wording import counted
@@ -54,6 +55,16 @@ FAST_WORLD: Final = (
     "fast world: the robots are kinematic, and have no guard. The person ignores advice, and walks through them. "
     "Confirm a result in the whole simulation"
 )
+
+OWN_STYLE: Final = """
+tbody th { white-space: normal; overflow-wrap: break-word }
+.detail th, .detail td { color: var(--soft); font-size: 12px; font-weight: normal; padding-block: 1px; border: 0 }
+tr:has(+ .detail) > * { border-bottom: 0 }
+.detail + tr:not(.detail) > * { border-top: 1px solid var(--line) }
+.detail th, .inner th { padding-left: 26px }
+.inner.detail th { padding-left: 42px }
+.key { display: inline-block; white-space: normal; overflow-wrap: anywhere }
+"""
 
 MOST_HALF_WIDTH: Final = 0.3
 """Greatest half-width of an interval that is shown beside its mean. A wider interval comes from too few missions, and
@@ -113,7 +124,8 @@ class ReportPage:
         parts = [
             '<!doctype html><html lang="en"><head><meta charset="utf-8"><title>How long teams keep the chain</title>',
             '<meta name="viewport" content="width=device-width, initial-scale=1">',
-            f"<style>{STYLE}{FLOOR_STYLE}</style></head><body><main><h1>How long teams keep the chain</h1><p>{what}. "
+            f"<style>{STYLE}{FLOOR_STYLE}{OWN_STYLE}</style></head><body><main>",
+            f"<h1>How long teams keep the chain</h1><p>{what}. "
             "Contact is the share of the time since the first deployment in which the person is in contact "
             f"with the base station.</p><pre>{escape(self._command)}</pre>",
             *self._legend(),
@@ -123,15 +135,13 @@ class ReportPage:
         ]
 
         for walk in self._walks:
-            parts += self._section(walk)
+            for own in split_by_advice(_of(self._all, behaviour=walk)):
+                parts += self._section(own)
         if self._is_whole:
             parts += compare_with_thesis(self._all, self._environments)
             parts += tabulate_losses(self._all)
             parts += show_worst(self._all, self._environments, self._named)
         return "\n".join([*parts, "</main></body></html>"])
-
-    def _of(self, **fields: str) -> list[Outcome]:
-        return [one for one in self._all if all(getattr(one, name) == value for name, value in fields.items())]
 
     def _legend(self) -> Iterator[str]:
         """Yield the explanations for a reader who has not run the command."""
@@ -163,7 +173,7 @@ class ReportPage:
             yield "</ul></div>"
 
     def _methods(self) -> Iterator[str]:
-        """The means of all figures, and the first method's paired differences to the others."""
+        """The means of all figures, and the paired differences."""
         if not self._comparisons:
             return
         yield "<section><h2>The methods side by side</h2>"
@@ -171,12 +181,13 @@ class ReportPage:
             titles = "".join(f"<th>{escape(one.title)}, {one.unit}</th>" for one in comparison.figures)
             yield f'<h3>{escape(comparison.title)}</h3><div class="wide"><table>'
             yield f"<thead><tr><th></th>{titles}</tr></thead><tbody>"
-            first = next(iter(comparison.methods))
-            differences = [[f"{first} {label}", *cells] for label, *cells in comparison.write_differences()]
-            for label, *cells in (*comparison.write_means(), *differences):
-                yield f"<tr><th>{escape(label)}</th>{''.join(f'<td>{cell}</td>' for cell in cells)}</tr>"
+            yield from map(_write_row, comparison.write_means())
+            for method, others in comparison.pairs.items():
+                yield f'<tr class="all"><th colspan="{1 + len(comparison.figures)}">{escape(method)}</th></tr>'
+                for other in others:
+                    yield from (_write_row(row, "inner") for row in comparison.write_differences(method, other))
             yield "</tbody></table></div>"
-            yield from (f"<p class='note'>{escape(sentence)}</p>" for sentence in comparison.describe_counts())
+            yield f"<p class='note'>{escape(' '.join(comparison.describe_scope()))}</p>"
         yield f"<p class='note'>{escape(' '.join(LEGEND))}</p></section>"
 
     def _floors(self) -> Iterator[str]:
@@ -192,17 +203,17 @@ class ReportPage:
             yield f"<figure>{picture}<figcaption><b>{escape(name)}</b>: {escape(text)}.</figcaption></figure>"
         yield "</div><p class='note'>B: the base station. A or a square: a person's start, unless hidden.</p></section>"
 
-    # --- One section for each behaviour of the person
+    # --- One section for each behaviour of the person, with and without advice
 
-    def _section(self, walk: str) -> Iterator[str]:
+    def _section(self, own: Sequence[Outcome]) -> Iterator[str]:
         who = "Each person" if any(one.persons for one in self._all) else "The person"
-        yield f"<section><h2>{who} {escape(str(read_walk(walk)))}</h2>"
-        yield from self._table(walk)
-        own = self._of(behaviour=walk)
+        advice = f": {ADVICE[own[0].follows_advice]}" if any(one.follows_advice for one in self._all) else ""
+        yield f"<section><h2>{who} {escape(str(read_walk(own[0].behaviour)))}{advice}</h2>"
+        yield from self._table(own)
         yield from (f"<p>{escape(text)}</p>" for text in (*describe_crews(own), *describe_searches(own)))
-        rows = list(self._rows(walk))
+        rows = list(self._rows(own))
         yield f"<figure><div class='wide'>{draw_missions(rows)}</div><figcaption>A dot for each mission; the line is "
-        yield "the mean, with its 95&nbsp;% interval if there is one."
+        yield "the mean, with its 95&nbsp;% interval on these floors if there is one."
         if self._is_whole:
             yield " ◇ is the lower bound of the offline optimum."
         yield f"</figcaption></figure><figure><div class='wide'>{draw_curves(rows)}</div><figcaption>How many "
@@ -212,94 +223,103 @@ class ReportPage:
             for row in rows
         )
         yield f"{' '.join(keys)}</figcaption></figure>"
-        yield from self._differences(walk)
+        yield from self._differences(own)
         yield "</section>"
 
-    def _table(self, walk: str) -> Iterator[str]:
-        """Mean and worst of each cell, and of all maps together."""
+    def _table(self, outcomes: Sequence[Outcome]) -> Iterator[str]:
+        """Mean and worst of each cell, and of all maps together. Each method has a row, so that many fit a sheet."""
         teams = self._teams
-        yield '<div class="wide"><table><thead><tr><th rowspan="2">%, mean (worst)</th>'
-        for policy in self._policies:
-            yield f'<th colspan="{len(teams)}" class="first">{escape(policy)}</th>'
-        if self._is_whole:
-            yield f'<th colspan="{len(teams)}" class="first">offline optimum</th>'
-        yield "</tr><tr>"
-        for _ in range(len(self._policies) + self._is_whole):
-            yield "".join(
-                f"<th{_edge(place)}>{escape(team)}{' robots' if team.isdigit() else ''}</th>"
-                for place, team in enumerate(teams)
-            )
+        titles = (f"{team} robots" if team.isdigit() else f"team {team}" for team in teams)
+        yield '<div class="wide"><table><thead><tr><th>contact, %: mean (worst)</th>'
+        yield "".join(f"<th>{escape(title)}</th>" for title in titles)
         yield "</tr></thead><tbody>"
 
-        for title, names in self._lines():
-            single = len(names) == 1 and title == names[0]
-            kind = "" if single else ' class="all"'
-            yield f"<tr{kind}><th>{escape(title)}{self._sizes(title) if single else ''}</th>"
-            cells = [[one for one in self._of(behaviour=walk, team=team) if one.map in names] for team in teams]
-            for policy, (place, cell) in product(self._policies, enumerate(cells)):
-                own = [one for one in cell if one.method == policy]
-                failed = f'<i class="failed">{mark}</i>' if (mark := mark_failed(own)) else ""
-                yield f"<td{_edge(place)}>{_percent(mean_of(one.chain for one in own)) if own else '–'}{failed}</td>"
-            for place, cell in enumerate(cells if self._is_whole else ()):
-                yield f"<td{_edge(place)}>{describe_optimum(cell) if cell else '–'}</td>"
-            yield "</tr>"
+        for title, names in self._lines(distinct(outcomes, "map")):
+            here = [one for one in outcomes if one.map in names]
+            sizes = self._sizes(title) if names == [title] else ""
+            yield f'<tr class="all"><th colspan="{1 + len(teams)}">{escape(title)}{sizes}</th></tr>'
+            for method in distinct(here, "method"):
+                cells = [_write_cell(_of(here, method=method, team=team)) for team in teams]
+                yield _write_row(Row(method, cells), "inner")
+            if self._is_whole:
+                cells = [describe_optimum(cell) if (cell := _of(here, team=team)) else "–" for team in teams]
+                yield _write_row(Row("offline optimum", cells), "inner")
         yield "</tbody></table></div>"
 
-    def _lines(self) -> Iterator[tuple[str, Sequence[str]]]:
-        """Yield the title and the maps of each table row: single maps, each group after its maps, and all maps."""
-        for group, names in (self._groups or {"": self._maps}).items():
+    def _lines(self, maps: list[str]) -> Iterator[tuple[str, list[str]]]:
+        """Yield the title and maps of each part of a table: single maps, each group after its maps, and all maps."""
+        for group, members in (self._groups or {"": maps}).items():
+            names = [name for name in members if name in maps]
             yield from ((name, [name]) for name in names)
             if group and len(names) > 1:
                 yield f"mean of {group}", names
-        if len(self._maps) > 1:
-            yield "all maps", self._maps
+        if len(maps) > 1:
+            yield "all maps", maps
 
     def _sizes(self, name: str) -> str:
         """Return a note on the number of robots of each team on a map."""
         sizes = {one.team: one.robots for one in self._all if one.map == name and not one.team.isdigit()}
         return f" <small>{', '.join(f'{team} = {robots}' for team, robots in sizes.items())}</small>" if sizes else ""
 
-    def _rows(self, walk: str) -> Iterator[MissionRow]:
+    def _rows(self, outcomes: Sequence[Outcome]) -> Iterator[MissionRow]:
         for (place, policy), (size, team) in product(enumerate(self._policies), enumerate(self._teams)):
-            if found := self._of(behaviour=walk, method=policy, team=team):
+            if found := _of(outcomes, method=policy, team=team):
                 # Two teams share a colour, and differ in their lines.
                 hue = HUES[(place + size // 2 * len(self._policies)) % len(HUES)]
                 yield MissionRow(
-                    label=f"{policy}, {team}",
+                    label=f"{policy}, {team}" if len(self._teams) > 1 else policy,
                     colour=hue,
                     faint=size % 2 == 1,
                     shares=[one.chain for one in found],
                     titles=[f"{name_mission(one)}: {100.0 * one.chain:.1f} %" for one in found],
                     mean=mean_of(one.chain for one in found),
-                    known_way=known_way(self._of(behaviour=walk, team=team)).value if self._is_whole else None,
+                    known_way=known_way(_of(outcomes, team=team)).value if self._is_whole else None,
                 )
 
-    def _differences(self, walk: str) -> Iterator[str]:
+    def _differences(self, outcomes: Sequence[Outcome]) -> Iterator[str]:
         """Yield a table of the paired differences between successive team sizes."""
-        lines = []
-        for policy, (before, team) in product(self._policies, zip(self._teams, self._teams[1:], strict=False)):
-            one, other = (self._of(behaviour=walk, team=it, method=policy) for it in (team, before))
-            found = compare(one, other, lambda it: (it.map, it.seed))
-            lines.append((f"{team} robots instead of {before}, {policy}", found))
+        lines = {}
+        for policy, (before, team) in product(self._policies, pairwise(self._teams)):
+            one, other = (_of(outcomes, team=it, method=policy) for it in (team, before))
+            if found := compare(one, other, lambda it: (it.map, it.seed)):
+                lines[f"{team} robots instead of {before}, {policy}"] = found
         if not lines:
             return
+
         yield '<div class="wide"><table class="pairs"><thead><tr><th>same maps and seeds</th>'
-        yield "<th>gain, percentage points</th><th>95 % interval</th><th>pairs</th></tr></thead><tbody>"
-        for text, mean in lines:
-            if mean is not None:
-                kind = ("better" if mean.value > 0.0 else "worse") if mean.is_clear else "unclear"
-                yield f'<tr class="{kind}"><th>{escape(text)}</th><td>{100.0 * mean.value:+.1f}</td>'
-                yield f"<td>{_interval(mean, -1.0, '+.1f')}</td><td>{mean.number}</td></tr>"
+        yield "<th>gain, percentage points</th><th>95 % interval on these floors</th><th>pairs</th></tr></thead><tbody>"
+        for text, mean in lines.items():
+            kind = ("better" if mean.value > 0.0 else "worse") if mean.is_clear else "unclear"
+            yield _write_row(Row(text, _write_gain(mean)), kind)
+            if mean.over_floors is not None:
+                yield _write_row(Row(OVER_FLOORS, _write_gain(mean.over_floors), is_detail=True))
         yield "</tbody></table></div>"
 
 
-def _edge(place: int) -> str:
-    return ' class="first"' if place == 0 else ""
+def _of(outcomes: Sequence[Outcome], **fields: str) -> list[Outcome]:
+    return [one for one in outcomes if all(getattr(one, name) == value for name, value in fields.items())]
+
+
+def _write_row(row: Row, kind: str = "") -> str:
+    kinds = f"{kind} detail" if row.is_detail else kind
+    cells = "".join(f"<td>{cell}</td>" for cell in row.cells)
+    return f'<tr class="{kinds.strip()}"><th>{escape(row.label)}</th>{cells}</tr>'
+
+
+def _write_cell(outcomes: Sequence[Outcome]) -> str:
+    if not outcomes:
+        return "–"
+    failed = f'<i class="failed">{mark}</i>' if (mark := mark_failed(outcomes)) else ""
+    return _percent(mean_of(one.chain for one in outcomes)) + failed
+
+
+def _write_gain(mean: Mean) -> list[str]:
+    return [f"{100.0 * mean.value:+.1f}", _interval(mean, -1.0, "+.1f"), str(mean.number)]
 
 
 def _percent(mean: Mean) -> str:
     title = f"{counted(mean.number, 'mission')}, 95 % interval {_interval(mean, 0.0, '.1f')}"
-    half = "" if mean.half > MOST_HALF_WIDTH else f"<i>±{max(100.0 * mean.half, 0.1):.1f}</i>"
+    half = "" if mean.half > MOST_HALF_WIDTH else f" <small>±{max(100.0 * mean.half, 0.1):.1f}</small>"
     return f'<span title="{title}"><b>{100.0 * mean.value:.1f}</b> ({100.0 * mean.least:.0f}){half}</span>'
 
 

@@ -14,6 +14,7 @@ from launcher.simulate.evaluation.figures import LOCATING, PERCENT, STEERING, Fi
 from launcher.simulate.evaluation.labels import Labels
 from launcher.simulate.evaluation.summary import FEWEST
 from launcher.simulate.studies.drawing import BASELINE, new_figure
+from launcher.wording import printable
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -72,7 +73,7 @@ def _write_plot(comparisons: Sequence[Comparison], most_columns: int, file: Path
         sheet = new_figure(max(labels_in + 0.5 + PANEL_IN * columns, title_in), sum(heights_in) + 0.3)
         parts = sheet.subfigures(len(comparisons), squeeze=False, height_ratios=heights_in)
         for part, comparison, own_rows in zip(parts.flat, comparisons, rows, strict=True):
-            part.suptitle(comparison.title, x=0.01, ha="left", fontsize=11, fontweight="bold")
+            part.suptitle(printable(comparison.title), x=0.01, ha="left", fontsize=11, fontweight="bold")
             panels = part.subplots(own_rows, columns, sharey=True, squeeze=False)
             for axes, figure in zip_longest(panels.flat, comparison.applying_figures):
                 if figure is None:
@@ -81,7 +82,8 @@ def _write_plot(comparisons: Sequence[Comparison], most_columns: int, file: Path
                     _draw_panel(axes, comparison, figure, labels)
 
         sheet.supxlabel(
-            f"Dots: missions. Diamond: the mean. Bar: its 95 % interval, from {FEWEST} missions on.", fontsize=9
+            f"Dots: missions. Diamond: the mean. Bar: its 95 % interval on these floors, from {FEWEST} missions on.",
+            fontsize=9,
         )
         sheet.savefig(file, format="svg", metadata={"Date": None})
 

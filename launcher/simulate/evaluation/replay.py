@@ -36,7 +36,7 @@ class Replay:
     """The site of each person's estimator, by the person's name."""
     rooms: FloorRooms
     label: str = ""
-    """The estimator as on the command line, if it has options there."""
+    """The estimator's label, if it has options."""
 
     def run(self) -> Outcome:
         """Return the mission's outcome, with the name, the figures and the first failure of the replayed estimator."""
@@ -53,7 +53,9 @@ class Replay:
 
         name = self.label or self.choice.estimator
         locating = judge_answers(name, answers, self.rooms) if answers else None
-        return structs.replace(bare, estimator=name, locating=locating, failures=tuple(failures[:1]))
+        return structs.replace(
+            bare, estimator=name, estimator_options=self.choice.options, locating=locating, failures=tuple(failures[:1])
+        )
 
 
 def _answer(

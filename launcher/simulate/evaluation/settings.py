@@ -5,15 +5,30 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
-from typing import Final
+from typing import Final, NoReturn
 
-from agents.plug_ins import FORESIGHT, TRACK
+from agents.plug_ins import FORESIGHT, TRACK, is_users
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.simulate.evaluation.axes import AS_STATED, STILL, TeamSize, Walk, World, read_policy, read_size, read_walk
+from launcher.simulate.evaluation.axes import (
+    AS_STATED,
+    STILL,
+    TeamSize,
+    Walk,
+    World,
+    option_of,
+    read_policy,
+    read_size,
+    read_walk,
+)
 from launcher.simulate.evaluation.benchmark import BENCHMARK_SEEDS
 from launcher.simulate.evaluation.floors import Floor
 from launcher.simulate.evaluation.method_options import ALONE, split_options
-from launcher.simulate.evaluation.methods import takes_estimator_option, takes_policy_option
+from launcher.simulate.evaluation.methods import (
+    label_estimator,
+    label_policy,
+    takes_estimator_option,
+    takes_policy_option,
+)
 from launcher.simulate.evaluation.missions import faults_by_role
 from launcher.simulate.evaluation.sweep import Sweep
 from launcher.simulate.fast_world.limits import list_left_out
@@ -79,14 +94,12 @@ class Settings:
             self.policies = _choose_policies(options, floors, is_benchmark=is_benchmark)
             estimators = _choose_estimators(options, floors, is_benchmark=is_benchmark)
 
+        self._given = [*self.policies, *estimators]
         if (sweep := self.sweep) is not None:
             self.policies = sweep.expand(self.policies, partial(takes_policy_option, floors[0]))
             estimators = sweep.expand(estimators, partial(takes_estimator_option, floors[0]))
-            if all(sweep.split(method)[1] is None for method in (*self.policies, *estimators)):
-                raise ScenarioFault(
-                    f"--sweep names the option {sweep.option}, and none of {', '.join(self.policies + estimators)} "
-                    "takes it; add that argument to your class, and name the class in --policies or --estimators"
-                )
+            if [*self.policies, *estimators] == self._given:
+                _refuse_sweep(sweep, self._given)
 
         self.estimators = [TRACK] if options.replays else estimators
         self.replayed = estimators if options.replays else []
@@ -159,6 +172,26 @@ class Settings:
         if left_out := " and ".join(self._left_out(floor)):
             yield f"Only --robots {AS_STATED} keeps {left_out}."
 
+    def describe_sweep(self) -> Iterator[str]:
+        """A sentence for each method that a sweep leaves as it is, although it is the user's or has the option."""
+        if self.sweep is None:
+            return
+
+        running = {*self.policies, *self.estimators, *self.replayed}
+        for method in self._given:
+            if method in self.sweep.list_fixed(self._given):
+                yield f"{method} is not swept, because it sets {self.sweep.option} itself."
+            elif method in running and is_users(method):
+                yield f"{method} is not swept, because it takes no option {self.sweep.option}."
+
+    def list_labels(self, floors: Sequence[Floor]) -> list[str]:
+        """The labels of the policies and estimators on these floors."""
+        labels = []
+        for floor in floors:
+            labels += [option_of(label_policy(floor, one, self.world)) for one in self.policies]
+            labels += [label_estimator(floor, one) for one in self.replayed or self.estimators]
+        return [*dict.fromkeys(labels)]
+
     def describe_fast_world(self, floors: Sequence[Floor]) -> Iterator[str]:
         """If the fast world is used, say which parts of the scenarios it leaves out."""
         left_out = dict.fromkeys(what for floor in floors for what in list_left_out(floor.scenario))
@@ -184,6 +217,18 @@ class Settings:
             yield "the robots' starts"
         if faults := len(floor.scenario.faults) - len(faults_by_role(floor.scenario)):
             yield f"{counted(faults, 'fault')} of the scenario"
+
+
+def _refuse_sweep(sweep: Sweep, methods: Sequence[str]) -> NoReturn:
+    if fixed := sweep.list_fixed(methods):
+        raise ScenarioFault(
+            f"--sweep has no method left to sweep, because {fixed[0]} sets {sweep.option} itself; remove "
+            f"#{sweep.option} there"
+        )
+    raise ScenarioFault(
+        f"--sweep names the option {sweep.option}, and none of {', '.join(methods)} takes it; add that argument to "
+        "your class, and name the class in --policies or --estimators"
+    )
 
 
 def _choose_policies(options: Options, floors: Sequence[Floor], *, is_benchmark: bool) -> list[str]:

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from itertools import chain
+from statistics import fmean
 from typing import Final, TypeAlias
 
 import numpy as np
@@ -33,13 +35,20 @@ class Mean:
     half: float
     """Half the width of the 95 % interval, by Student's t. It is infinite if the values are too few, or all equal."""
     least: float
+    floors: int = 1
+    """The number of floors from which the values come."""
+    over_floors: Mean | None = None
+    """For a difference on at least :data:`FEWEST` floors: the mean of the floors' own means."""
 
     @property
     def is_clear(self) -> bool:
         """Whether the mean differs from 0 at the 5 % level.
 
-        The interval decides, or the sign test if all values are equal.
+        The interval decides, or the sign test if all values are equal. Walks on one floor are alike, so a difference on
+        many floors also has to hold over the floors' means.
         """
+        if self.over_floors is not None and not self.over_floors.is_clear:
+            return False
         if math.isinf(self.half):
             return abs(self.value) > EQUAL and 2.0 * 0.5**self.number < 0.05
         return abs(self.value) > self.half
@@ -77,9 +86,23 @@ def compare(
 ) -> Mean | None:
     """Return the paired difference of a figure, ``one`` minus ``other``; None if no pair has that figure."""
     partners = {pair_by(outcome): read(outcome) for outcome in other}
-    pairs = [(read(outcome), partners.get(pair_by(outcome))) for outcome in one]
-    differences = [ours - theirs for ours, theirs in pairs if ours is not None and theirs is not None]
-    return mean_of(differences) if differences else None
+    by_floor: dict[str, list[float]] = {}
+    for outcome in one:
+        ours = read(outcome)
+        theirs = partners.get(pair_by(outcome))
+        if ours is not None and theirs is not None:
+            by_floor.setdefault(outcome.map, []).append(ours - theirs)
+    if not by_floor:
+        return None
+
+    over_floors = mean_of(map(fmean, by_floor.values())) if len(by_floor) >= FEWEST else None
+    return replace(mean_of(chain(*by_floor.values())), floors=len(by_floor), over_floors=over_floors)
+
+
+def split_by_advice(outcomes: Sequence[Outcome]) -> list[list[Outcome]]:
+    """Return the missions in which nobody follows advice, and then the others. An empty part is left out."""
+    parts = ([one for one in outcomes if one.follows_advice == follows] for follows in (False, True))
+    return [part for part in parts if part]
 
 
 def known_way(outcomes: Sequence[Outcome]) -> Mean:

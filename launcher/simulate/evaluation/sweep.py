@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.simulate.evaluation.method_options import join_options, split_options
+from launcher.simulate.evaluation.method_options import join_options, read_value, split_options
 
 
 @dataclass(frozen=True)
@@ -30,30 +30,38 @@ class Sweep:
                 expanded += [join_options(bare, options | {self.option: value}) for value in self.values]
         return list(dict.fromkeys(expanded))
 
+    def list_fixed(self, methods: Sequence[str]) -> list[str]:
+        """The methods that set the option themselves, and so are not repeated."""
+        return [method for method in methods if self.option in split_options(method)[1]]
+
     def split(self, label: str) -> tuple[str, str | None]:
         """Split a method's label into the label without this option, and the option's value.
 
-        The value is None if it is absent.
+        The value is None if it is absent. If both policy and estimator have the option, the policy keeps its value.
         """
-        value = None
-        words = []
-        for word in label.split(" "):  # a label can name a policy and an estimator
+        words = label.split(" ")
+        for place, word in reversed([*enumerate(words)]):
             bare, options = split_options(word)
-            value = options.pop(self.option, value)
-            words.append(join_options(bare, options))
-        return " ".join(words), value
+            if (value := options.pop(self.option, None)) is not None:
+                words[place] = join_options(bare, options)
+                return " ".join(words), value
+        return label, None
 
 
 def read_sweep(text: str) -> Sweep:
     """Read ``near_m=2,4,8``.
 
     Raises:
-        ScenarioFault: the text has another form.
+        ScenarioFault: the text has another form, or a number is not finite.
     """
     option, _, listed = text.partition("=")
+    option = option.strip()
     values = tuple(dict.fromkeys(value.strip() for value in listed.split(",") if value.strip()))
-    if not (option.strip().isidentifier() and values) or any("#" in value or " " in value for value in values):
+    if not (option.isidentifier() and values) or any("#" in value or " " in value for value in values):
         raise ScenarioFault(
             f"--sweep '{text}' is not an option with values; write it as near_m=2,4,8, without a space or # in a value"
         )
-    return Sweep(option.strip(), values)
+
+    for value in values:
+        read_value(option, value)
+    return Sweep(option, values)

@@ -13,7 +13,7 @@ from launcher.simulate.evaluation.comparison import Comparison
 from launcher.simulate.evaluation.figures import CONTACT, HOLD_UP, LOCATING, STEERING
 from launcher.simulate.evaluation.method_options import read_value
 from launcher.simulate.evaluation.outcomes import Outcome
-from launcher.simulate.evaluation.summary import known_way, mean_of
+from launcher.simulate.evaluation.summary import Mean, known_way, mean_of
 from launcher.simulate.evaluation.sweep import Sweep
 from launcher.simulate.studies.drawing import write_table
 
@@ -22,6 +22,9 @@ CELL: Final = ("map", "behaviour", "policy", "team", "robots")
 
 FURTHER: Final = (*(figure for figure in (*STEERING, *LOCATING) if figure not in (CONTACT, HOLD_UP)), HOLD_UP)
 """The figures that follow the column ``estimator``. Programs may count on the order of the columns before it."""
+
+LAST: Final = ("follows_advice", "floors", "floors_half_width")
+"""The columns with which a row ends, as far as it has them."""
 
 OF_WHOLE_SIMULATION: Final = ("hindsight", "at_most", "overlaps", "breaks")
 """The columns that are empty for the fast world."""
@@ -67,14 +70,15 @@ def write_tables(
 
 
 def _add_setting(row: Row, first: Outcome, sweep: Sweep | None) -> None:
-    """Add the columns of the world and of the swept option to a row."""
+    """Add the columns of the world and of the swept option to a row, before those of :data:`LAST`."""
     row["world"] = first.world
     if first.world == "fast":
         row |= dict.fromkeys(row.keys() & {*OF_WHOLE_SIMULATION})
     if sweep is not None:
         row["sweep"] = sweep.option
         value = sweep.split(f"{row['policy']} {row['estimator']}")[1]
-        row["sweep_value"] = value and read_value(value)
+        row["sweep_value"] = value and read_value(sweep.option, value)
+    row |= {name: row.pop(name) for name in LAST if name in row}
 
 
 def _fields(one: Outcome, *names: str) -> Row:
@@ -91,6 +95,7 @@ def _mission_row(one: Outcome) -> Row:
         "quick": int(one.quick),
         "estimator": one.estimator,
         **{figure.column: figure.read(one) for figure in FURTHER},
+        "follows_advice": int(one.follows_advice),
     }
 
 
@@ -110,6 +115,7 @@ def _cell_row(found: Sequence[Outcome]) -> Row:
         "quick": int(found[0].quick),
         "estimator": found[0].estimator,
         **{figure.column: fmean(values) if (values := figure.read_all(found)) else None for figure in FURTHER},
+        "follows_advice": int(found[0].follows_advice),
     }
 
 
@@ -150,5 +156,12 @@ def _comparison_rows(comparison: Comparison) -> Iterator[Row]:
             "figure": figure.column,
             "missions": 0 if mean is None else mean.number,
             "mean": None if mean is None else mean.value,
-            "half_width": None if mean is None or math.isinf(mean.half) else mean.half,
+            "half_width": _half_width(mean),
+            "follows_advice": int(methods[method][0].follows_advice),
+            "floors": 0 if mean is None else mean.floors,
+            "floors_half_width": _half_width(mean and mean.over_floors),
         }
+
+
+def _half_width(mean: Mean | None) -> float | None:
+    return None if mean is None or math.isinf(mean.half) else mean.half

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+from copy import copy
 from dataclasses import fields
 from typing import Any, NamedTuple
 
 import numpy as np
 
-from agents.blame import FailedPolicy
+from agents.blame import FailedPolicy, PolicyEnded
 from agents.mission_seed import seeded
 from agents.policies.checked_posts import UnfitPosts, sketch_plan
 from agents.policies.policy import build_policy
@@ -42,7 +44,8 @@ def play(world: FastWorld, seed: int, duration_s: float, start: Point | None = N
     """Run a mission under the scenario's policy. After a plan that fails, the robots keep their goals.
 
     Raises:
-        ScenarioFault: the policy needs what the fast world lacks, or its first plan fails.
+        ScenarioFault: the policy needs what the fast world lacks. Or its first plan raises an exception or is unfit,
+            also with the scenario's own seed.
     """
     with seeded(seed):
         mission = FastMission(world, seed, start)
@@ -73,8 +76,8 @@ class _Leader:
         self.failures: list[str] = []
 
         self._world = world
-        self._name = mission.policy.policy
-        self._policy = build_policy(mission.policy, world.site)
+        self._choice = mission.policy
+        self._policy = build_policy(mission.policy, copy(world.site))  # a policy may store values in its site
         self._plan: Plan | None = None
         self._notes: dict[Any, Any] = {}
 
@@ -87,20 +90,27 @@ class _Leader:
         except (FailedPolicy, UnfitPosts) as problem:
             self._fail(problem, mission.time_s)
 
-        assert self._plan is not None
-        goals = {**situation.robots, **{one.robot: one.position for one in self._plan.placements}}
+        placements = () if self._plan is None else self._plan.placements
+        goals = {**situation.robots, **{one.robot: one.position for one in placements}}
         return pulled_inside(world.site.geodesics.environment, [goals[name] for name in world.robots])
 
     def _fail(self, problem: Exception, time_s: float) -> None:
         """Note a failed plan, or raise ScenarioFault."""
         if needed := _name_need(problem.__cause__):
             raise ScenarioFault(
-                f"the policy {self._name} needs {needed}, which the fast world lacks; use the whole simulation"
+                f"the policy {self._choice.policy} needs {needed}, which the fast world lacks; use the whole simulation"
             ) from problem
-        if self._plan is None:
-            with blaming_policy(self._world.ready.mission):
-                raise problem
+        if time_s == 0.0 and not isinstance(problem, PolicyEnded):
+            self._rehearse()
         self.failures.append(f"{time_s:.2f} s: {problem}")
+
+    def _rehearse(self) -> None:
+        """Raise ScenarioFault if the first plan fails with the scenario's own seed, as the whole simulation does."""
+        world = self._world
+        mission = world.ready.mission
+        with seeded(mission.seed), blaming_policy(mission), suppress(PolicyEnded):
+            policy = build_policy(self._choice, copy(world.site))
+            sketch_plan(policy, world.site, FastMission(world, mission.seed).situate())
 
 
 def _name_need(cause: BaseException | None) -> str:

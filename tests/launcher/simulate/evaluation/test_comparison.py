@@ -27,7 +27,7 @@ MINE = "a_laboratory.with_long_names.policies:LookAhead$1$<b>+alone"
 
 
 def outcomes():
-    """Two policies and two estimators. Advice holds a person only on five seeds, and one estimator states no region."""
+    """Two policies and two estimators. Hold-ups are known only on five seeds, and one estimator states no region."""
     chance = np.random.default_rng(5)
 
     def locating(estimator):
@@ -44,7 +44,7 @@ def outcomes():
             estimator=estimator,
             seed=seed,
             chain=chance.random(),
-            held=chance.random() if seed > 2 else None,
+            hold_up_s=chance.random() if seed > 2 else None,
             locating=locating(estimator),
         )
         for policy in (MINE, "still")
@@ -60,11 +60,11 @@ def test_a_difference_pairs_the_missions_to_which_its_figure_applies(tmp_path):
         rows = [row for row in csv.DictReader(stream) if (row["policy"], row["minus_policy"]) == (MINE, "still")]
     tracked = {row["figure"]: row for row in rows if row["estimator"] == row["minus_estimator"] == "track"}
 
-    known = stats.ttest_rel([one.held for one in found[3:8]], [one.held for one in found[19:24]])
-    mean = float(tracked["held"]["mean"])
-    half = float(tracked["held"]["half_width"])
+    known = stats.ttest_rel([one.hold_up_s for one in found[3:8]], [one.hold_up_s for one in found[19:24]])
+    mean = float(tracked["hold_up_s"]["mean"])
+    half = float(tracked["hold_up_s"]["half_width"])
     assert (mean - half, mean + half) == pytest.approx(tuple(known.confidence_interval(0.95)), abs=1e-6)
-    assert (tracked["held"]["missions"], tracked["chain"]["missions"]) == ("5", "8")
+    assert (tracked["hold_up_s"]["missions"], tracked["chain"]["missions"]) == ("5", "8")
     assert (tracked["progress_m_min"]["missions"], tracked["progress_m_min"]["mean"]) == ("0", "")
 
 
@@ -89,12 +89,13 @@ def test_too_few_missions_are_listed_and_get_neither_interval_nor_star(tmp_path)
         for seed, share in enumerate(own)
     ]
     (comparison,) = list_comparisons(found)
-    assert [row[:2] for row in comparison.write_means()][:3] == [
-        ["convoy", "77.8 (56)"],
-        ["  seed 0", "55.6"],
-        ["  seed 1", "100.0"],
+    assert [(row.label, row.cells[0], row.is_detail) for row in comparison.write_means()][:3] == [
+        ("convoy", "77.8 (56)", False),
+        ("seed 0", "55.6", True),
+        ("seed 1", "100.0", True),
     ]
-    assert next(comparison.write_differences())[1] == "+19.9"
+    assert [row.cells[0] for row in comparison.write_differences("convoy", "still")] == ["+19.9"]
+    assert ReportPage(found, {}, "", comparisons=[comparison]).write().count('<tr class="detail"><th>seed ') == 4
 
     write_tables(found, tmp_path, [comparison])
     for table, column in (("comparison.csv", "half_width"), ("cells.csv", "chain_low")):
@@ -108,6 +109,64 @@ def test_equal_values_get_no_interval_and_a_star_only_by_the_sign_test(number):
     star = "*" if stats.binomtest(number, number).pvalue < 0.05 else ""
     assert write_difference(mean, CONTACT) == f"+25.0{star}"
     assert write_difference(mean_of([0.0] * number), CONTACT) == "+0.0"
+
+
+def on_floors(leads):
+    """On each floor, `mine` leads by about that floor's share in 20 missions."""
+    chance = np.random.default_rng(1)
+    return [
+        structs.replace(ONE, map=f"floor{number}", policy=policy, seed=seed, chain=share)
+        for number, lead in enumerate(leads)
+        for seed in range(20)
+        for policy, share in (("mine", 0.5 + lead + chance.normal(0.0, 0.01)), ("still", 0.5))
+    ]
+
+
+@pytest.mark.parametrize(
+    ("leads", "has_star"),
+    [((0.2, -0.05, 0.1, -0.05), True), ((0.2, -0.05, 0.1, -0.05, 0.1), False), ((0.2, 0.1, 0.1, 0.15, 0.1), True)],
+)
+def test_from_five_floors_on_a_star_has_to_hold_over_the_floors_means(tmp_path, leads, has_star):
+    found = on_floors(leads)
+    differences = np.reshape([one.chain - 0.5 for one in found if one.policy == "mine"], (len(leads), -1))
+    assert stats.ttest_1samp(differences.ravel(), 0.0).pvalue < 0.001, "the missions alone would give a star"
+
+    (comparison,) = list_comparisons(found)
+    row, *details = comparison.write_differences("mine", "still")
+    assert row.cells[0].endswith("*") == has_star
+    assert next(comparison.describe_scope()).startswith("The intervals hold only for the floors floor0, floor1, ")
+
+    write_tables(found, tmp_path, [comparison])
+    with (tmp_path / "comparison.csv").open() as stream:
+        stored = next(one for one in csv.DictReader(stream) if one["minus_policy"])
+    assert stored["floors"] == str(len(leads))
+    if len(leads) < 5:
+        assert not details and not stored["floors_half_width"]
+    else:
+        interval = stats.ttest_1samp(differences.mean(axis=1), 0.0).confidence_interval(0.95)
+        half = (interval.high - interval.low) / 2.0
+        assert details[0].cells[0].endswith(f"±{100.0 * half:.1f}")
+        assert float(stored["floors_half_width"]) == pytest.approx(half, abs=1e-6)
+
+
+def test_contact_with_and_without_advice_is_never_pooled(tmp_path):
+    found = [
+        structs.replace(ONE, map=name, seed=seed, chain=share, held=held)
+        for name, share, held in (("a", 0.9, 0.0), ("b", 0.8, 0.5), ("c", 0.2, None), ("d", 0.3, None))
+        for seed in range(2)
+    ]
+    comparisons = list_comparisons(found)
+    means = {one.title.split(", ")[2]: one.mean(ONE.policy, CONTACT).value for one in comparisons}
+    assert means == pytest.approx({"advice ignored": 0.25, "advice followed": 0.85})
+
+    page = ReportPage(found, {}, "", groups={"folder/": [*"abcd"]}, comparisons=comparisons).write()
+    assert page.count("<b>25.0</b>") == page.count("<b>85.0</b>") == 2 and "<b>55.0</b>" not in page
+    assert "<td>22.5 s</td>" in page and "<td>4.5 s</td>" in page, "the time lost in a mission of 30 s"
+
+    write_tables(found, tmp_path, comparisons)
+    with (tmp_path / "comparison.csv").open() as stream:
+        rows = [(row["follows_advice"], row["mean"]) for row in csv.DictReader(stream) if row["figure"] == "chain"]
+    assert rows == [("0", "0.25"), ("1", "0.85")]
 
 
 def test_no_interval_is_rounded_to_nothing():
@@ -125,9 +184,9 @@ def test_plots_and_report_name_each_method_and_figure_and_no_old_plot_stays(tmp_
     comparisons = list_comparisons(found)
     policies, estimators = write_plots(comparisons, tmp_path)
     texts = {*ElementTree.parse(policies).getroot().itertext()}
-    assert {MINE, "still with mine:Ekf", "contact, %", "time held, %"} <= texts and "progress, m/min" not in texts
+    assert {MINE, "still with mine:Ekf", "contact, %", "hold-up, s"} <= texts and "progress, m/min" not in texts
     assert {"median error, m", "region, m²", "does not apply"} <= {*ElementTree.parse(estimators).getroot().itertext()}
-    assert f"{MINE} minus still" in WholePage(ReportPage(found, {}, "", comparisons=comparisons).write()).texts
+    assert {MINE, "minus still"} <= {*WholePage(ReportPage(found, {}, "", comparisons=comparisons).write()).texts}
 
     assert write_plots(list_comparisons([ONE]), tmp_path) == [policies]
     assert not estimators.exists()
@@ -135,10 +194,17 @@ def test_plots_and_report_name_each_method_and_figure_and_no_old_plot_stays(tmp_
 
 def test_the_hard_benchmark_is_a_tier_of_its_own():
     tiers = read_floors(["benchmark", "benchmark-hard"])
-    assert [len(floors) for floors in tiers.values()] == [6, 4]
+    assert [len(floors) for floors in tiers.values()] == [6, 6]
     for floor in tiers["benchmark-hard"]:
         assert floor.scenario.agent.speed_m_s == 1.3 and 3 <= floor.needed <= floor.scenario.robot_count
         assert read_floor(floor.named).scenario == floor.scenario
+
+    scenarios = {floor.name: floor.scenario for floor in tiers["benchmark-hard"]}
+    for name in ("blocks_jackals", "zigzag_jackals"):
+        advised = scenarios[name]
+        unadvised = scenarios[f"{name}_unadvised"]
+        assert advised.agent.heeds and unadvised.agent == structs.replace(advised.agent, heeds=False)
+        assert (unadvised.map, unadvised.seed, unadvised.robots) == (advised.map, advised.seed, advised.robots)
 
 
 def test_the_benchmark_varies_links_and_advice_and_adds_the_baselines():

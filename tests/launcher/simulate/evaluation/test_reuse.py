@@ -12,8 +12,10 @@ from typer.testing import CliRunner
 
 from agents.optional_planners import OPTIONAL_PLANNERS
 from launcher.cli import app
+from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.evaluation.axes import read_size, read_walk
 from launcher.simulate.evaluation.floors import read_floor
+from launcher.simulate.evaluation.methods import digest_methods
 from launcher.simulate.evaluation.mission_state import list_plug_ins, name_recording
 from launcher.simulate.evaluation.missions import prepare_cell
 from launcher.simulate.evaluation.outcomes import OutcomeFile
@@ -120,13 +122,13 @@ def test_to_resume_takes_nothing_from_before_the_last_fresh_start():
     """A module has changed, and the new evaluation of two policies is interrupted before any mission ends."""
     file = OutcomeFile(Path("missions.jsonl"))
     for state, plug_ins in {"first": ("a:A",), "second": ("b:B",), "other": ("c:C",), "built-in": ()}.items():
-        file.add(structs.replace(ONE, state=state, plug_ins=plug_ins))
+        file.add(structs.replace(ONE, state=state, plug_ins=plug_ins, series=dict.fromkeys(plug_ins, 1)))
 
-    resumed = StoredMissions(file.read(), resumes=True)
+    resumed = StoredMissions(file.read_all(), {}, resumes=True)
     resumed.begin_anew({"a:A", "b:B"}, file)
     assert [state for state in file.read() if resumed.find(state)] == ["first", "second", "other", "built-in"]
 
-    fresh = StoredMissions(file.read(), resumes=False)
+    fresh = StoredMissions(file.read_all(), {}, resumes=False)
     assert [state for state in file.read() if fresh.find(state)] == ["built-in"]
     fresh.begin_anew({"a:A", "b:B"}, file)
     assert [*file.read()] == ["other", "built-in"]
@@ -135,6 +137,80 @@ def test_to_resume_takes_nothing_from_before_the_last_fresh_start():
     file.add(structs.replace(ONE, state="first", plug_ins=("a:A",)))
     fresh.begin_anew({"a:A", "b:B"}, file)  # as for the next map
     assert [*file.read()] == ["other", "built-in", "first"]
+
+
+def command(code, seeds, *, resumes=False, source="unchanged"):
+    """Do what a command does with its files. Return the code that has made each mission of its table."""
+    file = OutcomeFile(Path("missions.jsonl"))
+    stored = StoredMissions(file.read_all(), {"a:A": source}, resumes=resumes)
+    stored.begin_anew({"a:A"}, file)
+
+    table = []
+    for seed in seeds:
+        if (outcome := stored.find(str(seed))) is None:
+            outcome = structs.replace(ONE, state=str(seed), driven_m=code, plug_ins=("a:A",), sources={"a:A": source})
+            file.add(stored.enter(outcome))
+        table.append(outcome.driven_m)
+    return table
+
+
+def append(*names):
+    with Path("missions.jsonl").open("ab") as stream:
+        stream.writelines(Path(name).read_bytes() for name in names)
+
+
+@pytest.mark.parametrize("forgetful_seeds", [[0], [], [7]])
+@pytest.mark.parametrize("appended", [["set_aside.jsonl"], ["set_aside.jsonl", "set_aside.1.jsonl"]])
+def test_only_the_missions_of_the_present_code_come_back_whatever_is_appended(forgetful_seeds, appended):
+    """The number 3 stands for the second code too, and marks the missions that run in the last command."""
+    command(1, range(5))
+    command(2, range(3))
+    command(2, forgetful_seeds)
+    append(*appended)
+    assert command(3, range(5), resumes=True) == [2, 2, 2, 3, 3]
+
+
+def test_the_missions_that_a_change_of_the_code_has_set_aside_do_not_come_back():
+    command(1, range(3))
+    command(2, range(1))
+    append("set_aside.jsonl")
+    assert command(2, range(3), resumes=True) == [2, 2, 2]
+
+
+def test_resuming_twice_keeps_what_was_put_back():
+    command(1, range(2))
+    command(1, [2])
+    append("set_aside.jsonl")
+    command(1, range(4), resumes=True)
+    assert command(2, range(5), resumes=True) == [1, 1, 1, 1, 2]
+
+
+def test_an_edited_class_is_not_resumed_and_stops_an_evaluation_that_is_under_way():
+    command(1, range(2), source="before")
+    assert command(2, range(3), resumes=True, source="after") == [2, 2, 2]
+    assert command(3, range(3), resumes=True, source="before") == [1, 1, 3]
+    with pytest.raises(ScenarioFault, match="the code of a:A has changed during the evaluation"):
+        StoredMissions([], {"a:A": "before"}, resumes=False).enter(structs.replace(ONE, sources={"a:A": "after"}))
+
+
+def test_two_modules_of_one_name_are_one_method_only_if_their_code_is_equal():
+    for name in "ab":
+        Path(name).mkdir()
+        write_corner(Path(name), announces=True)
+        Path(name, "twin.py").write_text("class Twin: pass")
+    floors = [read_floor(f"{name}/corner.toml") for name in "ab"]
+    assert [*digest_methods(floors, ["twin:Twin+alone", "still"], ["track"])] == ["twin:Twin"]
+
+    Path("b/twin.py").write_text("class Twin: near_m = 2")
+    with pytest.raises(ScenarioFault, match=r"twin:Twin is other code beside b/corner\.toml than beside a/corner"):
+        digest_methods(floors, ["twin:Twin"], [])
+    del sys.modules["twin"]
+
+
+def test_a_line_that_is_nested_too_deeply_gets_one_sentence():
+    Path("missions.jsonl").write_text('{"x":' + "[" * 200_000 + "]" * 200_000 + "}\n")
+    with pytest.raises(ScenarioFault, match="line 1 is not an outcome of this version"):
+        OutcomeFile(Path("missions.jsonl")).read()
 
 
 def test_only_the_scenarios_own_policy_lacks_the_planners_that_the_scenario_switches_off():

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+import shlex
 from pathlib import Path
 
 import pytest
@@ -17,7 +18,9 @@ from launcher.simulate.evaluation.comparison import list_comparisons
 from launcher.simulate.evaluation.figures import CONTACT
 from launcher.simulate.evaluation.labels import Labels, read_labels
 from launcher.simulate.evaluation.latex import write_latex
-from launcher.simulate.evaluation.method_options import join_options, read_options, split_options
+from launcher.simulate.evaluation.losses import repeat_command
+from launcher.simulate.evaluation.method_options import add_options, join_options, read_options, split_options
+from launcher.simulate.evaluation.outcomes import OutcomeFile
 from launcher.simulate.evaluation.sweep import read_sweep
 from launcher.simulate.studies.drawing import new_figure
 from tests.launcher.simulate.evaluation.scenes import read_table
@@ -45,7 +48,7 @@ def test_options_stand_before_or_after_the_suffix(text):
 
 
 def test_values_are_truth_values_numbers_or_texts():
-    found = read_options("a:B#a=True#b=.5#c=model.zip#d='7'#e=nan#f=x=y")
+    found = read_options("a:B#a=True#b=.5#c=model.zip#d='7'#e='nan'#f=x=y")
     assert found == {"a": True, "b": 0.5, "c": "model.zip", "d": "7", "e": "nan", "f": "x=y"}
 
 
@@ -90,6 +93,11 @@ def test_options_that_do_not_fit_are_refused(tmp_path, more, text):
     [
         (["--sweep", "x_m"], "is not an option with values"),
         (["--sweep", "z_m=1,2", "--policies", WATCH], "takes it; add that argument"),
+        (["--sweep", "x_m=1,2", "--sweep", "y_m=1,2", "--policies", WATCH], "a command sweeps one option"),
+        (["--sweep", "x_m=1,2", "--policies", f"{WATCH}#x_m=3,still"], "no method left to sweep"),
+        (["--sweep", "x_m=2,inf", "--policies", WATCH], "x_m is inf; give a finite number"),
+        (["--policies", f"{WATCH}#x_m=nan"], "x_m is nan; give a finite number"),
+        (["--policies", "still", "--label", "still=a\x1bb"], "has a control character"),
         (["--policies", f"{WATCH}#x_m"], "write each option as #name=value"),
         (["--policies", "foresight#x_m=1"], "foresight takes none"),
         (["--label", "nobody=Ours"], "names no method"),
@@ -175,4 +183,68 @@ def test_the_latex_table_has_only_ascii_and_no_bare_special_sign(tmp_path):
     ]
     text = write_latex(list_comparisons(outcomes), tmp_path, Labels()).read_text()
     assert text.isascii() and not re.search(r"(?<!\\)[%#_]", text) and text.count("$") % 2 == 0
-    assert r"my\_policy:A\#x=1 minus still & $-$32.0 $\pm$2.0$^*$ \\" in text
+    assert r"{my\_policy:A\#x=1} \\" "\n" r"\quad minus still & $-$32.0 $\pm$2.0$^*$ \\" in text
+
+
+@pytest.mark.parametrize(
+    ("label", "latex"),
+    [
+        ('α ≥ "q"', r"$\alpha$ $\geq$ \texttt{\char34}q\texttt{\char34}"),
+        (r"Ours, $\lambda_1 = 2$ & more", r"Ours, $\lambda_1 = 2$ \& more"),
+        ("$5 or $6", r"\$5 or \$6"),
+        ("Müller's Λ 中", r"M\"{u}ller's $\Lambda$ U+4E2D"),
+    ],
+)
+def test_a_label_becomes_plain_latex_and_keeps_its_formulas(tmp_path, label, latex):
+    outcomes = [ONE, structs.replace(ONE, policy="a:B#x=$y$")]
+    labels = read_labels([f"{ONE.policy}={label}"], [ONE.policy], None)
+    text = write_latex(list_comparisons(outcomes), tmp_path, labels).read_text()
+    assert f"\n{latex} & 90.0" in text and "\n" r"a:B\#x=\$y\$ & 90.0" in text
+
+
+@pytest.mark.parametrize(
+    ("methods", "pairs"),
+    [
+        ("a:A convoy still", {"a:A": ["convoy", "still"]}),
+        ("a:A#x=1 a:A#x=2 convoy still", {"a:A#x=1": ["a:A#x=2", "convoy", "still"], "a:A#x=2": ["convoy", "still"]}),
+        ("still a:A#x=1 a:A#x=2 b:B", {"still": ["a:A#x=1", "a:A#x=2", "b:B"], "a:A#x=1": ["b:B"], "a:A#x=2": ["b:B"]}),
+        ("a:A#x=1 a:A#x=2 b:B#x=1 b:B#x=2", {"a:A#x=1": ["a:A#x=2", "b:B#x=1", "b:B#x=2"], "a:A#x=2": ["b:B#x=2"]}),
+    ],
+)
+def test_each_value_of_a_sweep_is_compared_with_the_baselines(methods, pairs):
+    (comparison,) = list_comparisons([structs.replace(ONE, policy=policy) for policy in methods.split()])
+    assert comparison.pairs == pairs
+
+
+def test_a_curve_loses_no_point_if_policy_and_estimator_take_the_option():
+    labels = [f"a:A#x={one} with b:B#x={other}" for one in "12" for other in "12"]
+    assert len({*map(read_sweep("x=1,2").split, labels)}) == 4
+
+
+@pytest.mark.long
+def test_scenarios_that_give_a_policy_other_options_make_two_methods(folder):
+    for name, x_m in (("near", 2), ("far", 8)):
+        write_scene(folder, f'planning = {{ policy = "{WATCH}", options.x_m = {x_m} }}').rename(f"{name}.toml")
+    words = ["evaluate", "near.toml", "far.toml", "--world", "fast", "--seeds", "1", "--label", f"{WATCH}#x_m=8=Far"]
+    done = CliRunner().invoke(app, words)
+    assert f"{WATCH}#x_m=2+alone ran only on the floor near." in " ".join(done.output.split()), done.output
+
+    rows = [row for row in read_table("comparison.csv") if row["figure"] == "chain" and not row["minus_policy"]]
+    means = {row["policy"]: float(row["mean"]) for row in rows}
+    assert means[f"{WATCH}#x_m=2+alone"] < 0.4 and means[f"{WATCH}#x_m=8+alone"] > 0.9
+    assert "\nFar & " in Path("runs/evaluation/comparison.tex").read_text()
+
+    stored = OutcomeFile(Path("runs/evaluation/missions.jsonl")).read_all()
+    assert [one.policy_options for one in stored if WATCH in one.policy] == [{"x_m": 2}, {"x_m": 8}]
+
+
+def test_every_value_of_a_scenario_has_a_label_of_its_own_and_a_repeated_mission_gets_that_value():
+    values = [7, 7.5, "7", True, "true", "inf", "", "a b", "a%20b", "a,b#c+alone", [1, 2], {"a": 1}]
+    values += [[*[0] * 40, middle, *[0] * 40] for middle in (1, 2)]
+    labels = [add_options("a:B+alone", {"x": value}) for value in values]
+    assert len({*labels}) == len(values) and max(map(len, labels)) < 60
+
+    for label, value in zip(labels, values, strict=True):
+        words = shlex.split(repeat_command(structs.replace(ONE, policy=label, policy_options={"x": value}), "a.toml"))
+        policy = words[words.index("--policies") + 1]
+        assert "," not in policy and {"x": value} | read_options(policy) == {"x": value}
