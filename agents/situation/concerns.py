@@ -151,7 +151,8 @@ def chain_concerns(
     if last is None or last.age_s > UNHEARD_S:
         known = "yet" if last is None else f"for {describe_time(last.age_s)}"
         where = "" if last is None else f"; last heard {describe_region(last, rooms)}"
-        lacks = "position of" if chain.holds else "signal from"  # the person's device may still be heard
+        # The age is that of the position. The person's device may have been heard since.
+        lacks = "signal from" if last is None and not chain.holds else "position of"
         remedy = f"reach {agent} by other means, ask for the position, and check that the ranging radio is on"
         if is_robot:
             remedy = f"check that {agent} is on and localised, and that its pose driver runs"

@@ -158,6 +158,8 @@ class Player:
         elif behind_s > 1.0:
             text = f"you are viewing the past; go to {self._film.reel.ends_s:.0f} s to give orders"
             reply(AnswerFrame(id=ask.id, accepted=False, text=text))
+        elif self._ended:
+            reply(AnswerFrame(id=ask.id, accepted=False, text=f"the {self._film.source} is over"))
         else:
             self._film.ask(ask, reply)
 

@@ -4,7 +4,7 @@ import { linkKey } from "./link_reports.js";
 import { fill, keep } from "./lists.js";
 import { describeReading } from "./signal_curves.js";
 import { whereIs } from "./whereabouts.js";
-import { ADVICE, counselOf, isWithheld, lasting, reasonOfAdvice, shortened } from "./words.js";
+import { headlineOf, isWithheld, lasting, reasonOfAdvice, shortened } from "./words.js";
 
 /** @import {Moment, Peer, Person, PersonContact, PersonState, Standing} from "./types.js" */
 
@@ -102,7 +102,7 @@ export function describeLink({ contact }, { signals, signalScale }) {
 /** The person's link, advice and position. @param {Person} person @param {Moment} moment @param {boolean} hasCalled */
 function details(person, moment, hasCalled) {
   const advice = hasCalled && isWithheld(person.advice?.body.what) ? null : person.advice;
-  const told = advice ? `“${ADVICE[counselOf(advice.body)]}”${advice.onDevice ? "" : " not confirmed"}` : "";
+  const told = advice ? `“${headlineOf(advice.body)}”${advice.onDevice ? "" : " not confirmed"}` : "";
   const why = reasonOfAdvice(advice?.body);
   return [describeLink(person, moment), told, whereIs(person), why].filter((part) => part).join(" · ");
 }

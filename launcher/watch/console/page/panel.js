@@ -10,9 +10,9 @@ import { hasPersons, theAgent } from "./naming.js";
 import { countRouters, describeNearness, describeRouter, statusOf } from "./routers.js";
 import { whereIs } from "./whereabouts.js";
 import {
-  ADVICE,
   called,
   counselOf,
+  headlineOf,
   isWithheld,
   lasting,
   MODES,
@@ -44,9 +44,10 @@ function describeAdvice(advice, hasCalled) {
   if (!advice) return ["none", "nobody reports any"];
   const { for_s, text } = advice.body;
   const counsel = counselOf(advice.body);
-  const title = ADVICE[counsel];
+  const title = headlineOf(advice.body);
   const isTimed = for_s !== null && counsel !== "move";
-  const more = isTimed ? `For about ${Math.max(1, Math.round(for_s))} s.` : text.replace(`${title}.`, "").trim();
+  const rest = isTimed ? `For about ${Math.max(1, Math.round(for_s))} s.` : text.replace(`${title}.`, "").trim();
+  const more = advice.body.put_down ? `Otherwise: ${text}` : rest;
   const told = advice.onDevice
     ? more || `on ${theAgent()}’s device`
     : `${more} Sent by the leader; not confirmed.`.trim();

@@ -29,7 +29,7 @@ const FULL_M = 5;
 /** @typedef {{from_s: number, to_s: number}} Span */
 
 /** Least distance between two times on the axis. */
-const TICK_PX = 60;
+const TICK_PX = 75;
 
 /** @type {Record<string, number>} by how much each key moves the time */
 const STEPS_S = { ArrowLeft: -1, ArrowRight: 1, ArrowDown: -10, ArrowUp: 10 };

@@ -48,7 +48,7 @@ export function judge(moment) {
   if (unlocated) {
     return holds
       ? { standing: "shaky", title: `${theAgent("The")} is in contact, but not located`, ...unlocated }
-      : { standing: "broken", title: `No signal from ${theAgent()}`, ...unlocated };
+      : { standing: "broken", title: `No contact with ${theAgent()}, and no position`, ...unlocated };
   }
   const basis = by_map ? ", by the map" : "";
   if (holds) {

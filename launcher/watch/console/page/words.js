@@ -17,6 +17,13 @@ export const MODES = {
 /** @type {Record<Advice["what"] | "move", string>} */
 export const ADVICE = { go: "Go on", slow: "Slow down", wait: "Wait here", move: "Move, then wait", back: "Go back" };
 
+export const PUT_DOWN = "Put a radio down here";
+
+/** The headline under which the phone shows an advice. @param {Advice} advice */
+export function headlineOf(advice) {
+  return advice.put_down ? PUT_DOWN : ADVICE[counselOf(advice)];
+}
+
 /** A person who is within this distance of the place where they are to wait has reached it. */
 const THERE_M = 0.7;
 

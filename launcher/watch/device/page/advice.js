@@ -2,7 +2,7 @@
 
 import { part, setText } from "./lists.js";
 import { describeWay, drawWay } from "./way.js";
-import { ADVICE, counselOf, isWithheld } from "./words.js";
+import { ADVICE, counselOf, isWithheld, PUT_DOWN } from "./words.js";
 
 /** @import {Building} from "./building.js" */
 /** @import {Advice} from "./types.js" */
@@ -29,7 +29,6 @@ export function showAdvice(advice, whyNone, building) {
   );
 }
 
-export const PUT_DOWN = "Put a radio down here";
 const WHERE = "By a wall, clear of doors, with a view both ways.";
 
 /**

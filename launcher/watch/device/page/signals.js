@@ -3,10 +3,9 @@
  * repeated while the advice is not obeyed.
  */
 
-import { PUT_DOWN } from "./advice.js";
 import { say } from "./speech.js";
 import { signal } from "./talk/sound.js";
-import { ADVICE, isWithheld } from "./words.js";
+import { ADVICE, isWithheld, PUT_DOWN } from "./words.js";
 
 /** @import {Tune} from "./talk/sound.js" */
 /** @import {Advice} from "./types.js" */

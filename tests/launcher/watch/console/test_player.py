@@ -152,6 +152,9 @@ def test_the_end_is_told_once_and_one_can_go_back_from_there(mission: Mission) -
     player.play(Play(at_s=100.0))
     frames = [frame for _ in range(12) for frame in see(player, watch, 0.1)]
     assert [frame.text for frame in frames if isinstance(frame, EndedFrame)] == ["The simulation is over."]
+    answers = list[AnswerFrame]()
+    player.ask(Ask(id=1), answers.append)
+    assert [(answer.accepted, answer.text) for answer in answers] == [(False, "the simulation is over")]
     player.play(Play(at_s=3.0))
     see(player, watch, 0.0)
     assert shown_s(see(player, watch, 1.0)) == 4.0

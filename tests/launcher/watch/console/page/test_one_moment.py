@@ -66,7 +66,7 @@ READ = """async (moments) => {
 }"""
 """Gives a console of its own the frames of each moment, and reads the page. Nothing else runs meanwhile."""
 
-OUT_OF_CONTACT = "Go back|Out of contact|broken|interrupted|does not answer|[Nn]o signal from|no contact with"
+OUT_OF_CONTACT = "Go back|Out of contact|broken|interrupted|does not answer|[Nn]o signal from|[Nn]o contact with"
 
 TITLES = (
     ("Not known yet", "NO CONTACT yet"),

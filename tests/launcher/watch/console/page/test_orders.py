@@ -108,3 +108,13 @@ def test_a_button_at_the_alarms_restarts_a_dead_base_station(page: Page, tmp_pat
         page.get_by_role("button", name="Restart base").click()
         expect(page.locator("#notes li")).to_contain_text("Base was started", timeout=PATIENCE_MS)
         expect(page.locator("#restart")).to_be_hidden(timeout=PATIENCE_MS)
+
+
+@pytest.mark.long
+def test_the_arrow_keys_move_the_timeline(page: Page, tmp_path: Path) -> None:
+    with serving(Broken(), tmp_path / "address") as door:
+        page.goto(door.address)
+        expect(page.locator("#strip")).to_have_attribute("aria-valuenow", "20", timeout=PATIENCE_MS)
+        for key, shown in (("ArrowLeft", "0:19"), ("ArrowDown", "0:09"), ("ArrowRight", "0:10")):
+            page.locator("#strip").press(key)
+            expect(page.locator("#clock")).to_have_text(shown)

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from launcher.describe.scenario_file.preparation import prepare
-from protocol.messages import ChainReport, Envelope, EstimateReport, NearestRadio, RouterStatus, State
+from protocol.messages import Advice, ChainReport, Envelope, EstimateReport, NearestRadio, RouterStatus, State
 from tests.launcher.watch.console.page.conftest import serving
 from tests.launcher.watch.console.page.test_crew import Repeating
 from tests.test_no_robots import CORRIDOR
@@ -25,6 +25,7 @@ def test_a_team_without_robots_shows_its_routers(page, tmp_path):
         State(position=(1.5, 14.6), velocity=(0.0, 0.0), mode="arrived"),
         ChainReport(epoch=1, leader="base", holds=True, since_s=1.0, links=(), text="", route=route, routers=routers),
         EstimateReport(epoch=1, agent="agent", nearest=NearestRadio(name="door"), text="Heard by door."),
+        Advice(epoch=1, what="go", put_down="spare", valid_for_s=60.0, text="Go on."),
     )
     envelopes = tuple(Envelope(sender="base", incarnation=0, sequence=0, sent_at_s=0.0, body=body) for body in said)
     with serving(Repeating(prepare(file, lambda _: None).mission, envelopes), tmp_path / "address") as door:
@@ -35,4 +36,5 @@ def test_a_team_without_robots_shows_its_routers(page, tmp_path):
         )
         expect(page.locator("#peers .router small").first).to_have_text("nearest to person · position unknown")
         expect(page.locator("#facts")).to_contain_text(re.compile("Heard by door.*1 of 3 in use"))
+        expect(page.locator("#facts")).to_contain_text("Put a radio down hereOtherwise: Go on.")  # as on the phone
         assert "robot" not in page.locator("body").inner_text().lower()
