@@ -11,6 +11,7 @@ import faulthandler
 import os
 import signal
 import threading
+from collections.abc import Callable
 from typing import TYPE_CHECKING, Final
 
 if TYPE_CHECKING:
@@ -20,7 +21,10 @@ if TYPE_CHECKING:
 CLOSE_WITHIN_S: Final = 2.0
 """Longest time from SIGTERM or SIGINT to the end of the process, even if a thread hangs."""
 
-_USUAL_HANDLERS: Final = {signal.SIGTERM: signal.SIG_DFL, signal.SIGINT: signal.default_int_handler}
+_USUAL_HANDLERS: Final[dict[int, signal.Handlers | Callable[..., object]]] = {
+    signal.SIGTERM: signal.SIG_DFL,
+    signal.SIGINT: signal.default_int_handler,
+}
 """Each signal that ends a peer → its handler in an ordinary Python program."""
 
 
