@@ -448,7 +448,8 @@ class Mishap(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
     """A process or a link has failed, by itself or on purpose (:mod:`launcher.run.live.chaos`), or works again."""
 
     kind: str
-    """Kind of the fault, as in a scenario's timetable of faults. An unplanned failure has the kind ``crash``."""
+    """Kind of the fault, as in a scenario's timetable of faults. An unplanned failure has the kind ``crash``. A
+    failure that makes the launcher end the run has the kind ``abort``."""
     who: tuple[str, ...]
     """The peers whose processes or links the fault affects."""
     text: str

@@ -196,11 +196,13 @@ def simulate_prepared(
     loss: float = 0.0,
     conduct: Callable[[SimulatedTeam, float], float] | None = None,
     recording_id: str = "",
+    title: str = "",
 ) -> Metrics:
     """Run and measure one mission of a checked scenario, and write its report (HTML) and picture (GIF) if asked.
 
     By default, the recording's id is derived from the mission. Give ``recording_id`` if an operator's orders can change
-    the mission. The other arguments are those of :func:`launcher.simulate.virtual_team.simulate`.
+    the mission. ``title`` heads the report instead of the team's name. The other arguments are those of
+    :func:`launcher.simulate.virtual_team.simulate`.
     """
     faults = preparation.scenario.faults + (() if more_faults is None else more_faults.faults)
     rehearse_policy(preparation)
@@ -231,7 +233,8 @@ def simulate_prepared(
         if report is not None:
             from launcher.review.pages.run_page import RunPage
 
-            report.write_text(RunPage(run.mission.team, run, complete=True, seed=seed).write(), encoding="utf-8")
+            page = RunPage(title or run.mission.team, run, complete=True, seed=seed)
+            report.write_text(page.write(), encoding="utf-8")
         if picture is not None:
             from launcher.review.pages.moving_picture import MovingPicture
 

@@ -129,7 +129,7 @@ MAY_USE = {
     "launcher/review/survey": "agents agents/leading agents/team agents/tracking planning/environment planning/paths"
     " planning/radio planning/world protocol/messages",
     "launcher/review/trace": "agents/simulated agents planning/environment planning/radio protocol/carrying"
-    " protocol/messages protocol/tree agents/situation",
+    " protocol/messages protocol/tree agents/situation agents/team",
     "launcher/run/hosts": "agents/peer agents/simulated agents agents/hardware agents/policies agents/ros2"
     " agents/estimators agents/sensing agents/uwb planning/radio planning/map_files planning/mapping"
     " planning/environment protocol/buses protocol/credentials protocol/messages protocol/relaying",

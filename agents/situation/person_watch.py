@@ -209,21 +209,25 @@ class PersonWatch:
             last_place=None if last is None else shortened(last.center),
             last_place_s=None if last is None else last.age_s,
             last_within_m=None if last is None else _reach_m(last),
-            text=describe_chain(
-                chain.holds,
-                since_s,
-                chain.links,
-                self.name,
-                last,
-                silent=None if chain.joined else self._base,
-                dead=chain.dead,
-                by_map=chain.by_map,
-                called=self._called,
-                rooms=self._rooms,
-                lacks_probe=chain.lacks_probe,
-                is_only_ranged=self._is_only_ranged,
-                likely=self._last_likely(now_s),
-            ),
+            text=self._describe_chain(since_s, last, now_s),
+        )
+
+    def _describe_chain(self, since_s: float | None, last: AgentRegion | None, now_s: float) -> str:
+        chain = self.chain
+        return describe_chain(
+            chain.holds,
+            since_s,
+            chain.links,
+            self.name,
+            last,
+            silent=None if chain.joined else self._base,
+            dead=chain.dead,
+            by_map=chain.by_map,
+            called=self._called,
+            rooms=self._rooms,
+            lacks_probe=chain.lacks_probe,
+            is_only_ranged=self._is_only_ranged,
+            likely=self._last_likely(now_s),
         )
 
     @property
@@ -258,7 +262,6 @@ class PersonWatch:
 
     def concerns(
         self,
-        text: str,
         places: Mapping[str, Point],
         standing: Mapping[str, Point],
         instructions: Sequence[Instruction],
@@ -269,7 +272,6 @@ class PersonWatch:
         """What is wrong with the contact to this person.
 
         Args:
-            text: the state of the chain in words.
             places: the positions of the members and the routers, metres.
             standing: robot that makes no progress → its position, metres.
             instructions: the operators' instructions in force.
@@ -278,6 +280,7 @@ class PersonWatch:
             at_limit_s: when the person was last told that the team reaches no farther.
         """
         last = self._last_place(now_s)
+        text = self._describe_chain(None, last, now_s)  # whoever shows an alarm has a clock of their own for the break
         order = self._order
         rooms = self._rooms
         own_gap = gap if gap is not None and self.name in gap.agents else None

@@ -297,7 +297,7 @@ class SituationReports:
             persons = [contacts.get(name) or outside(name) for name in self._watches]
             effects.append(Publish(self._report_chain(epoch, persons, gap, unheard, led=led)))
 
-        news = self._watch_alarms(contacts, places, gap, unheard, led=led, speaks=speaks, now_s=now_s)
+        news = self._watch_alarms(places, gap, unheard, led=led, speaks=speaks, now_s=now_s)
         self._alarm_s = self._alarms.next_s
         effects += news
         if speaks and due:
@@ -402,7 +402,6 @@ class SituationReports:
 
     def _watch_alarms(
         self,
-        contacts: Mapping[str, PersonContact],
         places: Mapping[str, Point],
         gap: Gap | None,
         unheard: Sequence[UnheardRobot],
@@ -439,7 +438,6 @@ class SituationReports:
                 concern
                 for watch in self._inside
                 for concern in watch.concerns(
-                    contacts[watch.name].text,
                     everywhere,
                     standing,
                     instructed,

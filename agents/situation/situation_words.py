@@ -20,7 +20,7 @@ RESERVED_CHARACTERS: Final = 120
 
 def describe_chain(
     holds: bool | None,
-    since_s: float,
+    since_s: float | None,
     links: Sequence[ChainLink],
     agent: str,
     last: AgentRegion | None,
@@ -38,7 +38,7 @@ def describe_chain(
 
     Args:
         holds: whether the chain holds; None: that is unknown.
-        since_s: for how long the chain has been in that state, seconds.
+        since_s: for how long the chain has been in that state, seconds; None: the text does not say.
         links: the planned links.
         agent: name of the person.
         last: where the person was last; None: nothing is known.
@@ -52,18 +52,18 @@ def describe_chain(
         likely: where the person probably was when last heard, if their phone reports steps.
     """
     where = "" if holds else _describe_last(called, last, likely, rooms)
-    since = f"for {describe_time(since_s)}"
+    since = "" if since_s is None else f" for {describe_time(since_s)}"
     if by_map and holds is not None and silent is None:
         since += ", by the map"
 
     if holds:
-        return f"connected {since}; the last link is only ranged" if is_only_ranged else f"connected {since}"
+        return f"connected{since}; the last link is only ranged" if is_only_ranged else f"connected{since}"
     if holds is None:
-        return f"uncertain {since}{where}"
+        return f"uncertain{since}{where}"
     if silent is not None:
-        return f"broken {since}, because {silent} is unreachable{where}"
+        return f"broken{since}, because {silent} is unreachable{where}"
     if lacks_probe:
-        return f"broken {since}, because no probe comes back from {called}{where}"
+        return f"broken{since}, because no probe comes back from {called}{where}"
 
     # Name the links that are broken, or else those that are in doubt.
     lacking = [link for link in links if not (link.sees or link.holds)]
@@ -73,9 +73,9 @@ def describe_chain(
         for link in [link for link in lacking if link.holds is False] or lacking
     ]
     if not gaps and links and agent not in links[-1].ends:
-        return f"broken beyond {links[-1].ends[-1]} {since}{where}"
-    between = f"between {', '.join(gaps)}"[: LONGEST - len(f"broken  {since}{where}")]
-    return f"broken {between} {since}{where}" if gaps else f"broken {since}{where}"
+        return f"broken beyond {links[-1].ends[-1]}{since}{where}"
+    between = f"between {', '.join(gaps)}"[: LONGEST - len(f"broken {since}{where}")]
+    return f"broken {between}{since}{where}" if gaps else f"broken{since}{where}"
 
 
 def _describe_last(called: str, last: AgentRegion | None, likely: LikelyDisc | None, rooms: Sequence[Room]) -> str:

@@ -54,7 +54,10 @@ def demo(
     real_time_factor: RealTimeFactor = None,
 ) -> None:
     """Run the demo: two simulated Jackals and a router keep a person in contact, and replace a relay that dies."""
+    from launcher.describe.scenario_file.run_folder import name_by_time
+
     with plainly():
+        name = name_by_time(DEMO) if name is None else name  # the demo's team has another name
         _run(DEMO, name, duration_s, console=console, live=live, verbose=verbose, factor=real_time_factor)
 
 
@@ -289,16 +292,12 @@ def _run(
 
 def _conclude(outcome: RunOutcome, *, verbose: bool) -> Metrics:
     """Merge and measure the recordings of a run; print the verdict and where the files are."""
-    from msgspec import structs
-
     from launcher.review.judging.report_table import render
 
     folder = outcome.folder
     with busy("Merging the recordings ..."):
         run = conclude_with_report(folder)
     metrics = run.metrics
-    if outcome.failure:
-        metrics = structs.replace(metrics, failures=(outcome.failure, *metrics.failures))
     if verbose:
         print_table(render(metrics))
     review = f"{_command()} review {folder.path}"

@@ -15,6 +15,7 @@ from launcher.terminal import busy, plainly, print_json, print_table, tell
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.run_folder import RunFolder
     from launcher.review.judging.conclusion import MeasuredRun
+    from launcher.review.judging.report import Metrics
 
 
 def review(
@@ -85,7 +86,7 @@ def review(
                 if tables is not None and not needs_run:
                     _export_alone(Path(run), tables)
                 if console and not needs_run:
-                    _play(Path(run), browser=show is not False)
+                    _play(Path(run), None, browser=show is not False)
                 elif tables is None or needs_run or show:
                     _open_alone(Path(run), needs_run=needs_run or show is False)
                 return
@@ -159,20 +160,21 @@ def review(
         if as_json:
             return
         if console:
-            _play(folder, browser=show is not False)
+            _play(folder, metrics, browser=show is not False)
         elif show if show is not None else not files:
             tell(open_viewer(file_to_view(folder, reviewed)))
 
 
-def _play(recording: RunFolder | Path, *, browser: bool) -> None:
-    """Show a run, or the file of a simulation, in the console until Ctrl-C."""
+def _play(recording: RunFolder | Path, metrics: Metrics | None, *, browser: bool) -> None:
+    """Show a run with its figures, or the file of a simulation, in the console until Ctrl-C."""
     with busy("Reading ..."):
+        from launcher.review.judging.mission_events import list_told_breaks
         from launcher.watch.console.player import Player
         from launcher.watch.console.recorded_film import RecordedFilm
         from launcher.watch.console.showing import show
 
-        film = RecordedFilm(recording)
-    show(Player(film, reach=film.reach), browser=browser)
+        film = RecordedFilm(recording, None if metrics is None else list_told_breaks(metrics))
+    show(Player(film, reach=film.reach, breaks=film.breaks), browser=browser)
 
 
 def check_map_file(file: Path | None) -> None:

@@ -196,7 +196,7 @@ def _simulate(
 
     run = partial(simulate_prepared, duration_s=length_s, more_faults=faults, loss=loss, conduct=conduct)
     recording_id = f"{mission.team}-{uuid.uuid4().hex}" if console else ""  # an operator may change the mission
-    writing = partial(run, record=record, report=report, picture=picture, recording_id=recording_id)
+    writing = partial(run, record=record, report=report, picture=picture, recording_id=recording_id, title=file.stem)
     first = Job(writing, preparation, (mission.seed,), stays=bool(record or report or picture))
     begun_s = time.perf_counter()
     numbers = range(mission.seed, mission.seed + seeds)

@@ -63,6 +63,71 @@ CORRECTED = {
 one room, and gave a figure to a floor of one room. 389ad7c7 compared a plug-in's answer with the truth of a later time.
 """
 
+REDATED = {
+    "8d885418": {
+        "whole_run": {"chain_connected": 0.725225, "team_connected": 0.715412},
+        "since_first_deployment": {"chain_connected": 0.716997, "team_connected": 0.716997},
+        "chain_breaks": {
+            0: {
+                "at_s": 6.0,
+                "lasted_s": 2.4,
+                "believed": {
+                    "region_m2": 1.565546,
+                    "off_m": 0.410477,
+                    "planned_s": 0.232479,
+                    "missing": {"robot1": 2.708593},
+                },
+            }
+        },
+    },
+    "afe5d3ba": {
+        "whole_run": {"chain_connected": 0.828888, "team_connected": 0.822307, "chain_in_sight": 0.828888},
+        "since_first_deployment": {"chain_connected": 0.838795, "team_connected": 0.838795, "chain_in_sight": 0.838795},
+        "chain_breaks": {
+            0: {
+                "at_s": 11.0,
+                "lasted_s": 2.3,
+                "believed": {"region_m2": 15.128528, "off_m": 0.256796, "planned_s": 9.309857},
+            }
+        },
+    },
+    "e0890404": {
+        "whole_run": {"chain_connected": 0.612641, "team_connected": 0.584972, "chain_in_sight": 0.612641},
+        "since_first_deployment": {"chain_connected": 0.531604, "team_connected": 0.531604, "chain_in_sight": 0.531604},
+        "chain_breaks": {
+            1: {
+                "at_s": 11.0,
+                "lasted_s": 2.6,
+                "believed": {"off_m": 1.10949, "planned_s": 2.093993},
+                "diagnosis": {"robots": {0: {"from_person_m": 5.8}, 1: {"from_person_m": 7.2}}, "advised_s": 0.24},
+            }
+        },
+    },
+    "e8502518": {
+        "whole_run": {"chain_connected": 0.695533, "team_connected": 0.695533, "chain_in_sight": 0.509805},
+        "since_first_deployment": {"chain_connected": 0.701826, "team_connected": 0.701826, "chain_in_sight": 0.478363},
+        "chain_breaks": {
+            0: {"at_s": 8.0, "lasted_s": 3.5, "believed": {"planned_s": 5.615077}, "diagnosis": {"advised_s": 5.64}}
+        },
+        "measured": {
+            "share": 0.681656,
+            "longest_break_s": 4.070045,
+            "breaks": {
+                0: {
+                    "at_s": 8.003073,
+                    "lasted_s": 4.070045,
+                    "diagnosis": {"robots": {0: {"leader": "base"}}, "advised_s": 5.64},
+                }
+            },
+        },
+    },
+}
+"""These runs killed the base station at 6, 11, 11 and 8 s, and the break begins then.
+
+Their commits dated the true break to the last record that the killed process had written, and the measured break to the
+expiry of its last report. A number stands for a row of a list.
+"""
+
 REPORTED = {
     "e8502518-rover": "by the poses that the agent reported",
     "e8502518-survey": "By the survey of this run",
@@ -117,6 +182,14 @@ def _rounded(text: str | bytes) -> dict:
     return json.loads(text, parse_float=lambda number: round(float(number), 6))
 
 
+def _correct(stored: dict | list, right: dict) -> None:
+    for key, value in right.items():
+        if isinstance(value, dict):
+            _correct(stored[key], value)
+        else:
+            stored[key] = value
+
+
 def test_a_review_finds_the_stored_figures_and_writes_the_report(name: str, run: RunFolder, tmp_path: Path) -> None:
     done = CliRunner().invoke(app, ["review", str(run.path), "--json", "--report", str(tmp_path / "report.html")])
     assert done.exit_code == 0, done.output
@@ -125,8 +198,8 @@ def test_a_review_finds_the_stored_figures_and_writes_the_report(name: str, run:
         driving, (limit, waiting, resting) = stored["driving"], RESTED[name]
         assert waiting + resting == pytest.approx(driving["waiting"][limit] + driving["resting"])
         driving["waiting"][limit], driving["resting"] = waiting, resting
-    for key, figures in _rounded(json.dumps(CORRECTED.get(name, {}))).items():
-        stored[key] |= figures
+    _correct(stored, _rounded(json.dumps(CORRECTED.get(name, {}))))
+    _correct(stored, REDATED.get(name, {}))
     assert without_news(_rounded(done.stdout), stored) == stored
 
     report = (tmp_path / "report.html").read_text(encoding="utf-8")

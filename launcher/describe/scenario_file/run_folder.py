@@ -53,6 +53,11 @@ RECORDINGS = "recordings"
 _LIBRARIES = ("eclipse-zenoh", "rerun-sdk", "numpy", "scipy", "numba", "shapely", "networkx", "msgspec")
 
 
+def name_by_time(stem: str) -> str:
+    """Return a name for a run that begins now, such as ``office-20260105-153705-71``."""
+    return f"{stem}-{datetime.now().astimezone():%Y%m%d-%H%M%S-%f}"[:-4]
+
+
 @dataclass(frozen=True)
 class RunFolder:
     """The files of one run."""
@@ -103,7 +108,7 @@ class RunFolder:
             raise ScenarioFault(
                 f"--name '{name}' cannot name a run; use letters, digits, '_', '-' and '.', not '{LATEST}'"
             )
-        path = RUNS / (name or f"{team}-{datetime.now().astimezone():%Y%m%d-%H%M%S-%f}"[:-4])
+        path = RUNS / (name or name_by_time(team))
         try:
             path.mkdir(parents=True)
         except FileExistsError as problem:

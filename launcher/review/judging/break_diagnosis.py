@@ -14,6 +14,7 @@ from agents.records import Advised
 from launcher.review.judging.break_causes import Cause
 from launcher.review.judging.break_evidence import BreakEvidence, RobotAtBreak
 from launcher.review.judging.break_rules import find_cause
+from launcher.review.trace.robot_waits import RobotWait
 
 MOST_ROBOTS: Final = 3
 
@@ -39,6 +40,8 @@ class BreakDiagnosis(msgspec.Struct, frozen=True, kw_only=True):
     """The evidence for the cause, in whole sentences."""
     remedy: str = ""
     """A change that the user could make. The change is a rule of thumb, and the review has not tested it."""
+    blind_wait: RobotWait | None = None
+    """The longest wait during the break of a robot without a scanner for the person, to whom it had no range."""
 
 
 def diagnose(seen: BreakEvidence, failed: Sequence[str] = ()) -> BreakDiagnosis | None:
@@ -63,4 +66,5 @@ def diagnose(seen: BreakEvidence, failed: Sequence[str] = ()) -> BreakDiagnosis 
         who=found.who,
         evidence=found.evidence,
         remedy=found.remedy,
+        blind_wait=seen.find_blind_wait(),
     )

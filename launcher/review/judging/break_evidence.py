@@ -19,8 +19,10 @@ import msgspec
 
 from agents.records import Advised, JobFailure, Obeyed
 from agents.team.link_margins import margin_db
+from agents.wording import hold_up_of
 from launcher.review.judging.beliefs import track_at
 from launcher.review.trace.mission_trace import MissionTrace, Trail
+from launcher.review.trace.robot_waits import RobotWait, main_hold_up
 from protocol.messages import MeasuredLink, NamedEdge, Point
 
 FRESH_S: Final = 5.0
@@ -44,6 +46,9 @@ MAX_TRACK_RADIUS_M: Final = 8.0
 LIMIT_S: Final = 20.0
 LIMIT_M: Final = 3.0
 """An ``at_limit`` alarm belongs to a break within this time and distance. The team raises the alarm with a delay."""
+
+BLIND_WAIT_S: Final = 5.0
+"""A shorter wait for an unheard person is not named as a reason for the length of a break."""
 
 _Entry = TypeVar("_Entry", bound=tuple[Any, ...])
 
@@ -312,6 +317,24 @@ class BreakEvidence:
                 leader=obeyed.leader,
                 is_relay=robot in self.ends,
             )
+
+    def find_blind_wait(self) -> RobotWait | None:
+        """Return the longest wait during the break of a robot that had no scanner and no range to the person.
+
+        Such a robot keeps clear of wherever the person may be by now, so it cannot drive after them.
+        """
+        if self.link is not None and self.trace.first_person not in self.link:
+            return None
+        blind = (name for name in self.trace.steered if not self.peers[name].has_scanner)
+        waits = (main_hold_up(self.trace, name, self.at_s, self.at_s + self.lasted_s) for name in blind)
+        found = (one for one in waits if one is not None and one.lasted_s >= BLIND_WAIT_S and self._is_blind(one))
+        return max(found, key=lambda one: one.lasted_s, default=None)
+
+    def _is_blind(self, wait: RobotWait) -> bool:
+        """Whether a robot waited for the person, and got no range to them meanwhile."""
+        during = records_between(self.trace.estimates, wait.at_s, wait.at_s + wait.lasted_s)
+        ranged_s = (at_s - one.age_s for at_s, peer, one in during if peer == wait.robot)
+        return hold_up_of(wait.driving) == "person" and all(at_s < wait.at_s + REPORT_DELAY_S for at_s in ranged_s)
 
     def is_stuck(self, robot: str) -> bool:
         """Whether a robot has recently reported that its wheels do not move it, and has not moved away since."""

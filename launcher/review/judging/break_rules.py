@@ -55,7 +55,7 @@ class Finding(NamedTuple):
     who: str = ""
 
 
-_CUT_SHORT: Final = Finding(
+CUT_SHORT: Final = Finding(
     "unknown", "The mission ended before the records could tell why.", "let the mission last longer, to see the cause"
 )
 
@@ -66,9 +66,9 @@ def find_cause(seen: BreakEvidence, failed: Sequence[str] = ()) -> Finding:
         if peer in seen.peers:
             return _silent(seen, peer, f"No message of {_device(seen, peer)} arrived any more.")
     if seen.is_cut_short:  # all links would look dead, and the other rules need a dead radio ruled out
-        return next(_went_down(seen), _CUT_SHORT)
+        return next(_went_down(seen), CUT_SHORT)
 
-    unknown = Finding("unknown", "The records do not tell why.", _add_radio(seen))
+    unknown = Finding("unknown", "The team's own records show no cause.", _add_radio(seen))
     found = next((one for rule in _RULES for one in rule(seen)), unknown)
 
     injected = list_injected_faults(seen.trace)
@@ -210,7 +210,7 @@ def _walked_on(seen: BreakEvidence) -> Iterator[Finding]:
             "advice_ignored", evidence, f"have {person} follow the advice; to reach farther, {_add_radio(seen)}"
         )
     elif seen.is_open:
-        yield _CUT_SHORT
+        yield CUT_SHORT
 
 
 def _just_behind(seen: BreakEvidence) -> Iterator[Finding]:

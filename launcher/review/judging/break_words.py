@@ -1,13 +1,14 @@
 """The words for a break of contact. The verdict, the report and the recording all take them from here.
 
 A measured break gets its time, place and cause from the team's own records, as it would in a real run. What truly
-happened is told separately, in the last of the details.
+happened is told separately, in the last of the details. Only a cause that the records do not tell comes from the truth.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from itertools import chain
 from typing import Final
 
 from agents.naming import PERSONS, Naming
@@ -18,12 +19,12 @@ from launcher.review.judging.break_causes import CAUSE_CLAUSES
 from launcher.review.judging.break_diagnosis import BreakDiagnosis
 from launcher.review.judging.break_evidence import RobotAtBreak
 from launcher.review.judging.break_response import describe_response
-from launcher.review.judging.break_rules import UNDER_WAY_M
+from launcher.review.judging.break_rules import CUT_SHORT, UNDER_WAY_M
 from launcher.review.judging.chain_breaks import BEFORE_S, ChainBreak
 from launcher.review.judging.contact_breaks import Break
 from launcher.review.judging.injected_faults import SILENCING, InjectedFault
 from launcher.review.judging.measured_breaks import MeasuredBreak
-from launcher.review.trace.robot_waits import describe_wait
+from launcher.review.trace.robot_waits import RobotWait, describe_wait
 from launcher.review.trace.shown_positions import on_storey
 from launcher.wording import is_named
 
@@ -38,6 +39,11 @@ _INJECTIONS: Final = {
     "loss": "dropped messages",
     "corrupt": "corrupted messages",
 }
+
+_ADD_RADIO: Final = "add a robot or a router for that place"
+
+RECOVERY_S: Final = 5.0
+"""Contact is back within this time after the end of a fault, unless something else keeps it away."""
 
 
 @dataclass(frozen=True)
@@ -74,23 +80,21 @@ def word_break(one: Break, naming: Naming = PERSONS) -> BreakWords:
     return BreakWords(
         time=f"{shown.at_s:.1f} s, for {shown.lasted_s:.1f} s{unmeasured}",
         place=whose + _name_place(shown),
-        cause=name_cause(shown, naming),
-        remedy=_name_remedy(shown, naming),
+        cause=name_cause(one, naming),
+        remedy=_name_remedy(one, naming),
         details=tuple(details),
     )
 
 
-def name_cause(shown: MeasuredBreak | ChainBreak, naming: Naming = PERSONS) -> str:
-    """Return the cause of a break in a few words."""
-    if shown.fault is not None:
-        return _name_injection(shown.fault, naming)
-
-    diagnosis = shown.diagnosis
-    if diagnosis is not None and diagnosis.cause != "unknown":
-        return CAUSE_CLAUSES[diagnosis.cause].format(who=naming.call(diagnosis.who), agent=naming.call(shown.agent))
-    if isinstance(shown, ChainBreak):
-        return name_true_failure(shown, naming)
-    return "the records do not tell why"
+def name_cause(one: Break, naming: Naming = PERSONS) -> str:
+    """Return in a few words why a break began, and what else made it last."""
+    shown = one.shown
+    beginning = _name_beginning(one, naming)
+    if (wait := _find_blind_wait(shown)) is not None:
+        return f"{beginning}, and {wait.robot} waited {wait.lasted_s:.0f} s for {naming.call(shown.agent)}"
+    if outlasted_s := _count_outlasted_s(shown):
+        return f"{beginning}, and contact stayed away for {outlasted_s:.0f} s after that fault"
+    return beginning
 
 
 def name_closers(true: ChainBreak, naming: Naming = PERSONS) -> str:
@@ -115,6 +119,41 @@ def _name_place(shown: MeasuredBreak | ChainBreak) -> str:
     else:
         place = "at an unknown position"
     return place + on_storey(shown.storey)
+
+
+def _name_beginning(one: Break, naming: Naming) -> str:
+    shown = one.shown
+    if shown.fault is not None:
+        return _name_injection(shown.fault, naming)
+
+    diagnosis = shown.diagnosis
+    if diagnosis is not None and diagnosis.cause != "unknown":
+        return CAUSE_CLAUSES[diagnosis.cause].format(who=naming.call(diagnosis.who), agent=naming.call(shown.agent))
+    if isinstance(shown, ChainBreak):
+        return name_true_failure(shown, naming)
+    if one.true:
+        return f"{one.basis}, {name_true_failure(one.true[0], naming)}"
+    if one.basis:
+        return f"messages failed, although {one.basis} the links allowed contact"
+    return "the records do not tell why"
+
+
+def _find_blind_wait(shown: MeasuredBreak | ChainBreak) -> RobotWait | None:
+    """Return a robot's wait for the unheard person, unless a fault kept the person out of contact for all that time."""
+    wait = shown.diagnosis.blind_wait if shown.diagnosis else None
+    fault = shown.fault
+    if wait is None or fault is None or shown.agent not in chain(fault.who, *fault.cut):
+        return wait
+    outlasts_fault = fault.until_s is not None and wait.at_s + wait.lasted_s > fault.until_s + RECOVERY_S
+    return wait if outlasts_fault else None
+
+
+def _count_outlasted_s(shown: MeasuredBreak | ChainBreak) -> float:
+    """Return the time for which a break went on after the end of its fault; 0 if the team recovered as usual."""
+    if shown.fault is None or shown.fault.until_s is None:
+        return 0.0
+    outlasted_s = shown.at_s + shown.lasted_s - shown.fault.until_s
+    return outlasted_s if outlasted_s > RECOVERY_S else 0.0
 
 
 def _name_injection(fault: InjectedFault, naming: Naming) -> str:
@@ -145,16 +184,30 @@ def name_true_failure(true: ChainBreak, naming: Naming = PERSONS) -> str:
     return f"{mover} went out of sight of {a if mover == b else b}"
 
 
-def _name_remedy(shown: MeasuredBreak | ChainBreak, naming: Naming) -> str:
+def _name_remedy(one: Break, naming: Naming) -> str:
+    shown = one.shown
+    remedy = _name_first_remedy(one, naming)
+    if _find_blind_wait(shown) is None:
+        return remedy
+    person = naming.call(shown.agent)
+    scanners = f"give the robots scanners; without one, a robot waits wherever {person} may be until it hears them"
+    return scanners if shown.fault is not None else f"{scanners}; {remedy}"
+
+
+def _name_first_remedy(one: Break, naming: Naming) -> str:
+    """Return the remedy for what began a break."""
+    shown = one.shown
     if (fault := shown.fault) is not None:
         is_relay = fault.kind in SILENCING and fault.who[0] not in (shown.agent, BASE)
         spare = "; to outlast such a loss, add a spare relay and redundancy = 2" if is_relay else ""
-        return "nothing needs repair" + spare
-    if shown.diagnosis is not None:
+        return (_ADD_RADIO if _count_outlasted_s(shown) else "nothing needs repair") + spare
+    if one.measured and one.true and (shown.diagnosis is None or shown.diagnosis.cause == "unknown"):
+        return _name_first_remedy(Break(true=one.true), naming)
+    if shown.diagnosis is not None and not (one.true and shown.diagnosis.remedy == CUT_SHORT.remedy):
         return shown.diagnosis.remedy
     if shown.gone:
         return f"check the power and the radio of {' and '.join(map(naming.call, shown.gone))}"
-    return "add a robot or a router for that place"
+    return _ADD_RADIO
 
 
 # --- The details
@@ -206,7 +259,7 @@ def _tell_truth(one: Break, naming: Naming) -> Iterator[str]:
         return
 
     first = one.true[0]
-    told = ("", "" if one.measured else name_cause(first, naming))
+    told = ("", "" if one.measured else _name_beginning(one, naming))
     clauses = "; ".join(clause for clause in _list_true_clauses(first, one.true[-1], naming) if clause not in told)
     if one.is_missed:
         yield "The team did not measure this break."

@@ -97,7 +97,13 @@ def measured_moment(
     pairs = tuple(
         link.ends for link in links.links if link.deliveries[row] > 0.0 and {*link.ends} != {*(one.link or ())}
     )
-    return BrokenMoment(at_s=one.at_s, places=places, way=way, gone=one.gone, links=pairs, persons=(one.agent,))
+
+    moment_s = np.array([one.at_s])
+    present, _ = add_routers(trace, *sample(trace, moment_s), moment_s)
+    members = zip((*trace.trails, *trace.routers), present[0], strict=True)
+    down = [trail.peer for trail, is_up in members if not is_up and trail.role != "tracked_agent"]
+    gone = tuple(dict.fromkeys((*one.gone, *down)))
+    return BrokenMoment(at_s=one.at_s, places=places, way=way, gone=gone, links=pairs, persons=(one.agent,))
 
 
 def _walked_around(path: BelievedPath, at_s: float) -> slice:

@@ -12,7 +12,6 @@ from typing import Final
 
 import msgspec
 
-from agents.peer.recording.recorder_file import FLUSH_PERIOD_S
 from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import NamedEdge
 
@@ -25,7 +24,7 @@ HAMPERING: Final = ("stuck", "slow")
 HEAVY_SHARE: Final = 0.5
 """Least share of lost messages at which a fault counts as the cause of a break. A chain survives lighter losses."""
 
-_NOT_INJECTED: Final = ("crash", "driver", "order")
+_NOT_INJECTED: Final = ("crash", "driver", "order", "abort")
 
 NOTICED_S: Final = 1.5
 """Longest time from a fault until the team measures the break that the fault has caused."""
@@ -100,14 +99,12 @@ def find_breaking_fault(
     """
     needed = {blamed, *(end for link in links for end in link)}
     time_s = at_s + 1.0 / trace.control_hz  # a true break is dated to the middle of a control period
-    unrecorded_s = FLUSH_PERIOD_S if trace.is_live else 0.0  # a process that is killed loses its last records
 
     for fault in reversed(list_injected_faults(trace)):
         silences = fault.kind in SILENCING and fault.who[0] in needed
         hampers = fault.kind in HAMPERING and fault.who[0] == blamed
         cuts = any((a, b) in fault.cut or (b, a) in fault.cut for a, b in links)
         drops = fault.lost_share >= HEAVY_SHARE and (not fault.who or not needed.isdisjoint(fault.who))
-        is_in_time = fault.lasts_at(time_s) or (fault.kind == "kill" and fault.lasts_at(time_s + unrecorded_s))
-        if is_in_time and (silences or hampers or cuts or drops):
+        if fault.lasts_at(time_s) and (silences or hampers or cuts or drops):
             return fault
     return None

@@ -14,7 +14,7 @@ from launcher.review.judging.break_diagnosis import BreakDiagnosis, diagnose
 from launcher.review.judging.break_evidence import REPORT_DELAY_S, BreakEvidence, records_between
 from launcher.review.judging.chain_breaks import LEAST_S
 from launcher.review.judging.injected_faults import InjectedFault, find_breaking_fault
-from launcher.review.trace.contact_spells import LASTS_S
+from launcher.review.trace.contact_spells import ContactSpell, list_spells
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment.named_rooms import Room, room_at
 from planning.radio.coverage import LIVE_SHARE
@@ -46,35 +46,18 @@ class MeasuredBreak(msgspec.Struct, frozen=True, kw_only=True):
 def find_measured_breaks(trace: MissionTrace, rooms: Sequence[Room] = ()) -> tuple[MeasuredBreak, ...]:
     """Return the breaks of a trace's only person, by time."""
     lapses = [
-        (held, from_s, until_s)
-        for held, from_s, until_s in _list_lapses(trace)
-        if until_s - from_s >= LEAST_S and from_s < trace.duration_s  # later, the peers were stopping
+        spell
+        for before, spell in pairwise(list_spells(trace))
+        if before.holds and spell.state == "lost" and spell.lasted_s >= LEAST_S
     ]
     path = BelievedPath.of(trace) if lapses else None
-    return tuple(_locate(_explain(trace, *lapse), trace, path, rooms) for lapse in lapses)
+    return tuple(_locate(_explain(trace, lapse), trace, path, rooms) for lapse in lapses)
 
 
-def _list_lapses(trace: MissionTrace) -> Iterator[tuple[ChainReport, float, float]]:
-    """Yield each report of contact with the only person, together with two times.
-
-    These are the time at which the report expired, and the time of the next report of contact.
-    """
-    held = None
-    lost_s = 0.0
-    for time_s, chain in trace.chains:
-        lost_s = min(lost_s, time_s)
-        is_outside = any(one.state == "outside" for one in chain.persons)
-        if chain.holds or is_outside:
-            if held is not None:
-                yield held, lost_s, time_s
-            held = None if is_outside else chain
-            lost_s = time_s + LASTS_S
-    if held is not None:
-        yield held, lost_s, trace.duration_s
-
-
-def _explain(trace: MissionTrace, held: ChainReport, from_s: float, until_s: float) -> MeasuredBreak:
-    seen = BreakEvidence(trace, from_s, until_s - from_s, None)
+def _explain(trace: MissionTrace, lapse: ContactSpell) -> MeasuredBreak:
+    from_s = lapse.from_s
+    held = next(chain for _, chain in reversed(records_between(trace.chains, -math.inf, from_s)) if chain.holds)
+    seen = BreakEvidence(trace, from_s, lapse.lasted_s, None)
     seen = replace(seen, link=next(_list_broken(seen, held), None))
     diagnosis = diagnose(seen)
 

@@ -88,11 +88,11 @@ def describe_evidence(one: MeasuredContact) -> str:
 
 
 def describe_contact(missions: Sequence[MeasuredContact]) -> str:
-    """Return the mean share of contact in some missions in words, with its evidence."""
+    """Return the mean share of contact in some missions in words, with its evidence and the time that it covers."""
     first = missions[0]
     by_map = fmean(one.by_map for one in missions)
     if all(one.began_s is None for one in missions):
         return f"never, {describe_evidence(first)}"
     unmeasured = f" ({100.0 * by_map:.1f} % by the map alone)" if round(by_map, 3) else ""
     share = fmean(one.share for one in missions)
-    return f"{100.0 * share:.1f} % of the time, {describe_evidence(first)}{unmeasured}"
+    return f"{100.0 * share:.1f} % of the time since first contact, {describe_evidence(first)}{unmeasured}"

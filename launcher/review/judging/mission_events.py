@@ -7,13 +7,14 @@ from collections.abc import Iterator
 from agents.naming import Naming
 from agents.peer.recording.recorder_account import MissionEvent
 from launcher.review.judging.break_response import LEAST_ACTING_S
-from launcher.review.judging.break_words import name_closers, word_break
-from launcher.review.judging.chain_breaks import ChainBreak
+from launcher.review.judging.break_words import BreakWords, name_closers, word_break
+from launcher.review.judging.chain_breaks import LEAST_S, ChainBreak
 from launcher.review.judging.contact_breaks import Break, list_breaks
 from launcher.review.judging.figures_in_words import tell_succession
 from launcher.review.judging.report import Metrics
 from launcher.review.judging.report_alarms import describe_alarm
 from launcher.review.judging.setbacks import BRIEF_S
+from launcher.review.judging.told_breaks import ToldBreak, ToldBreaks
 from launcher.review.trace.maydays import MaydayCall, describe_mayday
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.review.trace.shown_positions import tell_position
@@ -30,6 +31,22 @@ def list_events(trace: MissionTrace, environment: Environment, metrics: Metrics)
     events += (event for call in metrics.maydays for event in _mayday(trace, environment, call))
     events += (MissionEvent(one.at_s or 0.0, "setback", "error", f"Incident: {one.text}.") for one in metrics.incidents)
     return sorted(events, key=lambda event: event.at_s)
+
+
+def list_told_breaks(metrics: Metrics) -> ToldBreaks:
+    """Return the breaks that the verdict and the report list, for the console's replay."""
+    told = []
+    for number, one in enumerate(list_breaks(metrics), 1):
+        shown = one.shown
+        until_s = shown.at_s + shown.lasted_s
+        has_ended = until_s < metrics.duration_s - LEAST_S
+        text = _announce(number, word_break(one, metrics.naming))
+        told.append(ToldBreak(agent=shown.agent, at_s=shown.at_s, until_s=until_s if has_ended else None, text=text))
+    return ToldBreaks(tuple(told))
+
+
+def _announce(number: int, words: BreakWords) -> str:
+    return f"Break {number} at {words.headline}."
 
 
 def true_position(trace: MissionTrace, call: MaydayCall) -> Point | None:
@@ -70,7 +87,7 @@ def _break(trace: MissionTrace, number: int, contact_break: Break) -> Iterator[M
     half_s = 0.5 / trace.control_hz
     at_s = shown.at_s if contact_break.measured else shown.at_s + half_s  # true links are drawn in mid-period
 
-    headline = f"Break {number} at {words.headline}."
+    headline = _announce(number, words)
     if shown.lasted_s < BRIEF_S:
         yield MissionEvent(at_s, "contact", "warning", headline)
         return

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from launcher.review.judging.recorded_setting import SETTING, Setting
 from launcher.review.judging.report import Metrics, measure
+from launcher.review.judging.told_breaks import BREAKS
 
 if TYPE_CHECKING:
     from agents.peer.recording.recorder import Recorder
@@ -39,6 +40,7 @@ def record_simulation(
 
     from agents.peer.recording.recorder import RerunRecorder
     from launcher.review.judging.account import record_account
+    from launcher.review.judging.mission_events import list_told_breaks
 
     mission = preparation.mission
     environment = preparation.environment
@@ -52,6 +54,7 @@ def record_simulation(
         trace = live(recorder)
         metrics = measure(trace, environment)
         record_account(recorder, mission, environment, trace, metrics)
+        recorder.attach(BREAKS, list_told_breaks(metrics))
     finally:
         recorder.close()
     if recorder.is_cut_short:

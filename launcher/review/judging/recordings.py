@@ -30,7 +30,10 @@ from agents.records import AnyRecord
 from launcher.describe.scenario_file.run_folder import RECORDINGS, RunFolder
 from launcher.review.judging.recorded_setting import SETTING, Setting
 from launcher.review.judging.recording_slices import is_cut_off, slice_recording
+from launcher.review.judging.told_breaks import BREAKS, ToldBreaks
 from launcher.review.trace.packed_list import pack, unpack
+
+_Attached = TypeVar("_Attached", bound=msgspec.Struct)
 
 _AT_ONCE_BYTES = 16_000_000
 """Size of the data that Rerun compacts in one go. Rerun needs a few times as much memory."""
@@ -184,23 +187,38 @@ def read_setting(rrd: Path) -> Setting:
     Raises:
         RecordingFault: the file is damaged or of another version, or has no setting.
     """
+    if (setting := _read_attached(rrd, SETTING, Setting)) is None:
+        raise RecordingFault(
+            f"{rrd} lacks the mission and the map that the console needs, and so does --csv: name the folder of its "
+            "run, or record the simulation again with this version"
+        )
+    return setting
+
+
+def read_breaks(rrd: Path) -> ToldBreaks | None:
+    """Return the breaks that the recording of a simulation contains; None if it has no such list.
+
+    Raises:
+        RecordingFault: the file is damaged or of another version.
+    """
+    return _read_attached(rrd, BREAKS, ToldBreaks)
+
+
+def _read_attached(rrd: Path, entity: str, kind: type[_Attached]) -> _Attached | None:
     try:
         with warnings.catch_warnings():
             warnings.simplefilter("ignore")  # rerun warns about files without a footer, but reads them
             reader = RrdReader(rrd)
             for store in reader.recordings():
-                for chunk in reader.stream(store=store).filter(content=f"/{SETTING}", components="TextDocument:text"):
+                for chunk in reader.stream(store=store).filter(content=f"/{entity}", components="TextDocument:text"):
                     [[text]] = chunk.to_record_batch().column("TextDocument:text").to_pylist()
-                    return msgspec.json.decode(text, type=Setting)
+                    return msgspec.json.decode(text, type=kind)
     except (RuntimeError, ValueError, KeyError) as problem:
         raise RecordingFault(
             f"{rrd}: damaged, or not a recording by this version ({problem}); record it again with `sightline "
             "simulate --record`"
         ) from problem
-    raise RecordingFault(
-        f"{rrd} lacks the mission and the map that the console needs, and so does --csv: name the folder of its run, "
-        "or record the simulation again with this version"
-    )
+    return None
 
 
 def _journal(reader: RrdReader, store: StoreEntry) -> LazyChunkStream:

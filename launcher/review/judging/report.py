@@ -71,6 +71,7 @@ from launcher.review.trace.leader_terms import Takeover
 from launcher.review.trace.maydays import MaydayCall, list_maydays
 from launcher.review.trace.mission_trace import MissionTrace, Trail
 from launcher.review.trace.robot_waits import DrivingFigures, measure_driving, measure_task_sources
+from launcher.review.trace.stops import list_stops
 from launcher.review.trace.wall_entries import wall_entries
 from launcher.wording import counted, named_persons
 from planning.arrays import Bools, Floats
@@ -473,6 +474,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         clock_steps=_describe_faults(trace, "clock"),
         leading_faults=None,
         failures=(
+            *(one.text for _, one in trace.leader_terms.mishaps if one.kind == "abort"),
             *(
                 f"{' and '.join(overlap.peers)} overlapped {counted(overlap.episodes, 'time')}, "
                 f"{overlap.seconds:.1f} s in total"
@@ -539,19 +541,23 @@ def sample(trace: MissionTrace, times_s: Floats) -> tuple[Bools, Floats]:
 
 
 def add_routers(trace: MissionTrace, there: Bools, places: Floats, times_s: Floats) -> tuple[Bools, Floats]:
-    """Extend the results of :func:`sample` by a column for each router.
+    """Extend the results of :func:`sample` to all that has a radio.
 
-    A router is present while it stands and runs.
+    Each router gets a column, and is present while it stands and runs. A peer that was killed is present until then,
+    although its last records are lost.
     """
-    if not trace.routers:
-        return there, places
     works = (
         _presence(one, times_s, trace.control_hz) if one.is_peer else times_s >= one.times_s[0] for one in trace.routers
     )
+    present = np.column_stack((there, *works))
+    for column, trail in enumerate((*trace.trails, *trace.routers)):
+        for stop in list_stops(trace, trail):
+            present[(stop.recorded_s < times_s) & (times_s < stop.at_s), column] = True
+
     stands = (
         np.broadcast_to(one.positions[-1] if len(one.times_s) else 0.0, (len(places), 1, 2)) for one in trace.routers
     )
-    return np.column_stack((there, *works)), np.concatenate((places, *stands), axis=1)
+    return present, np.concatenate((places, *stands), axis=1)
 
 
 def _presence(trail: Trail, times_s: Floats, control_hz: float) -> Bools:

@@ -150,7 +150,9 @@ def _lost_contact(
         lost_s = breaks[-1].at_s if breaks[-1].lasted_s >= BRIEF_S else None
 
     if lost_s is not None and figures.measured and figures.measured.breaks:
-        lost_s = max(lost_s, figures.measured.breaks[-1].at_s)  # agrees with the list of breaks
+        last = figures.measured.breaks[-1]
+        if last.at_s + last.lasted_s > lost_s:
+            lost_s = last.at_s  # agrees with the list of breaks
 
     if not is_made:
         yield Setback(kind="contact_lost", who=name, text=f"{person} was never in contact{why}")

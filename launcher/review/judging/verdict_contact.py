@@ -50,11 +50,11 @@ def tell_contact(missions: MeasuredMissions) -> Iterator[Entry]:
         return
 
     basis = name_truth(first.reported)
+    period = counted_shares(max(missions.values(), key=lambda metrics: metrics.since_found is not None))[1]
     if not measured:
-        period = counted_shares(max(missions.values(), key=lambda metrics: metrics.since_found is not None))[1]
         text = f"{100.0 * fmean(true.values()):.1f} % of {period}"
     elif true:
-        text = f"{describe_contact([*measured.values()])}; {basis} {100.0 * fmean(true.values()):.1f} %"
+        text = f"{describe_contact([*measured.values()])}; {basis} {100.0 * fmean(true.values()):.1f} % of {period}"
     else:
         text = describe_contact([*measured.values()])
 

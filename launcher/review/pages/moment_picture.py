@@ -39,7 +39,7 @@ def explain_moment(naming: Naming = PERSONS, *, is_crew: bool = False) -> str:
     agents, whose = (f"Squares: {naming.noun}s", f"that {naming.noun}") if is_crew else (f"A: {naming.the}", naming.the)
     return (
         f"B: base station. {agents}. {ASIDE} "
-        "Dashed red: the link that broke. Amber: links that still led to its ends. "
+        "Pale: down. Dashed red: the link that broke. Amber: links that still led to its ends. "
         f"Solid red: {whose}'s path {SHOWN_S:g} s before and after."
     )
 

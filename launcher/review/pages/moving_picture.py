@@ -22,6 +22,7 @@ from agents.naming import Naming
 from launcher.review.judging.account import follow_team
 from launcher.review.judging.break_words import name_cause, name_closers
 from launcher.review.judging.chain_breaks import ChainBreak
+from launcher.review.judging.contact_breaks import Break
 from launcher.review.pages.label_layout import BOLD, Box, LabelLayout
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.storey_sheet import sheets_of
@@ -218,7 +219,7 @@ class MovingPicture:
 
         title = f"No contact with {', '.join(map(self._trace.naming.call, lost))}"
         if (one := self._break_at(moment)) is not None:
-            return _RED, title, f"The chain broke: {name_cause(one, self._trace.naming)}."
+            return _RED, title, f"The chain broke: {name_cause(Break(true=(one,)), self._trace.naming)}."
         made_s = self._run.metrics.chain_made_s
         if made_s is None or moment.time_s < made_s:
             detail = "The numbered discs are robots." if self._run.metrics.robots else ""

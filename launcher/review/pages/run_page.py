@@ -207,10 +207,10 @@ class RunPage:
     def _break_tiles(self) -> Iterator[tuple[str, str]]:
         """Yield the longest break with its cause, and the number of alarms."""
         metrics = self._metrics
-        if breaks := [one.shown for one in self._breaks]:
-            longest = max(breaks, key=lambda one: one.lasted_s)
+        if breaks := self._breaks:
+            longest = max(breaks, key=lambda one: one.shown.lasted_s)
             which = f"longest of {len(breaks)} breaks" if len(breaks) > 1 else "length of the only break"
-            yield f"{longest.lasted_s:.1f} s", f"{which}: {name_cause(longest, metrics.naming)}"
+            yield f"{longest.shown.lasted_s:.1f} s", f"{which}: {name_cause(longest, metrics.naming)}"
         if metrics.alarms:
             yield str(len(metrics.alarms)), "alarms" if len(metrics.alarms) > 1 else "alarm"
 

@@ -8,7 +8,9 @@ from typing import Final, Literal, NamedTuple, TypeAlias
 
 import numpy as np
 
+from agents.team.probes import COUNTS_S
 from launcher.review.trace.mission_trace import MissionTrace
+from launcher.review.trace.stops import list_stops
 from planning.arrays import Bools, Floats
 from protocol.messages import ChainReport
 
@@ -42,8 +44,13 @@ def list_spells(trace: MissionTrace) -> list[ContactSpell]:
 
     Without such a report, there are no spells.
     """
+    pieces = [one for one in _follow_reports(trace) if one.lasted_s > 0.0]
+    base = next(trail for trail in trace.trails if trail.role == "base_station")
+    for stop in list_stops(trace, base):
+        pieces = _date_back(pieces, stop.at_s)
+
     spells: list[ContactSpell] = []
-    for state, same in groupby((one for one in _follow_reports(trace) if one.lasted_s > 0.0), lambda one: one.state):
+    for state, same in groupby(pieces, lambda one: one.state):
         parts = list(same)
         if spells or parts[0].holds:
             spells.append(ContactSpell(parts[0].from_s, parts[-1].until_s, state))
@@ -75,6 +82,20 @@ def _follow_reports(trace: MissionTrace) -> Iterator[ContactSpell]:
         state = _state_of(chain)
         old_s = until_s if state == "outside" else min(until_s, from_s + LASTS_S)
         yield from (ContactSpell(from_s, old_s, state), ContactSpell(old_s, until_s, "lost"))
+
+
+def _date_back(pieces: list[ContactSpell], stopped_s: float) -> list[ContactSpell]:
+    """Let a break that follows a stop of the base station begin at that stop.
+
+    Nobody has contact with a base station that is down. The reports show that only when its last probe and its last
+    report have expired.
+    """
+    lost_s = next((one.from_s for one in pieces if one.state == "lost" and one.until_s > stopped_s), None)
+    if lost_s is None or not stopped_s < lost_s <= stopped_s + COUNTS_S + LASTS_S:
+        return pieces
+    before = [one._replace(until_s=min(one.until_s, stopped_s)) for one in pieces if one.from_s < stopped_s]
+    after = [one for one in pieces if one.from_s >= lost_s]
+    return [*before, ContactSpell(stopped_s, lost_s, "lost"), *after]
 
 
 def _state_of(chain: ChainReport) -> ContactState:

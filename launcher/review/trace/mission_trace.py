@@ -97,6 +97,7 @@ class Trail:
     space: Space = ONE_FLOOR
     scanner: ScannerLimits = BUILT_IN_SCANNER
     """The limits of the robot's simulated scanner, if it has one."""
+    has_scanner: bool = field(default=False, kw_only=True)
     headings_rad: Floats | None = None
     """(n,) float, counter-clockwise from the x axis; NaN where a record has none."""
     footprint: Footprint = ()
@@ -358,6 +359,7 @@ class MissionTrace:
                 climbs=entry.role == "robot" and mission.build_of(entry.name).climb_m_s is not None,
                 has_driver=entry.name in mission.drivers,
                 scanner=mission.build_of(entry.name).scanner_limits or BUILT_IN_SCANNER,
+                has_scanner=entry.role == "robot" and mission.build_of(entry.name).scanner,
                 headings_rad=headings_rad,
                 footprint=mission.build_of(entry.name).footprint if entry.role == "robot" else (),
                 stopping_s=_stopping_s(mission, entry.name, entry.name in live) if entry.role == "robot" else None,

@@ -367,6 +367,8 @@ async def _accompany(
                 if guests is not None:
                     guests.look()
                 outcome.failure = _watch_simulator(team, console) or _irreplaceable_loss(team.peers, mission)
+                if outcome.failure:
+                    team.journal.note(Mishap(kind="abort", who=(), text=outcome.failure))
                 if outcome.failure or (mission.duration_s is not None and now_s >= mission.duration_s):
                     break
                 with contextlib.suppress(TimeoutError):

@@ -111,6 +111,8 @@ class ContactFrame(_Frame, frozen=True, kw_only=True, tag="contact"):
     persons: dict[str, Contact]
     states: dict[str, str]
     """The state of each person of a crew, as in the message ``chain``."""
+    reviewed: str = ""
+    """In a replay, what the review says of a break at this time, in whole sentences."""
 
 
 class FaultFrame(_Frame, frozen=True, kw_only=True, tag="fault"):

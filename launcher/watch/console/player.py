@@ -8,6 +8,7 @@ from typing import Literal, Protocol
 
 from agents.mission import Mission
 from agents.situation.map_report import rebuild
+from launcher.review.judging.told_breaks import ToldBreaks
 from launcher.watch.console.call_places import CallPlaces
 from launcher.watch.console.contact_log import ContactLog
 from launcher.watch.console.expected_reach import ExpectedReach
@@ -66,10 +67,15 @@ class Player:
         film: the film to play.
         clock: returns the time in seconds.
         reach: the expected reach of the film's team; None if it is not shown.
+        breaks: the breaks of the mission's verdict; None if the mission has not been reviewed.
     """
 
     def __init__(
-        self, film: Film, clock: Callable[[], float] = time.monotonic, reach: ExpectedReach | None = None
+        self,
+        film: Film,
+        clock: Callable[[], float] = time.monotonic,
+        reach: ExpectedReach | None = None,
+        breaks: ToldBreaks | None = None,
     ) -> None:
         self._film = film
         self._clock = clock
@@ -85,7 +91,7 @@ class Player:
         """Number of moments that pages have got."""
         self._revised = len(film.reel.revisions.frames)
         """Number of revisions of the map that pages have got."""
-        self._contacts = ContactLog(film.mission)
+        self._contacts = ContactLog(film.mission, breaks=breaks)
         self._faults = FaultLog(film.mission)
         self._judged = 0
         """Number of moments that have been entered into the log of contact."""

@@ -8,7 +8,8 @@ from typing import Literal
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review.judging.conclusion import recorded
 from launcher.review.judging.recorded_setting import Setting
-from launcher.review.judging.recordings import read_setting, stream_records
+from launcher.review.judging.recordings import read_breaks, read_setting, stream_records
+from launcher.review.judging.told_breaks import ToldBreaks
 from launcher.watch.console.expected_reach import ExpectedReach
 from launcher.watch.console.frames import Ask
 from launcher.watch.console.original_plan import frames_of
@@ -22,6 +23,7 @@ class RecordedFilm:
 
     Args:
         folder: the folder of a run, or the recording of a simulation. It is only read.
+        breaks: the breaks that the review of a run has found. The recording of a simulation has its own.
 
     Raises:
         ValueError: recording, mission or map are missing or damaged.
@@ -30,12 +32,14 @@ class RecordedFilm:
     source: Literal["simulation", "recording"] = "recording"
     orders: tuple[str, ...] = ()
 
-    def __init__(self, folder: RunFolder | Path) -> None:
+    def __init__(self, folder: RunFolder | Path, breaks: ToldBreaks | None = None) -> None:
+        self.breaks = breaks
         self.reach: ExpectedReach | None = None
         """The team's expected reach. None for the recording of a simulation, because such a recording has only the
         outlines of its map."""
         if isinstance(folder, Path):
             setting = read_setting(folder)
+            self.breaks = read_breaks(folder)
             self.reel = make_reel(stream_records(folder), setting.mission)
         else:
             mission = folder.read_mission()

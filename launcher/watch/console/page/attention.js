@@ -2,7 +2,7 @@
 
 import { fill, keep } from "./lists.js";
 import { theAgent } from "./naming.js";
-import { isGone } from "./one_state.js";
+import { breakOf, isGone } from "./one_state.js";
 import { called, lasting, sentence } from "./words.js";
 
 /** @import {Alarm, Moment} from "./types.js" */
@@ -46,7 +46,7 @@ export function showAttention(list, moment, verdict, calls) {
           alarm.cause === "at_limit" ? "quiet" : "",
           ["strong", sentence(alarm.text)],
           ["span", sentence(alarm.remedy)],
-          ["small", `For ${lasting(alarm.since_s)}`],
+          ["small", moment.reviewed && breakOf(alarm, moment.alarms) ? "" : `For ${lasting(alarm.since_s)}`],
         ),
       ),
   ];

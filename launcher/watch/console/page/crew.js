@@ -92,8 +92,8 @@ export function showPersons(list, moment, calling, selected, choose) {
  * @param {Person} person
  * @param {Moment} moment
  */
-export function describeLink({ contact }, { signals, signalScale }) {
-  if (!contact?.holds) return contact ? `for ${lasting(contact.since_s)}` : "";
+export function describeLink({ contact }, { signals, signalScale, reviewed }) {
+  if (!contact?.holds) return contact && !reviewed ? `for ${lasting(contact.since_s)}` : "";
   if (!contact.route.length) return "";
   const reading = signals.get(linkKey(contact.route.slice(-2)));
   return `via ${contact.route.at(-2)}${reading ? ` (${describeReading(reading, signalScale)})` : ""}`;

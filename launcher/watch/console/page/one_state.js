@@ -4,7 +4,7 @@
  * The team's report of the chain, its alarms and the peers' own messages come at different rates, and each stays valid
  * for a different time. Two rules combine them:
  *
- * 1. Contact is what the server says (launcher/watch/console/contact_log.py).
+ * 1. Contact is what the server says (launcher/watch/console/contact_log.py). So is the length of a break.
  * 2. An alarm stands only while the state shows its cause.
  */
 
@@ -40,7 +40,7 @@ export function reconcile(heard, believed) {
   });
   const routed = persons.flatMap(({ contact }) => contact.route);
   const relays = routed.length ? new Set(routed.filter((name) => peers.get(name)?.role === "robot")) : heard.relays;
-  const judged = { ...heard, peers, persons, relays, contact: believed.team };
+  const judged = { ...heard, peers, persons, relays, contact: believed.team, reviewed: believed.reviewed };
   if (!told) return { ...judged, alarms: [], over: [] }; // the alarms are as old as the last report
   const contacts = persons.map(({ contact }) => contact);
   /** @type {Chain} */
@@ -60,7 +60,23 @@ export function reconcile(heard, believed) {
     !alarm.abated && !isOver(alarm) && (alarm.cause !== "chain_broken" || contactOf(alarm).holds === false);
   const ended = heard.over.map((alarm) => ({ ...alarm, abated: true }));
   const over = [...heard.alarms, ...ended].filter(isOver);
-  return { ...judged, chain, alarms: heard.alarms.filter(stands), over };
+  const standing = heard.alarms.filter(stands);
+  const alarms = standing.map((alarm) => {
+    const broken = breakOf(alarm, standing);
+    return broken ? { ...alarm, since_s: contactOf(broken).since_s } : alarm;
+  });
+  return { ...judged, chain, alarms, over };
+}
+
+/**
+ * The alarm of the break that an alarm tells of: the alarm itself, or one that follows from its silent relay.
+ * @param {Alarm} alarm
+ * @param {Alarm[]} alarms
+ */
+export function breakOf(alarm, alarms) {
+  const broken = alarms.filter(({ cause }) => cause === "chain_broken");
+  const isSilence = alarm.cause === "robot_silent" || alarm.cause === "router_silent";
+  return broken.find((one) => one === alarm || (isSilence && alarm.who && one.follows_from === alarm.who));
 }
 
 /**

@@ -115,6 +115,8 @@ export interface ContactFrame {
   persons: { [name: string]: Contact };
   /** Empty without a crew. */
   states: { [name: string]: PersonState };
+  /** In a replay, what the review says of a break at this time. */
+  reviewed: string;
 }
 
 export interface Instruction {
@@ -605,6 +607,8 @@ export interface Moment {
   routerErrors_m: ReadonlyMap<string, number>;
   /** The contact of the person, or of all persons of a crew; null before the team's first report. */
   contact: Contact | null;
+  /** In a replay, what the review says of a break at this moment. It replaces the page's own figures for that break. */
+  reviewed?: string;
   /** The latest report of the chain, with the server's judgement of contact; null if there is no recent report. */
   chain: Chain | null;
   /** Time since the last report of the chain; null if there has never been one. */

@@ -13,11 +13,22 @@ import { clock, lasting, listed, sentence } from "./words.js";
 const MISSING = { map: "No line of sight", heard: "No radio contact", driver: "No radio contact", ranged: "No ranges" };
 
 /**
- * Puts the server's judgement of contact into words. The alarms only say how grave a break is.
+ * Puts the server's judgement of contact into words. A replay tells of a break in the words of the review.
  * @param {Moment | null} moment
  * @returns {Verdict}
  */
 export function judge(moment) {
+  const verdict = judgeHeard(moment);
+  if (!moment?.reviewed) return verdict;
+  return { ...verdict, detail: `${moment.reviewed}${moment.chain ? aboutGap(moment.chain) : ""}` };
+}
+
+/**
+ * The verdict by what a listener has heard. The alarms only say how grave a break is.
+ * @param {Moment | null} moment
+ * @returns {Verdict}
+ */
+function judgeHeard(moment) {
   if (!moment?.contact)
     return { standing: "unsure", title: "Not known yet", detail: "Waiting for the team’s first report." };
   const [{ chain }, { holds, by_map }] = [moment, moment.contact];
@@ -30,7 +41,7 @@ export function judge(moment) {
       ? {
           standing: "broken",
           title: "Contact is broken",
-          detail: `${whereBroken(moment, [], theAgent())}, for ${since}. ${detail}`,
+          detail: `${whereBroken(moment, [], theAgent())}, for ${since}. The team does not report on the chain.`,
           remedy,
         }
       : { standing: holds ? "held" : "unsure", title: holds ? "In contact" : "Contact is uncertain", detail, remedy };

@@ -82,7 +82,7 @@ def test_a_break_and_a_silence_count_against_contact():
     metrics = reported(said, agent_simulated=False)
     assert structs.astuple(metrics.reported) == pytest.approx((0.45, 0.1, 3.0))
     assert describe_contact([metrics.measured]) == (
-        "45.0 % of the time, as the team reported it (10.0 % by the map alone)"
+        "45.0 % of the time since first contact, as the team reported it (10.0 % by the map alone)"
     )
     assert [(one.at_s, one.lasted_s) for one in metrics.measured.breaks] == [(2.0, 3.0), (7.0, 2.5)]
     assert reported(said, meeting="tcp/127.0.0.1:17454").reported == metrics.reported
@@ -97,8 +97,11 @@ def test_a_team_that_never_had_contact():
 
 def test_a_simulation_has_the_verdict_of_a_real_walk_with_the_truth_beside_it():
     real, simulated = (dict(tell_verdict({1: review(*a_walk(is_real=one)).metrics}, None)) for one in (True, False))
-    assert real["Contact"] == "80.0 % of the time, measured by probes; first contact at 0.0 s"
-    assert simulated["Contact"] == "80.0 % of the time, measured by probes; in truth 78.0 %; first contact at 0.0 s"
+    assert real["Contact"] == "80.0 % of the time since first contact, measured by probes; first contact at 0.0 s"
+    assert simulated["Contact"] == (
+        "80.0 % of the time since first contact, measured by probes; in truth 78.0 % of the time; "
+        "first contact at 0.0 s"
+    )
     assert real["Breaks"] == simulated["Breaks"] == "1, 2.0 s in total"
     assert real["Break 1"].startswith("4.0 s, for 2.0 s, near (4.5, 1.0) m: ")
     assert "within 2.0 m of (4.5, 1.0) m" in real["  details"]

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 import numpy as np
 import pytest
 from msgspec import structs
@@ -162,13 +160,8 @@ def test_a_fault_on_purpose_is_the_cause_of_its_break_and_no_incident(kind: str,
 def test_a_live_kill_is_the_cause_although_the_process_has_lost_its_last_records() -> None:
     killed = Mishap(kind="kill", who=("robot1",), text="robot1 is killed")
     records = [*BEHIND_THE_CORNER, *tracks("robot1", (1.0, 1.0), 0.0, 3.5), (4.0, "launcher", killed)]
-    trace = MissionTrace.of(records, make_mission(), 10.0)
-    assert [
-        bool(measure(replace(trace, is_live=is_live), CORNER).chain_breaks[0].fault) for is_live in (True, False)
-    ] == [
-        True,
-        False,
-    ]
+    (one,) = judge(records).chain_breaks
+    assert (one.at_s, one.fault.at_s) == (pytest.approx(4.0), 4.0)
 
 
 @pytest.mark.parametrize(

@@ -61,6 +61,26 @@ def test_the_file_of_a_simulation_plays_without_its_scenario(tmp_path: Path, mon
     assert [*last[CallsFrame].where.values()] == [call["where"]] and "Within" in call["where"]
 
 
+@pytest.mark.long
+def test_a_replay_has_the_break_of_the_verdict(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    scenario = tmp_path / "walk.toml"
+    recording = str(tmp_path / "room.rrd")
+    report = tmp_path / "room.html"
+    frames = list[ConsoleFrame]()
+    ROOM.save(tmp_path / "room.json")
+    kill = '[[faults]]\nkind = "kill"\nat_s = 2.0\nfor_s = 2.0\nwho = "base"\n'
+    scenario.write_text(f'name = "team"{SCENARIO}[radio]\nmodel = "sight"\n{kill}')
+    words = ["simulate", str(scenario), "--duration", "8", "--record", recording, "--report", str(report)]
+    verdict = CliRunner().invoke(app, words).stdout
+    assert "<h1>walk</h1>" in report.read_text(encoding="utf-8"), "a report has the name of its scenario"
+
+    monkeypatch.setattr(showing, "show", lambda source, **_: frames.extend(source.greeting()))
+    CliRunner().invoke(app, ["review", recording, "--console", "--no-open"])
+    (broken,) = {one.reviewed for one in frames if isinstance(one, ContactFrame)} - {""}
+    assert broken.startswith("Break 1 at 2.0 s, for ")
+    assert broken.removeprefix("Break 1 at ").removesuffix(".") in " ".join(verdict.split())
+
+
 @pytest.mark.parametrize("is_damaged", [False, True])
 def test_a_file_without_a_setting_is_refused_with_a_remedy(tmp_path: Path, is_damaged: bool) -> None:
     file = tmp_path / "other.rrd"
